@@ -327,21 +327,27 @@ test('logs below the cluster are in view on a laptop', async ({ page }) => {
   await openEditor(page);
   await write(
     page,
-    `#| caption: Long entries
+    `#| caption: Long names and entries
+#| names: A=<i>n</i>, C1=a&b
+#| labels: leader=<u>boss</u> $&
 servers A B C
 leader A
-put x=1 as "Reserve the seat by the window" to B
-note B "Only this follower has the entry"
-put y=2 as "Pay for it with a credit card"`,
+put x=1 as "<b>w</b> &lt; $& #1; a|b" to B
+note B "<s>n</s> ]]> --> %% ; #35;"
+say "B has it."
+put y=2 as "Save to S3 for C1"`,
   );
-  await expect(sentence(page)).toContainText('credit card');
+  await line(page, /^say/).click();
+  await expect(sentence(page)).toHaveText('B has it.');
   for (const size of [
     { width: 1366, height: 768 },
     { width: 1280, height: 720 },
   ]) {
     await page.setViewportSize(size);
-    for (const name of ['cluster', 'logs'])
-      await expect(page.locator(`[data-figure=${name}]`)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('[data-figure=logs]')).toBeInViewport({ ratio: 0.99 });
+    const hidden = () =>
+      page.locator('.figure-pictures').evaluate((box) => box.scrollHeight - box.clientHeight);
+    await expect.poll(hidden).toBeLessThanOrEqual(1);
   }
 });
 
