@@ -35,7 +35,10 @@ export class RunForms {
       // Cancelling must not wait for the download of the code.
       const cancelled = new Promise<never>((_, reject) => signal.addEventListener('abort', reject));
       const retelling = await Promise.race([retell(source.played, { signal, report }), cancelled]);
-      return retoldEntry(entry, source, retelling);
+      const retold = retoldEntry(entry, source, retelling);
+      const notice = retold.source?.caveats;
+      // A phone opens with the figure, and hides the bar above the text.
+      return notice && !source.wantsSteps ? { ...retold, notice } : retold;
     } catch (thrown) {
       const notice = signal.aborted ? {} : { notice: `The run could not be retold. ${messageOf(thrown)}` };
       return asDraft({ ...entry, source: { ...source, form: 'times' }, ...notice });

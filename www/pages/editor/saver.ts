@@ -100,11 +100,10 @@ export class FigureSaver {
       ${isLive ? aboutLivePictures() : html`<p class="soft">An SVG contains the figure’s text, with its comments. Drop it on the editor to edit it again.</p>`}
       ${choiceRow('Width', exclusive(WIDTHS, this.#width, chooseWidth))}
       ${choiceRow('Colours', exclusive(COLOURS, this.#theme, chooseTheme))}
-      ${isLive ? folderRow(this.#redraw) : nothing}
       <div class="share-copy export-actions">
         <div class="share-buttons">${this.#buttons(isLive ? this.#liveActions() : this.#fileActions())}</div>
         ${this.#outcome()}
-        ${isLive && this.#livePicture ? lineField(this.#livePicture) : nothing}
+        ${isLive && this.#livePicture ? [folderRow(this.#redraw), lineField(this.#livePicture)] : nothing}
       </div>`;
   }
 
@@ -220,7 +219,7 @@ export class FigureSaver {
       request.signal.throwIfAborted();
       download(`${stem}.svg`, content);
       this.#livePicture = picture;
-      return `Saved ${stem}.svg, ${kB(content)}. Paste this line into your post.`;
+      return `Saved ${stem}.svg, ${kB(content)}. Paste the line below into your post.`;
     });
   }
 

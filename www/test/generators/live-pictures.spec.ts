@@ -72,8 +72,8 @@ async function exportFromEditor(page: Page, blog: string, pictures: string): Pro
   await write(page, STORY);
   await expect(sentence(page)).toContainText('北京 is down');
   await press(page, 'Export', 'Live picture');
-  await expect(page.getByRole('dialog').getByText(pictures, { exact: true })).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save SVG')]);
+  await expect(page.getByRole('dialog').getByText(pictures, { exact: true })).toBeInViewport();
   await download.saveAs(join(blog, pictures, download.suggestedFilename()));
   return page.getByLabel('Line of Markdown').inputValue();
 }

@@ -61,7 +61,9 @@ test('the opening becomes steps', async () => {
 
 test('a fault at which the steps differ is named', async () => {
   const page = await stageOf('set latency 10ms;0ms timeout S1;200ms put x=1 via S1;215ms crash S1;300ms end');
-  expect(barOf(await edit(page))).toContain('The steps differ from the original run at “crash S1”.');
+  const entry = await edit(page);
+  for (const place of [barOf(entry), entry.notice])
+    expect(place).toContain('The steps differ from the original run at “crash S1”.');
 });
 
 test.each(['Too alike, Too short', 'Too long, Too long, Usual', 'Too short, etcd, etcd'])(
