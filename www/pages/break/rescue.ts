@@ -20,6 +20,9 @@ import {
 import { differenceOf } from './difference.ts';
 import type { FoundRun } from './search.ts';
 
+/** A rule that waits for the disk delays a step without preventing it. This much later, it still counts as the same step. */
+const DELAY_US = 50_000;
+
 /** How the same run goes with the rule on. */
 export interface Rescue {
   /** The number of the first picture whose sentence is different. The first picture has the number 1. */
@@ -63,21 +66,24 @@ function rescueOf(
     const steps = [...story, ...untoldCommits(story, session)];
     const known = new Set(brokenSteps.map((step) => step.text));
     const news = story.filter((step) => WEIGHTS[step.kind] > 1 && !known.has(step.text));
-    const rescued = panels.map((panel, i) => {
+    const rescued: Panel[] = [];
+    for (const [i, panel] of panels.entries()) {
       const command = panel.isCommand && commands.shift();
-      if (command) return command;
+      if (command) {
+        rescued.push(command);
+        continue;
+      }
       const { atUs } = panel.frame;
-      const fromUs = panels[i - 1]?.frame.atUs ?? 0;
-      // A rule that waits for the disk delays a step without preventing it.
-      const untilUs = panels[i + 1]?.frame.atUs ?? Infinity;
+      const fromUs = Math.max(panels[i - 1]?.frame.atUs ?? 0, rescued.at(-1)?.frame.atUs ?? 0);
+      const untilUs = Math.min(atUs + DELAY_US, panels[i + 1]?.frame.atUs ?? Infinity);
       const same = steps.find(
         (step) => step.text === panel.text && fromUs <= step.atUs && step.atUs <= untilUs,
       );
       const [instead] = news
         .filter((step) => fromUs < step.atUs && step.atUs <= atUs)
         .sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]);
-      return samePanel(session, broken, panel, same ?? instead);
-    });
+      rescued.push(samePanel(session, broken, panel, same ?? instead));
+    }
     const first = panels.findIndex(
       (panel, i) => panel.isHarm || panel.isViolation || panel.text !== rescued[i]?.text,
     );
