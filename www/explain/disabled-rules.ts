@@ -30,7 +30,7 @@ export function disabledRules(scenario: Scenario, toUs = Infinity): DisabledRule
 /** More rules than this are counted. */
 const MOST_NAMED = 3;
 
-/** Empty without rules. `translate` gets each label, and the name of each rule. */
+/** Empty without rules. */
 export function disabledRulesText(
   rules: readonly DisabledRule[],
   translate = (text: string) => text,
@@ -39,9 +39,7 @@ export function disabledRulesText(
   const label = (text: string, value: string | number) => filledIn(translate(text), value);
   const names = rules
     .slice(0, MOST_NAMED)
-    .map(({ name, isThroughout }) =>
-      isThroughout ? translate(name) : label('# (for part of the run)', translate(name)),
-    );
+    .map(({ name, isThroughout }) => (isThroughout ? name : label('# (for part of the run)', name)));
   if (rules.length > MOST_NAMED) names.push(label('# more', rules.length - MOST_NAMED));
   return label(rules.length > 1 ? 'Raft rules off: #' : 'Raft rule off: #', names.join(', '));
 }

@@ -44,6 +44,13 @@ const ZOOM_HINT = 'zoom-hint';
 const NOTICE = { size: 14, leading: 22, margin: 12 };
 const TRANSPARENT = /^(none|rgba\(.*, 0\))$/;
 
+const noticeLines = (text: string, width: number): string[] =>
+  wrapped(text, width - 2 * NOTICE.margin, NOTICE.size);
+
+/** What the line about disabled rules adds to the height of a picture. */
+export const noticeHeight = (text: string, width: number): number =>
+  noticeLines(text, width).length * NOTICE.leading;
+
 /** The declarations of a class, for the light and for the dark theme. */
 type Rule = readonly [light: string, dark: string];
 
@@ -123,11 +130,11 @@ export class PictureRenderer implements ClassNames {
     css = '',
   ): string {
     const { width } = size;
-    const notice = wrapped(rulesOff, width - 2 * NOTICE.margin, NOTICE.size).map(
+    const notice = noticeLines(rulesOff, width).map(
       (line, i) =>
         svg`<text class="export-rules" font-size=${NOTICE.size} x=${NOTICE.margin} y=${size.height + NOTICE.size + i * NOTICE.leading}>${line}</text>`,
     );
-    const height = size.height + notice.length * NOTICE.leading;
+    const height = size.height + noticeHeight(rulesOff, width);
     const below = svgLines(this.draw(svg`<svg class="picture">${notice}</svg>`), this).slice(1, -1);
     const background = this.draw(svg`<svg class="picture"><rect class="paper" /></svg>`).firstElementChild;
     const backgroundClass = background && this.classOf(background);

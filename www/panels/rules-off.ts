@@ -14,6 +14,9 @@ export function rulesOffLine({
   const rules = disabledRules(scenario).filter(({ name }) => name !== named);
   if (rules.length === 0 || state.scene.hide?.includes('rules')) return nothing;
   // The labels come with the cards. Until then, a rule has its name in the scenario.
-  const words = disabledRulesText(rules, PARTS.cards.request()?.ruleLabel);
+  const cards = PARTS.cards.request();
+  const words = disabledRulesText(
+    rules.map((rule) => ({ ...rule, name: `“${cards?.ruleLabel(rule.name) ?? rule.name}”` })),
+  );
   return html`<section class="rules-off" aria-label="Disabled rules">${words}</section>`;
 }

@@ -20,7 +20,7 @@ import { figureSvg } from '../figure.ts';
 import { livePictureSvg } from '../live-picture.ts';
 import { DEFAULT_SIZES, describePicture, EXPORTED_VIEWS, type PictureData, sizesOf } from '../picture.ts';
 import { withTextOfRun } from '../published.ts';
-import type { Canvas } from '../renderer.ts';
+import { type Canvas, noticeHeight } from '../renderer.ts';
 import { drawElement, type HeadlessElement } from './elements.ts';
 import { type Ask, connect } from './engine.ts';
 import { allPainters, type FinishedSweep, plannedFigure, toldMoment } from './figure.ts';
@@ -87,13 +87,11 @@ function pictureOf(ask: Ask, session: SessionView, request: Request): string {
     return figureSvg(renderer, figure, moment, column);
   }
   const reads: ReadTable | null = view === 'reads' ? JSON.parse(ask(0, 'reads')) : null;
-  const data = dataOf(session, window, sizes, stated);
   const appearance =
     Object.keys(scene).length > 0 || session.scenario().names.length > 0
       ? plannedFigure(session, scene, null).plan.appearance
       : undefined;
   const annotations = stageAnnotator(session.scenario());
-  const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance, annotations }, reads });
   const texts = describePicture(view, frame, {
     window,
     reads: { table: reads, running: false },
@@ -101,6 +99,10 @@ function pictureOf(ask: Ask, session: SessionView, request: Request): string {
     scenario: session.scenario(),
     appearance,
   });
+  const diagram = view === 'terms' || view === 'reads' ? 'timeline' : view;
+  const room = height === null ? null : height - noticeHeight(texts.rulesOff ?? '', sizes[diagram].width);
+  const data = dataOf(session, window, sizesFor(frame, width, room), stated);
+  const template = EXPORTED_VIEWS[view].draw({ ...data, ui: { ...data.ui, appearance, annotations }, reads });
   if (template === null) throw new Error('There is nothing to draw.');
   return renderer.picture(template, texts, marksMoment ? [] : MOMENT);
 }

@@ -256,5 +256,5 @@ test('a picture of a run with a rule off names that rule', async ({ page }) => {
   await page.goto('./?scenario=broken/synced-ack&view=workbench');
   await openDialog(page);
   for (const name of PICTURES)
-    expect((await save(page, `${name} as SVG`)).text).toContain('>Raft rule off: synced-ack<');
+    expect((await save(page, `${name}: SVG`)).text).toContain('>Raft rule off: synced-ack<');
 });
