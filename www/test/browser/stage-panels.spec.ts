@@ -108,3 +108,21 @@ test.describe('on a phone', () => {
     await expect(button(page, /^Through the log/)).toBeInViewport({ ratio: 1 });
   });
 });
+
+test('the result of a choice of timeouts is never cut off', async ({ page }) => {
+  const panel = await openPanel(page, 'Timeouts');
+  await button(page, 'Too alike').click();
+  const result = panel.getByRole('status');
+  await expect(async () => {
+    await button(page, 'Next step').click();
+    expect(await result.textContent()).toContain('all without a leader');
+  }).toPass({ intervals: [100] });
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 1366, height: 768 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(result).toBeInViewport({ ratio: 0.99 });
+    expect(await result.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThanOrEqual(1);
+  }
+});

@@ -62,7 +62,10 @@ test('Too short starts an election within two seconds, and several within twelve
   dispatch({ type: 'commandGiven', commands, plays: true });
   play(2);
   expect(term()).toBe(3);
-  expect(play(10)).toHaveLength(1);
+  expect(play(10).map(({ text }) => text)).toEqual([
+    'There is no stable leader. The timeout is shorter than the 50 ms between heartbeats.',
+    'There is no stable leader. Servers often time out before an election can finish.',
+  ]);
   expect(term()).toBeGreaterThan(6);
 });
 
