@@ -16,6 +16,7 @@ export const NO_SCENARIO: Scenario = {
   settings: [],
   script: [],
   steps: [],
+  cases: null,
   expectedViolation: null,
   endUs: 0,
 };

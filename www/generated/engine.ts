@@ -155,6 +155,13 @@ links: Array<CutFrame>,
 /** Positions in logs. They may be empty. */
 entries: Array<EntryFrame>, };
 
+/** The cases of a text. */
+export type CaseList = { labels: Array<string>,
+/** The position of the case that the scenario plays. */
+shown: number,
+/** How many steps stand before the first case. */
+sharedSteps: number, };
+
 /** A membership change. */
 export type Change = { "type": "addVoter", "servers": NodeId } | { "type": "addLearner", "servers": NodeId } | { "type": "remove", "servers": NodeId } | { "type": "voters", "servers": Array<NodeId> };
 
@@ -1297,6 +1304,8 @@ settings: readonly Setting[],
 script: readonly TimedCommand[],
 /** Empty if the text has times. Otherwise `script` is what these steps were resolved into. */
 steps: Array<ToldStepFrame>,
+/** `null` without `case` lines. Otherwise the other fields are those of the shown case. */
+cases: CaseList | null,
 /** The first violation that the author expects. */
 expectedViolation: Property | null,
 /** When `raft run` stops: at the command `end`, or else 5 s after the last command or expectation. */
@@ -1450,7 +1459,7 @@ limit: number,
 /** From 1. */
 line: number,
 /** A `setting` applies from the start, and a `command` has a time. Among steps, `expect` is a step too. */
-kind: 'header' | 'setting' | 'command' | 'step' | 'expectation' | 'unknown',
+kind: 'header' | 'setting' | 'command' | 'step' | 'case' | 'expectation' | 'unknown',
 /** Its main word in the canonical spelling: `crash` for `@1s Crash S1`. Empty if it has none. */
 keyword: string,
 /** What it sets, if a later statement can set the same: `seed`, `fsync S1`. */
@@ -1461,8 +1470,10 @@ canonicalLines: number,
 atUs: number | null,
 /** Its positions in the scenario's `script`, if it has a time. */
 commands: Array<number>,
-/** Its position in the scenario's `steps`. */
-step: number | null, words: Array<Word>,
+/** Its position in the scenario's `steps`, if the scenario plays its case. */
+step: number | null,
+/** The position of the case that it begins or belongs to. `null` above the first one. */
+case: number | null, words: Array<Word>,
 /** The position of the first word after the time or `try`. */
 body: number, };
 

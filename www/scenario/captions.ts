@@ -58,7 +58,5 @@ export const withoutCaptions = (script: Scenario['script']): Scenario['script'] 
 export function textWithoutCaptions(text: string): string {
   const { script, steps } = parseScenario(text);
   if (steps.length === 0) return editScenario(text, { script: withoutCaptions(script) });
-  return editScenario(text, {
-    steps: steps.filter(({ kind }) => kind !== 'caption' && kind !== 'note').map((step) => step.text),
-  });
+  return editScenario(text, { captions: [] });
 }

@@ -50,6 +50,14 @@ impl Opening {
     /// The author's text, up to the last step that the run has played by this time. `None` if the run did not begin with that text.
     pub(crate) fn played_part(text: &str, run: &Scenario, until: WorldTime) -> Option<Opening> {
         let mut written = Scenario::parse(text).ok()?;
+        if written.cases.is_some() {
+            // A run follows one case: the one that it has played furthest.
+            let texts = written
+                .each_case()
+                .map(|case| case.without_other_cases().to_string());
+            let parts = texts.filter_map(|text| Opening::played_part(&text, run, until));
+            return parts.max_by_key(|part| part.commands);
+        }
         if written.steps.is_empty() && !written.script.is_empty() || !has_same_start(&written, run) {
             return None;
         }

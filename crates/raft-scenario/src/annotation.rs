@@ -18,7 +18,7 @@ pub enum AnnotationTarget {
 }
 
 /// The notes that show after some commands.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct ShownAnnotations {
     /// Their targets, and since when.
     pub notes: Vec<(AnnotationTarget, WorldTime)>,

@@ -52,9 +52,11 @@ impl Scenario {
             begin.voted_for.take_if(|id| !exists(*id, servers));
         }
         let servers = self.all_servers();
-        for ids in self.steps.iter_mut().filter_map(|step| step.with.as_mut()) {
-            keep_servers(ids, servers);
-        }
+        self.change_each_case(&|case| {
+            for ids in case.steps.iter_mut().filter_map(|step| step.with.as_mut()) {
+                keep_servers(ids, servers);
+            }
+        });
         for timed in &mut self.script {
             if let Some(ids) = timed.command.servers_mut() {
                 keep_servers(ids, servers);

@@ -11,8 +11,10 @@
 
 mod annotation;
 mod begin;
+mod cases;
 mod command;
 mod decode;
+mod each_case;
 mod error;
 mod expect;
 mod experiment;
@@ -55,6 +57,7 @@ mod tests;
 
 pub use annotation::{AnnotationTarget, ShownAnnotations};
 pub use begin::Begin;
+pub use cases::CaseList;
 pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
 pub use decode::{decode, is_undecoded};
 pub use error::{Correction, ParseError};

@@ -15,8 +15,10 @@ pub const SERVERS: u32 = 101;
 pub const CLIENTS: u32 = 9;
 /// Commands with a time.
 pub const COMMANDS: usize = 2_000;
-/// Steps. Each becomes about two commands with a time.
+/// Steps, in all cases together. Each becomes about two commands with a time.
 pub const STEPS: usize = 500;
+/// `case` lines.
+pub const CASES: usize = 5;
 /// Characters of the name of a server.
 pub const NAME: usize = 16;
 /// Links that servers, ranges and regions stand for. Each becomes a line of about 40 bytes in the canonical text.
@@ -31,7 +33,7 @@ pub const RUNS: u32 = 1_000_000;
 pub const USUAL_RUNS: u32 = 1_000;
 /// Expectations.
 pub const EXPECTS: usize = 200;
-/// Characters of a title.
+/// Characters of a title, or of the label of a case.
 pub const TITLE: usize = 80;
 /// Characters of a `say` comment.
 pub const SAY: usize = 280;

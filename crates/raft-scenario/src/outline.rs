@@ -1,6 +1,6 @@
 //! Where the statements of a text are, and what is wrong with them. Editors use it in place of a parser of their own.
 
-use crate::{Correction, ParseError};
+use crate::{Correction, ParseError, Scenario};
 use raft_core::NodeId;
 use raft_trace::{Protocol, WorldTime};
 use std::ops::Range;
@@ -21,6 +21,18 @@ pub struct Outline {
     pub errors: Vec<ParseError>,
     /// About valid statements, in the order of the text.
     pub warnings: Vec<TextWarning>,
+}
+
+impl Outline {
+    /// Without the statements of the cases that this scenario does not play. The positions of steps then refer to the scenario.
+    #[must_use]
+    pub fn played_by(mut self, scenario: &Scenario) -> Outline {
+        if let Some(cases) = &scenario.cases {
+            self.statements
+                .retain(|statement| statement.case.is_none_or(|case| case == cases.shown));
+        }
+        self
+    }
 }
 
 /// A part of a text. Its ends count UTF-16 code units, as JavaScript does.
@@ -72,8 +84,10 @@ pub struct Statement {
     pub at: Option<WorldTime>,
     /// Its positions in [`Scenario::script`](crate::Scenario::script), if it has a time.
     pub commands: Vec<usize>,
-    /// Its position in [`Scenario::steps`](crate::Scenario::steps).
+    /// Its position in [`Scenario::steps`](crate::Scenario::steps), if the scenario plays its case.
     pub step: Option<usize>,
+    /// The position of the case that it begins or belongs to. `None` above the first one.
+    pub case: Option<usize>,
     /// All of its words. A value with blanks in it, such as `50 ms`, is one word.
     pub words: Vec<Word>,
     /// The position of the first word after the time or `try`.
@@ -108,6 +122,8 @@ pub enum StatementKind {
     Command,
     /// A line without a time. Among steps, `expect` is one too.
     Step,
+    /// `case "Raft"`.
+    Case,
     /// An `expect` in a text with times.
     Expectation,
     /// It has no keyword, or one that cannot stand here.

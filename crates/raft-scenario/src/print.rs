@@ -1,11 +1,11 @@
 //! Writes a scenario in its canonical form: times in whole ms or else in µs, shares in percent, commands aligned.
 
+pub(crate) mod cases;
 mod steps;
 
 use crate::command::ANY_MESSAGE;
 use crate::protocol::{OWN, PROGRAM};
-use crate::steps::DEFAULTS;
-use crate::text::spelling::{Name, Range, Time};
+use crate::text::spelling::{Name, Range, Time, quoted};
 use crate::{
     AnnotationTarget, CaptionSubject, Command, Ending, Expect, Expected, ExpectedOfLogs, Fact, Keys, Link,
     Load, LoadKind, Pace, Scenario, Setting, Timed,
@@ -56,7 +56,7 @@ impl Scenario {
         });
         let first_with_servers = lines.len();
         lines.extend(self.voters.map(|voters| format!("voters {voters}")));
-        lines.push(format!("clients {}", self.clients));
+        lines.push(format!("clients {}", cases::shared_clients(self)));
         lines.push(format!("seed {}", self.seed));
         lines.extend(self.regions.iter().map(ToString::to_string));
         lines.extend(self.begins.iter().map(ToString::to_string));
@@ -65,15 +65,13 @@ impl Scenario {
             lines.extend(experiment.to_string().lines().map(str::to_owned));
             settings = Cow::Owned(experiment.other_settings(&settings));
         }
-        let mut settings = &settings[..];
-        if !self.steps.is_empty() {
-            for default in DEFAULTS {
-                settings = settings.strip_prefix(&[default]).unwrap_or(settings);
-            }
-        }
-        lines.extend(settings.iter().map(|setting| Command::Set(*setting).to_string()));
-        lines.extend(self.steps.iter().map(ToString::to_string));
-        if self.steps.is_empty() {
+        if let Some(cases) = &self.cases {
+            lines.extend(cases::lines(self, cases));
+        } else if !self.steps.is_empty() {
+            lines.extend(steps::setting_lines(&settings));
+            lines.extend(self.steps.iter().map(ToString::to_string));
+        } else {
+            lines.extend(settings.iter().map(|setting| Command::Set(*setting).to_string()));
             lines.extend(
                 self.script
                     .iter()
@@ -185,10 +183,6 @@ impl Display for Command {
             Command::End => f.write_str("end"),
         }
     }
-}
-
-fn quoted(text: &str) -> String {
-    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 fn write_annotation(f: &mut Formatter<'_>, target: AnnotationTarget, text: &str) -> fmt::Result {

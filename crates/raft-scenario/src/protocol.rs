@@ -18,7 +18,7 @@ impl Scenario {
         (self.protocol, self.program, self.voters) = (protocol, None, None);
         self.begins.clear();
         self.expects.clear();
-        self.steps.clear();
+        self.clear_steps();
         self.settings.retain(|setting| fits(setting.protocol()));
         self.script.retain(|timed| match &timed.command {
             Command::Plan(_) | Command::PlanAll(_) | Command::Handle(..) => false,

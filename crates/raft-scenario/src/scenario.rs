@@ -2,7 +2,7 @@
 
 use crate::experiment::set;
 use crate::{
-    Begin, Command, Expect, Experiment, Program, Region, Setting, Settings, Timed, ToldStep, Varied,
+    Begin, CaseList, Command, Expect, Experiment, Program, Region, Setting, Settings, Timed, ToldStep, Varied,
 };
 use raft_core::{Duration, Term};
 use raft_trace::{Protocol, WorldTime};
@@ -40,8 +40,10 @@ pub struct Scenario {
     /// The expectations.
     pub expects: Vec<Expect>,
     /// The lines of a text without times. `script` and `expects` then follow from them, and are not written. Without the steps, the
-    /// scenario is their timed form: so clear them before you change the script.
+    /// scenario is their timed form: so call [`Scenario::clear_steps`] before you change the script.
     pub steps: Vec<ToldStep>,
+    /// Only with steps. The other fields are those of the shown case.
+    pub cases: Option<Box<CaseList>>,
 }
 
 /// Five servers and one client, without any command.
@@ -63,6 +65,7 @@ impl Default for Scenario {
             script: Vec::new(),
             expects: Vec::new(),
             steps: Vec::new(),
+            cases: None,
         }
     }
 }

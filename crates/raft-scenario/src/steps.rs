@@ -83,6 +83,28 @@ pub enum Until {
 }
 
 impl ToldStep {
+    pub(crate) fn of(action: StepAction) -> ToldStep {
+        ToldStep {
+            action,
+            may_fail: false,
+            via: None,
+            with: None,
+            through: None,
+            until: None,
+            result: None,
+        }
+    }
+
+    /// Whether a `set` below this step is a step too. Below a caption, a note or an expectation it still applies from the start.
+    pub(crate) fn ends_header(&self) -> bool {
+        let is_remark = matches!(self.action, StepAction::Expect(_))
+            || matches!(
+                self.action.command(),
+                Some(Command::Say(..) | Command::Annotate(..))
+            );
+        self.may_fail || !is_remark
+    }
+
     /// Whether the run stops at this step.
     #[must_use]
     pub fn stops_run(&self) -> bool {

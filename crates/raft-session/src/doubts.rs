@@ -13,6 +13,7 @@ pub(crate) const MAX_CHECKED_EVENTS: u64 = 1_000_000;
 /// Runs a scenario as far as it has doubtful commands, which is usually not at all. Its steps must be resolved.
 #[must_use]
 pub fn doubtful_commands(scenario: &Scenario, outline: &Outline) -> Vec<TextWarning> {
+    let outline = &outline.clone().played_by(scenario);
     let mut doubts = Doubts::new(scenario, outline);
     if !doubts.pending.is_empty() {
         let mut run = Run::new(scenario).with_max_events(MAX_CHECKED_EVENTS);

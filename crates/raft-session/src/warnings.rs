@@ -12,13 +12,21 @@ use raft_scenario::{Expect, Outline, Scenario};
 use raft_sim::script_order;
 use raft_trace::{Seq, WorldTime};
 
-/// Runs a scenario to its end, and returns its warnings in the order of their lines. `outline` is that of its text.
+/// Runs each case of a scenario to its end, and returns its warnings in the order of their lines. `outline` is that of its text.
 #[must_use]
 pub fn warnings_of(scenario: Scenario, outline: Outline) -> Vec<LineWarning> {
-    let mut search = WarningSearch::new(scenario, outline);
-    search.origin = refute_origin;
-    while search.run_some(u32::MAX) {}
-    search.warnings()
+    let (mut warnings, count) = (Vec::new(), scenario.case_count());
+    for (case, (scenario, outline)) in std::iter::repeat_n((scenario, outline), count).enumerate() {
+        let mut search = WarningSearch::new(scenario.with_case(case), outline);
+        search.origin = refute_origin;
+        while search.run_some(u32::MAX) {}
+        let mut found = search.warnings();
+        found.retain(|warning| !warnings.contains(warning)); // each case finds those of the shared lines
+        for warning in found {
+            insert(&mut warnings, warning);
+        }
+    }
+    warnings
 }
 
 /// [`warnings_of`] in slices, for a page. It skips `expect can-arise` and `cannot-arise`, whose search is not in the page's engine.
@@ -38,12 +46,13 @@ pub struct WarningSearch {
 }
 
 impl WarningSearch {
-    /// Takes a scenario and the outline of its text.
+    /// Takes a scenario and the outline of its text. Only the shown case is checked.
     #[must_use]
     pub fn new(mut scenario: Scenario, outline: Outline) -> WarningSearch {
         if scenario.script.is_empty() {
             resolve_steps(&mut scenario);
         }
+        let outline = outline.played_by(&scenario);
         let expectations = outline
             .statements
             .iter()

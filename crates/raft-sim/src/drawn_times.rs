@@ -7,7 +7,7 @@ use raft_scenario::{Scenario, Timed};
 /// Replaces each range of times in the script by the time at which the command is carried out in this run. So the run
 /// stays the same when a person adds commands to it. Resolved steps give way to their timed form for the same reason.
 pub fn draw_times(scenario: &mut Scenario) {
-    scenario.steps.clear();
+    scenario.clear_steps();
     let rng = SeededRng::new(scenario.seed);
     if let Some(script) = drawn(&scenario.script, rng) {
         scenario.script = script;

@@ -18,7 +18,13 @@ export interface ScenarioChanges
   extends Partial<Pick<Scenario, 'title' | 'protocol' | 'program' | 'servers' | 'voters' | 'clients' | 'seed' | 'settings' | 'script'>> {
   /** With a new program: whether the world saves its state after each call. */
   autoSave?: boolean;
-  /** Replaces the steps, each as a line. A new `script` instead turns a scenario with steps into its timed form. */
+  /** Shows the case at this position, before any other change. */
+  case?: number;
+  /** Removes all cases but the shown one, which becomes an ordinary scenario. */
+  cases?: null;
+  /** Removes the captions and notes among the steps. */
+  captions?: readonly [];
+  /** Replaces the steps of the shown case, each as a line. A new `script` instead turns a scenario with steps into its timed form. */
   steps?: readonly string[];
   /** Removes the expectations. */
   expects?: readonly [];

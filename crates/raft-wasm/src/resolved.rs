@@ -4,7 +4,7 @@ use raft_scenario::Scenario;
 use std::cell::RefCell;
 
 /// Enough for a figure and its cases, each as it was written and in its canonical form.
-const REMEMBERED: usize = 16;
+const REMEMBERED: usize = 32;
 
 thread_local! {
     /// Texts and their resolved scenarios. The one that was used last comes first.
@@ -15,13 +15,29 @@ pub(crate) fn resolved(mut scenario: Scenario) -> Scenario {
     if scenario.steps.is_empty() {
         return scenario;
     }
-    let canonical = scenario.to_string();
-    if let Some(known) = recall(&canonical) {
-        return known;
+    let key = key_of(&scenario);
+    if let Some(known) = recall(&key) {
+        return Scenario {
+            cases: scenario.cases,
+            ..known
+        };
     }
     raft_session::resolve_steps(&mut scenario);
-    remember(&canonical, &scenario);
+    remember(&key, &scenario);
     scenario
+}
+
+/// What the results of its steps depend on. Of the other cases, that is only their number: so editing one does not replay the others.
+pub(crate) fn key_of(scenario: &Scenario) -> String {
+    if scenario.cases.is_none() {
+        return scenario.to_string();
+    }
+    // With this beginning, the key is no valid text.
+    format!(
+        "\0{} cases\n{}",
+        scenario.case_count(),
+        scenario.clone().without_other_cases()
+    )
 }
 
 pub(crate) fn recall(text: &str) -> Option<Scenario> {

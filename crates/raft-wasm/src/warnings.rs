@@ -2,6 +2,7 @@
 
 use crate::STEPS_PER_CLOCK_CHECK;
 use crate::javascript::{now, runnable_scenario, to_object};
+use crate::resolved::resolved;
 use raft_scenario::Outline;
 use raft_session::warnings;
 use wasm_bindgen::JsValue;
@@ -16,9 +17,12 @@ pub struct WarningSearch(warnings::WarningSearch);
 
 #[wasm_bindgen]
 impl WarningSearch {
-    /// Parses a scenario. Throws a `ParseErrorFrame`.
-    pub fn open(text: &str) -> Result<WarningSearch, JsValue> {
-        let scenario = runnable_scenario(text)?;
+    /// Parses a scenario, to check one of its cases: by default the shown one. Throws a `ParseErrorFrame`.
+    pub fn open(text: &str, position: Option<usize>) -> Result<WarningSearch, JsValue> {
+        let mut scenario = runnable_scenario(text)?;
+        if let Some(case) = position {
+            scenario = resolved(scenario.with_case(case));
+        }
         Ok(WarningSearch(warnings::WarningSearch::new(
             scenario,
             Outline::of(text),

@@ -80,5 +80,11 @@ pub fn shrink_run(scenario: &str) -> Result<JsValue, JsError> {
 
 fn parsed(scenario: &str) -> Result<Scenario, JsError> {
     let link = Permalink::read(scenario).map_err(|error| JsError::new(&error.to_string()))?;
-    parse(&link.map_or_else(|| scenario.to_owned(), |link| link.text))
+    let scenario = parse(&link.map_or_else(|| scenario.to_owned(), |link| link.text))?;
+    if scenario.case_count() > 1 {
+        return Err(JsError::new(
+            "A search needs a single run, but this scenario has several cases. Keep only one of them.",
+        ));
+    }
+    Ok(scenario.without_other_cases())
 }

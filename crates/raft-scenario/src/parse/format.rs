@@ -3,6 +3,7 @@
 use super::parser::Parser;
 use super::statements::read_whole;
 use super::whole::split;
+use crate::print::cases::case_line;
 use crate::protocol::PROGRAM;
 use crate::{ParseError, Scenario};
 
@@ -34,9 +35,11 @@ impl Scenario {
                 let (width, separator) = if is_first { (width, "\n") } else { (0, "; ") };
                 match parser.skip_header_line(&mut header) {
                     Some(spelled) => written.push_str(&spelled?.join(separator)),
-                    None if parser.is_at_step() => {
+                    None if parser.is_at_case() => written.push_str(&parser.spelled_case()?),
+                    None if parser.is_at_step() && !parser.is_at_setting_of_case() => {
                         let step = parser.step()?;
                         written.push_str(&parser.scenario.with_names(&step.to_string()));
+                        parser.scenario.steps.push(step);
                     }
                     None => written.push_str(&parser.spelled(width)?.join(separator)),
                 }
@@ -67,6 +70,13 @@ fn keep(between: &str, written: &mut String) {
 }
 
 impl Parser<'_> {
+    fn spelled_case(&mut self) -> Result<String, ParseError> {
+        self.case()?;
+        let cases = &self.case_lines.list;
+        let case = cases.labels.len() - 1;
+        Ok(case_line(&cases.labels[case], case > 0 && case == cases.shown))
+    }
+
     /// Parses a line of a valid text. Returns its canonical spelling, with at least this width for the time of a command. A line such
     /// as `cut S1<->S2` becomes several.
     fn spelled(&mut self, width: usize) -> Result<Vec<String>, ParseError> {
@@ -74,7 +84,9 @@ impl Parser<'_> {
             return self.first_line().map(|()| vec!["raft 1".into()]);
         }
         let word = self.line()?;
+        let steps = std::mem::take(&mut self.scenario.steps);
         let mut lines = self.scenario.lines(width);
+        self.scenario.steps = steps;
         let count = self.scenario.script.len() + self.scenario.settings.len() + self.scenario.expects.len();
         // So that the next command, setting or expectation is the last line again.
         self.scenario.script.clear();

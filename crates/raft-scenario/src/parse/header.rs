@@ -106,11 +106,11 @@ fn header_lines(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
     lines
 }
 
-/// The same for a text with steps. After its first step, the lines that can be commands are steps too.
+/// The same for a text with steps. After its first step, the lines that can be commands are steps too. The first case ends the header.
 fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
     let (words, step_words) = (names(LINES), step_words());
     let (mut lines, mut has_begun, mut follows_unknown) = (Vec::new(), false, false);
-    while ahead.next_line() {
+    while ahead.next_line() && !ahead.is_at_case(ahead.names) {
         let (start, mut rest) = (ahead.clone(), ahead.clone());
         skip_line(&mut ahead);
         match rest.name(&words).map(|n| words[n]) {
@@ -133,7 +133,10 @@ fn header_lines_among_steps(mut ahead: Cursor<'_>) -> Vec<FoundLine<'_>> {
 /// Skips a line of any kind.
 pub(super) fn skip_line(line: &mut Cursor<'_>) {
     let has_prefix = is_time(line.peek_word()) || line.clone().name(&["at", "try"]).is_some();
-    if let Some(behind) = behind_words(line) {
+    if line.is_at_case(&[]) {
+        line.name(&["case"]);
+        drop(line.quoted()); // an error shows when the line is read
+    } else if let Some(behind) = behind_words(line) {
         *line = behind;
     } else if has_prefix {
         skip_quotation(line);

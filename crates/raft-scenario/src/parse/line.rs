@@ -83,13 +83,15 @@ impl<'a> Parser<'a> {
         let is_statement = is_time(word)
             || self.cursor.clone().name(&names(LINES)).is_some()
             || self.cursor.clone().name(&["at"]).is_some()
+            || self.is_at_case()
             || self.has_steps && word.unknown("", &["raft"]).nearest.is_none();
         !is_statement
     }
 
     /// Whether a line that does not belong to the header is a step.
     pub(super) fn is_at_step(&self) -> bool {
-        self.has_steps && !(self.scenario.steps.is_empty() && self.cursor.clone().name(&["raft"]).is_some())
+        let is_at_top = self.scenario.steps.is_empty() && self.current_case().is_none();
+        self.has_steps && !(is_at_top && self.cursor.clone().name(&["raft"]).is_some())
     }
 
     /// Parses `raft 1`.

@@ -59,6 +59,18 @@ impl Parser<'_> {
             );
         }
         let participants = self.participants();
+        let named = self
+            .case_lines
+            .surveyed
+            .iter()
+            .map(|case| case.clients)
+            .max()
+            .unwrap_or(0);
+        if self.current_case().is_none() && named > participants.clients {
+            return Err(token.unexpected(format!(
+                "\"clients {named}\" in the header, so that this server has the same links in all cases"
+            )));
+        }
         let servers = (1..=participants.servers).map(|n| Endpoint::Server(NodeId(n)));
         let clients = (1..=participants.clients).map(|n| Endpoint::Client(ClientId(n)));
         let everyone: Vec<Endpoint> = servers.chain(clients).collect();

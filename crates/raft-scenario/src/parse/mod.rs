@@ -5,6 +5,7 @@
 
 mod annotation;
 mod begin;
+mod cases;
 mod cluster;
 pub(crate) mod command;
 mod corrections;

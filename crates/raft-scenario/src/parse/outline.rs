@@ -105,6 +105,7 @@ fn statement(parser: &Parser<'_>, split: &SplitText<'_>, one: &SplitStatement<'_
     let kind = match words.keyword {
         _ if words.time.is_some() => StatementKind::Command,
         "" => StatementKind::Unknown,
+        "case" => StatementKind::Case,
         "set" | "off" | "on" if read.is_header => StatementKind::Setting,
         keyword if read.is_header || keyword == "raft" => StatementKind::Header,
         _ if parser.has_steps => StatementKind::Step,
@@ -133,6 +134,7 @@ fn statement(parser: &Parser<'_>, split: &SplitText<'_>, one: &SplitStatement<'_
         at: time.map(|span| WorldTime(span.min.0)).or(read.expected_at),
         commands: Vec::new(),
         step: read.step,
+        case: read.case,
         words: words.all.iter().map(word).collect(),
         body: words.body,
         beside_leader: read.beside_leader,

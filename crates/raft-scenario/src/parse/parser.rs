@@ -2,11 +2,12 @@
 //! listing the alternatives in errors, and finding the most similar word.
 
 use super::line::is_statement;
+use crate::cases::CaseBody;
 use crate::text::choice::{Examples, choice, long_choice};
 use crate::text::cursor::{Cursor, Token};
 use crate::text::plain::{Plain, UTF8, fits, in_original};
 use crate::text::values::{self, Participants, is_leader, starts_with_endpoint};
-use crate::{ParseError, Scenario, Scope, Setting, ShownAnnotations, is_undecoded, limits};
+use crate::{CaseList, ParseError, Scenario, Scope, Setting, ShownAnnotations, is_undecoded, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{ClientId, Protocol, WorldTime};
 use std::ops::RangeInclusive;
@@ -87,6 +88,35 @@ pub(crate) struct Parser<'a> {
     pub(crate) has_steps: bool,
     /// The clients that exist because steps name them.
     pub(crate) named_clients: u32,
+    pub(super) case_lines: CaseLines,
+}
+
+/// What the parser knows about the `case` lines.
+#[derive(Default)]
+pub(super) struct CaseLines {
+    pub(super) surveyed: Vec<SurveyedCase>,
+    /// The cases so far. The last one has no body yet.
+    pub(super) list: CaseList,
+    pub(super) shared: SharedPart,
+    /// How many steps of their own the earlier cases have.
+    pub(super) other_steps: usize,
+}
+
+/// What is known of a case, with the shared lines, before it is read.
+#[derive(Clone, Copy, Default)]
+pub(super) struct SurveyedCase {
+    pub(super) has_steps: bool,
+    /// The highest client that it names.
+    pub(super) clients: u32,
+}
+
+/// The state of the parser at the first `case` line.
+#[derive(Default)]
+pub(super) struct SharedPart {
+    pub(super) body: CaseBody,
+    pub(super) annotations: ShownAnnotations,
+    pub(super) added_servers: usize,
+    pub(super) added_clients: usize,
 }
 
 /// What the parser knows about the `vary` line that it reads.
@@ -146,6 +176,7 @@ impl<'a> Parser<'a> {
             group_links: 0,
             has_steps: false,
             named_clients: 0,
+            case_lines: CaseLines::default(),
         }
     }
 

@@ -18,6 +18,7 @@ pub(super) struct ReadStatement<'a> {
     pub(super) is_header: bool,
     /// Its position among the steps, if it is a valid one.
     pub(super) step: Option<usize>,
+    pub(super) case: Option<usize>,
     /// The settings that it gives from the start.
     pub(super) settings: Vec<Setting>,
     /// The time of its expectation.
@@ -64,6 +65,7 @@ pub(super) fn read_whole<T>(
         (parser.has_steps, parser.named_clients) = (true, survey.clients);
         parser.scenario.clients = survey.clients.max(1);
         parser.scenario.settings = DEFAULTS.into();
+        parser.case_lines.surveyed = survey.cases;
     }
     Ok(parse(parser))
 }
@@ -101,12 +103,19 @@ impl<'a> Parser<'a> {
                     error,
                 ),
                 None if errors.is_full() => self.statement(Parser::skip),
+                None if self.is_at_case() => self.statement(Parser::case),
+                None if self.is_at_setting_of_case() => {
+                    let (mut setting, error) = self.statement(line);
+                    setting.is_header = true;
+                    (setting, error)
+                }
                 None if self.is_at_step() => self.statement(Parser::add_step),
                 None => self.statement(line),
             };
             all.push(statement);
             errors.add(error);
         }
+        self.finish_cases();
         for error in self.finish() {
             errors.add(Some(error));
         }
@@ -128,6 +137,7 @@ impl<'a> Parser<'a> {
             column: first.column,
             is_header: false,
             step: (self.scenario.steps.len() > steps).then_some(steps),
+            case: self.current_case(),
             settings: std::mem::take(&mut self.latest_settings),
             expected_at: self.expect_times.get(expect_times).map(|(at, _)| *at),
             beside_leader: self.beside_leader.take(),

@@ -93,16 +93,12 @@ impl Parser<'_> {
     /// Parses a line of a text with steps that does not belong to the header.
     pub(super) fn step(&mut self) -> Result<ToldStep, ParseError> {
         let first = self.cursor.peek_word();
+        self.check_line_of_case()?;
         self.check_step(first)?;
         let may_fail = self.cursor.name(&["try"]).is_some();
         let mut step = ToldStep {
-            action: self.action()?,
             may_fail,
-            via: None,
-            with: None,
-            through: None,
-            until: None,
-            result: None,
+            ..ToldStep::of(self.action()?)
         };
         if let StepAction::Commands(commands) = &mut step.action
             && let [Command::Client { via, .. } | Command::Change { via, .. } | Command::Retry(_, via)] =
@@ -131,8 +127,9 @@ impl Parser<'_> {
             "a time before a command, such as @100ms, because only the built-in Raft plays steps".into()
         } else if begins_with("begin") {
             "begin before the first step".into()
-        } else if self.scenario.steps.len() == limits::STEPS {
-            format!("at most {} steps", limits::STEPS)
+        } else if self.scenario.steps.len() + self.case_lines.other_steps >= limits::STEPS {
+            let scope = self.current_case().map_or("", |_| " in all cases together");
+            format!("at most {} steps{scope}", limits::STEPS)
         } else {
             return Ok(());
         };

@@ -63,7 +63,7 @@ impl Scenario {
         })
     }
 
-    /// The same header with these steps, which are not resolved yet. They may name further clients.
+    /// The same header with these steps, which are not resolved yet. They may name further clients. Other cases stay as they are.
     ///
     /// # Errors
     /// Returns the first error and its position in `lines`.

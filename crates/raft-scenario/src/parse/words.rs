@@ -38,6 +38,11 @@ impl<'a> Words<'a> {
             keyword: "",
             data: Vec::new(),
         };
+        if cursor.is_at_case(server_names) {
+            words.keyword = words.take(&mut cursor, &["case"]).unwrap_or_default();
+            words.arguments(cursor);
+            return words;
+        }
         if words.take(&mut cursor, &["at"]).is_some() || is_time(cursor.peek_word()) {
             let time = cursor.token();
             words.add(time.text, WordKind::Time);
@@ -87,7 +92,7 @@ impl<'a> Words<'a> {
     }
 
     fn arguments(&mut self, mut cursor: Cursor<'a>) {
-        let has_text = matches!(self.keyword, "say" | "note");
+        let has_text = matches!(self.keyword, "say" | "note" | "case");
         let has_clauses = self.time.is_none() && !LINES.iter().any(|(word, _)| *word == self.keyword);
         let is_operation = matches!(self.keyword, "put" | "get" | "del");
         let mut is_data = is_operation;
@@ -103,6 +108,9 @@ impl<'a> Words<'a> {
                     cursor.rest_of_line()
                 });
                 self.add(token.text, WordKind::Text);
+                continue;
+            }
+            if self.keyword == "case" && self.take(&mut cursor, &["shown"]).is_some() {
                 continue;
             }
             if has_clauses && !is_data && self.take(&mut cursor, &CLAUSES).is_some() {

@@ -1,7 +1,8 @@
 //! Writes steps, and the command into which they are resolved.
 
+use crate::steps::DEFAULTS;
 use crate::text::spelling::{Limit, Name};
-use crate::{Command, LEADER, Steering, StepAction, ToldStep, Until};
+use crate::{Command, LEADER, Setting, Steering, StepAction, ToldStep, Until};
 use raft_core::NodeId;
 use raft_trace::Endpoint;
 use std::fmt::{self, Display, Formatter};
@@ -61,6 +62,17 @@ impl Display for Steering {
             None => Ok(()),
         }
     }
+}
+
+/// The initial settings of a text with steps, without those that every such text begins with.
+pub(super) fn setting_lines(mut settings: &[Setting]) -> Vec<String> {
+    for default in DEFAULTS {
+        settings = settings.strip_prefix(&[default]).unwrap_or(settings);
+    }
+    settings
+        .iter()
+        .map(|setting| Command::Set(*setting).to_string())
+        .collect()
 }
 
 /// Writes a keyword with its servers, or nothing if there are none.

@@ -235,6 +235,13 @@ impl<'a> Cursor<'a> {
         self.peek().text.starts_with(is_quote)
     }
 
+    /// Whether a statement that begins here is meant as a `case` line. Without a quotation, `case` can be one of these servers.
+    pub(crate) fn is_at_case(&self, servers: &[String]) -> bool {
+        let mut ahead = self.ahead();
+        ahead.name(&["case"]).is_some()
+            && (ahead.is_at_quotation() || !servers.iter().any(|name| name.eq_ignore_ascii_case("case")))
+    }
+
     /// Whether `as "…"` comes next. Without the quotation, `as` can be a server or a key.
     pub(crate) fn is_at_words(&self) -> bool {
         let mut ahead = self.ahead();

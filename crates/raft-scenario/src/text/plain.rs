@@ -206,9 +206,9 @@ fn full_stop(before: &str, behind: &str) -> char {
 
 /// Whether a text ends with a keyword that a quotation can follow without a blank.
 fn expects_quotation(text: &str) -> bool {
-    text.as_bytes()
-        .last_chunk::<3>()
-        .is_some_and(|word| word.eq_ignore_ascii_case(b"say") || word.eq_ignore_ascii_case(b" as"))
+    ["say", " as", "case"].iter().any(|word| {
+        text.as_bytes()[text.len().saturating_sub(word.len())..].eq_ignore_ascii_case(word.as_bytes())
+    })
 }
 
 /// Whether the last statement is a `note`, with or without a time.

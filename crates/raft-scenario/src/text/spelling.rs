@@ -89,3 +89,7 @@ impl Display for Name {
         }
     }
 }
+
+pub(crate) fn quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}

@@ -43,7 +43,7 @@ fn common_header(scenario: &Scenario) -> String {
     header.settings.clear();
     header.script.clear();
     header.expects.clear();
-    header.steps.clear();
+    header.clear_steps();
     header.to_string()
 }
 

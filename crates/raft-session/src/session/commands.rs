@@ -5,7 +5,7 @@ use super::branch::{Branch, BranchHistory, Origin};
 use super::captions::remove_captions;
 use super::history::History;
 use raft_core::Duration;
-use raft_scenario::{Command, ParseError, Procedure, Scenario, Setting, Timed, ToldStep, limits};
+use raft_scenario::{Command, ParseError, Procedure, Scenario, Timed, limits};
 use raft_sim::draw_times;
 use raft_trace::{Seq, WorldTime};
 use std::fmt;
@@ -31,8 +31,8 @@ pub(super) struct UserCommand {
     /// What the command removed from the script when it extended the branch: the author's later captions and the `end`, or all
     /// that would follow its own `end`.
     pub(super) removed: Vec<Timed>,
-    /// If the commands became initial settings: the initial settings and the steps before.
-    pub(super) previous_settings: Option<(Vec<Setting>, Vec<ToldStep>)>,
+    /// If the commands became initial settings: the scenario before.
+    pub(super) previous_settings: Option<Scenario>,
 }
 
 /// Why a command was not carried out.
@@ -157,7 +157,7 @@ impl Session {
             previous_settings: None,
         };
         if let Some(settings) = initial_settings {
-            self.restart_with_settings(settings, &mut given)?;
+            self.restart_with_settings(&settings, &mut given)?;
         } else if given.extended_branch {
             given.removed = self.extend_branch(now, &given.commands)?;
         } else {
@@ -185,7 +185,7 @@ impl Session {
     /// Checks that the scenario stays valid with this many more commands, because the page stores it in links.
     pub(super) fn check_room(&self, count: usize, lines: &str) -> Result<(), CommandError> {
         let mut scenario = self.scenario().clone();
-        scenario.steps.clear(); // the command continues their timed form
+        scenario.clear_steps(); // the command continues their timed form
         if scenario.script.len() + count > limits::COMMANDS
             || scenario.to_string().len() + lines.len() + 30 * count > limits::TEXT
         {
@@ -240,7 +240,7 @@ impl Session {
         self.at = given.at;
         if given.extended_branch {
             match given.previous_settings.clone() {
-                Some(settings) => self.restart_without_settings(&given, settings)?,
+                Some(previous) => self.restart_without_settings(&given, previous)?,
                 None => self.start_branch_without(&given),
             }
         }

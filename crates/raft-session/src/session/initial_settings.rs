@@ -6,9 +6,8 @@ use super::captions::{is_unconditional, replace_captions, restore_captions};
 use super::commands::{CommandError, MAX_BRANCHES, UserCommand, text};
 use super::history::History;
 use crate::resolve_steps;
-use raft_scenario::{Command, LEADER, Scenario, Setting, StepAction, ToldStep};
+use raft_scenario::{Command, LEADER, Scenario, Setting, StepAction};
 use raft_trace::{Endpoint, WorldTime};
-use std::mem::replace;
 
 const START: WorldTime = WorldTime(0);
 
@@ -47,13 +46,14 @@ impl Session {
     /// keeps only the script of time 0.
     pub(super) fn restart_with_settings(
         &mut self,
-        settings: Vec<Setting>,
+        settings: &[Setting],
         given: &mut UserCommand,
     ) -> Result<(), CommandError> {
         let mut scenario = self.scenario().clone();
         scenario.expects.clear(); // they belong to the run without these settings
-        given.previous_settings = Some((replace(&mut scenario.settings, settings), scenario.steps.clone()));
-        scenario.steps.retain(|step| {
+        given.previous_settings = Some(scenario.clone());
+        scenario.replace_settings(settings);
+        scenario.retain_steps(|step| {
             !matches!(step.action, StepAction::Expect(_))
                 && !step.action.command().is_some_and(is_unconditional)
         });
@@ -79,10 +79,11 @@ impl Session {
     pub(super) fn restart_without_settings(
         &mut self,
         given: &UserCommand,
-        previous: (Vec<Setting>, Vec<ToldStep>),
+        previous: Scenario,
     ) -> Result<(), CommandError> {
         let mut scenario = self.scenario().clone();
-        (scenario.settings, scenario.steps) = previous;
+        (scenario.settings, scenario.steps, scenario.cases) =
+            (previous.settings, previous.steps, previous.cases);
         restore_captions(&mut scenario.script, &given.removed);
         self.restart(scenario, given, true)?;
         self.rebase_commands(given.given_on);

@@ -99,7 +99,7 @@ impl Player {
             own_op: None,
             told_win: None,
             work: 0,
-            text_length: scenario.to_string().len(),
+            text_length: scenario.clone().without_other_cases().to_string().len(),
             scenario,
         };
         player.run.step();
@@ -216,7 +216,8 @@ impl Player {
 
     pub(super) fn count_work(&mut self, events: usize) -> Played<()> {
         self.work += events.max(1) as u64;
-        if self.work > MAX_WORK {
+        // Each case gets an equal share, so that its result does not depend on what the others do.
+        if self.work * self.scenario.case_count() as u64 > MAX_WORK {
             return Err(Report::limit(StepLimit::Events));
         }
         Ok(())

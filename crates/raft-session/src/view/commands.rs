@@ -30,6 +30,12 @@ pub const MALFORMED: &str = "This value is not valid here.";
 
 /// A scenario after the page's `ScenarioChanges`. `engine` runs a new program.
 pub fn edited(mut scenario: Scenario, changes: &impl Object, engine: MakeEngine) -> Result<Scenario, String> {
+    if let Some(case) = changes.count("case") {
+        scenario = scenario.with_case(case as usize);
+    }
+    if changes.has("cases") {
+        scenario = scenario.without_other_cases();
+    }
     if let Some(seed) = changes.text("seed") {
         let refusal = |_| "A seed is a whole number from 0 to 18446744073709551615.";
         scenario.seed = seed.parse().map_err(refusal)?;
@@ -51,16 +57,22 @@ pub fn edited(mut scenario: Scenario, changes: &impl Object, engine: MakeEngine)
 fn edit(scenario: &mut Scenario, changes: &impl Object, engine: MakeEngine) -> Option<()> {
     if changes.has("script") {
         scenario.script = changes.get("script").list(&|one| timed(one, scenario))?;
-        scenario.steps.clear();
+        scenario.clear_steps();
     }
     if changes.has("settings") {
-        scenario.settings = changes.get("settings").list(&setting)?;
+        scenario.replace_settings(&changes.get("settings").list(&setting)?);
     }
     if changes.has("expects") {
         scenario.expects.clear();
-        scenario
-            .steps
-            .retain(|step| !matches!(step.action, StepAction::Expect(_)));
+        scenario.retain_steps(|step| !matches!(step.action, StepAction::Expect(_)));
+    }
+    if changes.has("captions") {
+        scenario.retain_steps(|step| {
+            !matches!(
+                step.action.command(),
+                Some(Command::Say(_, None, _) | Command::Annotate(..))
+            )
+        });
     }
     if changes.has("experiment") {
         scenario.experiment = None;
@@ -77,7 +89,9 @@ fn edit(scenario: &mut Scenario, changes: &impl Object, engine: MakeEngine) -> O
         scenario.title = title;
     }
     scenario.servers = changes.count("servers").unwrap_or(scenario.servers);
-    scenario.clients = changes.count("clients").unwrap_or(scenario.clients);
+    if let Some(count) = changes.count("clients") {
+        scenario.replace_clients(count);
+    }
     if let Some(name) = changes.text("protocol") {
         scenario.change_protocol(protocol_named(&name)?);
     }

@@ -35,7 +35,7 @@ pub(super) struct StatementFrame {
     /// A `setting` applies from the start, and a `command` has a time. Among steps, `expect` is a step too.
     #[cfg_attr(
         test,
-        ts(type = "'header' | 'setting' | 'command' | 'step' | 'expectation' | 'unknown'")
+        ts(type = "'header' | 'setting' | 'command' | 'step' | 'case' | 'expectation' | 'unknown'")
     )]
     kind: &'static str,
     /// Its main word in the canonical spelling: `crash` for `@1s Crash S1`. Empty if it has none.
@@ -48,8 +48,10 @@ pub(super) struct StatementFrame {
     at_us: Option<u64>,
     /// Its positions in the scenario's `script`, if it has a time.
     commands: Vec<usize>,
-    /// Its position in the scenario's `steps`.
+    /// Its position in the scenario's `steps`, if the scenario plays its case.
     step: Option<usize>,
+    /// The position of the case that it begins or belongs to. `null` above the first one.
+    case: Option<usize>,
     words: Vec<WordFrame>,
     /// The position of the first word after the time or `try`.
     body: usize,
@@ -107,6 +109,7 @@ fn statement(statement: &Statement) -> StatementFrame {
             StatementKind::Setting => "setting",
             StatementKind::Command => "command",
             StatementKind::Step => "step",
+            StatementKind::Case => "case",
             StatementKind::Expectation => "expectation",
             StatementKind::Unknown => "unknown",
         },
@@ -116,6 +119,7 @@ fn statement(statement: &Statement) -> StatementFrame {
         at_us: statement.at.map(|at| at.0),
         commands: statement.commands.clone(),
         step: statement.step,
+        case: statement.case,
         words: words.collect(),
         body: statement.body,
     }

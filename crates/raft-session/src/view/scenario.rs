@@ -41,6 +41,8 @@ pub struct ScenarioFrame {
     script: Vec<TimedCommand>,
     /// Empty if the text has times. Otherwise `script` is what these steps were resolved into.
     steps: Vec<ToldStepFrame>,
+    /// `null` without `case` lines. Otherwise the other fields are those of the shown case.
+    cases: Option<CasesFrame>,
     /// The first violation that the author expects.
     expected_violation: Option<Property>,
     /// When `raft run` stops: at the command `end`, or else 5 s after the last command or expectation.
@@ -59,6 +61,11 @@ impl From<&Scenario> for ScenarioFrame {
             servers: scenario.servers,
             names: scenario.names.clone(),
             steps: scenario.steps.iter().map(step_frame).collect(),
+            cases: scenario.cases.as_ref().map(|cases| CasesFrame {
+                labels: cases.labels().to_vec(),
+                shown: cases.shown(),
+                shared_steps: cases.shared_steps(),
+            }),
             voters: scenario.voters,
             clients: scenario.clients,
             seed: scenario.seed.to_string(),
@@ -79,6 +86,18 @@ impl From<&Scenario> for ScenarioFrame {
             end_us: scenario.ends_at().0,
         }
     }
+}
+
+/// The cases of a text.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(TS), ts(rename = "CaseList"))]
+pub struct CasesFrame {
+    labels: Vec<String>,
+    /// The position of the case that the scenario plays.
+    shown: usize,
+    /// How many steps stand before the first case.
+    shared_steps: usize,
 }
 
 /// A region with its servers and clients.

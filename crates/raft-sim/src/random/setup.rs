@@ -86,6 +86,7 @@ pub(super) fn initial_scenario(
     let scenario = Scenario {
         names: Vec::new(),
         steps: Vec::new(),
+        cases: None,
         title: format!("Random world {seed}"),
         protocol: Protocol::Raft,
         program: None,

@@ -1,0 +1,15 @@
+// The cases of a text. Such a text plays one of them and keeps all, so whatever opens it again gets the same run.
+
+// The script of `raft picture` replaces the engine by this spelling of its path (vite.config.ts).
+import { editScenario, parseScenario } from '../engine/engine.ts';
+
+/** The canonical text with all cases, playing the one at this position. */
+export const withCase = (text: string, position: number): string => editScenario(text, { case: position });
+
+/** {@link withCase} for each case. Empty for a text without cases. */
+export const caseTexts = (text: string): string[] =>
+  parseScenario(text).cases?.labels.map((_, position) => withCase(text, position)) ?? [];
+
+/** One case as an ordinary scenario: the shared lines, followed by its own. */
+export const caseAlone = (text: string, position: number): string =>
+  editScenario(text, { case: position, cases: null });
