@@ -1,5 +1,6 @@
 //! `raft check`
 
+use crate::cases;
 use crate::input::{self, Named};
 use crate::library;
 use crate::out::outln;
@@ -21,7 +22,7 @@ pub(crate) struct Arguments {
 }
 
 const AFTER_HELP: &str = "\
-Directories are searched recursively.
+Directories are searched recursively. Each case of a scenario is checked on its own.
 Prints a sentence for each expectation that does not hold, and then exits with status 1.
 A run stops after 20,000,000 events, and expectations about later times then fail.
 
@@ -30,7 +31,11 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let (mut passed, mut failed) = (0, 0);
-    let scenarios = arguments.files.with_all_subfolders()?.read()?;
+    let scenarios = arguments.files.with_all_subfolders()?.read_with_cases()?;
+    for named in &scenarios {
+        cases::warn_of_unchecked_expectations(named)?;
+    }
+    let scenarios = cases::runs_of(scenarios)?;
     let mut library = arguments.program.start()?;
     for named in &scenarios {
         let refutations = match &mut library {

@@ -36,7 +36,7 @@ Example:
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if arguments.steps {
-        return print_steps(&arguments.files.read_one()?);
+        return print_steps(&input::only(arguments.files.read_with_cases()?)?);
     }
     let (mut differ, mut failed) = (false, false);
     for source in &arguments.files.sources()? {

@@ -22,6 +22,7 @@ pub(crate) struct Files {
 }
 
 /// A scenario with the name of its source.
+#[derive(Clone)]
 pub(crate) struct Named {
     pub(crate) name: String,
     pub(crate) scenario: Scenario,
@@ -38,6 +39,46 @@ pub(crate) struct Named {
 }
 
 impl Named {
+    /// One for each case, which its name includes.
+    pub(crate) fn into_cases(self) -> Vec<Named> {
+        let Some(cases) = &self.scenario.cases else {
+            return vec![self];
+        };
+        let mut all = Vec::new();
+        for (position, label) in cases.labels().iter().enumerate() {
+            let mut case = self.clone();
+            case.name = format!("{}, case \"{label}\"", self.name);
+            if position != cases.shown() {
+                case.scenario = case.scenario.with_case(position);
+                raft_lab::resolve_steps(&mut case.scenario);
+                case.expected_fingerprint = None; // a link has that of the shown case
+            }
+            all.push(case);
+        }
+        all
+    }
+
+    /// The first line of a report.
+    pub(crate) fn heading(&self) -> String {
+        match (self.scenario.title.as_str(), self.scenario.case_label()) {
+            ("", _) => self.name.clone(),
+            (title, None) => title.to_owned(),
+            (title, Some(label)) => format!("{title}, case \"{label}\""),
+        }
+    }
+
+    /// Fails if it has several cases.
+    fn into_single_run(mut self) -> Result<Named, String> {
+        let (name, count) = (&self.name, self.scenario.case_count());
+        if count > 1 {
+            return Err(format!(
+                "{name}: this command needs a single run, but this scenario has {count} cases: keep only one of them"
+            ));
+        }
+        self.scenario = self.scenario.without_other_cases();
+        Ok(self)
+    }
+
     /// Prints the warnings that need a run. Reading the text has printed the others.
     pub(crate) fn warn_of_doubtful_commands(&self) {
         mistakes::warn_of(
@@ -72,12 +113,18 @@ impl Files {
 
     /// Reads every named scenario. A folder stands for its `.raft` files in alphabetical order; if it has none, for those of its
     /// subfolders. Prints the warnings that need no run.
-    pub(crate) fn read(&self) -> Result<Vec<Named>, String> {
+    pub(crate) fn read_with_cases(&self) -> Result<Vec<Named>, String> {
         let all = self.read_without_warnings()?;
         for named in &all {
             mistakes::warn_of(&named.name, &named.outline.warnings);
         }
         Ok(all)
+    }
+
+    /// The same for a command that needs a single run of each scenario.
+    pub(crate) fn read(&self) -> Result<Vec<Named>, String> {
+        let all = self.read_with_cases()?.into_iter();
+        all.map(Named::into_single_run).collect()
     }
 
     pub(crate) fn read_without_warnings(&self) -> Result<Vec<Named>, String> {

@@ -5,6 +5,7 @@
 #![forbid(unsafe_code)]
 
 mod bench;
+mod cases;
 mod check;
 mod completions;
 mod determinism;

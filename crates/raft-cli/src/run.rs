@@ -5,6 +5,7 @@ mod history;
 mod report;
 mod steps;
 
+use crate::cases;
 use crate::input::{self, Named, time};
 use crate::library;
 use crate::out::{out, outln};
@@ -27,7 +28,7 @@ use std::process::ExitCode;
 pub(crate) struct Arguments {
     #[command(flatten)]
     files: input::Files,
-    /// Print one JSON object per scenario instead of text
+    /// Print one JSON object per scenario or case instead of text
     #[arg(long)]
     json: bool,
     /// Write every event to FILE as JSON Lines (one scenario only)
@@ -65,7 +66,7 @@ Example:
   raft run --ladder --from 780ms --to 1s scenarios/leader-crash.raft";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
-    let scenarios = arguments.files.read()?;
+    let scenarios = cases::runs_of(arguments.files.read_with_cases()?)?;
     if let Some(library) = arguments.program.start()? {
         if !arguments.messages && (arguments.from > WorldTime(0) || arguments.to.is_some()) {
             return Err("with --program, --from and --to need --messages".into());
@@ -77,6 +78,11 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     for (file, flag) in [(&arguments.trace, "--trace"), (&arguments.history, "--history")] {
         let Some(file) = file else { continue };
         output::protect_scenarios(flag, file, arguments.files.names())?;
+        if scenarios.iter().any(|named| named.scenario.case_count() > 1) {
+            return Err(format!(
+                "{flag} needs a single run, but this scenario has several cases: keep only one of them"
+            ));
+        }
         if scenarios.len() != 1 {
             let found = scenarios.len();
             return Err(format!("{flag} takes exactly one scenario, found {found}"));

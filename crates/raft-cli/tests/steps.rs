@@ -99,3 +99,77 @@ fn a_picture_of_steps_shows_the_last_result_and_the_notes() {
             .contains("crashes.")
     );
 }
+
+const CASES: &str = r#"servers A B C; leader A; put x=1 to B; crash A
+case "Raft"; elect C; expect leader C
+case "No check"; off up-to-date-vote; elect C; expect leader C"#;
+
+#[test]
+fn run_and_check_play_every_case_even_after_one_stops() {
+    let (status, text) = raft(&["check", CASES]);
+    assert_eq!(status, 1);
+    assert!(
+        text.contains("✗ the command line, case \"Raft\": 0 of 2 hold"),
+        "{text}"
+    );
+    assert!(
+        text.contains("✓ the command line, case \"No check\": 1 of 1 hold"),
+        "{text}"
+    );
+
+    let (status, text) = raft(&["run", &format!("title Votes; {CASES}")]);
+    assert_eq!(status, 1);
+    let headings: Vec<&str> = text.lines().filter(|line| line.starts_with("Votes")).collect();
+    assert_eq!(headings, ["Votes, case \"Raft\"", "Votes, case \"No check\""]);
+
+    let (_, json) = raft(&["run", "--json", CASES]);
+    let reports: Vec<Value> = json
+        .lines()
+        .map(|line| serde_json::from_str(line).unwrap())
+        .collect();
+    assert_eq!(
+        reports.iter().map(|one| &one["case"]).collect::<Vec<_>>(),
+        ["Raft", "No check"]
+    );
+    assert_eq!(reports[0]["fingerprint"], report(STOPS)["fingerprint"]);
+    assert_eq!(report(STOPS).get("case"), None);
+}
+
+#[test]
+fn no_command_drops_a_case() {
+    for command in [
+        &["hunt"][..],
+        &["shrink"],
+        &["sweep"],
+        &["reads"],
+        &["run", "--trace", "-"],
+    ] {
+        let (status, text) = raft(&[command, &[CASES]].concat());
+        assert_eq!(status, 2, "{command:?}");
+        assert!(text.contains("needs a single run"), "{text}");
+    }
+    assert_eq!(raft(&["format", CASES]).1.trim_end(), CASES);
+    assert_eq!(raft(&["format", "--steps", CASES]).1.trim_end(), CASES);
+}
+
+#[test]
+fn the_field_cases_is_not_checked_and_does_not_go_with_case() {
+    let field = "raft 1\n#| cases: Up: heal\n#| cases: Down: crash S1; expect leader S2\n";
+    let (status, text) = raft(&["check", &format!("{field}leader S1")]);
+    assert_eq!(status, 0);
+    assert!(
+        text.contains("line 3: warning: An `expect` in `#| cases:` is not checked."),
+        "{text}"
+    );
+    let without = field.replace("; expect leader S2", "");
+    assert!(
+        !raft(&["check", &format!("{without}leader S1; expect leader S1")])
+            .1
+            .contains("warning")
+    );
+    for command in ["run", "check"] {
+        let (status, text) = raft(&[command, &format!("{without}{CASES}")]);
+        assert_eq!(status, 2);
+        assert!(text.contains("line 3: a text cannot have both"), "{text}");
+    }
+}

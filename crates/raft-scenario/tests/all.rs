@@ -1,6 +1,7 @@
 //! The tests of the scenario language.
 
 mod begin;
+mod cases;
 mod clusters;
 mod commands;
 mod corrections;

@@ -95,6 +95,12 @@ impl Figure {
         ask_script("readFigure", &json!({ "text": text, "notes": notes }))
     }
 
+    /// The last line that sets a field, and the field's whole value.
+    pub(crate) fn line_and_value(&self, name: &str) -> Option<(u32, &str)> {
+        let field = self.fields.iter().find(|field| field.name == name)?;
+        Some((field.line, &field.value))
+    }
+
     /// Reads a code block. `None` if it says `#| figure: false`.
     pub(crate) fn of_block(text: &str) -> Result<Option<Figure>, String> {
         let figure = if text.len() <= limits::TEXT {

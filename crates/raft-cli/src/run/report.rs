@@ -19,12 +19,7 @@ use std::fmt::Write;
 /// Describes the servers, the figures, what went wrong and what helps, the violations, the linearizability of the clients' operations and the fingerprint.
 pub(crate) fn text(named: &Named, run: &Run, figures: &Figures, diagnosed: Option<&Diagnosed>) -> String {
     let mut out = String::new();
-    let title = if named.scenario.title.is_empty() {
-        &named.name
-    } else {
-        &named.scenario.title
-    };
-    let _ = writeln!(out, "{title}");
+    let _ = writeln!(out, "{}", named.heading());
     out.push_str(&steps::text(&named.scenario));
     let _ = writeln!(
         out,
@@ -223,6 +218,8 @@ fn link_warning(named: &Named, run: &Run) -> Option<String> {
 #[derive(Serialize)]
 struct Report<'a> {
     title: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    case: Option<&'a str>,
     fingerprint: String,
     events: u64,
     messages: u64,
@@ -318,6 +315,7 @@ pub(crate) fn json(
     let diagnosis = diagnosed.map(|diagnosed| &diagnosed.diagnosis);
     let report = Report {
         title: &scenario.title,
+        case: scenario.case_label(),
         fingerprint: run.fingerprint().to_string(),
         events: run.events(),
         messages: run.messages(),

@@ -1,6 +1,7 @@
 //! Scenarios that are told in steps.
 
 mod asides;
+mod cases;
 mod changes;
 mod model;
 mod random;
