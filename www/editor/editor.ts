@@ -7,6 +7,8 @@
 import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
 import { Annotation, EditorState, type Extension, type StateEffect, Transaction } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { scenariosOf } from '../engine/cases.ts';
+import { caseAtLine } from '../engine/outline.ts';
 import { finishInSlices } from '../export/time-slices.ts';
 import type { LineWarning } from '../generated/engine.ts';
 import { warningsOf } from '../state/figure/warnings.ts';
@@ -95,8 +97,10 @@ class EditorSession {
       view.dispatch({ effects: [markErrors(view.state, errors), ...showLineResults(doc, results, true)] });
       return;
     }
+    const cases = scenario.cases ? scenariosOf(text) : [scenario];
+    const ofSteps = cases.flatMap((one) => [...stepResults(outline, one, 'full')]);
     const show = (warnings: readonly LineWarning[]) => {
-      const results = new Map([...stepResults(outline, scenario, 'full'), ...errorResults(text, [])]);
+      const results = new Map([...ofSteps, ...errorResults(text, [])]);
       addWarnings(results, warnings);
       view.dispatch({ effects: [markErrors(view.state, []), ...showLineResults(doc, results, false)] });
     };
@@ -161,11 +165,15 @@ class EditorSession {
 
   /** Runs the typed text at once and moves the playhead to the time of the cursor's line. If that is the start, the run starts again. */
   #playTo({ state: { doc, selection } }: EditorView): boolean {
-    const { draft, scenario, dispatch } = this.#model as EditorModel;
+    const { draft, scenario: shown, dispatch } = this.#model as EditorModel;
     const { number } = doc.lineAt(selection.main.head);
+    const position = caseAtLine(outlineOfDoc(doc), number);
+    const isOtherCase = draft === null && position !== null && position !== shown.cases?.shown;
+    const scenario = (isOtherCase && scenariosOf(doc.toString())[position]) || shown;
     const step = stepsByLine(outlineOfDoc(doc), scenario).get(number)?.at(-1);
     const [text, atUs] = [doc.toString(), step ? (step.result?.toUs ?? scenario.endUs) : timeAt(doc, number)];
-    if (atUs === 0 || draft !== null) dispatch({ type: 'scenarioApplied', text, typed: atUs > 0 });
+    if (isOtherCase) dispatch({ type: 'caseChosen', position });
+    else if (atUs === 0 || draft !== null) dispatch({ type: 'scenarioApplied', text, typed: atUs > 0 });
     if (atUs > 0) dispatch({ type: 'scrubbed', atUs });
     return true;
   }

@@ -58,7 +58,7 @@ const isLimited = ([first = '']: readonly string[]): boolean => /^(number|text)$
  * `(a|b)` is a choice, `[a]` is optional, and `a+` repeats.
  */
 const GRAMMAR: Readonly<Record<string, string>> = {
-  line: 'raft 1 | <header> | <experiment> | set <setting> | (off|on) <rule> | AT <command> | expect <expected> [at TIME] | [try] <step>',
+  line: 'raft 1 | <header> | <experiment> | set <setting> | (off|on) <rule> | AT <command> | expect <expected> [at TIME] | [try] <step> | case QUOTED [shown]',
   step: `(elect|leader) SERVER [(by <participants> | <until>)+] | (timeout SERVER+ | continue | <sending>) [<clause>+]
     | replicate [(<clause> | via SERVER | through NUMBER)+] | [CLIENT] retry [(<clause> | via SERVER | within TIME)+]
     | [CLIENT] <operation> [(<clause> | via SERVER | within TIME | <words>)+]
@@ -196,6 +196,13 @@ addHelp(
   'Ends “hold all” and “drop all”, and delivers the held messages in order.',
 );
 addHelp('', 'raft', '1', 'The format and its version. This line comes first, and may be left out.');
+addHelp(
+  '',
+  'case',
+  '"Raft"',
+  'Begins one of up to five endings. Each continues the lines above the first case.',
+);
+addHelp('"', 'shown', '', 'The stage plays this case, instead of the first one.');
 addHelp('', 'set', 'loss 10%', 'Changes a setting from the start.');
 addHelp('', 'off', 'own-term-commit', 'Switches a rule of the protocol off from the start.');
 addHelp('', 'on', 'own-term-commit', 'Switches a rule of the protocol on. Every rule is on by default.');
@@ -448,9 +455,10 @@ function contextFilter(
   }
   const hasTimes = earlier.some(({ kind }) => kind === 'command');
   const hasCommands = hasTimes || earlier.some(({ kind }) => kind === 'expectation');
-  const hasSteps = !hasTimes && earlier.some(({ kind }) => kind === 'step');
+  const hasSteps = !hasTimes && earlier.some(({ kind }) => kind === 'step' || kind === 'case');
   return (label) => {
     if (label === 'raft') return earlier.length === 0;
+    if (label === 'case') return !hasTimes && protocol === 'raft';
     if (beginsStep(label)) return !hasTimes && protocol === 'raft' && !/^(cancel|failover)$/.test(label);
     if (hasSteps) return /^(set|off|on|expect|voters|servers|clients)$/.test(label);
     if (label.startsWith('@') || label === 'expect') return true;

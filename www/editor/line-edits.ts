@@ -1,6 +1,14 @@
 // The edits with which clicks change a text on the page *Editor*. All other lines stay exactly as they are.
 
-import { bodyOf, isInHeader, outlineOf, partOf, statementsOf, type TextRange } from '../engine/outline.ts';
+import {
+  bodyOf,
+  caseAtLine,
+  isInHeader,
+  outlineOf,
+  partOf,
+  statementsOf,
+  type TextRange,
+} from '../engine/outline.ts';
 import type { Statement } from '../generated/engine.ts';
 import { DEFAULTS } from '../generated/settings.ts';
 import { isFieldLine } from './field-lines.ts';
@@ -24,7 +32,9 @@ function lastHeaderLine(text: string): number {
 
 /** The line that a new step follows: the cursor's, unless that is within the header or after the end. */
 export function lineBeforeStep(text: string, cursorLine: number): number {
-  const end = outlineOf(text).statements.find(isEnd);
+  const outline = outlineOf(text);
+  const own = caseAtLine(outline, cursorLine);
+  const end = outline.statements.find((one) => isEnd(one) && (one.case === null || one.case === own));
   // The empty line at the end of a text stays there.
   const last = end ? end.line - 1 : text.replace(/\n$/, '').split('\n').length;
   return Math.max(lastHeaderLine(text), Math.min(cursorLine, last));
@@ -40,7 +50,7 @@ export function lineBeforeCommand(text: string, cursorLine: number, atUs: number
 }
 
 const statementAbout = (text: string, subject: string): Statement | undefined =>
-  outlineOf(text).statements.findLast((one) => one.subject === subject);
+  outlineOf(text).statements.findLast((one) => one.subject === subject && one.case === null);
 
 /** Changes the size of the cluster. If the servers have names, new ones get free letters. */
 export function withServerCount(text: string, count: number): string {

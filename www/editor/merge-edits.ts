@@ -125,7 +125,7 @@ interface Place extends WrittenStatement {
 function inEffect(statements: readonly WrittenStatement[]): Place[] {
   const places = new Map<string | number, Place>();
   for (const [n, statement] of statements.entries()) {
-    const key = statement.subject ?? n;
+    const key = statement.subject === null ? n : `${statement.case} ${statement.subject}`;
     const earlier = places.get(key);
     places.delete(key); // so that the later statement determines the order
     places.set(key, { ...statement, overrides: earlier ? [...earlier.overrides, earlier] : [] });
@@ -157,8 +157,11 @@ function locateLines(
 const groupOf = ({ kind, keyword }: Statement): string => (kind === 'header' ? keyword : kind);
 
 /** Whether a new line takes the place of an old one, because it sets the same thing. */
-const replaces = (line: Statement, old: Statement): boolean =>
-  old.keyword === 'vary' ? line.keyword === 'vary' : old.subject !== null && line.subject === old.subject;
+function replaces(line: Statement, old: Statement): boolean {
+  if (line.case !== old.case) return false;
+  if (old.keyword === 'vary' || old.keyword === 'case') return line.keyword === old.keyword;
+  return old.subject !== null && line.subject === old.subject;
+}
 
 /** The statements that follow this one in its line. */
 const followersOf = (text: string, { line, from }: Statement): Statement[] =>

@@ -1,15 +1,16 @@
 // The results of steps, as the workbench and the page *Editor* show them at the ends of their lines.
 
 import { withNames } from '../diagrams/appearance.ts';
+import { playedStatements } from '../engine/outline.ts';
 import { serverNames } from '../engine/scenario.ts';
 import type { Outline, Scenario, StepResultFrame, ToldStepFrame } from '../generated/engine.ts';
 import type { LineResult } from './line-results.ts';
 
 /** The steps of a valid text by their line numbers. */
-export function stepsByLine({ statements }: Outline, { steps }: Scenario): Map<number, ToldStepFrame[]> {
+export function stepsByLine(outline: Outline, scenario: Scenario): Map<number, ToldStepFrame[]> {
   const lines = new Map<number, ToldStepFrame[]>();
-  for (const { line, step } of statements) {
-    const told = step === null ? undefined : steps[step];
+  for (const { line, step } of playedStatements(outline, scenario)) {
+    const told = step === null ? undefined : scenario.steps[step];
     if (told) lines.set(line, [...(lines.get(line) ?? []), told]);
   }
   return lines;

@@ -2,6 +2,7 @@
 
 // The script of `raft picture` replaces the engine by this spelling of its path (vite.config.ts).
 import { editScenario, parseScenario } from '../engine/engine.ts';
+import type { Scenario } from '../generated/engine.ts';
 
 /** The canonical text with all cases, playing the one at this position. */
 export const withCase = (text: string, position: number): string => editScenario(text, { case: position });
@@ -9,6 +10,12 @@ export const withCase = (text: string, position: number): string => editScenario
 /** {@link withCase} for each case. Empty for a text without cases. */
 export const caseTexts = (text: string): string[] =>
   parseScenario(text).cases?.labels.map((_, position) => withCase(text, position)) ?? [];
+
+/** The scenario of each case, or the only one of a text without cases. */
+export function scenariosOf(text: string): Scenario[] {
+  const scenario = parseScenario(text);
+  return scenario.cases?.labels.map((_, position) => parseScenario(withCase(text, position))) ?? [scenario];
+}
 
 /** One case as an ordinary scenario: the shared lines, followed by its own. */
 export const caseAlone = (text: string, position: number): string =>

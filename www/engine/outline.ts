@@ -2,7 +2,7 @@
 
 // The script of `raft picture` replaces the engine by this spelling of its path (vite.config.ts).
 import { readOutline } from '../engine/engine.ts';
-import type { Outline, Statement } from '../generated/engine.ts';
+import type { Outline, Scenario, Statement } from '../generated/engine.ts';
 
 /** A part of a text, in UTF-16 units. */
 export interface TextRange {
@@ -41,3 +41,11 @@ export const bodyOf = ({ words, body, to }: Statement): TextRange => ({ from: wo
 
 /** Whether a statement applies from the start. */
 export const isInHeader = ({ kind }: Statement): boolean => kind === 'header' || kind === 'setting';
+
+/** The statements of a text without those of the cases that its scenario does not play. */
+export const playedStatements = ({ statements }: Outline, { cases }: Scenario): Statement[] =>
+  statements.filter((one) => one.case === null || one.case === cases?.shown);
+
+/** The position of the case that a line belongs to; `null` above the first one. */
+export const caseAtLine = ({ statements }: Outline, line: number): number | null =>
+  statements.findLast((one) => one.line <= line)?.case ?? null;

@@ -17,6 +17,7 @@ import type { ViewModel } from '../state/view-model.ts';
 import { allViews, diagrams, dock, scenarioPage, viewContent } from './arrangement.ts';
 import { bottomBar, mainControls } from './bottom-bar.ts';
 import { type PageProps, renderIfChanged } from './card.ts';
+import { casesLine } from './case-switch.ts';
 import { clusterContent } from './cluster-card.ts';
 import { levels } from './events.ts';
 import { branchButton, checkResults, clock, editButton, helpButton, viewList } from './header.ts';
@@ -63,7 +64,7 @@ export function workbench(
   const hasCaptionInTitle = hasToolbar && layout === 'wide';
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
     ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${hasPlayback ? footer(parts) : nothing}
-    ${rulesOffLine(parts)}${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
+    ${casesLine(parts)}${rulesOffLine(parts)}${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
     ${openDialog(parts)}
   </div>`;

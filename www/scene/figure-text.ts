@@ -27,6 +27,9 @@ export interface FigureText {
 /** Fields with one item on each line. For any other field, the last line wins. */
 export const LIST_FIELDS: readonly string[] = ['buttons', 'cases'];
 
+const CASE_LINE = /^(?:[^#"'“「\n]*;)?[ \t]*case[ \t]*["'“「]/im;
+const BOTH_CASES = 'A text cannot have both “case” lines and “#| cases:”. Write each of these as a “case”.';
+
 export function readFigureText(text: string): FigureText {
   const fields = new Map<string, string>();
   const errors: FieldLineError[] = [];
@@ -40,6 +43,9 @@ export function readFigureText(text: string): FigureText {
     const hint = meant && entry.field && entry.hasColon ? ` Did you mean “${meant}”?` : '';
     errors.push({ line: entry.line, message: message + hint, ...(meant && { meant }) });
   }
+  const cases = entries.find(({ name }) => name === 'cases');
+  if (cases && fields.has('cases') && CASE_LINE.test(text))
+    errors.push({ line: cases.line, message: BOTH_CASES });
   if (FLAG.read(fields.get('figure') ?? '') === false)
     return { fields: new Map(), errors: [], isFigure: false };
   return { fields, errors, isFigure: errors.length > 0 || entries.some(({ field }) => field) };

@@ -39,6 +39,8 @@ export type Action =
   /** Runs the same scenario with another start, for example another protocol. */
   | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
   | { readonly type: 'freshSeedRequested' }
+  /** Plays another case of the scenario. */
+  | { readonly type: 'caseChosen'; readonly position: number }
   /** Gives commands. With `replacesLast`, the last ones are undone first. With `plays`, the run shows what follows. */
   | {
       readonly type: 'commandGiven';

@@ -35,11 +35,19 @@ export class CardKeeper {
   readonly #root: HTMLElement;
   /** Renders at once, so that the focus can follow. */
   readonly #render: () => void;
+  readonly #notify: (text: string) => void;
   #open: OpenCard | null = null;
   /** Counts the requests for a card, because a later one overtakes one that still waits for its picture. */
   #requests = 0;
 
-  constructor(live: LiveText, composer: Composer, root: HTMLElement, render: () => void) {
+  constructor(
+    live: LiveText,
+    composer: Composer,
+    root: HTMLElement,
+    render: () => void,
+    notify: (text: string) => void,
+  ) {
+    this.#notify = notify;
     this.#live = live;
     this.#composer = composer;
     this.#root = root;
@@ -54,8 +62,9 @@ export class CardKeeper {
     };
   }
 
-  async nameClicked(id: string, box: DOMRect): Promise<void> {
+  async nameClicked(id: string, box: DOMRect, position?: number): Promise<void> {
     if (this.#composer.answerWith(id)) return;
+    await this.#live.showOneCase(position);
     const { preview } = this.#live;
     const isServer = preview.frame?.servers.some((server) => server.id === id);
     await this.#clicked(isServer && preview.hasOnePanel ? { type: 'server', id } : null, id, box);
@@ -137,7 +146,7 @@ export class CardKeeper {
   };
 
   view(): unknown {
-    const { preview, current, pane } = this.#live;
+    const { preview, current } = this.#live;
     const props = preview.propsWith(this.#dispatch);
     const open = this.#open;
     if (!open || !props || !current || !(open.selection || open.name)) return nothing;
@@ -151,10 +160,11 @@ export class CardKeeper {
       };
       return [label, run] as const;
     });
-    const insert = (offset: number, text: string) => {
-      pane.insertAt(offset, text);
-      if (matchMedia('(hover: hover)').matches) pane.focus();
-    };
-    return CARD.value.editorCard(props, { ...open, classes, reading: current, commands, insert });
+    const skipRule = (rule: string, atUs: number) =>
+      CARD.value?.skipRule(this.#live, rule, atUs, (text) => {
+        this.close(); // on a phone it would cover the notice
+        this.#notify(text);
+      });
+    return CARD.value.editorCard(props, { ...open, classes, commands, skipRule });
   }
 }

@@ -9,26 +9,26 @@ import { contentOf, titleAndBody } from '../../panels/cards/cards.ts';
 import { keepsFocus } from '../../panels/popup.ts';
 import type { Action } from '../../state/actions.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import type { Reading } from './reading.ts';
-import { checkedAtUs, offLine } from './what-if.ts';
+import { checkedAtUs } from './what-if.ts';
+
+export { skipRule } from './what-if.ts';
 
 export interface EditorCard {
   readonly selection: Selection | null;
   readonly name: string | null;
   readonly row: StepRow | null;
   readonly classes: string;
-  readonly reading: Reading;
   readonly commands: readonly (readonly [label: string, run: () => void])[];
-  insert(offset: number, text: string): void;
+  /** `atUs` is when the rule was checked. */
+  skipRule(rule: string, atUs: number): void;
 }
 
 export function editorCard(given: PageProps, card: EditorCard): TemplateResult {
-  const { selection, name, reading, commands } = card;
+  const { selection, name, commands } = card;
   const viewModel = withReasonOf(card.row, given.viewModel);
   const dispatch = (action: Action) => {
     if (action.type !== 'ruleSkipped') return given.dispatch(action);
-    const atUs = checkedAtUs(viewModel, action.fromUs);
-    card.insert(...offLine(reading, action.rule, atUs));
+    card.skipRule(action.rule, checkedAtUs(viewModel, action.fromUs));
   };
   const props = { ...given, viewModel, dispatch };
   const shownName = nameOf(viewModel.ui, name ?? '');

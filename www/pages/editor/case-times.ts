@@ -12,6 +12,7 @@ function endOfSameStep(from: Scenario, to: Scenario, atUs: number): number {
 /** The time in the text's own run that the playhead stands for. */
 export function timeInText({ form }: FigurePlan, scenario: Scenario, playheadUs: number): number {
   if (form.kind !== 'lockstep' || !form.cases[0]) return playheadUs;
+  if (scenario.cases) return form.lockstep.timeIn(scenario.cases.shown, playheadUs);
   return endOfSameStep(form.cases[0].scenario, scenario, form.lockstep.timeIn(0, playheadUs));
 }
 
@@ -19,6 +20,7 @@ export function timeInText({ form }: FigurePlan, scenario: Scenario, playheadUs:
 export function playheadAt({ form, stops }: FigurePlan, scenario: Scenario, atUs: number): number {
   if (form.kind !== 'lockstep' || !form.cases[0]) return atUs;
   const { lockstep } = form;
+  if (scenario.cases) return lockstep.playheadAt(scenario.cases.shown, atUs);
   const inCaseUs = endOfSameStep(scenario, form.cases[0].scenario, atUs);
   if (inCaseUs <= lockstep.timeIn(0, 0)) return 0;
   return stops.find((stop) => lockstep.timeIn(0, stop.atUs) >= inCaseUs)?.atUs ?? scenario.endUs;

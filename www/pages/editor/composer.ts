@@ -120,6 +120,7 @@ export class Composer {
     this.#opener = preview.shadowRoot?.activeElement ?? this.#root.querySelector(':focus');
     await Promise.allSettled([this.#writing]);
     await preview.pause();
+    await this.#live.showOneCase();
     return this.#live.settled();
   }
 

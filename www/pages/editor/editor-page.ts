@@ -6,6 +6,7 @@ import textStyle from '../../editor/editor.css?inline';
 import { engine } from '../../engine/engine.ts';
 import { whenIdle } from '../../engine/lazy.ts';
 import type { PageProps } from '../../panels/card.ts';
+import { caseSwitch } from '../../panels/case-switch.ts';
 import { copyText } from '../../panels/clipboard.ts';
 import { dialog } from '../../panels/dialog.ts';
 import { icons } from '../../panels/icons.ts';
@@ -64,7 +65,16 @@ class EditorPage extends Page {
     () => this.render(),
     () => this.#phoneBar.show('text'),
   );
-  readonly #cards = new CardKeeper(this.#live, this.#composer, this.root, () => this.render());
+  readonly #cards = new CardKeeper(
+    this.#live,
+    this.#composer,
+    this.root,
+    () => this.render(),
+    (text) => {
+      this.#notice = text;
+      this.render();
+    },
+  );
   readonly #keeper = new DraftKeeper(this.#live.pane);
   readonly #forms = new RunForms(this.requestRender);
   #arrivals = 0;
@@ -78,7 +88,7 @@ class EditorPage extends Page {
     super([...sheets, ...[textStyle, optionsStyle, style, narrowStyle, insideStyle].map(sheetOf)]);
     this.#live.preview.listener = {
       played: () => this.#live.followPlayhead(),
-      nameClicked: (id, box) => void this.#cards.nameClicked(id, box),
+      nameClicked: (id, box, position) => void this.#cards.nameClicked(id, box, position),
       entryClicked: (entry, box) => void this.#cards.entryClicked(entry, box),
       sentenceClicked: (text) => void this.#composer.sentenceClicked(text),
     };
@@ -334,6 +344,7 @@ class EditorPage extends Page {
       ${this.#cards.view()}
       ${this.#pictureTools()}${reading && this.#options?.view(reading)}${this.#outputTools()}
       <section class="picture-card" aria-label="Figure" tabindex="-1">
+        ${this.#caseSwitch()}
         <div class="preview-frame">${reading && preview}</div>
         ${caption && html`<p class="soft" dir="auto">${caption}</p>`}
         ${this.#isPresenting ? closeButton('Stop presenting', () => this.#present(false)) : nothing}
@@ -341,6 +352,16 @@ class EditorPage extends Page {
       </section>
       ${this.#composer.view()}
     </main>${shown && dialog(shown.title, shown.view(), shown.close, `for-${shown.title.toLowerCase()}`)}`;
+  }
+
+  #caseSwitch(): TemplateResult | typeof nothing {
+    const live = this.#live;
+    const cases = live.reading?.scenario.cases;
+    if (!cases || this.#isPresenting) return nothing;
+    const { labels, shown } = cases;
+    return caseSwitch([...labels, 'All cases'], live.showsAllCases ? labels.length : shown, (position) =>
+      position < labels.length ? live.goToCase(position) : live.goTo('fullest'),
+    );
   }
 
   /** It appears twice, because a phone shows either the text or the figure. */

@@ -1,5 +1,6 @@
 // A step that a click adds may fail, as a lost election does. That is part of the story, so it must not stop the run.
 
+import { withCase } from '../../engine/cases.ts';
 import { isRefusal, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { prepareInSlices } from '../../engine/prepare.ts';
@@ -14,11 +15,12 @@ export async function withTryIfFailing(text: string, after: number, step: string
 }
 
 async function stopsAt(text: string, line: number): Promise<boolean> {
-  const position = outlineOf(text).statements.find((one) => one.line === line)?.step ?? null;
-  if (position === null) return false;
+  const statement = outlineOf(text).statements.find((one) => one.line === line);
+  if (!statement || statement.step === null) return false;
   await prepareInSlices(text);
   try {
-    return parseScenario(text).steps[position]?.result?.stopsRun ?? false;
+    const run = statement.case === null ? text : withCase(text, statement.case);
+    return parseScenario(run).steps[statement.step]?.result?.stopsRun ?? false;
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return false; // the editor shows the error once the line is written

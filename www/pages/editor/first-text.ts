@@ -1,6 +1,7 @@
 // The text with which the editor opens: a figure with its reader's changes, or a run with its exact times, which run-forms.ts retells.
 
 import { diffLines } from '../../editor/diff.ts';
+import { withCase } from '../../engine/cases.ts';
 import { isRefusal, openSession, parseScenario } from '../../engine/engine.ts';
 import { hasSteps, identityOf, isWithoutEffect, startUsOf } from '../../engine/scenario.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
@@ -46,18 +47,19 @@ function runEntry(props: PageProps): Arrival {
 /** The author's text `own` with what the visitor has done. It keeps all fields of their `whole` text, even those below its last step. */
 function continuedEntry(props: PageProps, run: string, own: string, whole: string): Arrival {
   const scenario = parseScenario(run);
+  const authors = parseScenario(own);
   // A command would have replaced the steps by times.
-  if (hasSteps(scenario)) return { text: rewritten(own, run) };
+  if (hasSteps(scenario)) return { text: rewritten(own, withCase(run, authors.cases?.shown ?? 0)) };
   const survey = surveyRun(run, props.state.scene.atUs);
   const played = { run, untilUs: seenUntilUs(props, run, survey) };
-  const authors = parseScenario(own);
   if (!hasSteps(authors)) {
     const text = withCommandsOf(own, run, props.state.scene.atUs);
     const entry = { text, source: { form: 'times', played }, newLines: linesOnlyIn(text, own) } as const;
     return text === own ? entry : asDraft(entry);
   }
   const { fields } = readFigureText(whole);
-  const text = withFirstClip(withFields(rewritten(own, run), fields), startUsOf(authors));
+  const timed = authors.cases ? run : rewritten(own, run); // the comments may be about another case
+  const text = withFirstClip(withFields(timed, fields), startUsOf(authors));
   const continues = startOf(authors) === startOf(scenario);
   return {
     text,

@@ -17,7 +17,17 @@ import { isTimeless } from '../../state/figure/outline.ts';
 import { invalidField } from '../../state/problems.ts';
 import { playheadAt, timeInText } from './case-times.ts';
 import { FigurePreview } from './preview.ts';
-import { errorsOf, lineAtMoment, momentAfter, type Reading, readingOf, type TextErrors } from './reading.ts';
+import {
+  errorsOf,
+  lineAtMoment,
+  momentAfter,
+  type Reading,
+  readingAt,
+  readingOf,
+  readingOfCase,
+  singleRunText,
+  type TextErrors,
+} from './reading.ts';
 import { resultsOf } from './results.ts';
 import { type TextChange, TextPane } from './text-pane.ts';
 
@@ -47,7 +57,7 @@ export class LiveText {
   watcher: TextWatcher | null = null;
   readonly pane: TextPane;
   readonly preview = createPage('raft-figure-preview', FigurePreview);
-  /** That of the latest valid text. */
+  /** That of the latest valid text, for the case that the cursor was in last. */
   reading: Reading | null = null;
   /** The first error of the text that was read last. */
   error: { readonly line: number; readonly text: string } | null = null;
@@ -55,6 +65,8 @@ export class LiveText {
   #destination: Destination = 'fullest';
   /** Whether the destination is a moment within a step, to which a row or a card has led. */
   #isInside = false;
+  /** Readers get all cases. To work on a line, its author needs the cursor's case alone, at the moment of that line. */
+  #wantsAllCases = true;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #work = new AbortController();
   #running: Promise<void> = Promise.resolve();
@@ -87,10 +99,15 @@ export class LiveText {
     return this.reading?.text === this.#text ? this.reading : null;
   }
 
+  get showsAllCases(): boolean {
+    return this.#wantsAllCases && Boolean(this.reading?.scenario.cases);
+  }
+
   /** Shows a text that has just been put into the pane. */
   start(destination: Destination): void {
     this.#leave();
     this.#destination = destination;
+    this.#wantsAllCases = destination !== 'cursor';
     this.#runNow();
   }
 
@@ -118,15 +135,40 @@ export class LiveText {
   goTo(destination: Destination): void {
     this.#leave();
     this.#destination = destination;
-    if (this.current) void this.#show(this.current);
+    const isAtField = isFieldLine(this.pane.text.split('\n')[this.pane.line - 1] ?? '');
+    this.#wantsAllCases = destination !== 'cursor' || isAtField;
+    void this.#showCursorsCase();
     this.#changed();
+  }
+
+  /** Puts the cursor on the last line of a case. */
+  goToCase(position: number): void {
+    const last = outlineOf(this.pane.text).statements.findLast((one) => one.case === position);
+    if (last) this.pane.mark(last.line);
+    this.goTo('cursor');
+  }
+
+  /** Goes from all cases to one of them at the same moment, so that a click can add a step to it. */
+  async showOneCase(position: number | null = null): Promise<void> {
+    if (!this.showsAllCases || !this.current) return;
+    this.reading = readingOfCase(this.current, position);
+    this.followPlayhead();
+    this.#wantsAllCases = false;
+    await this.#showCursorsCase();
+  }
+
+  async #showCursorsCase(): Promise<void> {
+    if (!this.current) return;
+    this.reading = readingAt(this.current, this.pane.line);
+    await this.#show(this.reading);
   }
 
   /** Shows a moment of the text's own run. The cursor stays. */
   async lookInside(atUs: number): Promise<void> {
     this.#destination = atUs;
     this.#isInside = true;
-    if (this.current) await this.#show(this.current);
+    this.#wantsAllCases = false;
+    await this.#showCursorsCase();
   }
 
   /** Brings back the cases or the storyboard that {@link lookInside} has left out. */
@@ -181,7 +223,7 @@ export class LiveText {
       else this.#timer = setTimeout(() => this.#runNow(), errorPauseMs);
       return;
     }
-    const reading = readingOf(text);
+    const reading = readingAt(readingOf(text, this.reading?.scenario.cases?.shown), this.pane.line);
     this.reading = reading;
     this.error = null;
     this.#changed();
@@ -215,9 +257,11 @@ export class LiveText {
     // Readers never see the set-up, or what is outside the clip, but its author must.
     const { fromUs, toUs } = scene.clip ?? { fromUs: startUsOf(scenario), toUs: Infinity };
     const overrides = new Map<string, string>();
-    if (atUs !== null && (atUs < fromUs || atUs > toUs) && !isTimeless(withDefaults(scene)))
+    const isOutside = atUs !== null && (atUs < fromUs || atUs > toUs);
+    if (isOutside && !this.showsAllCases && !isTimeless(withDefaults(scene)))
       overrides.set('clip', CLIP.write({ fromUs: 0, toUs: Math.max(atUs, scenario.endUs) }));
-    const shown = this.#isInside && hasPanels(reading) ? withFields(text, WITHOUT_PANELS) : text;
+    const figure = this.showsAllCases ? text : singleRunText(reading);
+    const shown = this.#isInside && hasPanels(reading) ? withFields(figure, WITHOUT_PANELS) : figure;
     const isShown = await this.preview.show(shown, overrides, ({ plan }) => {
       if (atUs !== null) return playheadAt(plan, scenario, atUs);
       if (destination === 'first') return plan.hasStopButtons ? plan.firstUs : (scene.atUs ?? plan.atUs);

@@ -2,7 +2,7 @@
 
 import type { LineOffer } from '../../editor/line-offers.ts';
 import type { LineResult } from '../../editor/line-results.ts';
-import { bodyOf, outlineOf } from '../../engine/outline.ts';
+import { bodyOf } from '../../engine/outline.ts';
 import { identityOf } from '../../engine/scenario.ts';
 import type { Statement, TimedCommand } from '../../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../../scenario/annotations.ts';
@@ -39,10 +39,10 @@ export function noteResults(reading: Reading): [line: number, LineResult][] {
 }
 
 /** Each `note` statement is one command. Those of steps are in the order of the text. */
-function noteLines({ text, scenario: { script }, isTimed }: Reading): NoteLine[] {
+function noteLines({ statements, scenario: { script }, isTimed }: Reading): NoteLine[] {
   const commands = script.filter(({ command }) => command.type === 'note');
-  const statements = outlineOf(text).statements.filter(({ keyword }) => keyword === 'note');
-  return statements.flatMap((statement, i) => {
+  const notes = statements.filter(({ keyword }) => keyword === 'note');
+  return notes.flatMap((statement, i) => {
     const timed = isTimed ? script[statement.commands[0] ?? -1] : commands[i];
     return timed?.command.type === 'note' ? { ...timed, command: timed.command, statement } : [];
   });

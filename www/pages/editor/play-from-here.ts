@@ -1,6 +1,7 @@
 // Takes a text to the stage, and finds it again when the author comes back with a run. A link has no comments, so the tab keeps the text.
 
 import { lineBeforeStep } from '../../editor/line-edits.ts';
+import { withCase } from '../../engine/cases.ts';
 import { type Engine, editScenario, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, identityOf } from '../../engine/scenario.ts';
@@ -9,7 +10,7 @@ import { hasSameHeader } from '../../scenario/readers-start.ts';
 import { TIME } from '../../scene/formats.ts';
 import { Stored } from '../../shell/storage.ts';
 import type { EditorEntry } from './drafts.ts';
-import { isPlayed, momentAfter, type Reading } from './reading.ts';
+import { isPlayed, momentAfter, type Reading, readingOf, singleRunText } from './reading.ts';
 
 interface PlayOn {
   /** The author's text, as far as it can be played. */
@@ -39,10 +40,11 @@ export function departureOf(reading: Reading, line: number, playheadUs: number):
       atUs: playheadUs,
     };
   }
-  if (!lines.some((one) => one.line > line && one.step && isPlayed(one.step))) return afterLastStep(reading);
+  if (!lines.some((one) => one.line > line && one.step && isPlayed(one.step)))
+    return afterLastStep(readingOf(singleRunText(reading)));
   return {
     text,
-    run: withFieldNames(editScenario(text, {}), reading),
+    run: withFieldNames(editScenario(reading.run, {}), reading),
     atUs: momentAfter(reading, line) ?? 0,
   };
 }
@@ -100,6 +102,7 @@ function remembered(): Departure[] {
 /** Whether a run is still the one that was opened. */
 export const isUnchanged = (run: Scenario, opened: Scenario): boolean =>
   hasSameHeader(run, opened) &&
+  identityOf([run.cases]) === identityOf([opened.cases]) &&
   run.script.length === opened.script.length &&
   opened.script.every((timed, i) => isSameCommand(timed, run.script[i]));
 
@@ -107,8 +110,10 @@ export const isUnchanged = (run: Scenario, opened: Scenario): boolean =>
 export function departureBehind(opened: Scenario): Departure | null {
   let best = { departure: null as Departure | null, shared: -1 };
   for (const departure of remembered()) {
-    const left = parseScenario(departure.run);
-    if (isUnchanged(opened, left)) return departure;
+    // The visitor may have chosen another case since.
+    const run = opened.cases ? withCase(departure.run, opened.cases.shown) : departure.run;
+    const left = parseScenario(run);
+    if (isUnchanged(opened, left)) return { ...departure, run };
     if (hasSteps(opened) || !hasSameHeader(opened, left)) continue;
     const differs = left.script.findIndex((timed, i) => !isSameCommand(timed, opened.script[i]));
     const shared = differs < 0 ? left.script.length : differs;

@@ -21,8 +21,8 @@ import style from './preview.css?inline';
 export interface PreviewListener {
   /** The figure's own controls have moved the playhead. */
   played(atUs: number): void;
-  /** `id` is that of a server, a client or a region, and `box` its place in the window. */
-  nameClicked(id: string, box: DOMRect): void;
+  /** `id` is that of a server, a client or a region, and `box` its place in the window. `position` is that of its case. */
+  nameClicked(id: string, box: DOMRect, position?: number): void;
   entryClicked(entry: Selection, box: DOMRect): void;
   sentenceClicked(text: string): void;
 }
@@ -239,7 +239,11 @@ export class FigurePreview extends RaftPlayground {
       servers.map(({ id, x, y, radius }) => {
         const r = Math.max(radius + MARGIN, LEAST_RADIUS);
         const click = ({ target }: Event) =>
-          this.listener?.nameClicked(id, (target as Element).getBoundingClientRect());
+          this.listener?.nameClicked(
+            id,
+            (target as Element).getBoundingClientRect(),
+            panel.caseIndex ?? undefined,
+          );
         return svg`<foreignObject x=${box.x + x - r} y=${box.y + y - r} width=${2 * r} height=${2 * r}><button type="button"
           aria-label="Server ${nameOf(panel.ui, id)}" aria-pressed=${this.#picked.get(id) ?? nothing} @click=${click}></button></foreignObject>`;
       }),

@@ -50,9 +50,14 @@ const withFormatLine = (text: string): string =>
   outlineOf(text).statements[0]?.keyword === 'raft' ? text : `raft 1\n${text}`;
 
 /** A link opens where readers begin. This is the second choice: the moment that the author sees, if that is another. */
-export function linkToPlayhead({ reading, preview }: LiveText): { label: string; seenUs: number } | null {
+export function linkToPlayhead({
+  reading,
+  preview,
+  showsAllCases,
+}: LiveText): { label: string; seenUs: number } | null {
   const { figure, atUs: seenUs } = preview;
   if (!reading || !figure || reading.scene.playing || isTimeless(withDefaults(reading.scene))) return null;
+  if (reading.scenario.cases && !showsAllCases) return null; // readers never see one case alone
   const { clip, atUs = figure.plan.atUs } = reading.scene;
   const isShown =
     seenUs >= (clip?.fromUs ?? startUsOf(reading.scenario)) && seenUs <= (clip?.toUs ?? Infinity);

@@ -3,8 +3,9 @@
 import type { Ui } from '../../diagrams/types.ts';
 import type { LineResults } from '../../editor/line-results.ts';
 import { errorResults } from '../../editor/problems.ts';
+import { caseAlone, withCase } from '../../engine/cases.ts';
 import { parseScenario } from '../../engine/engine.ts';
-import { outlineOf } from '../../engine/outline.ts';
+import { caseAtLine, outlineOf, playedStatements } from '../../engine/outline.ts';
 import { hasSteps, serverNames } from '../../engine/scenario.ts';
 import type {
   ParseErrorFrame,
@@ -14,7 +15,9 @@ import type {
   TimedCommand,
   ToldStepFrame,
 } from '../../generated/engine.ts';
+import { withFields } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
 import type { StatedScene } from '../../scene/scene.ts';
 import { scenarioErrors } from '../run/scenario-errors.ts';
 
@@ -29,8 +32,12 @@ export interface RunLine {
   readonly timed?: TimedCommand | undefined;
 }
 
+/** A text with cases has a reading for each. It leaves out the lines of the others. */
 export interface Reading {
   readonly text: string;
+  /** The text to open for this run: with cases, one that plays this case. */
+  readonly run: string;
+  readonly statements: readonly Statement[];
   readonly scenario: Scenario;
   readonly scene: StatedScene;
   /** Otherwise it has steps, or nothing yet. */
@@ -57,14 +64,17 @@ const isTimed = (scenario: Scenario, { clip, atUs }: StatedScene): boolean =>
   !hasSteps(scenario) &&
   (scenario.script.length > 0 || scenario.protocol !== 'raft' || Boolean(clip || atUs));
 
-/** The text must be valid. */
-export function readingOf(text: string): Reading {
-  const scenario = parseScenario(text);
+/** The text must be valid. `position` chooses one of its cases. */
+export function readingOf(text: string, position?: number): Reading {
+  const run = position === undefined ? text : withCase(text, position);
+  const scenario = parseScenario(run);
   const scene = figureSceneOf(text);
-  const { statements } = outlineOf(text);
+  const statements = playedStatements(outlineOf(text), scenario);
   const lines = hasSteps(scenario) ? stepLines(statements, scenario) : timedLines(statements, scenario);
   return {
     text,
+    run,
+    statements,
     scenario,
     scene,
     isTimed: isTimed(scenario, scene),
@@ -72,6 +82,20 @@ export function readingOf(text: string): Reading {
     lines,
   };
 }
+
+/** The reading of the same text for another case. */
+export const readingOfCase = (reading: Reading, position: number | null): Reading =>
+  position === null || position === (reading.scenario.cases?.shown ?? position)
+    ? reading
+    : readingOf(reading.text, position);
+
+/** The reading that has this line. */
+export const readingAt = (reading: Reading, line: number): Reading =>
+  readingOfCase(reading, caseAtLine(outlineOf(reading.text), line));
+
+/** The figure of this reading alone, without the other cases. */
+export const singleRunText = ({ text, scenario: { cases } }: Reading): string =>
+  cases ? withFields(caseAlone(text, cases.shown), readFigureText(text).fields) : text;
 
 function stepLines(statements: readonly Statement[], { steps }: Scenario): RunLine[] {
   const lines: RunLine[] = [];

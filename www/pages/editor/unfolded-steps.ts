@@ -3,10 +3,11 @@
 import type { StepRow } from '../../editor/folded-rows.ts';
 import { openSession } from '../../engine/engine.ts';
 import { Lazy } from '../../engine/lazy.ts';
+import { partOf } from '../../engine/outline.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { messageOf } from '../../shell/errors.ts';
 import type { LiveText } from './live-text.ts';
-import { pictureNames, type Reading, spanOfLine } from './reading.ts';
+import { pictureNames, type Reading, readingAt, spanOfLine } from './reading.ts';
 
 const STEP_ROWS = new Lazy(() => import('../../editor/step-rows.ts'));
 
@@ -18,37 +19,42 @@ const remark = (text: string, atUs: number): StepRow[] => [
 ];
 
 export async function updateRows(live: LiveText): Promise<void> {
-  const { pane, current: reading } = live;
-  if (!reading) return;
+  const { pane, current } = live;
+  if (!current) return;
+  const isCurrent = () => live.current?.text === current.text;
   for (const [line, shown] of pane.unfolded) {
+    const reading = readingAt(current, line);
     const span = spanOfLine(reading, line);
     if (!span) {
       pane.showRows(line, []);
       continue;
     }
     const names = pictureNames(reading);
-    const source = JSON.stringify([reading.text.split('\n', line), [...names], span]);
+    const above = reading.statements
+      .filter((one) => one.line <= line)
+      .map((one) => partOf(reading.text, one));
+    const source = JSON.stringify([above, [...names], span]);
     if (shown && sources.get(shown) === source) continue;
     try {
       const { stepRows } = await STEP_ROWS.load();
-      if (live.current !== reading) return;
+      if (!isCurrent()) return;
       const work = inSession(reading, (session) => stepRows(session, span, { names }));
       live.untilEdited(work, (found) => {
         const rows = found.length > 0 ? found : remark('Nothing is sent, and nothing changes.', span.toUs);
         sources.set(rows, source);
-        if (live.current === reading) pane.showRows(line, rows);
+        if (isCurrent()) pane.showRows(line, rows);
       });
     } catch (thrown) {
-      if (live.current === reading) pane.showRows(line, remark(messageOf(thrown), span.toUs));
+      if (isCurrent()) pane.showRows(line, remark(messageOf(thrown), span.toUs));
     }
   }
 }
 
 function* inSession<Result>(
-  { text }: Reading,
+  { run }: Reading,
   work: (session: ReturnType<typeof openSession>) => Sliced<Result>,
 ): Sliced<Result> {
-  const session = openSession(text);
+  const session = openSession(run);
   try {
     return yield* work(session);
   } finally {

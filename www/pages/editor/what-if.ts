@@ -1,10 +1,28 @@
-// Where "What if nobody checked this?" writes its `off` line.
+// "What if nobody checked this?" in the editor: it forks the text, or else writes an `off` line.
 
 import { lineBeforeCommand } from '../../editor/line-edits.ts';
-import { outlineOf } from '../../engine/outline.ts';
+import { labelOf } from '../../scenario/rules.ts';
 import { TIME } from '../../scene/formats.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { forked } from './fork.ts';
+import type { LiveText } from './live-text.ts';
 import { isPlayed, type Reading } from './reading.ts';
+
+export function skipRule(live: LiveText, rule: string, atUs: number, notify: (text: string) => void): void {
+  const { pane, current } = live;
+  if (!current) return;
+  live.untilEdited(forked(current, rule), (fork) => {
+    if (live.current?.text !== current.text) return;
+    if (fork === 'unchanged')
+      return notify(`This story ends the same without “${labelOf(rule)}”, wherever the rule is turned off.`);
+    if (fork === 'unfit') pane.insertAt(...offLine(current, rule, atUs));
+    else {
+      pane.replace(fork.text, fork.text.trimEnd().split('\n').length);
+      live.goTo('fullest');
+    }
+    if (matchMedia('(hover: hover)').matches) pane.focus();
+  });
+}
 
 /** When the check is made. `replayUs` tells a message's checks from those of the request that it answers. */
 export function checkedAtUs(
@@ -19,12 +37,12 @@ export function checkedAtUs(
 
 /** The insertion that turns a rule off: above the step that is under way at a time, or else as a timed command. */
 export function offLine(
-  { text, scenario }: Reading,
+  { text, scenario, statements }: Reading,
   rule: string,
   atUs: number,
 ): [offset: number, text: string] {
   const index = scenario.steps.findLastIndex((step) => isPlayed(step) && step.result.fromUs <= atUs);
-  const statement = outlineOf(text).statements.find(({ step }) => step === index);
+  const statement = statements.find(({ step }) => step === index);
   if (statement) {
     const before = text.slice(text.lastIndexOf('\n', statement.from) + 1, statement.from);
     return before.trim() === ''

@@ -10,6 +10,7 @@ import {
   type ScenarioChanges,
 } from '../../engine/engine.ts';
 import { prepare } from '../../engine/prepare.ts';
+import { startUsOf } from '../../engine/scenario.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
@@ -254,6 +255,9 @@ export class Effects {
           }),
         );
         return true;
+      case 'caseChosen':
+        this.#openCase(action.position);
+        return true;
       case 'freshSeedRequested':
         this.#openChanged({ seed: run.engine.freshSeed() });
         return true;
@@ -289,6 +293,23 @@ export class Effects {
       editScenario(isOtherRun ? textWithoutCaptions(text) : text, { ...changes, ...script }),
       SAME_AUTHOR,
     );
+  }
+
+  /** A command leaves a single run, so after one the cases come from the text as it was opened. */
+  #openCase(position: number): void {
+    const { state, apply } = this.#store;
+    const { run } = this;
+    const canonicalAtOpening = editScenario(state.written.canonicalAtOpening, { case: position });
+    const text = run.session?.scenario().cases
+      ? editScenario(run.text, { case: position })
+      : canonicalAtOpening;
+    if (!run.open(text, SAME_AUTHOR)) return;
+    // Another case is still the author's run, and not a change by the reader.
+    const opened = parseScenario(canonicalAtOpening);
+    apply({ type: 'originRestored', written: { ...state.written, canonicalAtOpening, opened } });
+    const scenario = parseScenario(text);
+    const forkUs = scenario.steps[(scenario.cases?.sharedSteps ?? 0) - 1]?.result?.toUs ?? 0;
+    void run.goTo(Math.max(startUsOf(scenario), Math.min(state.scene.atUs, forkUs)));
   }
 
   /** Runs this scenario with another read mode, and moves to the same time or to the chosen stale read. */

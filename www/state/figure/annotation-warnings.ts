@@ -2,8 +2,8 @@
 
 import { belongsInCluster, belongsInLogs, hasHiddenTarget } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
-import { outlineOf } from '../../engine/outline.ts';
-import type { LineWarning, Outline, Scenario, TimedCommand } from '../../generated/engine.ts';
+import { outlineOf, playedStatements } from '../../engine/outline.ts';
+import type { LineWarning, Scenario, Statement, TimedCommand } from '../../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../../scenario/annotations.ts';
 import { isFigure, type Scene } from '../../scene/scene.ts';
 import { statedPictures } from './outline.ts';
@@ -15,7 +15,7 @@ export function annotationWarnings(text: string, scenario: Scenario, scene: Scen
     const reason = whyNotShown(note, scene);
     if (reason === null) return [];
     return {
-      line: lineOf(note, outlineOf(text), scenario),
+      line: lineOf(note, playedStatements(outlineOf(text), scenario), scenario),
       message: `No picture shows the note “${note.text}”. ${reason}`,
     };
   });
@@ -39,7 +39,7 @@ function whyNotShown(note: Annotation, scene: Scene): string | null {
 /** Each `note` statement is one command. Those of steps are in the order of the text. */
 function lineOf(
   { text, target, fromUs }: Annotation,
-  { statements }: Outline,
+  statements: readonly Statement[],
   { script, steps }: Scenario,
 ): number {
   const isIt = ({ atUs, command }: TimedCommand) =>

@@ -20,9 +20,10 @@ test('a row opens its card, which turns a rule off @main', async ({ page }) => {
   expect(await page.locator('.figure-pictures').boundingBox()).toEqual(picture);
 
   await card(page).locator('.stops').getByRole('button').click();
-  await expectText(page).toMatch(/crash A\noff up-to-date-vote\ntry elect C$/);
+  await expectText(page).toMatch(/case "Raft"\ntry elect C\n\ncase .*\noff up-to-date-vote\nelect C\n$/);
   await expect(card(page)).toBeHidden();
-  await expect(rows.filter({ hasText: 'leader of term 2' })).toHaveCount(1);
+  const unchecked = await unfold(page, /^elect C/);
+  await expect(unchecked.filter({ hasText: 'leader of term 2' })).toHaveCount(1);
   await press(page, 'Undo');
   await expectText(page).toBe(LOST_ELECTION);
   await expect(rows).toHaveCount(4);

@@ -245,3 +245,34 @@ describe('Edit this figure keeps its reader’s', () => {
     expect(entryOf(page)).toMatchObject({ text: `${text}try crash A\n`, newLines: [4] });
   });
 });
+
+describe('a text with cases', () => {
+  const text = `${linesOf(STORY, 6)}case "Raft"\ntry elect C\ncase "Unchecked" # mine too\noff up-to-date-vote\nelect C\n`;
+  const playSecond = () =>
+    drawnPage(`#${depart(ENGINE, departureOf(readingOf(text, 1), 9, 0), { text, line: 9 })}`);
+  const chosen = ({ root }: DrawnPage) => root.querySelector('.case-switch [aria-pressed=true]')?.textContent;
+
+  test('plays the cursor’s case on the stage, whose link keeps all cases', async () => {
+    const page = await playSecond();
+    await waitASecond(page);
+    const linked = await drawnPage(await page.url());
+    expect([chosen(linked), linked.frame().servers[2]?.role]).toEqual(['Unchecked', 'leader']);
+    await linked.click('Raft');
+    expect(linked.frame().servers.map(({ role, up }) => up && role)).toEqual([false, 'follower', 'follower']);
+    await waitASecond(linked);
+    expect([chosen(linked), linked.frame().servers[2]?.role]).toEqual(['Raft', 'candidate']);
+    expect(entryOf(linked)).toEqual({ text, line: 9 });
+  });
+
+  test('continues one case after a command, and still offers the others', async () => {
+    const page = await playSecond();
+    await waitASecond(page);
+    await page.click('Restart A');
+    expect(chosen(page)).toBeUndefined();
+    const copy = await new RunForms(() => {}).settled(entryOf(page));
+    expect(copy.text).toMatch(/crash A\noff up-to-date-vote\nelect C\n.*restart A/s);
+    expect(copy.original?.text).toBe(text);
+    await page.click('Raft');
+    expect(page.view().scenario).toEqual(parseScenario(text));
+  });
+});

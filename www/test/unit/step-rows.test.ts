@@ -95,7 +95,14 @@ test.each(readdirSync('examples/steps'))(
     const page = await drawnPage('');
     page.dispatch({ type: 'scenarioApplied', text, typed: true });
     await page.settle();
-    const card = { name: null, row: null, classes: '', reading: readingOf(text), commands: [], insert() {} };
+    const card = {
+      name: null,
+      row: null,
+      classes: '',
+      reading: readingOf(text),
+      commands: [],
+      skipRule() {},
+    };
     const root = document.createElement('div');
     for (const { line, rows, events } of stepsOf(text)) {
       expect(messagesIn(rows), `line ${line}`).toBe(countMessages(events));

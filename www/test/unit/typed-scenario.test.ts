@@ -44,7 +44,7 @@ test('an edit that puts all parts of a scenario back changes nothing', () => {
   expect(names.length).toBeGreaterThan(100);
   for (const name of names) {
     const text = readFileSync(`scenarios/${name}`, 'utf8');
-    const { protocol: _, steps: __, ...parts } = parseScenario(text);
+    const { protocol: _, steps: __, cases: ___, ...parts } = parseScenario(text);
     expect(editScenario(text, parts), name).toBe(editScenario(text, {}));
   }
 });

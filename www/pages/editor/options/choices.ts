@@ -13,7 +13,7 @@ import {
   traitsOf,
 } from '../../../diagrams/show.ts';
 import { withServerCount, withSwitch } from '../../../editor/line-edits.ts';
-import { isRefusal, parseScenario } from '../../../engine/engine.ts';
+import { isRefusal, parseScenario, parseScenario } from '../../../engine/engine.ts';
 import { settingValue } from '../../../engine/settings.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
 import { toggle } from '../../../panels/share/form.ts';
@@ -331,7 +331,9 @@ function comparisonRows(props: ChoiceProps, scene: Scene): TemplateResult {
           setFields(props, { readouts: unlessEmpty(toggled(readouts, name)) }),
         )
       : nothing;
-  return html`${choiceRow('Compare', casesChoice(props, scene))}${choiceRow('Numbers', READOUTS.map(readout))}`;
+  // The field does not go with `case` lines.
+  const compare = parseScenario(props.draft.text).cases ? nothing : choiceRow('Compare', casesChoice(props, scene));
+  return html`${compare}${choiceRow('Numbers', READOUTS.map(readout))}`;
 }
 
 function wordRows(props: ChoiceProps, { caption, alt }: Scene): TemplateResult {

@@ -1,0 +1,81 @@
+// "What if nobody checked this?" forks a story into two cases: as it is, and without the rule.
+
+import { editScenario, parseScenario, resolveInSlices } from '../../engine/engine.ts';
+import { bodyOf, partOf } from '../../engine/outline.ts';
+import { hasSteps, identityOf } from '../../engine/scenario.ts';
+import type { Sliced } from '../../engine/sliced.ts';
+import { disabledRules } from '../../explain/disabled-rules.ts';
+import type { Statement, ToldStepFrame } from '../../generated/engine.ts';
+import { labelOf } from '../../scenario/rules.ts';
+import { errorsOf, type Reading } from './reading.ts';
+
+/** A step that the new case repeats. Captions, notes and expectations are about the story with the rule, so it has none of them. */
+interface RepeatedStep {
+  readonly statement: Statement;
+  /** As its author wrote it, without `try`. */
+  readonly body: string;
+  readonly isReached: boolean;
+}
+
+/** `unchanged`: the rule makes no difference to this story. `unfit`: the text cannot have these cases. */
+export type ForkResult = { readonly text: string } | 'unchanged' | 'unfit';
+
+/** Forks at the latest step before which turning the rule off changes a result. */
+export function* forked(reading: Reading, rule: string): Sliced<ForkResult> {
+  const { text, scenario } = reading;
+  if (!hasSteps(scenario) || scenario.cases || errorsOf(`${text}\ncase "Raft"\nexpect no-violation`))
+    return 'unfit';
+  const steps = repeatedSteps(reading);
+  const tried = steps.map(({ body }) => `try ${body}`);
+
+  /** The steps from this position on, after a line that switches the rule. */
+  function* played(position: number, word: 'on' | 'off'): Sliced<ToldStepFrame[]> {
+    const run = editScenario(text, { steps: tried.toSpliced(position, 0, `${word} ${rule}`) });
+    yield* resolveInSlices(run);
+    yield 0;
+    return parseScenario(run).steps.slice(position - steps.length);
+  }
+
+  const original = yield* played(0, 'on');
+  // A rule that never matters is the usual reason for a long search.
+  if (isAlike(original, yield* played(0, 'off'))) return 'unchanged';
+  for (const [position, { isReached, statement }] of [...steps.entries()].reverse()) {
+    if (!isReached) continue;
+    const without = yield* played(position, 'off');
+    // Any such line ends a lease, so a difference is due to the rule only if `on` does not cause it too.
+    if (isAlike(without, original.slice(position)) || isAlike(without, yield* played(position, 'on')))
+      continue;
+    const own = steps
+      .slice(position)
+      .map(({ body }, i) => (without[i]?.result?.failed ? `try ${body}` : body));
+    const both = withCases(reading, statement, [`case "Without “${labelOf(rule)}”"`, `off ${rule}`, ...own]);
+    return errorsOf(both) ? 'unfit' : { text: both };
+  }
+  return 'unchanged';
+}
+
+function repeatedSteps({ text, statements, scenario }: Reading): RepeatedStep[] {
+  const steps: RepeatedStep[] = [];
+  for (const statement of statements) {
+    const step = scenario.steps[statement.step ?? -1];
+    if (step?.kind === 'action' || step?.kind === 'wait' || step?.kind === 'start')
+      steps.push({ statement, body: partOf(text, bodyOf(statement)), isReached: step.result !== null });
+  }
+  return steps;
+}
+
+/** A result tells each change of the cluster and each violation that its step does not imply. */
+function isAlike(one: readonly ToldStepFrame[], other: readonly ToldStepFrame[]): boolean {
+  const told = ({ result }: ToldStepFrame) => [result?.sentence, result?.asides];
+  return identityOf(one.map(told)) === identityOf(other.map(told));
+}
+
+/** The comments directly above a step, but no `#|` line. */
+const COMMENTS_ABOVE = /(?<=^|\n)(?:[ \t]*#(?!\|).*\n)*[^\n;]*$/;
+
+function withCases({ text, scenario }: Reading, { from }: Statement, second: readonly string[]): string {
+  const at = COMMENTS_ABOVE.exec(text.slice(0, from))?.index ?? from;
+  const shared = text.slice(0, at).trimEnd().replace(/;$/, '');
+  const label = disabledRules(scenario).length === 0 ? 'Raft' : 'With the rule';
+  return `${shared}\n\ncase "${label}"\n${text.slice(at).trimEnd()}\n\n${second.join('\n')}\n`.trimStart();
+}
