@@ -28,13 +28,14 @@ const native = !hasNative
   : execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
 console.log(native.trimEnd());
 
-const { initSync, parseScenario, Run, Session } = await import('../www/pkg/raft_wasm.js');
+const { initSync, parseScenario, Run, Session, StepResolver } = await import('../www/pkg/raft_wasm.js');
 const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 const worker = await import('../www/pkg/raft_worker_wasm.js');
 worker.initSync({ module: readFileSync('www/pkg/raft_worker_wasm_bg.wasm') });
 
 if (hasNative && only.length === 0) engine();
 if (!isReadsOnly && only.length === 0) steps();
+if (!isReadsOnly && only.length === 0) cases();
 if (!isReadsOnly && only.length === 0) retelling();
 if (!isStepsOnly && only.length === 0) await fiveReads();
 if (hasNative) await programs();
@@ -76,6 +77,28 @@ function steps() {
     return ms;
   });
   row('  ratio', tenTimes / once);
+}
+
+/** Parses and resolves Figure 8 with one ending, with two, and again after an edit of the second. */
+function cases() {
+  const story = readFileSync('examples/steps/figure-8-overwritten.raft', 'utf8');
+  const [one, other] = ['put y=1\nget y', 'put y=2\nget y'];
+  const both = `${story}case "One"\n${one}\ncase "Other"\n${other}`;
+  const texts = [story + one, both, both.replace('put y=2', 'put y=3')];
+  const best = texts.map(() => Infinity);
+  for (let seed = 100; seed < 300; seed += 1)
+    for (const [i, text] of texts.entries()) {
+      const ms = milliseconds(() => {
+        const resolver = StepResolver.open(text.replace('raft 1', `raft 1\nseed ${seed}`));
+        resolver.runSome(Infinity);
+        resolver.free();
+      });
+      best[i] = Math.min(best[i], ms);
+    }
+  console.log('resolving cases, best of 200:');
+  row('one case alone', best[0], 'ms');
+  row('  two cases, ratio', best[1] / best[0]);
+  row('  one edited, ratio', best[2] / best[0]);
 }
 
 /** Retells 20 commands as steps, with 100 seeds, and nearly as many as the limit allows. Half of the commands come before the cluster has settled. */
