@@ -96,6 +96,8 @@ export interface Ui {
   readonly isStill?: boolean;
   /** Other moments of the same figure, such as the stills of a storyboard. The logs have just enough columns for all. */
   readonly series?: readonly Frame[];
+  /** The still before this one. The logs keep in view what has changed since. */
+  readonly previous?: Frame | undefined;
   /** Each server shows its value of this key where it has room. */
   readonly latestKey?: string | undefined;
   /** Whether a value or lease in the spotlight takes the place of another label, so that no server moves. */

@@ -19,6 +19,7 @@ import { joinUrl, type SceneLink, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
 import { casesOf, timeInCase } from '../state/figure/forms.ts';
 import { isTimeless, roughHeight } from '../state/figure/outline.ts';
+import { openTab } from '../state/figure/state.ts';
 import { neighbourUs } from '../state/figure/stops.ts';
 import type { Surroundings } from '../state/figure/surroundings.ts';
 import { invalidField, noticeOf } from '../state/problems.ts';
@@ -355,13 +356,14 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#remix.hidden = scene.mode.type === 'logs';
   };
 
-  /** The run that the reader of a figure sees, with their changes. Of several cases, that is the first. */
+  /** The run that the reader of a figure sees, with their changes. Of several cases, that is the one whose tab is open. */
   #onStage(): SceneLink {
-    const { scene, figure } = this.state;
+    const { scene, figure, figureCase } = this.state;
     const form = figure?.plan.form;
-    const [first] = form ? casesOf(form) : [];
-    const text = first?.session.text() ?? this.#reported.text;
-    const atUs = form ? timeInCase(form, 0, scene.atUs) : scene.atUs;
+    const index = figure ? openTab(figure.plan, figureCase) : 0;
+    const shown = form && casesOf(form)[index];
+    const text = shown?.session.text() ?? this.#reported.text;
+    const atUs = form ? timeInCase(form, index, scene.atUs) : scene.atUs;
     const history = { isPastEnd: this.#isPastEnd || null };
     return { run: { text }, scene: { view: 'stage', atUs, history } };
   }

@@ -16,6 +16,7 @@ import { panelsOf } from '../state/figure/panels.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { loadPresets } from '../state/figure/presets.ts';
 import { stopsOfSteps } from '../state/figure/stops.ts';
+import { betweenStops } from '../state/own-story.ts';
 import { advance, type Pace, readingSeconds } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { INITIAL_STATE } from '../state/state.ts';
@@ -131,7 +132,7 @@ export async function withFigure<Result>(
 export function figureFile(text: string, stated: StatedScene, request: FigureRequest): Promise<Blob> {
   return withRenderer(text, stated, request, async (figure, renderer) => {
     const { format, atUs, width, carriedText } = request;
-    if (format === 'gif') return gifOf(figure, renderer, request);
+    if (format === 'gif') return gifOf(asIfStepped(figure), renderer, request);
     await figure.simulateTo(atUs);
     const moment = figure.momentAt(atUs);
     const svg = request.isLive
@@ -192,6 +193,18 @@ function withRenderer<Result>(
   });
 }
 
+/** Gives a figure the words that a reader sees who presses Next. */
+export function asIfStepped(figure: RunningFigure): RunningFigure {
+  const { plan, scene, scenario } = figure;
+  if (!hasSteps(scenario) || !plan.stops.some(({ isSaid }) => isSaid)) return figure;
+  function momentAt(atUs: number): ToldMoment {
+    const moment = figure.momentAt(atUs);
+    if (!moment.story || plan.stops.some((stop) => stop.atUs === atUs)) return moment;
+    return { ...moment, story: betweenStops(moment.story, scene) };
+  }
+  return { ...figure, momentAt };
+}
+
 async function gifFrames(figure: RunningFigure, request: FigureRequest): Promise<GifFrame[]> {
   const { plan, scenario } = figure;
   const isInSteps = hasSteps(scenario) || plan.form.kind === 'lockstep';
@@ -204,7 +217,7 @@ async function gifFrames(figure: RunningFigure, request: FigureRequest): Promise
 async function stepFrames(figure: RunningFigure, { signal }: FigureRequest): Promise<GifFrame[]> {
   const { plan, scenario } = figure;
   const range = { fromUs: plan.firstUs, toUs: plan.toUs ?? scenario.endUs };
-  // It also rests after the steps that Next skips, because their results appear on the way.
+  // It also rests after the steps that Next skips, so that each can be noticed.
   const results = plan.form.kind === 'lockstep' ? [] : stopsOfSteps(scenario, range, 'all');
   const rests = [...new Map([...results, ...plan.stops].map((stop) => [stop.atUs, stop])).values()];
   rests.sort((a, b) => a.atUs - b.atUs);

@@ -5,6 +5,7 @@ import { hasSteps } from '../engine/scenario.ts';
 import type { Scenario } from '../generated/engine.ts';
 import { elementHeight } from '../state/figure/height.ts';
 import { hasStopButtons } from '../state/figure/outline.ts';
+import { PLAIN_PAGE, pictureScale } from '../state/figure/surroundings.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { figurePicture, type PlannedFigure } from './figure.ts';
 import type { PictureRenderer } from './renderer.ts';
@@ -19,7 +20,11 @@ export function livePictureSvg(
 ): string {
   const scene = { ...figure.scene, controls: figure.scene.statedControls ?? 'play' };
   const plan = { ...figure.plan, hasStopButtons: hasStopButtons(scene, hasSteps(scenario)) };
-  const { template, texts, height: ownHeight } = figurePicture(figure, moment, width);
-  const height = Math.max(ownHeight, elementHeight(plan, moment, scene, width));
-  return renderer.picture(svg`<svg class="picture" width=${width} height=${height}>${template}</svg>`, texts);
+  // The live figure has no margins. With less room than it, the picture could get another layout, so it is drawn as wide and scaled down.
+  const { drawnWidth } = pictureScale(width, PLAIN_PAGE);
+  const scale = width / drawnWidth;
+  const { template, texts, height: ownHeight } = figurePicture(figure, moment, drawnWidth);
+  const height = Math.max(Math.ceil(scale * ownHeight), elementHeight(plan, moment, scene, width));
+  const scaled = svg`<g transform="scale(${scale.toFixed(4)})">${template}</g>`;
+  return renderer.picture(svg`<svg class="picture" width=${width} height=${height}>${scaled}</svg>`, texts);
 }

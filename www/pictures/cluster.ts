@@ -7,7 +7,7 @@ import { CLUSTER_LAYERS, layerSpotlight } from '../diagrams/appearance/layers.ts
 import { spokenQuorums } from '../diagrams/appearance/quorums.ts';
 import { type IsSubject, withoutStrayHeartbeats } from '../diagrams/appearance/stray-heartbeats.ts';
 import { isHidden, type Styled } from '../diagrams/appearance.ts';
-import { clusterDiagram, layoutOf } from '../diagrams/cluster/cluster.ts';
+import { clusterDiagram, crowdedLabels, layoutOf } from '../diagrams/cluster/cluster.ts';
 import { centredIn, centreOf } from '../diagrams/cluster/layout.ts';
 import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
 import { quorumsIn } from '../diagrams/history/quorums.ts';
@@ -114,6 +114,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
         height,
         svg: clusterDiagram(frame, shown, () => {}),
         servers: drawnServers(frame, shown),
+        flaws: () => crowdedLabels(frame, shown),
         annotations: spoken,
         ...(facts.length > 0 && { description: facts.join('; ') }),
       };

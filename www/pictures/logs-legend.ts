@@ -8,20 +8,20 @@ import { hasSteps } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
+import { frameAt } from '../state/figure/frames.ts';
 import { hasInputs } from '../state/figure/outline.ts';
 import type { PaintRequest } from '../state/figure/painters.ts';
 import { stopsOfSteps } from '../state/figure/stops.ts';
-import { frameAt } from '../state/figure/storyboard.ts';
 
 /** The frames at a figure's stops, until they have shown all that a legend can explain; `null` if the figure can rest anywhere. */
 export function stopFrames(
   session: SessionView,
   scene: Scene,
-  { stills, range }: PaintRequest,
+  { stills, range, caseLabels }: PaintRequest,
 ): readonly Frame[] | null {
   const scenario = session.scenario();
-  if (scene.cases) return null; // with different legends, their rows would not line up
   if (stills) return stills;
+  if (caseLabels) return null; // their one legend keeps its room, whichever of them is shown
   if (!hasSteps(scenario) || hasInputs(scene) || scene.clip || scenario.protocol !== 'raft') return null;
   const frames: Frame[] = [];
   for (const { atUs } of stopsOfSteps(scenario, range, scene.stops)) {

@@ -11,12 +11,13 @@ import { CELL_LINE } from '../diagrams/logs/cell-text.ts';
 import { COUNT_WIDTH } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
-import { headWidth, type LogLayer } from '../diagrams/logs/rows.ts';
-import { type LogsLook, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { headWidth, type LogLayer, styledLegend } from '../diagrams/logs/rows.ts';
+import { type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
+import { isInitialEntry } from '../explain/operation.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
@@ -110,6 +111,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     layers.length > 0 ||
     latestTerm(stops, false) > 0 ||
     stops.some((one) => lostWrites(one).length > 0);
+  const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
   const withNoted = notedEntriesIn(session, notes, request.stills);
   const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
@@ -131,9 +133,11 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         layers: layersWithLosses(chosen, lost),
         isPlain,
         lines,
+        sharesLegend,
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
-      const legend = isHidden(ui, 'legend') || !hasLegend ? 0 : HEIGHTS.legend;
+      const isExplained = hasLegend && !isHidden(ui, 'legend');
+      const legend = isExplained && !sharesLegend ? HEIGHTS.legend : 0;
       const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
       const needed =
         drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
@@ -148,6 +152,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         isStill: ui.isStill || !hasPlayButton(scene),
       };
       const drawn = stageLogs(frame, withSize(shown, 'logs', size), look, ui.dispatch ?? (() => {}));
+      const layout = () => layOutLogs(frame, withSize(shown, 'logs', size), look);
       const facts = [
         ...(hasState ? spokenStates(summarizeBySide(frame, ui), ui) : []),
         // The cluster says it too.
@@ -158,9 +163,24 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         svg: svg`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`,
         annotations: spoken,
         description: facts.join('; '),
+        flaws: () => croppedColumns(layout(), look),
+        ...(isExplained && sharesLegend && { legend: () => legendOf(layout(), ui) }),
       };
     },
   };
+}
+
+type LogsLayout = ReturnType<typeof layOutLogs>;
+
+const legendOf = ({ lastIndex, items }: LogsLayout, ui: Ui) => (lastIndex > 0 ? styledLegend(items, ui) : []);
+
+/** A column also counts if its commands have lost their texts. */
+function croppedColumns({ frame, lastIndex, plan }: LogsLayout, { hasOnlyTerms }: LogsLook): number {
+  const hasTexts = frame.servers.some(({ log }) =>
+    log.some((cell) => cell.kind !== 'noop' && !isInitialEntry(cell)),
+  );
+  if (plan.isNarrow && hasTexts && !hasOnlyTerms) return lastIndex;
+  return Math.max(0, lastIndex - plan.grid.count);
 }
 
 /** Explains the entries that `withLosses` strikes out. */

@@ -1,6 +1,6 @@
 // Decides which screen a scene is in its host: the layout, what the user may do, and the code that it needs.
 
-import { hasFigureFields, isGuided, type Scene } from './scene.ts';
+import { hasFigureFields, isGuided, type Scene, type StatedScene, withDefaults } from './scene.ts';
 
 /** A lesson outside the stage, and a single view, use the layout of the workbench. */
 export type ScreenLayout = 'stage' | 'workbench' | 'lesson' | 'question' | 'figure';
@@ -67,6 +67,13 @@ export function layoutOf({ mode, view, controls }: Scene): ScreenLayout {
   if (mode.type !== 'play') return mode.type;
   // The answer to a question needs the stage's way back to it.
   return controls === 'play' && mode.question === null ? 'figure' : 'stage';
+}
+
+/** A default figure tells one run in a fixed height, so a scenario with cases is shown as if the page had said `figure`. */
+export function asFigureOfCases(stated: StatedScene, hasCases: () => boolean): StatedScene {
+  const scene = withDefaults(stated);
+  if (layoutOf(scene) !== 'figure' || scene.mode.type !== 'play' || !hasCases()) return stated;
+  return { ...stated, mode: { type: 'figure', read: scene.mode.read } };
 }
 
 function controllersOf(scene: Scene, layout: ScreenLayout): ControllerName[] {

@@ -5,7 +5,7 @@ import { hasSteps } from '../engine/scenario.ts';
 import { settingValue } from '../engine/settings.ts';
 import type { Flight, StoryStep } from '../explain/steps.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
-import type { Scene } from '../scene/scene.ts';
+import { hasOwnStory, type Scene } from '../scene/scene.ts';
 import { type Pace, paceOf, readingSeconds, type Stretch } from './pace.ts';
 import type { State } from './state.ts';
 import type { StoryView } from './story.ts';
@@ -22,15 +22,38 @@ const MOST_SLOWDOWN = 50;
 export const isSilentAndPaused = ({ figure, scene }: State): boolean =>
   figure !== null && scene.narration === 'none' && !scene.playing;
 
+/** As much of the automatic story as the scene and Next leave. */
+export function shownStory(automatic: StoryView, state: State, frame: Frame, scenario: Scenario): StoryView {
+  const { scene } = state;
+  if (!advancesToSentence(state))
+    return hasOwnStory(scene) ? ownStory(automatic, frame, scenario, scene) : automatic;
+  const keepsResults = scene.stops === 'all' && !hasOwnStory(scene);
+  const story = keepsResults
+    ? withoutReplacedResults(automatic)
+    : ownStory(automatic, frame, scenario, scene);
+  return hasSteps(scenario) ? betweenStops(story, scene) : story;
+}
+
 /** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
-export const keepsSentence = ({ figure, scene }: State): boolean =>
+const advancesToSentence = ({ figure, scene }: State): boolean =>
   scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
 
 /** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
-export function withoutReplacedResults(story: StoryView): StoryView {
+function withoutReplacedResults(story: StoryView): StoryView {
   const saidUs = new Set(story.steps.filter(({ kind }) => kind === 'caption').map(({ atUs }) => atUs));
   const pace = story.pace.map((one) => (saidUs.has(one.fromUs + 1) ? { ...one, speed: Infinity } : one));
   return { ...story, pace };
+}
+
+/** A `say` among steps is about the picture at its stop, so it goes when that moves. Only with `stops: all` do the steps speak on the way. */
+export function betweenStops(story: StoryView, { stops }: Scene): StoryView {
+  const step = story.steps[story.at];
+  if (!step || (stops === 'all' && step.kind !== 'caption')) return story;
+  return {
+    ...story,
+    isOwn: true,
+    steps: story.steps.with(story.at, { ...step, text: '', aside: null, claims: [] }),
+  };
 }
 
 export const NO_STORY: StoryView = {

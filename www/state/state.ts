@@ -94,6 +94,8 @@ export interface State extends Host {
   readonly problem: Problem | null;
   /** `null` unless the scene has the fields of a figure. */
   readonly figure: FigureState | null;
+  /** The tab that the reader of a narrow figure has chosen. */
+  readonly figureCase: number | null;
   /** The text of the figure that is shown, or whose run is being explored. What a reader does never changes it. */
   readonly figureText: string | null;
   /** Where *Play again* begins: the `at` of an embed. */
@@ -184,6 +186,7 @@ export const INITIAL_STATE: State = {
   exportStatus: null,
   problem: null,
   figure: null,
+  figureCase: null,
   startUs: 0,
   figureText: null,
   whatIf: null,

@@ -24,7 +24,7 @@ export function stillUntilUs(
   const showsTime =
     scene.selection !== null ||
     scene.overlay !== null ||
-    scene.cases !== null || // they have events of their own
+    Boolean(state.figure?.plan.headings.length) || // cases have events of their own
     stagePanelOf(state) !== null ||
     mayShow(hasWindow, state) ||
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||

@@ -64,6 +64,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replay: action.until, stagePanels: INITIAL_STATE.stagePanels };
     case 'figureChanged':
       return { figure: action.figure };
+    case 'figureCaseChosen':
+      return { figureCase: action.index };
     case 'figureTextOpened':
       return { figureText: action.text };
     case 'workProgressed':
@@ -244,7 +246,7 @@ function afterOpening({ preset, written, typed, names = {} }: Report & { type: '
     problem: null,
     replay: null,
     beginningNote: null,
-    ...(written && { startUs: 0, figure: null }),
+    ...(written && { startUs: 0, figure: null, figureCase: null }),
     branches: { ...INITIAL_STATE.branches, names },
   };
   if (typed) return fresh;

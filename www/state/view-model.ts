@@ -26,12 +26,12 @@ import type {
   Procedure,
   Scenario,
 } from '../generated/engine.ts';
-import { hasOwnStory, type Scene } from '../scene/scene.ts';
+import type { Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { OverwrittenEntries } from './overwritten.ts';
-import { isSilentAndPaused, keepsSentence, NO_STORY, ownStory, withoutReplacedResults } from './own-story.ts';
+import { isSilentAndPaused, NO_STORY, shownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
@@ -190,10 +190,7 @@ export class ViewModelBuilder {
         ? NO_STORY
         : this.#story.build(this.session, frame, parts.text, options);
     }
-    if (story && state.scene.stops === 'all' && !hasOwnStory(state.scene) && keepsSentence(state))
-      story = withoutReplacedResults(story);
-    else if (story && (hasOwnStory(state.scene) || keepsSentence(state)))
-      story = ownStory(story, frame, parts.scenario, state.scene);
+    story &&= shownStory(story, state, frame, parts.scenario);
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story, parts.scenario) }
       : null;

@@ -33,6 +33,7 @@ export interface RoundLabel {
   readonly lines: readonly string[];
   readonly box: Box;
   readonly round: Round;
+  readonly isShortened?: boolean;
 }
 
 const lengthOf = ({ start, end }: Path): number => Math.hypot(end.x - start.x, end.y - start.y);
@@ -93,7 +94,13 @@ export function labelArrows(
       if (box) return box;
     }
     const at = freePlace(pathThrough(arrow.points) ?? arrow.path, 0.5, shape, taken, area);
-    return at && fitsAt(arrow)(boxAround(at, shape)) ? boxAround(at, shape) : undefined;
+    const box = at && boxAround(at, shape);
+    if (!box || !fitsAt(arrow)(box)) return undefined;
+    // Words may interrupt their own arrow, but no other.
+    const isCrossed = arrows.some(
+      (other) => other !== arrow && other.points.some((one) => isInBox(one, box)),
+    );
+    return isCrossed && !isNumbered ? undefined : box;
   }
   function label(arrow: Arrow, text: string, find: typeof anywhere): void {
     for (const lines of waysToWrap(text)) {
@@ -102,7 +109,12 @@ export function labelArrows(
       if (!box) continue;
       // The words of a broadcast need not be on each of its arrows.
       if (said.has(text) && !arrow.points.some((at) => overlap(grown(box, 6), boxAround(at, TIP)))) return;
-      labels.set(arrow, { lines, box, round: arrow.round });
+      labels.set(arrow, {
+        lines,
+        box,
+        round: arrow.round,
+        isShortened: !isNumbered && text !== arrow.round.text,
+      });
       said.add(text);
       taken.push(box);
       return;

@@ -54,7 +54,7 @@ export const ARROWS: ClusterLayer = {
     const arrows = arrowsOf(rounds, view, texts);
     const taken = [...obstaclesIn(view, texts, outlines), ...key.map(({ box }) => box)];
     const labels = labelArrows(arrows, key.length > 0 ? 'numbers' : 'words', taken, view.layout.size);
-    return placed(arrows, [...key, ...labels]);
+    return placed(arrows, labels, key);
   },
 };
 
@@ -89,11 +89,25 @@ const obstaclesIn = ({ layout }: LayerView, texts: readonly Box[], outlines: rea
   ...layout.servers.flatMap((at) => discAround(at, layout.r + 7)),
 ];
 
-const placed = (arrows: readonly Arrow[], labels: readonly RoundLabel[]): PlacedLayer => ({
-  boxes: labels.map(({ box }) => box),
+/** A plain reply is understood without its words. */
+function unsaidRounds(arrows: readonly Arrow[], labels: readonly RoundLabel[]): number {
+  const texts = new Set(
+    arrows.filter((one) => !one.isNoted && one.round.kind !== 'reply').map((one) => one.round.text),
+  );
+  for (const label of labels) if (!label.isShortened) texts.delete(label.round.text);
+  return texts.size;
+}
+
+const placed = (
+  arrows: readonly Arrow[],
+  labels: readonly RoundLabel[],
+  key: readonly RoundLabel[] = [],
+): PlacedLayer => ({
+  boxes: [...key, ...labels].map(({ box }) => box),
+  flaws: unsaidRounds(arrows, labels),
   draw: (texts) => [
     ...arrows.map((arrow) => drawArrow(arrow, texts)),
-    ...labels.flatMap(({ lines, box, round: one }) =>
+    ...[...key, ...labels].flatMap(({ lines, box, round: one }) =>
       lines.map(
         (line, i) =>
           svg`<text class="round-label ${colourOf(one)}" x=${round(box.x + box.width / 2)} y=${round(box.y + 12 + i * WRAPPED_LINE)} font-size=${FONT_SIZE}>${line}</text>`,

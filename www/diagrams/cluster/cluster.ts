@@ -50,14 +50,23 @@ export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
     ui.isSteady,
   );
 
-export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
+function sceneOf(whole: Frame, wholeUi: Ui, dispatch: Scene['dispatch']): Scene {
   const summary = summarizeBySide(whole, wholeUi);
   const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
   const ui = { ...wholeUi, flights };
   const visible = isHidden(ui, 'heartbeats') ? withoutHeartbeats(summary) : summary;
   const frame = isHidden(ui, 'clients') ? withoutClients(visible) : visible;
-  const layout = layoutOf(whole, ui);
-  const scene = { whole, frame, layout, ui, dispatch };
+  return { whole, frame, layout: layoutOf(whole, ui), ui, dispatch };
+}
+
+/** How many labels of the layers lack room. */
+export const crowdedLabels = (whole: Frame, ui: Ui): number =>
+  letteringOf(sceneOf(whole, ui, () => {})).layers.reduce((sum, { flaws = 0 }) => sum + flaws, 0);
+
+export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
+  const scene = sceneOf(whole, wholeUi, dispatch);
+  const { frame, layout, ui } = scene;
+  const { flights } = ui;
   const lettering = once(() => letteringOf(scene));
   const trafficAt = (atUs: number) => placeMessages(scene, lettering().boxes, atUs);
   const positionsAt = (atUs: number) => () =>

@@ -17,6 +17,7 @@ import { emphasisOfEntry, isNamed } from '../spotlight.ts';
 import { fitted } from '../text-size.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { CELL_LINE } from './cell-text.ts';
+import { changedIndexes } from './changes.ts';
 import { COUNT_WIDTH, countsLayer, leadersCounts } from './copies.ts';
 import { ENTRIES } from './entries.ts';
 import {
@@ -62,6 +63,8 @@ export interface LogsLook {
   readonly aside?: LogAside;
   /** Replaces the legend's usual items for entries. */
   readonly entries?: Pick<LogLayer, 'legend'>;
+  /** Whether the figure draws one legend for several logs. */
+  readonly sharesLegend?: boolean;
   /** Whether the logs are in groups, like the islands of the cluster beside them. */
   readonly isGrouped?: boolean;
   /** Whether a cluster is shown too, which takes the notes on servers. */
@@ -108,16 +111,16 @@ interface Row {
   readonly below: number;
 }
 
-export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
+/** Where everything goes, and what a legend has to explain. */
+export function layOutLogs(whole: Frame, ui: Ui, look: LogsLook) {
   const frame = summarizeBySide(whole, ui);
   const notes = ui.annotations?.inLogs(frame, ui, look.hasCluster ?? false);
   const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
-  const { aside } = look;
   const news = look.showsNews ? newsIn(whole, frame, ui) : null;
   const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news);
   const { removedWidth = 0, lastIndex = lastIndexOf(frame) } = news ?? {};
   const planWith = (margin: number) =>
-    planFor(frame, rows, styledLegend(items, ui), ui, {
+    planFor(frame, rows, look.sharesLegend ? [] : styledLegend(items, ui), ui, {
       ...look,
       hasIndexes,
       margin,
@@ -126,6 +129,12 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       notes,
     });
   const { plan, counts } = withCounts(whole, ui, look, planWith, news?.removed);
+  return { frame, notes, rows, news, layers, items, lastIndex, plan, counts };
+}
+
+export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
+  const { frame, notes, rows, news, layers, lastIndex, plan, counts } = layOutLogs(whole, ui, look);
+  const { aside } = look;
   const { isNarrow, width, height, right, asideWidth } = plan;
   const scroll = look.scrolls ? stageScroll(lastIndex, plan, ui, dispatch) : null;
   const grid = scroll ? { ...plan.grid, from: scroll.from } : plan.grid;
@@ -262,6 +271,14 @@ function subjectsOf(
     ...(nextIndex === undefined ? [] : [nextIndex]),
   ]);
   indexes.push(...noted);
+  // What an author points at comes first, because both may not fit.
+  if (ui.previous && indexes.length === 0)
+    indexes.push(
+      ...changedIndexes(
+        rows.map(({ server }) => server),
+        ui.previous,
+      ),
+    );
   return Number.isFinite(first) ? indexes.filter((index) => index >= first) : indexes;
 }
 

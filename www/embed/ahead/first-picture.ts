@@ -2,12 +2,14 @@
 
 import { html, nothing } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
+import { outlineOf } from '../../engine/outline.ts';
 import { escapeXml } from '../../export/svg.ts';
 import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { serverNamesIn } from '../../scene/figure-link.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
-import { isFigure, readScene, type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { isFigure, readScene, withDefaults } from '../../scene/scene.ts';
+import { asFigureOfCases } from '../../scene/screen.ts';
 import { PLAIN_PAGE } from '../../state/figure/surroundings.ts';
 import { ARTICLE_HEIGHT } from '../../state/layout.ts';
 import { invalidField } from '../../state/problems.ts';
@@ -43,7 +45,8 @@ export async function firstPicture(options: FirstPictureOptions = {}): Promise<s
   const { errors } = readFigureText(text);
   if (errors.length > 0) throw new Error(lineErrorsText(errors));
   if (damaged.length > 0) throw new Error(damaged.map(invalidField).join(' '));
-  const stated: StatedScene = { controls: 'play', ...given };
+  const hasCases = () => outlineOf(text).statements.some(({ kind }) => kind === 'case');
+  const stated = asFigureOfCases({ view: 'stage', controls: 'play', ...given }, hasCases);
   const { theme, caption } = stated;
   const asFigure = isFigure(withDefaults(stated));
   const { drawn, hasControls } = await prerenderedFigure(

@@ -26,6 +26,7 @@ import {
   withDefaults,
   withEndOf,
 } from '../../scene/scene.ts';
+import { asFigureOfCases } from '../../scene/screen.ts';
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
@@ -203,7 +204,8 @@ export class LinkOpener {
   ): Promise<Field<unknown>[]> {
     const { apply } = this.#store;
     const run = this.#run;
-    const stated = withEndOf(given, () => run.session?.scenario().endUs ?? 0);
+    const timed = withEndOf(given, () => run.session?.scenario().endUs ?? 0);
+    const stated = asFigureOfCases(timed, () => Boolean(run.session?.scenario().cases));
     const scene = withDefaults(stated);
     const missing: Field<unknown>[] = [];
     const restoring = { stated, scene, text, missing, isCurrent };

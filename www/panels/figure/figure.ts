@@ -7,23 +7,24 @@ import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { withAside } from '../../explain/steps/results.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { leastDrawnWidth } from '../../state/figure/columns.ts';
 import {
   drawFigure,
   type FigureDrawing,
   inWords,
-  leastDrawnWidth,
   type PlacedPicture,
   withAnnotations,
 } from '../../state/figure/draw.ts';
 import { fittedHeight } from '../../state/figure/height.ts';
-import { automaticLines, isTimeless, NARROW, PADDING } from '../../state/figure/outline.ts';
+import { automaticLines, hasControls, isTimeless, NARROW, PADDING } from '../../state/figure/outline.ts';
 import { type Panel, sentencesBelow } from '../../state/figure/panels.ts';
 import { withHeadline } from '../../state/figure/plan.ts';
-import type { FigureState } from '../../state/figure/state.ts';
+import { type FigureState, openTab } from '../../state/figure/state.ts';
 import { contentWidth, ON_CARD, pictureScale } from '../../state/figure/surroundings.ts';
 import { noticeOf } from '../../state/problems.ts';
 import type { PageProps } from '../card.ts';
 import { problemButtons } from '../notice.ts';
+import { caseTabs } from './case-tabs.ts';
 import { figureControls } from './controls.ts';
 import { serverButtons } from './server-buttons.ts';
 
@@ -48,14 +49,19 @@ export function figureCard(
   const { problem, scene, surroundings = ON_CARD } = state;
   const { isDefaultFigure } = screenOf(state);
   const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(figure.plan, width));
-  const height = isDefaultFigure
+  const fixedHeight = isDefaultFigure
     ? fittedHeight(scene, { width, height: state.page.height }, surroundings, zoom)
     : undefined;
-  const drawing = drawFigure(figure.plan, viewModel, drawnWidth, height);
+  const tab = openTab(figure.plan, state.figureCase);
+  const drawing = drawFigure(figure.plan, viewModel, drawnWidth, {
+    fixedHeight,
+    ...(hasControls(scene) && { tab }),
+  });
   return html`<div class=${classes('figure', isDefaultFigure && 'fitted', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}>
     ${problem && html`<p class="figure-problem" role="alert" lang="en">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`}
+    ${drawing.hasTabs ? caseTabs(figure.plan.headings, tab, drawing.isShared, (index) => dispatch({ type: 'figureCaseChosen', index })) : nothing}
     ${pictures(props, drawing, drawnWidth, zoom)}${table}
-    ${sentence(props, figure, drawing, width)}
+    ${sentence(props, figure, drawing, width)}${figure.plan.form.kind === 'lockstep' && !scene.loop ? spokenCaptions(drawing) : nothing}
     ${figureControls(props, figure, contentWidth(width, surroundings))}
   </div>`;
 }
@@ -97,6 +103,14 @@ function description({ frame, ui }: Panel): string {
   return servers.join('; ');
 }
 
+/** The captions of cases are part of the picture, where a screen reader would not notice that they change. */
+function spokenCaptions({ pictures, isShared }: FigureDrawing): TemplateResult {
+  const texts: string[] = [];
+  for (const { heading, caption } of new Set(pictures.map(({ panel }) => panel)))
+    if (caption?.text) texts.push(isShared ? caption.text : `${heading?.label}: ${caption.text}`);
+  return html`<div class="figure-spoken" aria-live="polite">${texts.join(' ')}</div>`;
+}
+
 /** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
 function sentence(
   { state: { scene, surroundings = ON_CARD } }: PageProps,
@@ -104,7 +118,7 @@ function sentence(
   drawing: FigureDrawing,
   width: number,
 ) {
-  const isAutomatic = automaticLines(scene, width) > 0;
+  const isAutomatic = automaticLines(scene, width, plan.headings.length > 0) > 0;
   const sentences = sentencesBelow(plan);
   if (!isAutomatic && (sentences.length === 0 || (isTimeless(scene) && scene.narration !== 'own')))
     return nothing;

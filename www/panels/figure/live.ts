@@ -11,6 +11,8 @@ import { type FigureProps, figureCard } from './figure.ts';
 
 /** In a wider element, the pictures are centred. */
 const WIDEST = 860;
+/** Two cases then have room for their logs beside their clusters. */
+const WIDEST_CASES = 1120;
 /** In a narrower one, such as a panel that is sliding open, they are scaled down. */
 const NARROWEST = 200;
 const PAGE_MARGIN = 16;
@@ -26,8 +28,12 @@ export function liveFigure(props: FigureProps): TemplateResult {
   const { tables } = figure.plan;
   const table =
     tables.length > 0 ? html`<div class="figure-table">${drawChosen(props, tables)}</div>` : undefined;
+  const widest =
+    figure.plan.headings.length > 1 && figure.plan.form.kind !== 'cases' && !isWholePage
+      ? WIDEST_CASES
+      : WIDEST;
   const card = (margin: number) =>
-    figureCard(props, figure, clamp((state.page.width || WIDEST) - 2 * margin, NARROWEST, WIDEST), table);
+    figureCard(props, figure, clamp((state.page.width || WIDEST) - 2 * margin, NARROWEST, widest), table);
   if (!isWholePage) return card(0);
   const { theme, caption } = state.scene;
   return html`<div class="page"><div class="figure-page" role="main">

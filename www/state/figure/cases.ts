@@ -1,7 +1,8 @@
-// Opens a run for each of a figure's `cases`.
+// Opens a run for each case of a figure: for the `case` lines of its text, or for its field `cases`.
 //
 // They derive from the run that the playhead belongs to, which is not drawn. So they share its seed and the user's commands.
 
+import { withCase } from '../../engine/cases.ts';
 import {
   isRefusal,
   openSession,
@@ -19,11 +20,13 @@ import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from './field-error.ts';
 import { changesStart } from './outline.ts';
-import { readVariation, type Variation, variedText, withReadersSteps } from './variation.ts';
+import { linesToContinue, readVariation, type Variation, variedText, withReadersSteps } from './variation.ts';
 
 export interface OpenCase {
   readonly label: string;
   readonly session: Session;
+  /** How many of its steps all cases have. */
+  readonly sharedSteps: number;
 }
 
 /** The steps that the user has added, which follow those of each case, and the text without them. */
@@ -41,15 +44,27 @@ export function* openCases(
   chosen: readonly Variation[],
   added?: AddedSteps,
 ): Sliced {
+  const written = base.scenario().cases;
+  if (written && scene.cases)
+    throw new FieldError(FIELDS.figure.cases, 'This scenario has “case” lines. Use only one of the two.');
+  for (const [i, label] of written?.labels.entries() ?? []) {
+    const text = withCase(added?.text ?? base.text(), i);
+    yield* resolveInSlices(text);
+    const session = openSession(added ? withReadersSteps(text, added.steps) : text);
+    cases.push({ label, session, sharedSteps: session.scenario().cases?.sharedSteps ?? 0 });
+  }
+  if (!scene.cases) return;
+
   const text = baseOfCases(added?.text ?? base.text(), scene, presets);
+  const sharedSteps = linesToContinue(parseScenario(text).steps).length;
   const overrides = [...chosen, sliderValue(scene, base.scenario())];
-  for (const { label, action } of scene.cases ?? []) {
+  for (const { label, action } of scene.cases) {
     try {
       const variation = readVariation(action, text, presets);
       let varied = variedText(text, [variation, ...overrides]);
       yield* resolveInSlices(varied);
       if (added) varied = withReadersSteps(varied, added.steps);
-      cases.push({ label, session: openSession(varied) });
+      cases.push({ label, session: openSession(varied), sharedSteps });
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
       // The line of a parse error is in a text that the author has never seen.

@@ -17,13 +17,13 @@ interface Planned {
 export function senselessFields(scene: Scene, session: SessionView, planned: Planned): string[] {
   const { pictures, tables, hasClients } = planned;
   const { rerun, cases, slider, buttons, serverClick, readouts, hide } = scene;
-  const { protocol, servers, clients } = session.scenario();
+  const { protocol, servers, clients, cases: written } = session.scenario();
   const messages = scene.storyboard ? storyboardMessages(scene, planned) : [];
   const say = (message: string) => messages.push(message);
   if (rerun && !slider && !buttons?.some(changesStart))
     say('“rerun” needs a slider, or a button with set, on, off, preset or reseed.');
   if (cases?.length === 1) say('“cases” needs at least two cases, one on each line.');
-  if (cases && tables.length > 0) say(`“cases” cannot show the table “${tables[0]}”.`);
+  if ((cases || written) && tables.length > 0) say(`“cases” cannot show the table “${tables[0]}”.`);
   if (pictures.includes('chart') && (rerun || cases || readouts))
     say(
       `A chart runs its own experiment, so it cannot have “${rerun ? 'rerun' : cases ? 'cases' : 'readouts'}”.`,
@@ -34,7 +34,7 @@ export function senselessFields(scene: Scene, session: SessionView, planned: Pla
   const ofWrite = readouts?.find((name) => name !== 'quorum');
   if (ofWrite && !hasClients) say(`The readout “${ofWrite}” needs a client that writes.`);
   // A slider or a case may add servers.
-  const mostServers = cases || slider?.setting === 'servers' ? Infinity : servers;
+  const mostServers = cases || written || slider?.setting === 'servers' ? Infinity : servers;
   const missing = hide?.find((id) => Number(id.slice(1)) > (id.startsWith('S') ? mostServers : clients));
   if (missing) say(`“hide” names ${missing}, which this scenario does not have.`);
   return messages;

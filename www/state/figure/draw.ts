@@ -1,156 +1,186 @@
 // Lays out and draws the pictures of a figure. The element, the prerendered picture, the exports and `raft picture` all use this.
 
-import { type Box, clamp } from '../../diagrams/geometry.ts';
+import { memo } from '../../diagrams/memo.ts';
 import type { Sentence, ToldMoment } from '../sentence.ts';
-import { lettering } from './lettering.ts';
-import { NARROW, PADDING } from './outline.ts';
-import type { NamedPainting, SizedDrawing } from './painters.ts';
-import { type Panel, panelsInGrid, panelsOf } from './panels.ts';
+import { gridOf, mostColumns, type PanelGrid, storyboardGrid } from './columns.ts';
+import { drawCaption, drawHeading, drawLegend, drawRules } from './lettering.ts';
+import { PADDING } from './outline.ts';
+import type { SizedDrawing } from './painters.ts';
+import { type PlacedPicture, picturesOf } from './panel-layout.ts';
+import { captionsOfCases, type Panel, panelsOf, type ShownPanels } from './panels.ts';
 import type { FigurePlan } from './plan.ts';
 
-export interface PlacedPicture extends Omit<SizedDrawing, 'height'> {
-  readonly name: NamedPainting['name'] | 'heading' | 'caption' | 'rules';
-  readonly describesItself: boolean;
-  readonly box: Box;
-  readonly panel: Panel;
-}
+export type { PlacedPicture };
 
 export interface FigureDrawing {
   readonly pictures: readonly PlacedPicture[];
   /** Of all pictures with their margins. It is the same at every moment. */
   readonly height: number;
   readonly sentence: Sentence;
+  /** Whether the cases need tabs, because only one is drawn. */
+  readonly hasTabs: boolean;
+  /** Whether the cases have been alike so far. */
+  readonly isShared: boolean;
 }
 
-/** The part of the width that the side column gets. */
-const SIDE_SHARE = { least: 0.4, most: 0.46 };
-/** It gets its larger share if that leaves the main column this much room. */
-const MAIN_WIDTH = 290;
-/** Unless a picture knows better, a panel is about as wide as on a phone. */
-const PANEL_WIDTH = 300;
+export interface DrawOptions {
+  readonly fixedHeight?: number | undefined;
+  /** The case to draw if they do not fit side by side. Without it, they wrap. */
+  readonly tab?: number | undefined;
+}
+
+/** A case that has ended leaves its column empty. */
+type Row = readonly (Panel | undefined)[];
+
 const CAPTION_GAP = 6;
 
 export function drawFigure(
   plan: FigurePlan,
   moment: ToldMoment,
   width: number,
-  fixedHeight?: number,
+  { fixedHeight, tab }: DrawOptions = {},
 ): FigureDrawing {
-  const { panels, arrangement, sentence } = panelsOf(plan, moment);
+  const { panels, arrangement, sentence, isShared = false } = panelsOf(plan, moment);
   const inner = Math.max(1, width - 2 * PADDING);
-  const columns = arrangement === 'grid' ? columnCount(plan, panels.length, inner) : 1;
-  const panelWidth = Math.floor((inner - (columns - 1) * PADDING) / columns);
-  const gap = arrangement === 'lanes' ? 0 : 1.5 * PADDING;
+  const isStoryboard = plan.form.kind === 'stills';
+  const columns = mostColumns(plan, inner);
+  const isForked = plan.form.kind === 'lockstep' && arrangement === 'grid';
+  const hasTabs = isForked && columns < panels.length && tab !== undefined;
+  const grid = isStoryboard ? storyboardGrid(plan, panels, inner) : gridOf(hasTabs ? 1 : columns, inner);
   const pictures: PlacedPicture[] = [];
-  let top = 0;
-  if (plan.rulesOff && panels[0]) {
-    const { svg, height } = lettering('rules', plan.rulesOff, inner, false);
-    const box = { x: PADDING, y: PADDING, width: inner, height };
-    pictures.push({ name: 'rules', describesItself: true, svg, box, panel: panels[0] });
-    top = height;
+  let y = PADDING;
+  function addLine(name: 'rules' | 'legend', drawing: SizedDrawing): void {
+    const panel = pictures[0]?.panel ?? panels[hasTabs && !isShared ? tab : 0];
+    if (!panel || drawing.height === 0) return;
+    pictures.push(moved({ ...lettered(name, drawing, panel, inner), describesItself: true }, PADDING, y));
+    y += drawing.height;
   }
-  let bottom = top;
-  for (let first = 0; first < panels.length; first += columns) {
-    const y = bottom + (first === 0 ? PADDING : gap);
-    for (const [i, panel] of panels.slice(first, first + columns).entries()) {
-      const place = { x: PADDING + i * (panelWidth + PADDING), y, width: panelWidth };
-      for (const picture of drawPanel(plan, panel, place, columns > 1, fixedHeight && fixedHeight - top)) {
-        pictures.push(picture);
-        bottom = Math.max(bottom, picture.box.y + picture.box.height);
-      }
-    }
-  }
-  return { pictures, height: bottom + PADDING, sentence };
-}
 
-const leastPanelWidth = ({ paintings }: FigurePlan): number =>
-  Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
-
-/** As few rows as fit, and then as evenly filled as possible. */
-function columnCount(plan: FigurePlan, panels: number, width: number): number {
-  const most = clamp(Math.floor((width + PADDING) / (leastPanelWidth(plan) + PADDING)), 1, panels);
-  return Math.ceil(panels / Math.ceil(panels / most));
-}
-
-/** The least width at which as many panels stand side by side as at this one. */
-export function leastDrawnWidth(plan: FigurePlan, width: number): number {
-  const columns = columnCount(plan, panelsInGrid(plan), width - 2 * PADDING);
-  return columns > 1 ? columns * (leastPanelWidth(plan) + PADDING) + PADDING : 0;
-}
-
-function drawPanel(
-  plan: FigurePlan,
-  panel: Panel,
-  place: Omit<Box, 'height'>,
-  isInGrid: boolean,
-  fixedHeight?: number,
-): PlacedPicture[] {
-  const { heading, caption, frame, ui, paintings } = panel;
-  const { width } = place;
-  const sideWidth = Math.round(
-    clamp(width - PADDING - MAIN_WIDTH, width * SIDE_SHARE.least, width * SIDE_SHARE.most),
-  );
-  const pictures: PlacedPicture[] = [];
-  let { y } = place;
-  function addTitle(name: 'heading' | 'caption', text: string, leastHeight = 0): void {
-    const { height: needed, svg } = lettering(
-      name,
-      text,
-      width,
-      isInGrid || name === 'caption',
-      caption?.colours,
-    );
-    const height = Math.max(needed, leastHeight);
-    const describesItself = paintings.every((painting) => painting.describesItself);
-    pictures.push({ name, describesItself, svg, panel, box: { ...place, y, height } });
+  if (plan.rulesOff) addLine('rules', drawRules(plan.rulesOff, inner));
+  let rows = isStoryboard ? storyboardRows(panels, grid.columns) : inRows(panels, grid.columns);
+  if (hasTabs) rows = [panels];
+  else if (isForked && isShared && moment.ui.isStill) rows = rows.slice(0, 1);
+  const isMerged = isForked && isShared && rows.length === 1;
+  const look = {
+    grid,
+    arrangement,
+    hasTabs,
+    isMerged,
+    fixedHeight: fixedHeight && fixedHeight - (y - PADDING),
+  };
+  for (const [i, row] of rows.entries()) {
+    if (i > 0 && arrangement !== 'lanes') y += 1.5 * PADDING;
+    // The cases that are not shown count too, so that the height stays.
+    const { cells, height } = drawRow(plan, row, look);
+    const shown = isMerged || hasTabs ? [cells[isMerged ? 0 : (tab ?? 0)] ?? []] : cells;
+    const left = PADDING + (isMerged ? Math.round((inner - grid.width) / 2) : 0);
+    for (const [column, cell] of shown.entries())
+      for (const picture of cell) pictures.push(moved(picture, left + column * (grid.width + PADDING), y));
     y += height;
   }
-
-  if (heading !== undefined && !paintings.every(({ labelsItsCase }) => labelsItsCase))
-    addTitle('heading', heading);
-  const rows = rowsOf(paintings, width);
-  for (const [i, row] of rows.entries()) {
-    // Of a fixed height, the first row gets twice as much as each other one.
-    const share = (i === 0 ? 2 : 1) / (rows.length + 1);
-    const room = fixedHeight
-      ? { ...plan.room, height: Math.floor(share * (fixedHeight - (rows.length + 1) * PADDING)) }
-      : plan.room;
-    if (i > 0) y += PADDING;
-    const widthOf = ({ column }: NamedPainting) =>
-      row.length === 1 ? width : column === 'side' ? sideWidth : width - sideWidth - PADDING;
-    const drawn = row.map((painting) => ({
-      painting,
-      ...painting.draw(ui, widthOf(painting), frame, room),
-    }));
-    const rowHeight = Math.max(...drawn.map(({ height }) => height));
-    let { x } = place;
-    for (const { painting, height, ...drawing } of drawn) {
-      const { name, describesItself = false } = painting;
-      const box = { x, y: y + Math.round((rowHeight - height) / 2), width: widthOf(painting), height };
-      pictures.push({ ...drawing, name, describesItself, box, panel });
-      x += box.width + PADDING;
-    }
-    y += rowHeight;
+  if (pictures.some(({ legend }) => legend)) {
+    const items = pictures.toReversed().flatMap(({ legend }) => legend?.() ?? []);
+    addLine('legend', drawLegend(items, inner, isStoryboard));
   }
-  if (caption) {
-    y += CAPTION_GAP;
-    addTitle('caption', caption.text, lettering('caption', caption.longest, width, true).height);
-  }
-  return pictures;
+  return { pictures, height: pictures.length > 0 ? y + PADDING : PADDING, sentence, hasTabs, isShared };
 }
+
+const inRows = (panels: readonly Panel[], columns: number): Row[] =>
+  Array.from({ length: Math.ceil(panels.length / columns) }, (_, i) =>
+    panels.slice(i * columns, (i + 1) * columns),
+  );
+
+/** After the shared stills, the cases stand side by side. If they do not fit, one follows the other. */
+function storyboardRows(panels: readonly Panel[], columns: number): Row[] {
+  const stillsOf = (index: number | null) => panels.filter(({ caseIndex }) => caseIndex === index);
+  const rows = inRows(stillsOf(null), columns);
+  const endings = panels.filter(({ heading }) => heading).map(({ caseIndex }) => stillsOf(caseIndex));
+  if (endings.length === 1 || endings.length > columns)
+    return [...rows, ...endings.flatMap((ending) => inRows(ending, columns))];
+  for (let i = 0; endings.some(({ length }) => i < length); i++)
+    rows.push(endings.map((ending) => ending[i]));
+  return rows;
+}
+
+interface RowLook extends Pick<DrawOptions, 'fixedHeight'>, Pick<ShownPanels, 'arrangement'> {
+  readonly grid: PanelGrid;
+  readonly hasTabs: boolean;
+  /** Whether the first panel stands for all. */
+  readonly isMerged: boolean;
+}
+
+const captionHeights = memo<number>();
+
+/** The headings, captions and pictures of a row each begin on one line. The boxes are relative to their cell. */
+function drawRow(plan: FigurePlan, row: Row, { grid, arrangement, hasTabs, isMerged, fixedHeight }: RowLook) {
+  const { width } = grid;
+  const cells = row.map((): PlacedPicture[] => []);
+  let height = 0;
+  function addBand(draw: (panel: Panel) => PlacedPicture[], leastHeight = 0): void {
+    const top = height;
+    height += leastHeight;
+    for (const [i, panel] of row.entries())
+      for (const picture of panel ? draw(panel) : []) {
+        if (!isMerged || picture.name !== 'heading') cells[i]?.push(moved(picture, 0, top));
+        height = Math.max(height, top + picture.box.y + picture.box.height);
+      }
+  }
+  function addCaptions(): void {
+    if (!row.some((panel) => panel?.caption)) return;
+    const highest = captionHeights(plan, [width], () =>
+      Math.max(0, ...captionsOfCases(plan).map((text) => drawCaption({ text, colours: [] }, width).height)),
+    );
+    addBand(
+      (panel) =>
+        panel.caption
+          ? [lettered('caption', drawCaption(panel.caption, width, isMerged && !hasTabs), panel, width)]
+          : [],
+      highest,
+    );
+    height += CAPTION_GAP;
+  }
+
+  if (!hasTabs && arrangement !== 'lanes')
+    addBand((panel) =>
+      panel.heading ? [lettered('heading', drawHeading(panel.heading, width), panel, width)] : [],
+    );
+  // A lane has its label inside, so a caption above it would seem to belong to the previous one.
+  if (arrangement !== 'lanes') addCaptions();
+  addBand((panel) => picturesOf(panel, grid, plan.room, fixedHeight));
+  if (arrangement === 'lanes') addCaptions();
+  return { cells, height };
+}
+
+function lettered(
+  name: PlacedPicture['name'],
+  { svg, height }: SizedDrawing,
+  panel: Panel,
+  width: number,
+): PlacedPicture {
+  const describesItself = panel.paintings.every((painting) => painting.describesItself);
+  return { name, describesItself, svg, panel, box: { x: 0, y: 0, width, height } };
+}
+
+const moved = ({ box, ...picture }: PlacedPicture, x: number, y: number): PlacedPicture => ({
+  ...picture,
+  box: { ...box, x: box.x + x, y: box.y + y },
+});
 
 /** Each panel in words: its title, its servers, and what its pictures add. */
 export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: Panel) => string): string {
   const panels = [...new Set(pictures.map(({ panel }) => panel))];
+  // Stills side by side are still read one case after the other.
+  panels.sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1));
   const parts = panels.flatMap((panel) => {
     const own = pictures.filter((picture) => picture.panel === panel);
     const descriptions = own.flatMap(({ description = [], annotations = [] }) =>
       [description, annotations].flat(),
     );
     const isComplete = descriptions.length > 0 && own.every(({ describesItself }) => describesItself);
+    const { mark, text = '' } = panel.caption ?? {};
     return [
-      panel.heading ?? '',
-      panel.caption?.text ?? '',
+      panels.length > 1 ? (panel.heading?.label ?? '') : '',
+      mark ? `(${mark}) ${text}`.trim() : text,
       isComplete ? '' : serversOf(panel),
       ...descriptions,
     ].filter((part) => part !== '');
@@ -163,14 +193,3 @@ export function inWords(pictures: readonly PlacedPicture[], serversOf: (panel: P
 /** An author's own description, and the notes that it cannot know of at every moment. */
 export const withAnnotations = (text: string, pictures: readonly PlacedPicture[]): string =>
   [text, pictures.flatMap(({ annotations = [] }) => annotations).join('; ')].join(' ').trim();
-
-function rowsOf(paintings: readonly NamedPainting[], width: number): NamedPainting[][] {
-  const isWide = width + 2 * PADDING >= NARROW;
-  const rows: NamedPainting[][] = [];
-  for (const painting of paintings) {
-    const last = rows.at(-1);
-    if (isWide && painting.column === 'side' && last?.at(-1)?.column === 'main') last.push(painting);
-    else rows.push([painting]);
-  }
-  return rows;
-}

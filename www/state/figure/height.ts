@@ -4,9 +4,10 @@ import { wrapped } from '../../diagrams/text-size.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { ARTICLE_HEIGHT } from '../layout.ts';
 import type { ToldMoment } from '../sentence.ts';
+import { leastDrawnWidth } from './columns.ts';
 import { arrangeControls } from './control-rows.ts';
-import { drawFigure, leastDrawnWidth } from './draw.ts';
-import { automaticLines, HEIGHTS, LEADING, NARROW, PADDING } from './outline.ts';
+import { drawFigure } from './draw.ts';
+import { automaticLines, HEIGHTS, hasControls, LEADING, NARROW, PADDING } from './outline.ts';
 import { sentencesBelow } from './panels.ts';
 import type { FigurePlan } from './plan.ts';
 import { contentWidth, PLAIN_PAGE, pictureScale, type Surroundings, USUAL_WIDTHS } from './surroundings.ts';
@@ -28,9 +29,10 @@ export function elementHeight(
   const ownLines = sentencesBelow(plan).map(
     (text) => wrapped(text, room, USUAL_FONT * surroundings.textSize).length,
   );
-  const lines = Math.max(automaticLines(scene, width), ...ownLines);
+  const lines = Math.max(automaticLines(scene, width, plan.headings.length > 0), ...ownLines);
   const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(plan, width));
-  const pictures = zoom * (drawFigure(plan, moment, drawnWidth).height - 2 * PADDING);
+  const { height, hasTabs } = drawFigure(plan, moment, drawnWidth, hasControls(scene) ? { tab: 0 } : {});
+  const pictures = zoom * (height - 2 * PADDING) + (hasTabs ? HEIGHTS.tabs : 0);
   return Math.ceil(pictures + besidesPictures(lines, arrangeControls(plan, scene, room).rows, surroundings));
 }
 

@@ -89,7 +89,8 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
     yield ['zoom', 'A figure chooses its own range of time. Use “clip” instead of “zoom”.'];
   const isInSteps = hasSteps(scenario) || scene.cases !== null;
   if (!isInSteps) yield* noEffect(['stops'], 'in a scenario without steps');
-  else if (!usesStops(scene)) yield* noEffect(['stops'], 'without Back and Next, “cases” or “storyboard”');
+  else if (!usesStops(scene) && !scenario.cases)
+    yield* noEffect(['stops'], 'without Back and Next, “cases” or “storyboard”');
   if (!hasPlayButton(scene)) yield* noEffect(['speed'], 'in a figure that does not play');
   if (isTimeless(scene)) {
     if (scene.loop) yield* noEffect(['loop'], 'in a figure that does not play');

@@ -7,9 +7,10 @@ import { clamp } from '../../diagrams/geometry.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { Scenario } from '../../generated/engine.ts';
-import { hasOwnStory, type Scene } from '../../scene/scene.ts';
+import type { Scene } from '../../scene/scene.ts';
 import { type Pace, readingSeconds } from '../pace.ts';
-import { type Route, type Stop, stopsOfSteps } from './stops.ts';
+import type { Fork, ForkedCase } from './fork.ts';
+import type { Route, Stop } from './stops.ts';
 
 /** How long the messages of a round take, and the least time for its result. */
 const MOVING_S = 2.5;
@@ -17,20 +18,22 @@ const RESTING_S = 1;
 /** Steps that happen at once are 1 µs apart, so a shorter way has nothing to watch. */
 const INSTANT_US = 100;
 
-/** A stop of one case, and where the way to it begins. */
+/** A stop of one case with the sentence that the figure shows there, and where the way to it begins. */
 type Leg = Stop & { readonly fromUs: number };
 
 export class Lockstep {
   readonly route: Route;
+  /** The sentences of the stops at which all cases say the same, and those of the other stops. */
+  readonly sentences: { readonly common: string[]; readonly own: string[] } = { common: [], own: [] };
   readonly #cases: readonly { scenario: Scenario; legs: Leg[] }[];
   readonly #range: Ui['window'];
   readonly #roundUs: number;
-  readonly #showsResults: boolean;
+  readonly #shared: number;
 
-  constructor(scenarios: readonly Scenario[], range: Ui['window'], scene: Scene) {
-    this.#cases = scenarios.map((scenario) => ({ scenario, legs: legsOf(scenario, scene.stops) }));
+  constructor({ cases, shared }: Fork, range: Ui['window'], { narration }: Scene) {
+    this.#cases = cases.map((one) => ({ scenario: one.scenario, legs: legsOf(one, narration) }));
     this.#range = range;
-    this.#showsResults = !hasOwnStory(scene);
+    this.#shared = shared;
     const length = Math.max(1, ...this.#cases.map(({ legs }) => legs.length));
     this.#roundUs = (range.toUs - range.fromUs) / length;
     const stops = Array.from({ length }, (_, round) => ({
@@ -40,6 +43,10 @@ export class Lockstep {
     }));
     const opensWithSentence = length > 1 && this.#cases.every(({ legs }) => legs[0]?.isSaid);
     this.route = { stops, firstUs: this.#timeOf(opensWithSentence ? 0.5 : 0) };
+    for (const { atUs } of stops) {
+      const { texts, isCommon } = this.saidAt(atUs);
+      this.sentences[isCommon ? 'common' : 'own'].push(...new Set(texts.filter((text) => text !== '')));
+    }
   }
 
   #timeOf(rounds: number): number {
@@ -57,6 +64,30 @@ export class Lockstep {
     return Math.round(leg.fromUs + clamp(2 * (position % 1), 0, 1) * (leg.atUs - leg.fromUs));
   }
 
+  /** The reverse. Cases are in step only at their stops, so this is the first stop that includes that time. */
+  playheadAt(index: number, inCaseUs: number): number {
+    const { fromUs, toUs } = this.#range;
+    if (inCaseUs <= this.timeIn(index, fromUs)) return fromUs;
+    const legs = this.#cases[index]?.legs ?? [];
+    const passed = legs.filter(({ atUs }) => atUs < inCaseUs).length;
+    return this.route.stops[Math.min(passed, legs.length - 1)]?.atUs ?? toUs;
+  }
+
+  /** Whether one picture stands for all cases. */
+  isSharedAt(atUs: number): boolean {
+    return atUs < this.#timeOf(this.#shared);
+  }
+
+  /** A sentence is about the picture at its stop, so a case that moves has none. One that has ended keeps its last. */
+  saidAt(atUs: number): { texts: string[]; isCommon: boolean } {
+    const round = Math.floor((atUs - this.#range.fromUs) / this.#roundUs);
+    const legs = this.#cases.map((one) => one.legs[round] ?? one.legs.at(-1));
+    return {
+      texts: legs.map((leg, i) => (leg && this.timeIn(i, atUs) >= leg.atUs ? leg.text : '')),
+      isCommon: legs.every((leg) => leg?.text === legs[0]?.text),
+    };
+  }
+
   /** Where the playhead is when the shortest case sets out for its last `count` stops. */
   beforeLast(count: number): number {
     return this.#timeOf(Math.max(0, Math.min(...this.#cases.map(({ legs }) => legs.length)) - count));
@@ -69,7 +100,7 @@ export class Lockstep {
       const longestUs = Math.max(0, ...legs.map((leg) => leg.atUs - leg.fromUs));
       const usual = longestUs < INSTANT_US ? 0 : MOVING_S;
       const moving = speed === null ? usual : longestUs / 1e6 / speed;
-      const sentences = new Set(legs.map(({ text, isSaid }) => (isSaid || this.#showsResults ? text : '')));
+      const sentences = new Set(legs.map(({ text }) => text));
       const resting = Math.max(RESTING_S, readingSeconds([...sentences].join(' ')));
       const half = this.#roundUs / 2 / 1e6;
       return [
@@ -80,8 +111,17 @@ export class Lockstep {
   }
 }
 
-function legsOf(scenario: Scenario, which: Scene['stops']): Leg[] {
-  const fromUs = startUsOf(scenario);
-  const stops = stopsOfSteps(scenario, { fromUs, toUs: scenario.endUs }, which);
-  return stops.map((stop, i) => ({ ...stop, fromUs: stops[i - 1]?.atUs ?? fromUs }));
+function legsOf({ scenario, stops }: ForkedCase, narration: Scene['narration']): Leg[] {
+  const stoppedUs = scenario.steps.find(({ result }) => result?.stopsRun)?.result?.toUs;
+  function shownText({ atUs, text }: Stop): string {
+    if (narration === 'none') return '';
+    if (narration !== 'own' || atUs === stoppedUs) return text;
+    const said = scenario.script.findLast((one) => one.atUs <= atUs && one.command.type === 'say')?.command;
+    return said?.type === 'say' ? said.text : '';
+  }
+  return stops.map((stop, i) => ({
+    ...stop,
+    text: shownText(stop),
+    fromUs: stops[i - 1]?.atUs ?? startUsOf(scenario),
+  }));
 }

@@ -11,7 +11,7 @@ export const NARROW = 560;
 /** Around a drawing, between its pictures, and inside a card. */
 export const PADDING = 12;
 /** Each but the link's includes the gap above it. The link has a line of its own only in a figure without controls. */
-export const HEIGHTS = { sentenceGap: 8, controlRow: 44, link: 28 };
+export const HEIGHTS = { sentenceGap: 8, controlRow: 44, tabs: 52, link: 28 };
 /** The height of a sentence's line, in em. */
 export const LEADING = 1.4;
 
@@ -73,8 +73,8 @@ function playsAfterInput(scene: Scene): boolean {
 }
 
 /** How many lines automatic sentences get. None would be true of all cases. */
-export function automaticLines(scene: Scene, width: number): number {
-  if ((scene.narration ?? 'auto') !== 'auto' || isTimeless(scene) || scene.cases) return 0;
+export function automaticLines(scene: Scene, width: number, hasCases = scene.cases !== null): number {
+  if ((scene.narration ?? 'auto') !== 'auto' || isTimeless(scene) || hasCases) return 0;
   return width < NARROW ? 3 : 2;
 }
 

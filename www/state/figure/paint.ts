@@ -8,6 +8,7 @@ import { type Sliced, seekInSlices } from '../../engine/sliced.ts';
 import type { Scene } from '../../scene/scene.ts';
 import type { OpenCase } from './cases.ts';
 import { FieldError } from './field-error.ts';
+import type { Fork } from './fork.ts';
 import type { FigureForm, PaintedCase, PaintedStill } from './forms.ts';
 import { Lockstep } from './lockstep.ts';
 import type { FigurePicture } from './outline.ts';
@@ -34,13 +35,15 @@ interface FormRequest {
   readonly pictures: readonly FigurePicture[];
   /** Empty unless the figure is a storyboard. */
   readonly stills: readonly Still[];
+  /** `null` unless it has cases with steps. */
+  readonly fork: Fork | null;
   /** The playhead's range, if the cases go from stop to stop. */
   readonly lockstepRange: Ui['window'] | null;
 }
 
 export function* paintForm(
   planning: Planning,
-  { pictures, stills, lockstepRange }: FormRequest,
+  { pictures, stills, fork, lockstepRange }: FormRequest,
   request: Request,
 ): Sliced<{ form: FigureForm; paintings: NamedPainting[] }> {
   const { session, scene } = planning;
@@ -54,9 +57,8 @@ export function* paintForm(
   if (planning.cases.length > 0) {
     const cases = yield* paintCases(planning, pictures, request);
     const paintings = cases.flatMap((one) => one.paintings);
-    if (!lockstepRange) return { form: { kind: 'cases', cases }, paintings };
-    const scenarios = cases.map(({ scenario }) => scenario);
-    const lockstep = new Lockstep(scenarios, lockstepRange, scene);
+    if (!fork || !lockstepRange) return { form: { kind: 'cases', cases }, paintings };
+    const lockstep = new Lockstep(fork, lockstepRange, scene);
     return { form: { kind: 'lockstep', cases, lockstep }, paintings };
   }
   const paintings = yield* paintRun(planning, session, pictures, request);
@@ -70,12 +72,13 @@ function* paintCases(
 ): Sliced<PaintedCase[]> {
   const caseLabels = planning.cases.map(({ label }) => withNames(request, label));
   const painted: PaintedCase[] = [];
-  for (const [i, { label, session }] of planning.cases.entries()) {
+  for (const [i, { label, session, sharedSteps }] of planning.cases.entries()) {
     yield* seekInSlices(session, planning.session.atUs());
     const ofCase = { ...request, caseLabel: withNames(request, label), caseLabels, isFirstCase: i === 0 };
     painted.push({
       label,
       session,
+      sharedSteps,
       scenario: session.scenario(),
       paintings: yield* paintRun(planning, session, pictures, ofCase),
     });

@@ -3,6 +3,7 @@
 import type { TemplateResult } from 'lit-html';
 import type { AnnotatedRun } from '../../diagrams/annotations/annotator.ts';
 import type { Appearance } from '../../diagrams/appearance.ts';
+import type { LegendItem } from '../../diagrams/logs/legend.ts';
 import { isPictureName, type Picture, type PictureName } from '../../diagrams/show.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
@@ -39,6 +40,10 @@ export interface SizedDrawing {
   readonly description?: string;
   /** The author's notes with their targets. Screen readers get them even if `alt` replaces the description. */
   readonly annotations?: readonly string[];
+  /** What the one legend of several panels must explain for it. */
+  readonly legend?: () => readonly LegendItem[];
+  /** How many entries or labels it leaves out for lack of room. */
+  readonly flaws?: () => number;
 }
 
 export interface Painting {

@@ -1,51 +1,45 @@
 // Divides a figure into panels: one for each case, one for each still of a storyboard, or else a single one.
 
-import { reworded, withNames } from '../../diagrams/appearance.ts';
+import { withNames } from '../../diagrams/appearance.ts';
 import type { ColouredRange } from '../../diagrams/coloured-text.ts';
 import { firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
-import { inDirectionOf } from '../../diagrams/text-direction.ts';
-import { textWidth } from '../../diagrams/text-size.ts';
 import type { Ui } from '../../diagrams/types.ts';
 import { stepCaptionAt } from '../../explain/steps/results.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, Scenario } from '../../generated/engine.ts';
 import { type Sentence, sentenceOf, type ToldMoment } from '../sentence.ts';
-import { coloursOf } from '../sentence-colours.ts';
 import { spotlightOf } from '../spotlight.ts';
-import {
-  type CasesForm,
-  type LockstepForm,
-  type PaintedCase,
-  type RunForm,
-  type StillsForm,
-  timeInCase,
-} from './forms.ts';
+import { type CasesForm, type LockstepForm, type RunForm, type StillsForm, timeInCase } from './forms.ts';
+import { stageFrame } from './frames.ts';
 import type { NamedPainting } from './painters.ts';
-import type { FigurePlan } from './plan.ts';
+import type { CaseHeading, FigurePlan } from './plan.ts';
 import { tidied } from './stops.ts';
-import { stageFrame } from './storyboard.ts';
 
 export interface Panel {
-  /** Above its pictures: the label of its case. */
-  readonly heading?: string;
-  /** Below them: the sentence of its still, or what the current step does in its case. */
+  /** `null` if it belongs to all cases, or there are none. */
+  readonly caseIndex: number | null;
+  /** The first panel of a case has one. */
+  readonly heading?: CaseHeading | undefined;
+  /** The sentence of its still, or what the latest step has done in its case. */
   readonly caption?: PanelCaption;
   readonly frame: Frame;
   readonly ui: Ui;
   readonly paintings: readonly NamedPainting[];
 }
 
-interface PanelCaption {
+export interface PanelCaption {
+  /** The letter or number of a still. */
+  readonly mark?: string;
   readonly text: string;
   readonly colours: readonly ColouredRange[];
-  /** It keeps room for this text, so that the figure's height never changes. */
-  readonly longest: string;
 }
 
 export interface ShownPanels {
   readonly panels: readonly Panel[];
   /** `grid`: side by side as far as they fit. `stack`: one below the other. `lanes`: the same without gaps, as parts of one picture. */
   readonly arrangement: 'grid' | 'stack' | 'lanes';
+  /** Whether the cases have been alike so far, so that one panel can stand for all. */
+  readonly isShared?: boolean;
   /** Below all panels. */
   readonly sentence: Sentence;
 }
@@ -68,7 +62,7 @@ export function panelsOf(plan: FigurePlan, moment: ToldMoment): ShownPanels {
     case 'lockstep':
       return casePanels(form, plan, ui);
     case 'stills':
-      return stillPanels(form, ui);
+      return stillPanels(form, plan, ui);
   }
 }
 
@@ -80,16 +74,34 @@ export function panelsInGrid(plan: FigurePlan): number {
 }
 
 /** The sentences for which the figure keeps room below its panels. */
-export function sentencesBelow({ form, sentences, results }: FigurePlan): readonly string[] {
+export function sentencesBelow(plan: FigurePlan): readonly string[] {
+  const { form, sentences, results } = plan;
   switch (form.kind) {
     case 'run':
       return [...sentences, ...results.map(({ text }) => text)];
     case 'cases':
-    case 'lockstep':
       return sentences;
+    case 'lockstep':
+      return hasOnlyCaptions(plan) ? [] : form.lockstep.sentences.common.map((text) => withNames(plan, text));
     case 'stills':
       return [];
   }
+}
+
+/** The sentences for which the panel of each case keeps room. */
+export function captionsOfCases(plan: FigurePlan): readonly string[] {
+  const { form, results } = plan;
+  if (form.kind !== 'lockstep') return form.kind === 'cases' ? results.map(({ text }) => text) : [];
+  const { own, common } = form.lockstep.sentences;
+  return (hasOnlyCaptions(plan) ? [...common, ...own] : own).map((text) => withNames(plan, text));
+}
+
+/** If cases side by side need captions, their common sentences use that room too. */
+function hasOnlyCaptions(plan: FigurePlan): boolean {
+  const { form } = plan;
+  return (
+    form.kind === 'lockstep' && form.lockstep.sentences.own.length > 0 && arrangementOf(form, plan) === 'grid'
+  );
 }
 
 function runPanel({ scenario }: RunForm, { paintings }: FigurePlan, moment: ToldMoment): ShownPanels {
@@ -98,7 +110,7 @@ function runPanel({ scenario }: RunForm, { paintings }: FigurePlan, moment: Told
   const sentence = said.kind === 'stopped' ? { ...said, isBad: false } : said;
   const frame = moment.ui.motion ? moment.frame : tidied(moment.frame, scenario);
   const ui = { ...moment.ui, spotlight: spotlightOf(sentence) };
-  return { panels: [{ frame, ui, paintings }], arrangement: 'stack', sentence };
+  return { panels: [{ caseIndex: null, frame, ui, paintings }], arrangement: 'stack', sentence };
 }
 
 /** A panel of another frame than the playhead's, with an author's sentence. */
@@ -115,50 +127,79 @@ function told(frame: Frame, playheadUi: Ui, text: string): { ui: Ui; sentence: S
   return { ui: { ...ui, spotlight: spotlightOf(sentence) }, sentence };
 }
 
-function stillPanels({ stills }: StillsForm, playheadUi: Ui): ShownPanels {
-  const panels = stills.map(({ frame, label, text, isSilent, paintings }, i) => {
-    const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
-    const letter = `(${String.fromCharCode('a'.charCodeAt(0) + i)})`;
-    const caption = [label, isSilent ? '' : reworded(ui, text)].filter((part) => part !== '').join(': ');
-    const title = inDirectionOf(withNames(ui, caption), `${letter} ${caption}`.trim());
-    const colours = sentence.colours?.length ? coloursOf(title, frame, ui) : [];
-    const named = withNames(ui, title);
-    return { caption: { text: named, colours, longest: named }, frame, ui, paintings };
+function stillPanels({ stills }: StillsForm, { headings }: FigurePlan, playheadUi: Ui): ShownPanels {
+  const panels = stills.map(({ frame, previous, caseIndex, mark, text, isSilent, paintings }, i) => {
+    const { ui, sentence } = told(frame, { ...playheadUi, isStill: true, previous }, text);
+    const beginsCase = caseIndex !== null && caseIndex !== stills[i - 1]?.caseIndex;
+    const caption = { mark, text: isSilent ? '' : sentence.text, colours: sentence.colours ?? [] };
+    return {
+      caseIndex,
+      heading: beginsCase ? headings[caseIndex] : undefined,
+      caption,
+      frame,
+      ui,
+      paintings,
+    };
   });
   return { panels, arrangement: 'grid', sentence: { text: '' } };
 }
 
-/** The sentence appears once, and only while it is true of every case. */
 function casePanels(form: CasesForm | LockstepForm, plan: FigurePlan, playheadUi: Ui): ShownPanels {
-  const cases = form.cases.map((one, i) => {
-    const { label, session, scenario, paintings } = one;
-    session.seek(timeInCase(form, i, playheadUi.atUs));
-    const frame = tidied(stageFrame(session, playheadUi.logFollows ? null : playheadUi.logFrom), scenario);
+  const { atUs, logFollows, logFrom } = playheadUi;
+  const cases = form.cases.map(({ session, scenario, paintings }, i) => {
+    session.seek(timeInCase(form, i, atUs));
+    return { scenario, paintings, frame: tidied(stageFrame(session, logFollows ? null : logFrom), scenario) };
+  });
+  const { common, captions } =
+    form.kind === 'lockstep' ? wordsAtStop(form, plan, atUs) : wordsAtTime(cases, plan);
+  const holds = (text: string, { said, saidHolds }: Frame) => text !== said || saidHolds !== false;
+  // It appears once, and only while it is true of every case.
+  const below = cases.every(({ frame }) => holds(common, frame)) ? common : '';
+  const panels = cases.map(({ frame, paintings }, caseIndex) => {
+    const own = captions?.[caseIndex] ?? '';
+    const { text, colours = [] } = told(frame, playheadUi, holds(own, frame) ? own : '').sentence;
     return {
-      heading: withNames(plan, label),
-      ...(plan.results.length > 0 && { caption: captionOf(one, frame, plan) }),
+      caseIndex,
+      heading: plan.headings[caseIndex],
+      ...(captions && { caption: { text, colours } }),
       frame,
+      ui: told(frame, playheadUi, text === '' ? below : own).ui,
       paintings,
     };
   });
-  const isTrue = plan.sentences.length > 0 && cases.every(({ frame }) => frame.saidHolds !== false);
-  const isShared = !cases.some(({ frame }) => isResult(frame.said, plan));
-  const text = (isTrue && isShared && cases[0]?.frame.said) || '';
-  const panels = cases.map((one) => ({ ...one, ...told(one.frame, playheadUi, text) }));
-  return { panels, arrangement: arrangementOf(form, plan), sentence: panels[0]?.sentence ?? { text } };
+  return {
+    panels,
+    arrangement: arrangementOf(form, plan),
+    isShared: form.kind === 'lockstep' && form.lockstep.isSharedAt(atUs),
+    sentence: cases[0] ? told(cases[0].frame, playheadUi, below).sentence : { text: '' },
+  };
 }
 
-const isResult = (text: string | null, plan: FigurePlan): boolean =>
-  text !== null && plan.results.some((result) => result.text === withNames(plan, text));
+interface CaseWords {
+  /** Below all cases. */
+  readonly common: string;
+  /** Of each case; `null` if they never have any. */
+  readonly captions: readonly string[] | null;
+}
 
-/** What the current step does in a case, or what only this case says. */
-function captionOf({ session, scenario }: PaintedCase, frame: Frame, plan: FigurePlan): PanelCaption {
-  const text = [stepCaptionAt(scenario, session.atUs()), frame.said].find((one) => isResult(one, plan)) ?? '';
-  return {
-    text: withNames(plan, text),
-    colours: text === frame.said ? [] : coloursOf(text, frame, plan),
-    longest: plan.results.map((one) => one.text).reduce((a, b) => (textWidth(b) > textWidth(a) ? b : a)),
-  };
+function wordsAtStop({ lockstep }: LockstepForm, plan: FigurePlan, atUs: number): CaseWords {
+  const { texts, isCommon } = lockstep.saidAt(atUs);
+  const hasCaptions = lockstep.sentences.own.length > 0;
+  if (!isCommon || hasOnlyCaptions(plan)) return { common: '', captions: texts };
+  return { common: texts.includes('') ? '' : (texts[0] ?? ''), captions: hasCaptions ? [] : null };
+}
+
+/** A caption is what the current step does in a case, or what only this case says. */
+function wordsAtTime(cases: readonly { frame: Frame; scenario: Scenario }[], plan: FigurePlan): CaseWords {
+  const isResult = (text: string | null) =>
+    text !== null && plan.results.some((result) => result.text === withNames(plan, text));
+  const isCommon = plan.sentences.length > 0 && !cases.some(({ frame }) => isResult(frame.said));
+  const common = (isCommon && cases[0]?.frame.said) || '';
+  if (plan.results.length === 0) return { common, captions: null };
+  const captions = cases.map(
+    ({ frame, scenario }) => [stepCaptionAt(scenario, frame.atUs), frame.said].find(isResult) ?? '',
+  );
+  return { common, captions };
 }
 
 function arrangementOf(
@@ -167,7 +208,7 @@ function arrangementOf(
 ): ShownPanels['arrangement'] {
   if (paintings.every(({ labelsItsCase }) => labelsItsCase)) return 'lanes';
   // Cases with steps are stories of their own, so their logs need not line up.
-  const standsBeside = ({ isUpright, column }: NamedPainting) =>
-    isUpright || (kind === 'lockstep' && column === 'side');
+  const standsBeside = ({ isUpright, leastWidth }: NamedPainting) =>
+    isUpright || (kind === 'lockstep' && leastWidth !== undefined);
   return paintings.every(standsBeside) ? 'grid' : 'stack';
 }

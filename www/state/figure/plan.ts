@@ -22,7 +22,9 @@ import { layoutOf } from '../../scene/screen.ts';
 import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
 import { FieldError } from './field-error.ts';
-import { casesOf, type FigureForm } from './forms.ts';
+import { type ForkedCase, forkOf } from './fork.ts';
+import type { FigureForm } from './forms.ts';
+import { frameAt } from './frames.ts';
 import {
   asksForStops,
   type FigurePicture,
@@ -44,12 +46,16 @@ import {
   type PaintRequest,
 } from './painters.ts';
 import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
-import { frameAt, maxStills, type Still, stillsOf, storyboardStops } from './storyboard.ts';
+import { maxStills, stillsOf, storyboardStops } from './storyboard.ts';
 import { hasEntries, isAboutClients } from './unasked.ts';
 import type { Variation } from './variation.ts';
 
 export interface FigurePlan extends Route {
   readonly form: FigureForm;
+  /** One for each case. */
+  readonly headings: readonly CaseHeading[];
+  /** The case that the text plays by itself. Its tab is open at first. */
+  readonly shownCase: number;
   readonly fromUs: number;
   /** `null` if the figure runs on. */
   readonly toUs: number | null;
@@ -78,6 +84,8 @@ export interface FigurePlan extends Route {
   /** Frees the sessions of the cases. Afterwards the plan cannot be drawn. */
   free(): void;
 }
+
+export type CaseHeading = Pick<ForkedCase, 'label' | 'verdict'>;
 
 interface ShownResult {
   readonly text: string;
@@ -118,7 +126,7 @@ export function* planInSlices(
   let plan: Omit<FigurePlan, 'errors' | 'free'> | undefined;
   try {
     try {
-      if (isFigure(scene) && scene.cases)
+      if (isFigure(scene))
         yield* openCases(cases, session, scene, options.presets ?? [], options.chosen ?? [], options.added);
     } catch (thrown) {
       free();
@@ -144,37 +152,40 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
   const hasClients = scenarios.some((one) => usesClients(scene, one));
   const isInSteps = scenarios.some(hasSteps);
   const stated = statedPictures(scene);
-  const needsLogs = (isInSteps ? yield* stepsNeedLogs(planning) : hasClients) || hasNoteOnEntries(scenario);
+  const needsLogs =
+    (isInSteps ? yield* stepsNeedLogs(planning) : hasClients) || scenarios.some(hasNoteOnEntries);
   const pictures = stated.length > 0 ? stated : (options.pictures ?? defaultPictures(frame, needsLogs));
   const showsClients =
     hasClients && (stated.length > 0 || scenarios.some((one) => isAboutClients(scene, one)));
   const tables = pictures.filter(isPictureName).filter((name) => painters.get(name)?.paint === 'table');
-  const stops = isStoryboard(scene) ? storyboardStops(session, planning.cases, range, scene.stops) : [];
-  const planned = { pictures, tables, hasClients, isInSteps, stillCount: stops.length };
+  const fork = scenarios.slice(1).some(hasSteps) ? yield* forkOf(planning.cases, scene) : null;
+  const stops = isStoryboard(scene) ? storyboardStops(session, fork, range, scene.stops) : [];
+  const stillCount = Math.max(0, ...stops.map(({ number }) => number));
+  const planned = { pictures, tables, hasClients, isInSteps, stillCount };
   for (const message of senselessFields(scene, session, planned)) errors.add(message);
 
-  const stills = yield* stillsOf(stops.slice(0, maxStills(isInSteps)), scene);
+  const drawn = stops.filter(({ number }) => number <= maxStills(isInSteps));
+  const stills = yield* stillsOf(drawn, scene);
   const appearance = appearanceFor(
     scene,
-    scenario,
+    scenarios,
     showsClients,
-    stills,
     isInSteps && stated.length === 0,
     painters.wording?.stepWording(scenarios, scene),
   );
   const request = { range, appearance, hasCluster: pictures.includes('cluster') };
   // The set-up is part of the range, because nothing may follow it but the steps of the cases.
-  const lockstepRange =
-    scenarios.slice(1).some(hasSteps) && !statedClip ? { fromUs: 0, toUs: scenario.endUs } : null;
-  const { form, paintings } = yield* paintForm(planning, { pictures, stills, lockstepRange }, request);
+  const lockstepRange = fork && !statedClip ? { fromUs: 0, toUs: scenario.endUs } : null;
+  const { form, paintings } = yield* paintForm(planning, { pictures, stills, fork, lockstepRange }, request);
   const times = lockstepRange
     ? lockstepTimes(scene, paintings, lockstepRange)
     : timesOf(scene, scenarios, paintings, statedClip, frame);
   const { fromUs, toUs } = times;
   const said = scene.narration === 'none' ? [] : inForce(scenario, ['say'], fromUs, toUs);
-  const cases = casesOf(form);
-  const frames = cases.length > 0 ? cases.map((one) => one.session.frame(0, 3, true)) : [frame];
-  const largest = frames.reduce((a, b) => (b.servers.length > a.servers.length ? b : a));
+  const partitions =
+    stills.length > 0
+      ? stills.map((still) => still.frame.groups)
+      : partitionsIn(scenarios, fork ? range : times);
   return {
     ...times,
     ...(yield* playbackOf(planning, scenarios, times, form)),
@@ -183,6 +194,11 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
       headline: withNames({ appearance }, headline),
     })),
     form,
+    headings: planning.cases.map(({ label }, i) => ({
+      label: withNames({ appearance }, label),
+      verdict: fork?.cases[i]?.verdict ?? null,
+    })),
+    shownCase: scenario.cases?.shown ?? 0,
     pictures,
     paintings,
     tables,
@@ -192,12 +208,7 @@ function* planRuns(planning: Planning, options: PlanOptions): Sliced<Omit<Figure
         : stills.map((still) => still.frame),
     appearance,
     rulesOff: rulesOffText(scenarios, statedClip, appearance),
-    room: {
-      frame: withMostServers(largest, scene),
-      annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
-      partitions:
-        stills.length > 0 ? stills.map((still) => still.frame.groups) : partitionsIn(scenarios, times),
-    },
+    room: roomFor(planning, scenarios, range, partitions),
     sentences: said.flatMap((one) =>
       one.type === 'say' && one.text !== '' ? withNames({ appearance }, one.text) : [],
     ),
@@ -305,11 +316,8 @@ function shownResults(
   );
   // What only one case says stands below that case.
   const saidIn = (one: Scenario) => saidStops(one, { fromUs, toUs }).map(({ text }) => text);
-  const shared = saidIn(base);
-  const own = cases
-    .filter(hasSteps)
-    .flatMap(saidIn)
-    .filter((text) => !shared.includes(text));
+  const said = cases.filter(hasSteps).map(saidIn);
+  const own = said.flat().filter((text) => !said.every((texts) => texts.includes(text)));
   return [
     ...shown.map((one) => ({ text: withAside(one), headline: one.headline })),
     ...own.map((text) => ({ text, headline: text })),
@@ -369,14 +377,13 @@ const usesClients = ({ buttons }: Scene, scenario: Scenario): boolean =>
 
 function appearanceFor(
   scene: Scene,
-  scenario: Scenario,
+  scenarios: Scenarios,
   hasClients: boolean,
-  stills: readonly Still[],
   hasStepArrows: boolean,
   wording?: StepWording,
 ): Appearance {
+  const [scenario] = scenarios;
   const layers = new Set(layersAfter('cluster', scene.pictures ?? []));
-  if (stills.some(({ needsLinks }) => needsLinks)) layers.add('links');
   const hide = scene.hide ?? [];
   return appearanceOf({
     names: { ...Object.fromEntries(serverNames(scenario)), ...scene.names },
@@ -386,7 +393,7 @@ function appearanceFor(
     ...wording,
     hide: hasClients || layoutOf(scene) !== 'figure' ? hide : [...hide, 'clients'],
     show: [...layers],
-    linkNotes: mostLinkNotes(scenario),
+    linkNotes: Math.max(...scenarios.map((one) => mostLinkNotes(one))),
     hasStepArrows: hasStepArrows && !hide.includes('arrows'),
   });
 }
@@ -408,6 +415,22 @@ function unknownKeys({ labels, names }: Scene, { regions }: Scenario, { wording 
   return errors;
 }
 
+function roomFor(
+  { session, cases, scene }: Planning,
+  scenarios: Scenarios,
+  range: PaintRequest['range'],
+  partitions: FigureRoom['partitions'],
+): FigureRoom {
+  const frames = (cases.length > 0 ? cases : [{ session }]).map((one) => one.session.frame(0, 3, true));
+  const most = (part: 'servers' | 'clients') =>
+    frames.reduce((a, b) => (b[part].length > a[part].length ? b : a));
+  return {
+    frame: withMostServers({ ...most('servers'), clients: most('clients').clients }, scene),
+    annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
+    partitions,
+  };
+}
+
 /** The pictures need room for the largest cluster that a slider can choose. */
 function withMostServers(frame: Frame, { slider }: Scene): Frame {
   const servers = [...frame.servers];
@@ -417,7 +440,10 @@ function withMostServers(frame: Frame, { slider }: Scene): Frame {
   return { ...frame, servers };
 }
 
-const partitionsIn = (scenarios: Scenarios, { fromUs, toUs }: Times): Frame['groups'][] =>
+const partitionsIn = (
+  scenarios: Scenarios,
+  { fromUs, toUs }: Pick<Times, 'fromUs' | 'toUs'>,
+): Frame['groups'][] =>
   scenarios
     .flatMap((one) => inForce(withIsolationsAsPartitions(one), ['partition', 'heal'], fromUs, toUs))
     .flatMap((one) => (one.type === 'partition' ? [one.groups.map((group) => [...group])] : []));

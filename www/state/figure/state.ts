@@ -34,6 +34,10 @@ export interface FigureState {
   readonly openingUs?: number;
 }
 
+/** The case whose tab is open. */
+export const openTab = ({ headings, shownCase }: FigurePlan, chosen: number | null): number =>
+  chosen !== null && chosen < headings.length ? chosen : shownCase;
+
 export type FigureAction =
   | { readonly type: 'figureButtonPressed'; readonly index: number }
   /** Without `rerun`, the run changes only when the handle is released. */
@@ -42,4 +46,5 @@ export type FigureAction =
   | { readonly type: 'figureServerClicked'; readonly server: string; readonly isOut: boolean }
   /** Next or Back. */
   | { readonly type: 'figureStepped'; readonly by: 1 | -1 }
+  | { readonly type: 'figureCaseChosen'; readonly index: number }
   | { readonly type: 'figureReset' };

@@ -7,7 +7,7 @@ import type { Sliced } from '../../engine/sliced.ts';
 import { isRead } from '../../explain/operation.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { frameAt } from './storyboard.ts';
+import { frameAt } from './frames.ts';
 
 const CLIENT = /\bC\d+\b|client|客户端/i;
 

@@ -115,7 +115,7 @@ export function variedText(text: string, variations: readonly Variation[]): stri
   });
 }
 
-const linesToContinue = (steps: Scenario['steps']): string[] =>
+export const linesToContinue = (steps: Scenario['steps']): string[] =>
   steps.filter(({ kind }) => kind !== 'expect' && kind !== 'end').map(({ text }) => text);
 
 /** The step with `try` before it, unless it has one or is an expectation. */

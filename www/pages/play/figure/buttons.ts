@@ -114,7 +114,9 @@ export class Buttons {
     if (example !== null && hasSteps(parseScenario(text))) withReadersSteps(text, example.split('\n'));
     else if (example !== null) parseCommands(session.text(), example.replace(/^\s*\+\S+/gm, ''));
     // Each case has its own leader, which the engine finds.
-    return scene.cases ? { ...plain, lines: lines.replace(/\bLEADER\b/g, 'leader') } : plain;
+    return scene.cases || session.scenario().cases
+      ? { ...plain, lines: lines.replace(/\bLEADER\b/g, 'leader') }
+      : plain;
   }
 
   /** With cases, conditions and the other words in capitals go by the first one. */

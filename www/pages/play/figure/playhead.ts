@@ -78,7 +78,7 @@ export class FigurePlayhead {
   startUs({ original, changes }: OpenFigure): number {
     const { scene, startUs } = this.#store.state;
     // Other settings move the steps to other times.
-    if (changes.hasSteps && !changes.isEmpty && !scene.clip && !scene.cases)
+    if (changes.hasSteps && !changes.isEmpty && !scene.clip && !('cases' in original.form))
       return startUsOf(changes.session.scenario());
     return scene.clip || startUs >= (original.toUs ?? Infinity)
       ? original.fromUs
@@ -91,7 +91,9 @@ export class FigurePlayhead {
     const { scene } = this.#store.state;
     if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
     const stopsAt =
-      hasOwnStory(scene) || scene.loop || scene.cases || this.isAdvancing ? undefined : unseenFrom;
+      hasOwnStory(scene) || scene.loop || 'cases' in figure.plan.form || this.isAdvancing
+        ? undefined
+        : unseenFrom;
     const atUs = session.playTo(withinClip(figure.plan, Math.min(toUs, this.#pausesAtUs)), budgetMs, stopsAt);
     if (atUs >= this.#pausesAtUs) {
       this.playThrough();

@@ -1,0 +1,71 @@
+// Chooses how many panels stand side by side.
+
+import { clamp } from '../../diagrams/geometry.ts';
+import { memo } from '../../diagrams/memo.ts';
+import { PADDING } from './outline.ts';
+import { type PanelShape, picturesOf, usualShape } from './panel-layout.ts';
+import { type Panel, panelsInGrid } from './panels.ts';
+import type { FigurePlan } from './plan.ts';
+import { hasLongEnding } from './storyboard.ts';
+
+export interface PanelGrid extends PanelShape {
+  readonly columns: number;
+}
+
+/** Unless a picture knows better, a panel is about as wide as on a phone. */
+const PANEL_WIDTH = 300;
+/** From this width on, a still has its logs beside its cluster if neither suffers. */
+const WIDE_STILL = 490;
+
+const leastPanelWidth = ({ paintings }: FigurePlan): number =>
+  Math.max(...paintings.map(({ leastWidth = PANEL_WIDTH }) => leastWidth));
+
+/** As few rows as `most` columns allow, and then as evenly filled as possible. */
+const evenly = (panels: number, most: number): number => Math.ceil(panels / Math.ceil(panels / most));
+
+export function mostColumns(plan: FigurePlan, width: number): number {
+  const { form, headings } = plan;
+  const panels = panelsInGrid(plan);
+  const most = clamp(Math.floor((width + PADDING) / (leastPanelWidth(plan) + PADDING)), 1, panels);
+  if (form.kind !== 'stills' || headings.length < 2) return evenly(panels, most);
+  // Each case has a column. Only short endings leave the choice to the shared stills.
+  const shared = hasLongEnding(form.stills) ? 0 : panels - headings.length;
+  return Math.min(most, Math.max(headings.length, shared));
+}
+
+/** The least width at which as many panels stand side by side as at this one. */
+export function leastDrawnWidth(plan: FigurePlan, width: number): number {
+  const columns = mostColumns(plan, width - 2 * PADDING);
+  return columns > 1 ? columns * (leastPanelWidth(plan) + PADDING) + PADDING : 0;
+}
+
+export const gridOf = (columns: number, width: number): PanelGrid => ({
+  ...usualShape(Math.floor((width - (columns - 1) * PADDING) / columns)),
+  columns,
+});
+
+const chosenGrids = memo<PanelGrid>();
+
+/** The most compact grid that crops no log and crowds no label. If each does, the one that does so least. */
+export function storyboardGrid(plan: FigurePlan, panels: readonly Panel[], width: number): PanelGrid {
+  return chosenGrids(plan, [width], () => {
+    let best = { grid: gridOf(1, width), flaws: Infinity };
+    for (const grid of possibleGrids(plan, width)) {
+      let flaws = 0;
+      for (const panel of panels) {
+        if (flaws >= best.flaws) break;
+        for (const picture of picturesOf(panel, grid, plan.room)) flaws += picture.flaws?.() ?? 0;
+      }
+      if (flaws < best.flaws) best = { grid, flaws };
+    }
+    return best.grid;
+  });
+}
+
+function* possibleGrids(plan: FigurePlan, width: number): Iterable<PanelGrid> {
+  for (let columns = mostColumns(plan, width); columns >= 1; columns--) {
+    const grid = gridOf(columns, width);
+    if (grid.width >= WIDE_STILL) yield { ...grid, isWide: true };
+    yield { ...grid, isWide: false };
+  }
+}
