@@ -24,6 +24,8 @@ export function withTextOfRun(svg: string, session: SessionView, fields: SceneTe
 
 /** Leaves out the `expect` lines, and the sentences that the figure never shows. */
 export function publishingChanges(scenario: Scenario, scene: Scene): ScenarioChanges {
+  // A step's result names the property that is expected to be violated. Any case may expect one.
+  if (scenario.cases || (hasSteps(scenario) && scenario.expectedViolation)) return {};
   // Among steps a sentence takes 1 µs, so removing one would shift the clip.
   if (hasSteps(scenario)) return { expects: [] };
   const isSentence = ({ command }: TimedCommand) => command.type === 'say';
