@@ -63,6 +63,8 @@ const hangingIndent = (characters: number): Decoration =>
   Decoration.line({ attributes: { style: `--hang: ${Math.min(characters, MAX_INDENT)}ch` } });
 const MAX_INDENT = 12;
 
+const caseLine = Decoration.line({ class: 'ed-case' });
+
 function highlightVisible({ viewport, state: { doc } }: EditorView): DecorationSet {
   const found: Range<Decoration>[] = [];
   for (const [from, to, kind] of highlightedParts(doc, viewport.from, viewport.to))
@@ -73,6 +75,8 @@ function highlightVisible({ viewport, state: { doc } }: EditorView): DecorationS
       found.push(hangingIndent(length).range(from));
   };
   for (const one of statements) if (one.kind === 'command') hang(one.from, bodyOf(one).from - one.from);
+  for (const { kind, from } of statements)
+    if (kind === 'case') found.push(caseLine.range(doc.lineAt(from).from));
   for (const { from, to } of comments) hang(from, /^#\|? +/.exec(doc.sliceString(from, to))?.[0].length ?? 0);
   return Decoration.set(found, true);
 }

@@ -44,7 +44,11 @@ fn each_mistake_gets_one_error_on_its_line() {
             1,
             "\"clients 2\" in the header",
         ),
-        ("servers case B\nheal\ncase crashes", 3, "the verb first"),
+        (
+            "servers case B\nheal\ncase crashes",
+            3,
+            "did you mean \"crash case\"",
+        ),
     ] {
         let errors = Outline::of(text).errors;
         assert_eq!(
@@ -52,7 +56,7 @@ fn each_mistake_gets_one_error_on_its_line() {
             [line],
             "{text}"
         );
-        assert!(errors[0].expected.contains(expected), "{text}: {}", errors[0]);
+        assert!(errors[0].reason().contains(expected), "{text}: {}", errors[0]);
         assert_eq!(Scenario::parse(text).as_ref(), Err(&errors[0]));
     }
 }

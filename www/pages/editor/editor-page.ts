@@ -360,7 +360,7 @@ class EditorPage extends Page {
     if (!cases || this.#isPresenting) return nothing;
     const { labels, shown } = cases;
     return caseSwitch([...labels, 'All cases'], live.showsAllCases ? labels.length : shown, (position) =>
-      position < labels.length ? live.goToCase(position) : live.goTo('fullest'),
+      position < labels.length ? live.goToCase(position) : live.showAllCases(),
     );
   }
 

@@ -17,8 +17,14 @@ interface RepeatedStep {
   readonly isReached: boolean;
 }
 
+interface ForkedText {
+  readonly text: string;
+  /** The first line of the new case whose result differs. */
+  readonly line: number;
+}
+
 /** `unchanged`: the rule makes no difference to this story. `unfit`: the text cannot have these cases. */
-export type ForkResult = { readonly text: string } | 'unchanged' | 'unfit';
+export type ForkResult = ForkedText | 'unchanged' | 'unfit';
 
 /** Forks at the latest step before which turning the rule off changes a result. */
 export function* forked(reading: Reading, rule: string): Sliced<ForkResult> {
@@ -49,7 +55,8 @@ export function* forked(reading: Reading, rule: string): Sliced<ForkResult> {
       .slice(position)
       .map(({ body }, i) => (without[i]?.result?.failed ? `try ${body}` : body));
     const both = withCases(reading, statement, [`case "Without “${labelOf(rule)}”"`, `off ${rule}`, ...own]);
-    return errorsOf(both) ? 'unfit' : { text: both };
+    const first = without.findIndex((step, i) => toldBy(step) !== toldBy(original[position + i]));
+    return errorsOf(both) ? 'unfit' : { text: both, line: both.split('\n').length - own.length + first };
   }
   return 'unchanged';
 }
@@ -65,10 +72,10 @@ function repeatedSteps({ text, statements, scenario }: Reading): RepeatedStep[] 
 }
 
 /** A result tells each change of the cluster and each violation that its step does not imply. */
-function isAlike(one: readonly ToldStepFrame[], other: readonly ToldStepFrame[]): boolean {
-  const told = ({ result }: ToldStepFrame) => [result?.sentence, result?.asides];
-  return identityOf(one.map(told)) === identityOf(other.map(told));
-}
+const toldBy = (step?: ToldStepFrame): string => identityOf([step?.result?.sentence, step?.result?.asides]);
+
+const isAlike = (one: readonly ToldStepFrame[], other: readonly ToldStepFrame[]): boolean =>
+  one.every((step, i) => toldBy(step) === toldBy(other[i]));
 
 /** The comments directly above a step, but no `#|` line. */
 const COMMENTS_ABOVE = /(?<=^|\n)(?:[ \t]*#(?!\|).*\n)*[^\n;]*$/;

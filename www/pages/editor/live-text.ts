@@ -132,11 +132,11 @@ export class LiveText {
     this.#work.abort();
   }
 
-  goTo(destination: Destination): void {
+  goTo(destination: Destination, wantsAllCases = destination !== 'cursor'): void {
     this.#leave();
     this.#destination = destination;
     const isAtField = isFieldLine(this.pane.text.split('\n')[this.pane.line - 1] ?? '');
-    this.#wantsAllCases = destination !== 'cursor' || isAtField;
+    this.#wantsAllCases = wantsAllCases || isAtField;
     void this.#showCursorsCase();
     this.#changed();
   }
@@ -146,6 +146,11 @@ export class LiveText {
     const last = outlineOf(this.pane.text).statements.findLast((one) => one.case === position);
     if (last) this.pane.mark(last.line);
     this.goTo('cursor');
+  }
+
+  /** Shows them at the first stop that includes the cursor's line. */
+  showAllCases(): void {
+    this.goTo('cursor', true);
   }
 
   /** Goes from all cases to one of them at the same moment, so that a click can add a step to it. */
@@ -273,6 +278,8 @@ export class LiveText {
         (isTimed && !plan.hasStopButtons && plan.hasOwnMoment ? plan.atUs : (lastUs ?? plan.atUs))
       );
     });
+    if (isShown && this.showsAllCases && destination === 'cursor')
+      this.preview.openTab(scenario.cases?.shown ?? 0);
     if (isShown && this.#destination !== 'cursor' && !this.#isInside) this.followPlayhead();
     this.#changed();
   }

@@ -107,6 +107,11 @@ export class FigurePreview extends RaftPlayground {
     if (selection) this.renderNow();
   }
 
+  /** A narrow figure has a tab for each case. */
+  openTab(index: number): void {
+    this.act({ type: 'figureCaseChosen', index });
+  }
+
   /** Says which fields do not fit the run. */
   get fieldErrors(): string {
     return this.state.problem?.type === 'fieldsInvalid' ? this.state.problem.reason : '';

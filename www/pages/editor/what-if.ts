@@ -17,8 +17,8 @@ export function skipRule(live: LiveText, rule: string, atUs: number, notify: (te
       return notify(`This story ends the same without “${labelOf(rule)}”, wherever the rule is turned off.`);
     if (fork === 'unfit') pane.insertAt(...offLine(current, rule, atUs));
     else {
-      pane.replace(fork.text, fork.text.trimEnd().split('\n').length);
-      live.goTo('fullest');
+      pane.replace(fork.text, fork.line);
+      live.showAllCases();
     }
     if (matchMedia('(hover: hover)').matches) pane.focus();
   });

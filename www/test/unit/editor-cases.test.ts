@@ -65,7 +65,7 @@ test('clicks write into the cursor’s case, or into the header', async () => {
 });
 
 test('publishing and choosing a case keep all cases and comments', () => {
-  expect(publishedText(TEXT).replace(/^#\|.*\n/gm, '')).toBe(`raft 1\n${TEXT.replace(/^expect.*\n/gm, '')}`);
+  expect(publishedText(TEXT).replace(/^#\|.*\n/gm, '')).toBe(`raft 1\n${TEXT}`);
   expect(rewritten(TEXT, withCase(TEXT, 1))).toBe(TEXT.replace(' # mine', ' shown # mine'));
 });
 
@@ -92,6 +92,7 @@ describe('What if nobody checked this?', () => {
     const ending = '# the point\ntry elect C\nsay "B refuses."\nexpect no-leader\nrestart A\n';
     expect(fork(SHARED + ending)).toEqual({
       text: `${SHARED}\ncase "Raft"\n${ending}\n${WITHOUT}elect C\nrestart A\n`,
+      line: 15,
     });
   });
 
@@ -99,12 +100,14 @@ describe('What if nobody checked this?', () => {
     const shared = SHARED.trim().replaceAll('\n', '; ');
     expect(fork(`${shared}; elect C; elect A`)).toEqual({
       text: `${shared}\n\ncase "Raft"\nelect C; elect A\n\n${WITHOUT}elect C\ntry elect A\n`,
+      line: 8,
     });
   });
 
   test('shares no step if the rule must be off from the first vote', () => {
     expect(fork('servers A B C\nelect A by B\ncrash B\nrestart B\ntimeout C to B', 'durable-vote')).toEqual({
       text: expect.stringMatching(/^servers A B C\n\ncase "Raft"\nelect A.*off durable-vote\nelect A/s),
+      line: 12,
     });
   });
 
