@@ -48,14 +48,15 @@ export function* forked(reading: Reading, rule: string): Sliced<ForkResult> {
   for (const [position, { isReached, statement }] of [...steps.entries()].reverse()) {
     if (!isReached) continue;
     const without = yield* played(position, 'off');
-    // Any such line ends a lease, so a difference is due to the rule only if `on` does not cause it too.
-    if (isAlike(without, original.slice(position)) || isAlike(without, yield* played(position, 'on')))
-      continue;
+    const withRule = original.slice(position);
+    if (isAlike(without, withRule)) continue;
+    // Any such line ends a lease. Where that matters, the cases would differ by more than the rule.
+    if (!isAlike(yield* played(position, 'on'), withRule)) continue;
     const own = steps
       .slice(position)
       .map(({ body }, i) => (without[i]?.result?.failed ? `try ${body}` : body));
     const both = withCases(reading, statement, [`case "Without “${labelOf(rule)}”"`, `off ${rule}`, ...own]);
-    const first = without.findIndex((step, i) => toldBy(step) !== toldBy(original[position + i]));
+    const first = without.findIndex((step, i) => toldBy(step) !== toldBy(withRule[i]));
     return errorsOf(both) ? 'unfit' : { text: both, line: both.split('\n').length - own.length + first };
   }
   return 'unchanged';

@@ -111,6 +111,14 @@ describe('What if nobody checked this?', () => {
     });
   });
 
+  test('does not fork where “off” would end the lease that the story is about', () => {
+    const story = `servers A B C; set stickiness on; set election-timeout 1s..2s
+leader A; transfer A->B until TimeoutNow; deliver TimeoutNow A->B to C; put x=1 to C; get x lease via A`;
+    expect(fork(story, 'lease-lost-by-transfer')).toMatchObject({
+      text: expect.stringContaining('off lease-lost-by-transfer\nleader A'),
+    });
+  });
+
   test('says if the rule changes nothing, although any “off” would end a lease', () => {
     expect(fork('servers A B C\nset stickiness on\nleader A\nput x=1\nget x lease')).toBe('unchanged');
   });
