@@ -141,7 +141,8 @@ function heartbeatSubjects(
 
 /** Three servers fit into a narrow panel, unless something stands beside or between them. */
 function leastWidthOf({ servers }: Scenario, ui: Styled): number {
-  const isPlain = servers <= 3 && isHidden(ui, 'clients') && !needsFullWidth(ui);
+  const hasArrows = ui.appearance?.layers.some(({ drawsArrows }) => drawsArrows);
+  const isPlain = servers <= 3 && !hasArrows && isHidden(ui, 'clients') && !needsFullWidth(ui);
   return isPlain ? 200 : 300;
 }
 

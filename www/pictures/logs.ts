@@ -114,7 +114,9 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
   const withNoted = notedEntriesIn(session, notes, request.stills);
-  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
+  // A line of replaced entries otherwise takes the spare room of the legend.
+  const compactRow = HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
+  const row = hasState ? STATE_ROW : hasCluster ? compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);

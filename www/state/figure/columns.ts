@@ -12,6 +12,8 @@ export interface PanelGrid extends PanelShape {
   readonly columns: number;
 }
 
+/** Wider than the gap between the pictures of one panel. */
+export const GUTTER = 20;
 /** Unless a picture knows better, a panel is about as wide as on a phone. */
 const PANEL_WIDTH = 300;
 /** From this width on, a still has its logs beside its cluster if neither suffers. */
@@ -26,7 +28,7 @@ const evenly = (panels: number, most: number): number => Math.ceil(panels / Math
 export function mostColumns(plan: FigurePlan, width: number): number {
   const { form, headings } = plan;
   const panels = panelsInGrid(plan);
-  const most = clamp(Math.floor((width + PADDING) / (leastPanelWidth(plan) + PADDING)), 1, panels);
+  const most = clamp(Math.floor((width + GUTTER) / (leastPanelWidth(plan) + GUTTER)), 1, panels);
   if (form.kind !== 'stills' || headings.length < 2) return evenly(panels, most);
   // Each case has a column. Only short endings leave the choice to the shared stills.
   const shared = hasLongEnding(form.stills) ? 0 : panels - headings.length;
@@ -36,11 +38,11 @@ export function mostColumns(plan: FigurePlan, width: number): number {
 /** The least width at which as many panels stand side by side as at this one. */
 export function leastDrawnWidth(plan: FigurePlan, width: number): number {
   const columns = mostColumns(plan, width - 2 * PADDING);
-  return columns > 1 ? columns * (leastPanelWidth(plan) + PADDING) + PADDING : 0;
+  return columns > 1 ? columns * (leastPanelWidth(plan) + GUTTER) - GUTTER + 2 * PADDING : 0;
 }
 
 export const gridOf = (columns: number, width: number): PanelGrid => ({
-  ...usualShape(Math.floor((width - (columns - 1) * PADDING) / columns)),
+  ...usualShape(Math.floor((width - (columns - 1) * GUTTER) / columns)),
   columns,
 });
 

@@ -2,7 +2,7 @@
 
 import { memo } from '../../diagrams/memo.ts';
 import type { Sentence, ToldMoment } from '../sentence.ts';
-import { gridOf, mostColumns, type PanelGrid, storyboardGrid } from './columns.ts';
+import { GUTTER, gridOf, mostColumns, type PanelGrid, storyboardGrid } from './columns.ts';
 import { drawCaption, drawHeading, drawLegend, drawRules } from './lettering.ts';
 import { PADDING } from './outline.ts';
 import type { SizedDrawing } from './painters.ts';
@@ -75,11 +75,12 @@ export function drawFigure(
     const shown = isMerged || hasTabs ? [cells[isMerged ? 0 : (tab ?? 0)] ?? []] : cells;
     const left = PADDING + (isMerged ? Math.round((inner - grid.width) / 2) : 0);
     for (const [column, cell] of shown.entries())
-      for (const picture of cell) pictures.push(moved(picture, left + column * (grid.width + PADDING), y));
+      for (const picture of cell) pictures.push(moved(picture, left + column * (grid.width + GUTTER), y));
     y += height;
   }
   if (pictures.some(({ legend }) => legend)) {
     const items = pictures.toReversed().flatMap(({ legend }) => legend?.() ?? []);
+    y += CAPTION_GAP;
     addLine('legend', drawLegend(items, inner, isStoryboard));
   }
   return { pictures, height: pictures.length > 0 ? y + PADDING : PADDING, sentence, hasTabs, isShared };

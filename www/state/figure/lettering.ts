@@ -59,9 +59,9 @@ export function drawCaption(
 ): SizedDrawing {
   const indent = mark ? MARK_WIDTH : 0;
   const lines = colouredLines(text, balanced(text, width - indent, FONT_SIZE), colours);
-  if (isCentred) return block('still-caption middle', lines, width, { x: width / 2 });
-  const disc = svg`<circle class="still-disc" cx="11" cy="10" r="11" /><text class="still-mark middle" x="11" y="14.5">${mark}</text>`;
-  return block('still-caption', lines, width, { x: indent }, mark ? disc : undefined);
+  if (isCentred) return block('still-caption middle', lines, width, { x: width / 2, y: 3 });
+  const disc = svg`<circle class="still-disc" cx="11" cy="13" r="11" /><text class="still-mark middle" x="11" y="17.5">${mark}</text>`;
+  return block('still-caption', lines, width, { x: indent, y: 3 }, mark ? disc : undefined);
 }
 
 /** Explains each sign once. */

@@ -201,7 +201,7 @@ describe('a storyboard', () => {
       '124 12 12 1 13',
       '13 13 13 13 13',
     ]);
-    expect(textsOf(page, '.still-caption').join(' ').match(/\(.\)/g)).toEqual(['(a)', '(b)', '(c)', '(d)']);
+    expect(textsOf(page, '.still-mark')).toEqual(['a', 'b', 'c', 'd']);
     expect(page.controls()).toEqual([]);
   });
 

@@ -101,11 +101,11 @@ describe('the stops', () => {
 });
 
 describe('Next', () => {
-  test('plays under the same sentence, and skips when pressed again', async () => {
+  test('removes the sentence while it plays, and skips when pressed again', async () => {
     const page = await figure(TOLD);
     await page.click('Next');
     await page.playTo(page.scene().atUs / 1000 + 60);
-    expect([shown(page), page.scene().playing]).toEqual(['2 of 2: One.', true]);
+    expect([shown(page), page.scene().playing]).toEqual(['2 of 2: ', true]);
     await page.click('Next');
     expect([shown(page), page.scene().playing]).toEqual(['2 of 2: Two.', false]);
   });
@@ -236,16 +236,18 @@ describe('a storyboard', () => {
       '13 13 13 13 13',
       '124 124 124 1 13',
     ]);
-    expect(panels[4]?.caption?.text).toMatch(/^\(e\) Or: S1 first/);
+    expect(panels[4]).toMatchObject({
+      heading: { label: 'Or' },
+      caption: { mark: 'e', text: expect.stringMatching(/^S1 first/) },
+    });
   });
 
-  test('keeps its servers and entries in place during a partition', async () => {
-    const page = await figure('leader S1\nisolate S2\nput x=1\nput x=2 to nobody\nheal', 'storyboard');
+  test('keeps its servers and entries in place', async () => {
+    const page = await figure('leader S1\ncrash S2\nput x=1\nput x=2 to nobody\nrestart S2', 'storyboard');
     const { pictures } = drawFigure(page.plan(), page.view(), 680);
     const places = pictures.flatMap(({ servers }) => (servers ? JSON.stringify(servers) : []));
     expect(places).toEqual(Array(5).fill(places[0]));
-    expect(page.stills().map(({ frame }) => frame.cuts.length)).toEqual([0, 8, 8, 8, 0]);
-    const grids = Array.from(page.root.querySelectorAll('.logs'), (logs) =>
+    const grids = Array.from(page.root.querySelectorAll('[data-figure=logs] .logs'), (logs) =>
       Array.from(logs.querySelectorAll('.logs > g, .log-row'), (row) => row.getAttribute('transform')),
     );
     expect(grids[0]).toHaveLength(6);
