@@ -106,8 +106,8 @@ test.each([
     'crash A; case "1"; crash B; case "2"; off one-vote; crash C',
     ['A crashes.', 'B crashes. | C crashes.'],
   ],
-  ['equal endings are both drawn', 'case "1"; crash A; case "2"; crash A', ['A crashes. | A crashes.']],
-  ['a single case is drawn', 'crash A; case "1"; crash B', ['A crashes.', 'B crashes.']],
+  ['equal endings are both drawn', 'case "1"; crash A; case "2"; crash A', ['1 | 2 A crashes.']],
+  ['a single case is drawn', 'crash A; case "1"; crash B', ['A crashes.', '1 B crashes.']],
   [
     'an empty case keeps its picture',
     'crash A; case "1"; case "2"; crash B; crash C',
@@ -115,7 +115,9 @@ test.each([
   ],
 ])('%s', async (_, steps, expected) => {
   const page = await figure(`servers A B C; ${steps}`);
-  expect(await atEachStop(page, () => lines(page).at(-1))).toEqual(expected);
+  expect(await atEachStop(page, () => [lines(page).at(-1), page.sentence()].join(' ').trim())).toEqual(
+    expected,
+  );
 });
 
 test("a reader's step follows each case", async () => {

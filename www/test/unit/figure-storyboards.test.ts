@@ -66,7 +66,7 @@ function randomStory(seed: number): string {
   return ['raft 1', `servers ${names.join(' ')}`, 'leader A', ...steps].join('\n');
 }
 
-test.each(sample([...Array(60).keys()], 12))('random story %i', (seed) => {
+test.each(sample([...Array(60).keys()], 30))('random story %i', (seed) => {
   const text = randomStory(seed);
   const [picturesOf, live] = [storyboard(text), figure(text)];
   for (const width of WIDTHS) {

@@ -43,7 +43,7 @@ test('the result of a step is coloured, with the author’s names', async () => 
 test('so is the caption of a still, also in a file', async () => {
   const { root } = await figure(STEPS, 'storyboard');
   const lines = [...root.querySelectorAll('.still-caption')].flatMap((line) => svgLines(line));
-  expect(lines.join()).toMatch(/\(b\) <tspan[^>]+>Bob<\/tspan> wins <tspan[^>]+>term 2<\/tspan>/);
+  expect(lines.join()).toMatch(/<tspan[^>]+>Bob<\/tspan> wins <tspan[^>]+>term 2<\/tspan>/);
 });
 
 test.each(['', 'storyboard'])('an author’s sentence stays plain %s', async (attributes) => {

@@ -206,9 +206,9 @@ describe('cases', () => {
     expect(page.plan()).toMatchObject({ form: { kind: 'cases' }, hasStopButtons: false, errors: [] });
   });
 
-  test('have their own sentences below them', async () => {
+  test('have their own sentences, and no room for a common one', async () => {
     const page = await figure(`#| cases: 1: crash A; say "Left."\n#| cases: 2: crash B\n${TOLD}`, 'at="end"');
-    expect([page.sentence(), ...results(page)]).toEqual(['', 'Left.', 'B crashes.']);
+    expect([page.sentence(), ...results(page)]).toEqual([undefined, 'Left.', 'B crashes.']);
   });
 
   test('reach each sentence together', async () => {
