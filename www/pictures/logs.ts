@@ -3,8 +3,6 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { isHidden, operationText } from '../diagrams/appearance.ts';
 import { clamp } from '../diagrams/geometry.ts';
-import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
-import type { LostWrite } from '../diagrams/history/types.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
 import { CELL_LINE } from '../diagrams/logs/cell-text.ts';
@@ -14,11 +12,13 @@ import { sample } from '../diagrams/logs/legend.ts';
 import { headWidth, type LogLayer, styledLegend } from '../diagrams/logs/rows.ts';
 import { type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
+import type { LostWrite } from '../diagrams/past.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import { isInitialEntry } from '../explain/operation.ts';
 import type { Frame } from '../generated/engine.ts';
+import { lostWritesIn, spokenLosses } from '../history/lost-writes.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
@@ -28,6 +28,7 @@ import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { keptFor } from './kept.ts';
+import { changesOfStills } from './logs-changes.ts';
 import { entriesLegend, latestTerm, stopFrames } from './logs-legend.ts';
 
 const LAYERS = {
@@ -113,7 +114,8 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     stops.some((one) => lostWrites(one).length > 0);
   const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
-  const withNoted = notedEntriesIn(session, notes, request.stills);
+  const changes = changesOfStills(scene, request);
+  const withNoted = notedEntriesIn(session, notes, changes, request.stills);
   // A line of replaced entries otherwise takes the spare room of the legend.
   const compactRow = HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
   const row = hasState ? STATE_ROW : hasCluster ? compactRow : HEIGHTS.row;
@@ -136,6 +138,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         isPlain,
         lines,
         sharesLegend,
+        changed: changes.get(frame.atUs),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
       const isExplained = hasLegend && !isHidden(ui, 'legend');

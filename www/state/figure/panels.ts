@@ -128,8 +128,8 @@ function told(frame: Frame, playheadUi: Ui, text: string): { ui: Ui; sentence: S
 }
 
 function stillPanels({ stills }: StillsForm, { headings }: FigurePlan, playheadUi: Ui): ShownPanels {
-  const panels = stills.map(({ frame, previous, caseIndex, mark, text, isSilent, paintings }, i) => {
-    const { ui, sentence } = told(frame, { ...playheadUi, isStill: true, previous }, text);
+  const panels = stills.map(({ frame, caseIndex, mark, text, isSilent, paintings }, i) => {
+    const { ui, sentence } = told(frame, { ...playheadUi, isStill: true }, text);
     const beginsCase = caseIndex !== null && caseIndex !== stills[i - 1]?.caseIndex;
     const caption = { mark, text: isSilent ? '' : sentence.text, colours: sentence.colours ?? [] };
     return {

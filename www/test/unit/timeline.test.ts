@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { memberHistory } from '../../diagrams/history/members.ts';
 import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { markupOf } from '../../embed/ahead/markup.ts';
 import { serverName } from '../../explain/format.ts';
 import { SETTINGS } from '../../generated/language.ts';
+import { memberHistory } from '../../history/members.ts';
 import { loadPainters } from '../../pictures/load.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { readScene, withDefaults } from '../../scene/scene.ts';
@@ -119,7 +119,7 @@ test('a slow clock turns the margin of a lease into an overlap, and the read is 
   expect(slow.spoken).toEqual([
     'Timeline from 240 ms to 640 ms. S1 is cut off at 300 ms. S1: leader, term 1. ' +
       'S2: follower, term 1; candidate, term 2 at 443 ms; leader, term 2 at 457 ms. lease, overlap: 83 ms. ' +
-      'Ann: reads x=1: stale at 535 ms. C2: writes x=2 at 490 ms.',
+      'Ann: reads x=1: wrong at 535 ms. C2: writes x=2 at 490 ms.',
   ]);
 });
 
