@@ -8,7 +8,7 @@ import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';
-import type { Link } from './history/types.ts';
+import type { Link } from './past.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
 export type Hideable =
@@ -38,6 +38,7 @@ export interface Appearance {
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
   /** The lines below a server, wrapped or shortened to the room that it has. */
   fitLabels(labels: readonly string[], startsWithRole: boolean, subject: LabelledServer): readonly string[];
+  hasLabelsBeside(subject: LabelledServer): boolean;
 }
 
 export interface LabelledServer extends Omit<LayerView, 'whole'> {

@@ -9,16 +9,16 @@ import { type IsSubject, withoutStrayHeartbeats } from '../diagrams/appearance/s
 import { isHidden, type Styled } from '../diagrams/appearance.ts';
 import { clusterDiagram, crowdedLabels, layoutOf } from '../diagrams/cluster/cluster.ts';
 import { centredIn, centreOf } from '../diagrams/cluster/layout.ts';
-import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
-import { quorumsIn } from '../diagrams/history/quorums.ts';
-import { type RoundOptions, roundsIn, sentenceTimes } from '../diagrams/history/rounds.ts';
-import { messageName, stepArrowsIn, withoutDrawn } from '../diagrams/history/step-arrows.ts';
 import { alikeOf, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { mentionsHeartbeats, type Spotlight } from '../diagrams/spotlight.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import { hasSteps } from '../engine/scenario.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
+import { lostWritesIn, spokenLosses } from '../history/lost-writes.ts';
+import { quorumsIn } from '../history/quorums.ts';
+import { type RoundOptions, roundsIn, sentenceTimes } from '../history/rounds.ts';
+import { messageName, stepArrowsIn, withoutDrawn } from '../history/step-arrows.ts';
 import { type Annotation, annotationsOf } from '../scenario/annotations.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
@@ -141,7 +141,8 @@ function heartbeatSubjects(
 
 /** Three servers fit into a narrow panel, unless something stands beside or between them. */
 function leastWidthOf({ servers }: Scenario, ui: Styled): number {
-  const isPlain = servers <= 3 && isHidden(ui, 'clients') && !needsFullWidth(ui);
+  const hasArrows = ui.appearance?.layers.some(({ drawsArrows }) => drawsArrows);
+  const isPlain = servers <= 3 && !hasArrows && isHidden(ui, 'clients') && !needsFullWidth(ui);
   return isPlain ? 200 : 300;
 }
 

@@ -7,13 +7,8 @@ import type { Annotation } from '../../scenario/annotations.ts';
 import { drawAnnotation } from '../annotations/label.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
-import {
-  configurationTexts,
-  type MemberChange,
-  type MemberHistory,
-  singleChange,
-} from '../history/members.ts';
 import { lineWithGaps } from '../keep-clear.ts';
+import { configurationTexts, type MemberChange, type MemberHistory, singleChange } from '../members.ts';
 import { rowsOf } from '../space-time/client-lanes.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import type { TimelineAnnotation } from './annotations.ts';
@@ -29,7 +24,7 @@ import {
   type TimelineChoice,
   type TimelineLayout,
 } from './layout.ts';
-import { drawBrackets, drawGaps, drawLeaders, drawTerms } from './leaders.ts';
+import { drawBrackets, drawGaps, drawLeaders, drawTerms, withinTerm } from './leaders.ts';
 import { drawHandovers } from './leases.ts';
 import { drawMembers, isSpelledOut, type MemberSpan, memberSpans } from './members.ts';
 import { drawServers } from './servers.ts';
@@ -60,7 +55,12 @@ export function drawTimeline(
   const { height, axis, notes: notesRow, leaders, outages, cluster } = layout;
   const sheet = new Sheet(ui, layout.scale);
   const { notes, members } = contentOf(sheet, choice, data);
-  const annotations = layout.annotations.filter(({ annotation }) => data.annotations.includes(annotation));
+  const annotations = layout.annotations
+    .filter(({ annotation }) => data.annotations.includes(annotation))
+    .map((one) => ({
+      ...one,
+      anchor: { ...one.anchor, x: withinTerm(sheet, one.annotation.fromUs, one.anchor.x, data) },
+    }));
   for (const { label, anchor } of annotations) {
     sheet.occupy(label);
     if (anchor.y < label.y) sheet.keepClear(anchor.x);

@@ -98,6 +98,8 @@ export interface PaintRequest extends PictureChoice {
   readonly isFirstCase?: boolean;
   /** In a storyboard, all frames that it will draw. So it can take just the room that they need. */
   readonly stills?: readonly Frame[];
+  /** The last one that all cases share, if another painting draws that. */
+  readonly stillBefore?: Frame | undefined;
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */
