@@ -8,7 +8,7 @@ import type { Label } from './appearance/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';
-import type { Link } from './history/types.ts';
+import type { Link } from './past.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
 export type Hideable =
@@ -38,6 +38,7 @@ export interface Appearance {
   layOutCluster(frame: Frame, size: Size, ui: ClusterUi): ClusterLayout;
   /** The lines below a server, wrapped or shortened to the room that it has. */
   fitLabels(labels: readonly string[], startsWithRole: boolean, subject: LabelledServer): readonly string[];
+  hasLabelsBeside(subject: LabelledServer): boolean;
 }
 
 export interface LabelledServer extends Omit<LayerView, 'whole'> {
@@ -91,6 +92,8 @@ export interface PlacedLayer {
   readonly boxes: readonly Box[];
   /** Its lines, as thin boxes. The texts of later layers keep off them. */
   readonly outlines?: readonly Box[];
+  /** How many of its labels have found no room, or only for a shorter text. */
+  readonly flaws?: number;
   /** `texts` are these boxes of the whole picture. */
   draw(texts: readonly Box[]): unknown;
 }

@@ -19,6 +19,7 @@ import { joinUrl, type SceneLink, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
 import { casesOf, timeInCase } from '../state/figure/forms.ts';
 import { isTimeless, roughHeight } from '../state/figure/outline.ts';
+import { openTab } from '../state/figure/state.ts';
 import { neighbourUs } from '../state/figure/stops.ts';
 import type { Surroundings } from '../state/figure/surroundings.ts';
 import { invalidField, noticeOf } from '../state/problems.ts';
@@ -30,6 +31,7 @@ import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
 import { followPage, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
+import { fitToSlide } from './slide-room.ts';
 import { directionOf, hasTurn, isInDeck, releaseFocus, takeKey } from './slides.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
@@ -95,6 +97,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     new ResizeObserver(
       () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
     ).observe(footer);
+    new ResizeObserver(this.#fit).observe(this);
     this.#content.translate = false; // it has the scenario
     this.#poster.className = 'poster';
     this.#poster.alt = '';
@@ -113,6 +116,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#followHome();
     this.querySelector('pre')?.setAttribute('translate', 'no');
     window.addEventListener('beforeprint', this.#print);
+    window.addEventListener('load', this.#fit); // images take room too
     window.addEventListener('keydown', this.#presenterKey, { capture: true });
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
     this.#chooseLook();
@@ -122,6 +126,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
+    window.removeEventListener('load', this.#fit);
     window.removeEventListener('keydown', this.#presenterKey, { capture: true });
     followPage(this, { theme: null });
   }
@@ -175,6 +180,10 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#footer.classList.toggle('covered', this.#isFigure && picture !== null);
     if (this.#isFigure) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
   }
+
+  readonly #fit = (): void => {
+    if (this.#isFigure) fitToSlide(this);
+  };
 
   readonly #pageMeasured = (surroundings: Surroundings): void => {
     const known = this.state.surroundings;
@@ -293,6 +302,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const isOtherText = previous.text !== text || previous.branch !== branch;
     this.#reported = { run, text, branch, playing, atUs, seq };
     if (lookOf(state.scene) !== this.#look) this.#chooseLook();
+    if (isOtherText) this.#fit();
     this.#footer.classList.toggle('covered', false);
     this.#placeLink(
       this.#isFigure ? labelOf(viewModel.ui, OPEN) : OPEN,
@@ -355,13 +365,14 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#remix.hidden = scene.mode.type === 'logs';
   };
 
-  /** The run that the reader of a figure sees, with their changes. Of several cases, that is the first. */
+  /** The run that the reader of a figure sees, with their changes. Of several cases, that is the one whose tab is open. */
   #onStage(): SceneLink {
-    const { scene, figure } = this.state;
+    const { scene, figure, figureCase } = this.state;
     const form = figure?.plan.form;
-    const [first] = form ? casesOf(form) : [];
-    const text = first?.session.text() ?? this.#reported.text;
-    const atUs = form ? timeInCase(form, 0, scene.atUs) : scene.atUs;
+    const index = figure ? openTab(figure.plan, figureCase) : 0;
+    const shown = form && casesOf(form)[index];
+    const text = shown?.session.text() ?? this.#reported.text;
+    const atUs = form ? timeInCase(form, index, scene.atUs) : scene.atUs;
     const history = { isPastEnd: this.#isPastEnd || null };
     return { run: { text }, scene: { view: 'stage', atUs, history } };
   }

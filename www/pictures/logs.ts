@@ -3,21 +3,22 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { isHidden, operationText } from '../diagrams/appearance.ts';
 import { clamp } from '../diagrams/geometry.ts';
-import { lostWritesIn, spokenLosses } from '../diagrams/history/lost-writes.ts';
-import type { LostWrite } from '../diagrams/history/types.ts';
 import { drawnCount, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { STATE_MACHINES, STATE_ROW, spokenStates, VALUES } from '../diagrams/logs/asides.ts';
 import { CELL_LINE } from '../diagrams/logs/cell-text.ts';
 import { COUNT_WIDTH } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
-import { headWidth, type LogLayer } from '../diagrams/logs/rows.ts';
-import { type LogsLook, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { headWidth, type LogLayer, styledLegend } from '../diagrams/logs/rows.ts';
+import { type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
+import type { LostWrite } from '../diagrams/past.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
 import type { Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
+import { isInitialEntry } from '../explain/operation.ts';
 import type { Frame } from '../generated/engine.ts';
+import { lostWritesIn, spokenLosses } from '../history/lost-writes.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasPlayButton } from '../state/figure/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, PictureChoice } from '../state/figure/painters.ts';
@@ -27,6 +28,7 @@ import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { keptFor } from './kept.ts';
+import { changesOfStills } from './logs-changes.ts';
 import { entriesLegend, latestTerm, stopFrames } from './logs-legend.ts';
 
 const LAYERS = {
@@ -110,9 +112,13 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     layers.length > 0 ||
     latestTerm(stops, false) > 0 ||
     stops.some((one) => lostWrites(one).length > 0);
+  const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
-  const withNoted = notedEntriesIn(session, notes, request.stills);
-  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
+  const changes = changesOfStills(scene, request);
+  const withNoted = notedEntriesIn(session, notes, changes, request.stills);
+  // A line of replaced entries otherwise takes the spare room of the legend.
+  const compactRow = HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
+  const row = hasState ? STATE_ROW : hasCluster ? compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
@@ -131,9 +137,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         layers: layersWithLosses(chosen, lost),
         isPlain,
         lines,
+        sharesLegend,
+        changed: changes.get(frame.atUs),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
-      const legend = isHidden(ui, 'legend') || !hasLegend ? 0 : HEIGHTS.legend;
+      const isExplained = hasLegend && !isHidden(ui, 'legend');
+      const legend = isExplained && !sharesLegend ? HEIGHTS.legend : 0;
       const { annotations, height: added, spoken } = notes.inLogs(frame, ui, room, Math.floor(width / zoom));
       const needed =
         drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
@@ -148,6 +157,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         isStill: ui.isStill || !hasPlayButton(scene),
       };
       const drawn = stageLogs(frame, withSize(shown, 'logs', size), look, ui.dispatch ?? (() => {}));
+      const layout = () => layOutLogs(frame, withSize(shown, 'logs', size), look);
       const facts = [
         ...(hasState ? spokenStates(summarizeBySide(frame, ui), ui) : []),
         // The cluster says it too.
@@ -158,9 +168,24 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         svg: svg`<svg width=${width} height=${height} viewBox="0 0 ${size.width} ${size.height}">${drawn}</svg>`,
         annotations: spoken,
         description: facts.join('; '),
+        flaws: () => croppedColumns(layout(), look),
+        ...(isExplained && sharesLegend && { legend: () => legendOf(layout(), ui) }),
       };
     },
   };
+}
+
+type LogsLayout = ReturnType<typeof layOutLogs>;
+
+const legendOf = ({ lastIndex, items }: LogsLayout, ui: Ui) => (lastIndex > 0 ? styledLegend(items, ui) : []);
+
+/** A column also counts if its commands have lost their texts. */
+function croppedColumns({ frame, lastIndex, plan }: LogsLayout, { hasOnlyTerms }: LogsLook): number {
+  const hasTexts = frame.servers.some(({ log }) =>
+    log.some((cell) => cell.kind !== 'noop' && !isInitialEntry(cell)),
+  );
+  if (plan.isNarrow && hasTexts && !hasOnlyTerms) return lastIndex;
+  return Math.max(0, lastIndex - plan.grid.count);
 }
 
 /** Explains the entries that `withLosses` strikes out. */
