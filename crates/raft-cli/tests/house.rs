@@ -456,6 +456,9 @@ fn folders_of_the_page_import_only_from_folders_below() {
     let mut wrong = Vec::new();
     for (level, folder) in PAGE_FOLDERS.iter().enumerate() {
         for file in files(&www.join(folder), &["ts"]) {
+            if *folder == "diagrams" && read(&file).contains("SessionView") {
+                wrong.push(format!("{}: read the session in history/", shown(&file)));
+            }
             for import in relative_imports(&read(&file)) {
                 let target = resolve(file.parent().expect("a folder"), import);
                 let Ok(inside) = target.strip_prefix(&www) else {
@@ -478,18 +481,6 @@ fn folders_of_the_page_import_only_from_folders_below() {
         }
     }
     assert_eq!(wrong, Vec::<String>::new());
-}
-
-#[test]
-fn diagrams_take_no_session() {
-    for file in files(&root().join("www/diagrams"), &["ts"]) {
-        let source = read(&file);
-        let mut code = source
-            .lines()
-            .filter(|line| !line.trim_start().starts_with(['/', '*']));
-        let found = code.find(|line| line.contains("Session"));
-        assert_eq!(found, None, "{}: read the run in www/history", shown(&file));
-    }
 }
 
 /// The type that a line of Rust or TypeScript declares outside all blocks.

@@ -69,7 +69,7 @@ fn replayed_pairs(session: &Session) -> BTreeMap<Seq, Seq> {
             let mut request = None;
             match event {
                 Event::Began { servers: count, .. } | Event::ServersAdded { servers: count } => {
-                    servers = *count
+                    servers = *count;
                 }
                 Event::Delivered { .. } => {
                     let packet = packet_of(&events, *seq);

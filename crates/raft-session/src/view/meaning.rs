@@ -118,11 +118,11 @@ impl Meaning {
     }
 }
 
-/// The number of meanings in one element of their list, whose overhead would otherwise exceed its content.
-const PAGE: usize = 32;
+/// The number of meanings in one element of their list. Fewer make its overhead count, and more make each checkpoint copy too much.
+const PAGE: usize = 16;
 
 /// Most messages have ended before this many further pages are full.
-const RECENT_PAGES: usize = 4;
+const RECENT_PAGES: usize = 8;
 
 /// The meaning of each message of a history. Clones share the old ones. The recent ones are in a ring, where they are cheaper to change.
 #[derive(Clone, Debug, Default)]

@@ -14,6 +14,7 @@ pub mod facts;
 pub mod frame;
 mod frame_builder;
 mod labels;
+mod lane;
 mod leadership;
 mod leases;
 pub mod line_warning;

@@ -128,14 +128,14 @@ impl TextDiagram {
         match (&event.event, ended) {
             (Event::Delivered { .. }, Some(_)) if heartbeat => self.omit(|omitted| omitted.arrived += 1),
             (Event::Lost { because, .. }, Some(_)) if heartbeat || *because == LostBecause::Suppressed => {
-                self.omit(|omitted| omitted.lost += 1)
+                self.omit(|omitted| omitted.lost += 1);
             }
             (Event::Delivered { .. }, Some(message)) => self.arrow(event.at, &message, refusal, None),
             (Event::Lost { .. }, Some(message)) if self.is_lost_again(&message) => {
                 self.omit(|omitted| omitted.lost += 1);
             }
             (Event::Lost { because, .. }, Some(message)) => {
-                self.arrow(event.at, &message, refusal, Some(*because))
+                self.arrow(event.at, &message, refusal, Some(*because));
             }
             (other, _) => match self.describe(other, role_before) {
                 // A client's lines have only keys and values, which may look like servers.

@@ -3,9 +3,10 @@
 use super::arrows::Arrow;
 use super::frame::{CutFrame, LaneMark, LaneSpan, Lanes, MarkKind, OpFrame, OpOutcome, WallSpan};
 use super::labels;
+use super::lane::Span;
 use super::periods::Window;
 use super::source::View;
-use super::timeline::{Mark, Span};
+use super::timeline::Mark;
 use raft_core::{NodeId, WriteId};
 use raft_scenario::{Scope, Setting};
 use raft_trace::linearizability::{Verdict, When};
