@@ -17,7 +17,7 @@ import {
 import { boxAround, type Place } from '../keep-clear.ts';
 import { crosses, type Segment, sidesOf } from '../segments.ts';
 
-const SAMPLES = Array.from({ length: 25 }, (_, i) => i / 24);
+export const SAMPLES = Array.from({ length: 25 }, (_, i) => i / 24);
 /** The room for an arrowhead or a cross, in any direction. */
 export const TIP = { width: 14, height: 14 };
 

@@ -6,12 +6,14 @@ import type { ServerFrame } from '../../generated/engine.ts';
 import type { ClusterLayer, LayerView } from '../appearance.ts';
 import { areApart } from '../cluster/layout.ts';
 import { leads, linkEmphasis, linkPath, wireOf } from '../cluster/links.ts';
+import { pathOf } from '../cluster/message-paths.ts';
 import { isBlocked } from '../cluster/partition-sides.ts';
-import { type Box, round } from '../geometry.ts';
-import { freePlace } from '../keep-clear.ts';
+import { type Box, pointOnPath, round } from '../geometry.ts';
+import { boxAround, freePlace } from '../keep-clear.ts';
 import type { Link } from '../past.ts';
 import { classes } from '../selectable.ts';
 import { serverColour } from '../types.ts';
+import { SAMPLES } from './arrow-paths.ts';
 
 export const LINKS: ClusterLayer = {
   drawsLinks: true,
@@ -31,8 +33,9 @@ function connection(
   a: ServerFrame,
   b: ServerFrame,
   texts: readonly Box[],
-  { whole, frame, layout, ui }: LayerView,
+  view: LayerView,
 ): TemplateResult | undefined {
+  const { whole, frame, layout, ui } = view;
   if (areApart(a.id, b.id, layout)) return undefined; // the islands show that
   const [there, back] = [!isBlocked(a.id, b.id, frame), !isBlocked(b.id, a.id, frame)];
   const path = there ? linkPath(a.id, b.id, layout) : linkPath(b.id, a.id, layout);
@@ -44,11 +47,20 @@ function connection(
   // On a ring with an even number of servers, links cross in their middles.
   const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? 0.38 : 0.5;
   const hasSign = state === 'broken' || state === 'one-way';
-  const at =
-    hasSign &&
-    freePlace(path, state === 'broken' ? middle : 0.9, { width: 13, height: 13 }, texts, layout.size);
+  const placeBeside = (boxes: readonly Box[]) =>
+    freePlace(path, state === 'broken' ? middle : 0.9, { width: 13, height: 13 }, boxes, layout.size);
+  const at = hasSign && (placeBeside([...texts, ...arrowBoxes(view, joins)]) ?? placeBeside(texts));
   return svg`<g class=${classes('connection', state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b.id, ui))}>
     <path class="wire" d=${wireOf(path, texts)} />
     ${at ? svg`<path class="sign" d=${state === 'broken' ? CROSS : ARROWHEAD} transform="translate(${round(at.x)} ${round(at.y)}) rotate(${state === 'broken' ? 0 : round(at.turn)})" />` : nothing}
   </g>`;
+}
+
+/** Covers the arrows on other links. A cross on one of them would seem to say that its message is lost. */
+function arrowBoxes({ layout, ui }: LayerView, isOwn: (link: Link) => boolean): Box[] {
+  const others = (ui.spotlight?.rounds ?? []).flatMap(({ links }) => links).filter((link) => !isOwn(link));
+  const paths = others.flatMap((link) => pathOf(layout, link) ?? []);
+  return paths.flatMap((path) =>
+    SAMPLES.map((t) => boxAround(pointOnPath(path, t), { width: 6, height: 6 })),
+  );
 }

@@ -91,6 +91,20 @@ test('among too many rounds, the requests and the commit of a step stay', () => 
   expect(words(`${COMMIT}; put x=1; put x=2; say "Three."`)).toContain('commit 2');
 });
 
+test('no cross of a broken link lies on the arrows of a read that succeeds', () => {
+  const text = 'servers A B C D E; leader A; start; cut B->E; cut E->B; get x leader-local via A';
+  const { plan, draw } = figure(text, { show: 'cluster arrows links' });
+  const { root } = draw((plan.toUs ?? 0) / 1000);
+  const xs = (selector: string, attribute: string) =>
+    Array.from(root.querySelectorAll(selector), (one) =>
+      Number(one.getAttribute(attribute)?.match(/[\d.]+/)),
+    );
+  // The client stands right below A, so the arrows are vertical.
+  const [crosses, arrows] = [xs('.broken .sign', 'transform'), xs('.round .shaft', 'd')];
+  expect([crosses.length, arrows.length]).toEqual([1, 2]);
+  for (const x of crosses) for (const arrow of arrows) expect(Math.abs(x - arrow)).toBeGreaterThan(8);
+});
+
 test.each(['', 'say "Written.";'])('after an empty `say`, each step has its own arrows: %s', (said) => {
   const text = `${LED}; put x=1; ${said} crash A; say ""; restart A`;
   expect(drawn(text, ROUNDS)).toEqual([]);
