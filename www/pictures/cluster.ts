@@ -7,7 +7,7 @@ import { CLUSTER_LAYERS, layerSpotlight } from '../diagrams/appearance/layers.ts
 import { spokenQuorums } from '../diagrams/appearance/quorums.ts';
 import { type IsSubject, withoutStrayHeartbeats } from '../diagrams/appearance/stray-heartbeats.ts';
 import { isHidden, type Styled } from '../diagrams/appearance.ts';
-import { clusterDiagram, layoutOf } from '../diagrams/cluster/cluster.ts';
+import { clusterDiagram, crowdedLabels, layoutOf } from '../diagrams/cluster/cluster.ts';
 import { centredIn, centreOf } from '../diagrams/cluster/layout.ts';
 import { alikeOf, summarizeBySide } from '../diagrams/large-clusters.ts';
 import { mentionsHeartbeats, type Spotlight } from '../diagrams/spotlight.ts';
@@ -114,6 +114,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
         height,
         svg: clusterDiagram(frame, shown, () => {}),
         servers: drawnServers(frame, shown),
+        flaws: () => crowdedLabels(frame, shown),
         annotations: spoken,
         ...(facts.length > 0 && { description: facts.join('; ') }),
       };
@@ -140,7 +141,8 @@ function heartbeatSubjects(
 
 /** Three servers fit into a narrow panel, unless something stands beside or between them. */
 function leastWidthOf({ servers }: Scenario, ui: Styled): number {
-  const isPlain = servers <= 3 && isHidden(ui, 'clients') && !needsFullWidth(ui);
+  const hasArrows = ui.appearance?.layers.some(({ drawsArrows }) => drawsArrows);
+  const isPlain = servers <= 3 && !hasArrows && isHidden(ui, 'clients') && !needsFullWidth(ui);
   return isPlain ? 200 : 300;
 }
 

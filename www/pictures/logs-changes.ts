@@ -1,25 +1,20 @@
 // Finds where the logs of a storyboard differ from one panel to the next, so that those columns are not cropped.
 
 import { lastIndexOf, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
-import type { SessionView } from '../engine/engine.ts';
-import { hasSteps } from '../engine/scenario.ts';
-import { finish } from '../engine/sliced.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { PaintRequest } from '../state/figure/painters.ts';
-import { stopsOfSteps } from '../state/figure/stops.ts';
-import { frameAt } from '../state/figure/storyboard.ts';
 
 /** The first and last index that each still must show, by its time. */
 export type LogChanges = ReadonlyMap<number, readonly number[]>;
 
-export function changesOfStills(session: SessionView, scene: Scene, request: PaintRequest): LogChanges {
-  const { stills = [], appearance } = request;
+export function changesOfStills(scene: Scene, request: PaintRequest): LogChanges {
+  const { stills = [], stillBefore, appearance } = request;
   const changes = new Map<number, number[]>();
   if (scene.logFrom !== null) return changes;
   const between = (before: Frame, after: Frame) => changedRange(before, appearance.shownPart(after));
   for (const [i, still] of stills.entries()) {
-    const before = stills[i - 1] ?? stopBefore(still, session, scene, request);
+    const before = stills[i - 1] ?? stillBefore;
     const next = stills[i + 1];
     if (before) changes.set(still.atUs, between(before, still));
     else if (next) {
@@ -29,19 +24,6 @@ export function changesOfStills(session: SessionView, scene: Scene, request: Pai
     }
   }
   return changes;
-}
-
-/** The stills of a case follow those that all cases share, which another painting draws. */
-function stopBefore(
-  still: Frame,
-  session: SessionView,
-  scene: Scene,
-  { range }: PaintRequest,
-): Frame | undefined {
-  const scenario = session.scenario();
-  if (!hasSteps(scenario)) return undefined;
-  const stop = stopsOfSteps(scenario, range, scene.stops).findLast(({ atUs }) => atUs < still.atUs);
-  return stop && finish(frameAt(session, stop.atUs, null));
 }
 
 /** Of a range that no logs have enough columns for, only its end. */

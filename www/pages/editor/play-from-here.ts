@@ -1,6 +1,7 @@
 // Takes a text to the stage, and finds it again when the author comes back with a run. A link has no comments, so the tab keeps the text.
 
 import { lineBeforeStep } from '../../editor/line-edits.ts';
+import { withCase } from '../../engine/cases.ts';
 import { type Engine, editScenario, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, identityOf } from '../../engine/scenario.ts';
@@ -9,7 +10,7 @@ import { hasSameHeader } from '../../scenario/readers-start.ts';
 import { TIME } from '../../scene/formats.ts';
 import { Stored } from '../../shell/storage.ts';
 import type { EditorEntry } from './drafts.ts';
-import { isPlayed, momentAfter, type Reading } from './reading.ts';
+import { isPlayed, momentAfter, type Reading, readingOf, singleRunText } from './reading.ts';
 
 interface PlayOn {
   /** The author's text, as far as it can be played. */
@@ -19,7 +20,7 @@ interface PlayOn {
   readonly atUs: number;
 }
 
-export interface Departure extends Omit<PlayOn, 'atUs'> {
+export interface PlayedText extends Omit<PlayOn, 'atUs'> {
   /** The editor as it was left. Release 0.8.0 did not store this. */
   readonly entry?: EditorEntry;
 }
@@ -39,10 +40,11 @@ export function departureOf(reading: Reading, line: number, playheadUs: number):
       atUs: playheadUs,
     };
   }
-  if (!lines.some((one) => one.line > line && one.step && isPlayed(one.step))) return afterLastStep(reading);
+  if (!lines.some((one) => one.line > line && one.step && isPlayed(one.step)))
+    return afterLastStep(readingOf(singleRunText(reading)));
   return {
     text,
-    run: withFieldNames(editScenario(text, {}), reading),
+    run: withFieldNames(editScenario(reading.run, {}), reading),
     atUs: momentAfter(reading, line) ?? 0,
   };
 }
@@ -91,7 +93,7 @@ export function depart(
   return `${linkOf(run)}/view=stage/at=${TIME.write(atUs)}/play=1`;
 }
 
-function remembered(): Departure[] {
+function remembered(): PlayedText[] {
   const stored = departures.readJson();
   if (!Array.isArray(stored)) return [];
   return stored.filter((one) => typeof one?.text === 'string' && typeof one.run === 'string');
@@ -100,15 +102,18 @@ function remembered(): Departure[] {
 /** Whether a run is still the one that was opened. */
 export const isUnchanged = (run: Scenario, opened: Scenario): boolean =>
   hasSameHeader(run, opened) &&
+  identityOf([run.cases]) === identityOf([opened.cases]) &&
   run.script.length === opened.script.length &&
   opened.script.every((timed, i) => isSameCommand(timed, run.script[i]));
 
 /** The departure that a run comes from. `opened` is the run before the visitor's commands, unless only its link is known. */
-export function departureBehind(opened: Scenario): Departure | null {
-  let best = { departure: null as Departure | null, shared: -1 };
+export function departureBehind(opened: Scenario): PlayedText | null {
+  let best = { departure: null as PlayedText | null, shared: -1 };
   for (const departure of remembered()) {
-    const left = parseScenario(departure.run);
-    if (isUnchanged(opened, left)) return departure;
+    // The visitor may have chosen another case since.
+    const run = opened.cases ? withCase(departure.run, opened.cases.shown) : departure.run;
+    const left = parseScenario(run);
+    if (isUnchanged(opened, left)) return { ...departure, run };
     if (hasSteps(opened) || !hasSameHeader(opened, left)) continue;
     const differs = left.script.findIndex((timed, i) => !isSameCommand(timed, opened.script[i]));
     const shared = differs < 0 ? left.script.length : differs;
