@@ -14,6 +14,7 @@ import {
   isClient,
   isReply,
   isShown,
+  opOf,
   signature,
   type Transmission,
 } from '../../diagrams/transmission.ts';
@@ -258,8 +259,12 @@ function foldedArrows(
       ? `${message.sent.seq}`
       : [from, to, isSurplus, notesBefore, signature(message), to === OTHERS ? '' : signature(reply)].join();
     const first = arrows.get(key);
-    if (first) first.count += 1;
-    else arrows.set(key, { message, from, to, isSurplus, isOvertaken: false, isEarlier: false, count: 1 });
+    const arrow = { message, from, to, isSurplus, isOvertaken: false, isEarlier: false, count: 1 };
+    if (!first) arrows.set(key, arrow);
+    // Of an operation's attempts, the first to arrive takes effect. A slower one cannot stand for it.
+    else if (opOf(message) !== null && overtakes(message, first.message))
+      arrows.set(`${message.sent.seq}`, arrow);
+    else first.count += 1;
   }
   return [...arrows.values()];
 }
