@@ -86,9 +86,9 @@ export function signature(message: Transmission | undefined): string {
   ].join();
 }
 
-/** With a hidden heartbeat goes its reply, even a refusal. */
-export function isShown(author: Styled, message: Transmission): boolean {
+/** With a hidden heartbeat goes its reply, even a refusal. Both stay if that reply commits an entry. */
+export function isShown(author: Styled, message: Transmission, reply?: Transmission): boolean {
   const isOfHeartbeat = message.purpose === 'heartbeat' || message.purpose === 'readRound';
-  if (isHidden(author, 'heartbeats') && isOfHeartbeat) return false;
+  if (isHidden(author, 'heartbeats') && isOfHeartbeat && reply?.purpose !== 'entries') return false;
   return !isHidden(author, message.from) && !isHidden(author, message.to);
 }

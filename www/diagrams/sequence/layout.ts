@@ -80,9 +80,11 @@ export class SequenceLayout {
     const author = { appearance: ui.appearance };
     const lifelines = sequence.lifelines.filter(({ id }) => !isHidden(author, id));
     const ids = lifelines.map(({ id }) => id);
+    const replies = new Map(sequence.arrows.map(({ message }) => [message.request, message]));
     const inOrder = rowsOf(
       sequence.arrows.filter(
-        ({ from, to, message }) => ids.includes(from) && ids.includes(to) && isShown(author, message),
+        ({ from, to, message, reply = replies.get(message) }) =>
+          ids.includes(from) && ids.includes(to) && isShown(author, message, reply),
       ),
       sequence.notes.filter((note) =>
         note.kind === 'annotation'

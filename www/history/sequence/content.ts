@@ -43,7 +43,7 @@ export function* clipContent(trace: TraceExcerpt, { hasDisks }: SequenceLayers):
     const asked = late?.isHeld ? null : late?.request;
     if (late && asked && isRoutine(asked) && asked.purpose !== 'readRound' && !asked.isHeld) {
       all.delete(late);
-      all.delete(asked);
+      if (!decisive.has(asked)) all.delete(asked);
     }
     const commit = event.type === 'Committed' ? commitOf(trace, traced, event.through) : null;
     const note = commit?.note ?? noteOf(trace, traced) ?? catchUpOf(trace, traced);

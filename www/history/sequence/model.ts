@@ -177,7 +177,8 @@ function assemble(trace: TraceExcerpt, content: Content, request: SequenceReques
     ...content.notes.filter(({ on }) => on === null || ids.includes(on)),
     ...authors.map((note) => (ids.includes(note.on ?? '') ? note : { ...note, on: null })),
   ].sort(bySeq);
-  const messages = all.filter((message) => isShown(request, message));
+  const replies = new Map(all.map((one) => [one.request, one]));
+  const messages = all.filter((message) => isShown(request, message, replies.get(message)));
   const rows = { arrows: foldedArrows(messages, { ...content, notes: shown }, ids), notes: shown };
   const { arrows, notes } = isOperation ? withoutMiddle(rows) : folded(rows);
 

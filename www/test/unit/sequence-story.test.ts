@@ -118,6 +118,11 @@ test('Figure 8 is whole', () => {
   expect(spoken).toContain('S2: truncates from entry 2');
 });
 
+test('a heartbeat whose reply commits an entry is never hidden', () => {
+  const { spoken } = diagram(file('scenarios/broken/ack-what-was-sent.raft'), ['heartbeats']);
+  expect(spoken).toMatch(/S2 to S1: heartbeat\..*S1 to S2: ok\..*S2: 2 of 3: commits entry 2/);
+});
+
 const STEPS = readdirSync('examples/steps').map((name) => ({ name, text: file(`examples/steps/${name}`) }));
 
 test.each(sample([...scenarioTexts(), ...brokenScenarioTexts(), ...STEPS], 8))(
@@ -131,7 +136,7 @@ test.each(sample([...scenarioTexts(), ...brokenScenarioTexts(), ...STEPS], 8))(
     );
     expect(arrows.length + notes.length - banners.length).toBeLessThanOrEqual(MAX_FOLDED_ROWS);
     for (const [i, { from, to, message }] of arrows.entries()) {
-      if (isRefusal(message)) expect(message.refusal).toBeDefined();
+      if (isRefusal(message)) expect(message.refusal).not.toBeNull();
       if (bodyOf(message)?.type === 'AppendEntriesReply')
         expect(
           arrows
