@@ -60,7 +60,8 @@ fn outlines(text: &str) {
     let parsed = Scenario::parse_with(text, |_| unreachable!("it never runs"));
     assert_eq!(parsed.is_ok(), outline.errors.is_empty());
     if let Ok(scenario) = parsed {
-        let steps = outline.statements.iter().filter_map(|statement| statement.step);
+        let played = outline.clone().played_by(&scenario);
+        let steps = played.statements.iter().filter_map(|statement| statement.step);
         assert!(steps.eq(0..scenario.steps.len()));
         let commands = outline
             .statements
@@ -80,7 +81,7 @@ fn outlines(text: &str) {
 fn resolves(mut scenario: Scenario) {
     resolve_steps(&mut scenario);
     if !scenario.steps.is_empty() {
-        scenario.steps.clear();
+        scenario.clear_steps();
         reads_back(&scenario);
     }
 }

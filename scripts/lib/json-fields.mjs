@@ -14,7 +14,7 @@
 export const JSON_OUTPUTS = {
   run: {
     example: ['leader-crash'],
-    per: 'scenario',
+    per: 'scenario, or per [case](../STEPS.md#case) with its label in the field `case`',
     fields: {
       'title fingerprint events messages simulated_us': 'the run and its size',
       limit: 'why it stopped early, or `null`',

@@ -34,24 +34,27 @@ export function* forked(reading: Reading, rule: string): Sliced<ForkResult> {
   const steps = repeatedSteps(reading);
   const tried = steps.map(({ body }) => `try ${body}`);
 
-  /** The steps from this position on, after a line that switches the rule. */
+  /** The steps with a line that switches the rule. At the top, that line is not a step. */
   function* played(position: number, word: 'on' | 'off'): Sliced<ToldStepFrame[]> {
     const run = editScenario(text, { steps: tried.toSpliced(position, 0, `${word} ${rule}`) });
     yield* resolveInSlices(run);
     yield 0;
-    return parseScenario(run).steps.slice(position - steps.length);
+    return parseScenario(run).steps;
   }
 
   const original = yield* played(0, 'on');
+  const alwaysOff = yield* played(0, 'off');
   // A rule that never matters is the usual reason for a long search.
-  if (isAlike(original, yield* played(0, 'off'))) return 'unchanged';
+  if (isAlike(original, alwaysOff)) return 'unchanged';
   for (const [position, { isReached, statement }] of [...steps.entries()].reverse()) {
     if (!isReached) continue;
-    const without = yield* played(position, 'off');
+    const all = yield* played(position, 'off');
+    const without = all.slice(position - steps.length);
     const withRule = original.slice(position);
     if (isAlike(without, withRule)) continue;
-    // Any such line ends a lease. Where that matters, the cases would differ by more than the rule.
-    if (!isAlike(yield* played(position, 'on'), withRule)) continue;
+    // An `off` line also ends a lease, and says so. Then the story must go on as if the rule had always been off.
+    const hasSideEffect = Boolean(all[position]?.result?.asides.length);
+    if (position > 0 && hasSideEffect && !isAlike(without, alwaysOff.slice(position))) continue;
     const own = steps
       .slice(position)
       .map(({ body }, i) => (without[i]?.result?.failed ? `try ${body}` : body));

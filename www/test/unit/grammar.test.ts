@@ -41,7 +41,7 @@ test('all words of the engine are offered where they are allowed', () => {
     (word) => !['cancel', 'failover'].includes(word),
   );
   const steps = [...engine.STEPS, ...engine.OPERATIONS, ...commands, 'try', 'retry', 'C1'];
-  expect(new Set(offered(`${start}‸`))).toEqual(new Set([...engine.LINES, '@1284500us', ...steps]));
+  expect(new Set(offered(`${start}‸`))).toEqual(new Set([...engine.LINES, 'case', '@1284500us', ...steps]));
   const settings = engine.SETTINGS.map(({ name }) => name);
   const twoPhase = ['vote-timeout', 'ask-again', 'cooperative-termination'];
   expect(new Set([...offered(`${start}set ‸`), ...twoPhase])).toEqual(new Set(settings));
