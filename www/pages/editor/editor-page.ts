@@ -262,6 +262,7 @@ class EditorPage extends Page {
   async #export(tab: ExportTab): Promise<void> {
     await this.#live.preview.pause();
     const reading = await this.#live.settled();
+    if (this.#live.showsOneCase) await this.#live.showAllCases();
     if (reading) this.#showDialog((host) => exportDialog(host, reading, tab));
   }
 
@@ -280,6 +281,7 @@ class EditorPage extends Page {
   #toggleOptions(): void {
     this.#cards.close();
     this.#options = this.#options ? null : new OptionsPanel(this.#live, this.requestRender);
+    if (this.#options && this.#live.showsOneCase) void this.#live.showAllCases();
     this.render();
   }
 
@@ -360,7 +362,7 @@ class EditorPage extends Page {
     if (!cases || this.#isPresenting) return nothing;
     const { labels, shown } = cases;
     return caseSwitch([...labels, 'All cases'], live.showsAllCases ? labels.length : shown, (position) =>
-      position < labels.length ? live.goToCase(position) : live.showAllCases(),
+      position < labels.length ? live.goToCase(position) : void live.showAllCases(),
     );
   }
 

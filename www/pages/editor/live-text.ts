@@ -103,6 +103,11 @@ export class LiveText {
     return this.#wantsAllCases && Boolean(this.reading?.scenario.cases);
   }
 
+  /** Readers never see that, so the playhead is then no moment of their figure. */
+  get showsOneCase(): boolean {
+    return !this.#wantsAllCases && Boolean(this.reading?.scenario.cases);
+  }
+
   /** Shows a text that has just been put into the pane. */
   start(destination: Destination): void {
     this.#leave();
@@ -132,13 +137,17 @@ export class LiveText {
     this.#work.abort();
   }
 
-  goTo(destination: Destination, wantsAllCases = destination !== 'cursor'): void {
+  goTo(destination: Destination): void {
+    const isAtField = isFieldLine(this.pane.text.split('\n')[this.pane.line - 1] ?? '');
+    void this.#move(destination, destination !== 'cursor' || isAtField);
+  }
+
+  async #move(destination: Destination, wantsAllCases: boolean): Promise<void> {
     this.#leave();
     this.#destination = destination;
-    const isAtField = isFieldLine(this.pane.text.split('\n')[this.pane.line - 1] ?? '');
-    this.#wantsAllCases = wantsAllCases || isAtField;
-    void this.#showCursorsCase();
+    this.#wantsAllCases = wantsAllCases;
     this.#changed();
+    await this.#showCursorsCase();
   }
 
   /** Puts the cursor on the last line of a case. */
@@ -149,8 +158,8 @@ export class LiveText {
   }
 
   /** Shows them at the first stop that includes the cursor's line. */
-  showAllCases(): void {
-    this.goTo('cursor', true);
+  async showAllCases(): Promise<void> {
+    await this.#move('cursor', true);
   }
 
   /** Goes from all cases to one of them at the same moment, so that a click can add a step to it. */

@@ -60,11 +60,11 @@ const withFormatLine = (text: string): string =>
 export function linkToPlayhead({
   reading,
   preview,
-  showsAllCases,
+  showsOneCase,
 }: LiveText): { label: string; seenUs: number } | null {
   const { figure, atUs: seenUs } = preview;
   if (!reading || !figure || reading.scene.playing || isTimeless(withDefaults(reading.scene))) return null;
-  if (reading.scenario.cases && !showsAllCases) return null; // readers never see one case alone
+  if (showsOneCase) return null;
   const { clip, atUs = figure.plan.atUs } = reading.scene;
   const isShown =
     seenUs >= (clip?.fromUs ?? startUsOf(reading.scenario)) && seenUs <= (clip?.toUs ?? Infinity);

@@ -18,7 +18,7 @@ export function skipRule(live: LiveText, rule: string, atUs: number, notify: (te
     if (fork === 'unfit') pane.insertAt(...offLine(current, rule, atUs));
     else {
       pane.replace(fork.text, fork.line);
-      live.showAllCases();
+      void live.showAllCases();
     }
     if (matchMedia('(hover: hover)').matches) pane.focus();
   });

@@ -10,6 +10,7 @@ import {
   openArticle,
   openEditor,
   press,
+  saved,
   sentence,
   unfold,
   write,
@@ -68,6 +69,10 @@ test('a click forks a story, and a post and a link show both cases @main', async
   await page.keyboard.press('End');
   await page.keyboard.type('\nsay "B votes for C."');
   await expect(sentence(page)).toHaveText('B votes for C.');
+  await press(page, 'Export');
+  const exported = (await saved(page, 'SVG')).toString().match(/<text.*?<\/text>/gs);
+  expect(exported?.join(' ').replace(/<.*?>/gs, '')).toMatch(/B refuses.*B votes for C/s);
+  await page.keyboard.press('Escape');
   const [markdown, link] = [await copied(page, 'Markdown'), await copied(page, 'link')];
 
   const code = markdown.replace(/^```raft\n|```$/g, '');

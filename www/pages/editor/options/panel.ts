@@ -88,7 +88,7 @@ export class OptionsPanel {
     if (playback === 'steps') return { autoplays: false };
     if (playback !== 'still')
       return draft.playback === 'still' || playback === 'loop' ? { autoplays: true } : {};
-    const momentUs = this.#live.preview.atUs;
+    const momentUs = this.#live.showsOneCase ? draft.clip.toUs : this.#live.preview.atUs;
     return { momentUs, clip: clipWith(draft.clip, momentUs) };
   }
 }
