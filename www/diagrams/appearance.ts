@@ -92,7 +92,7 @@ export interface PlacedLayer {
   readonly boxes: readonly Box[];
   /** Its lines, as thin boxes. The texts of later layers keep off them. */
   readonly outlines?: readonly Box[];
-  /** How many of its labels have found no room, or only for a shorter text. */
+  /** How many labels that a reader needs have found no room. */
   readonly flaws?: number;
   /** `texts` are these boxes of the whole picture. */
   draw(texts: readonly Box[]): unknown;

@@ -116,9 +116,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const notes = new FigureAnnotations(session, scenario, request);
   const changes = changesOfStills(scene, request);
   const withNoted = notedEntriesIn(session, notes, changes, request.stills);
-  // A line of replaced entries otherwise takes the spare room of the legend.
-  const compactRow = HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
-  const row = hasState ? STATE_ROW : hasCluster ? compactRow : HEIGHTS.row;
+  const row = hasState ? STATE_ROW : rowHeight(hasCluster, sharesLegend);
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
@@ -173,6 +171,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       };
     },
   };
+}
+
+function rowHeight(hasCluster: boolean, sharesLegend: boolean): number {
+  if (!hasCluster) return HEIGHTS.row;
+  // Without the spare room of a legend, a line of replaced entries would change the form of the cells.
+  return HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
 }
 
 type LogsLayout = ReturnType<typeof layOutLogs>;

@@ -89,12 +89,13 @@ const obstaclesIn = ({ layout }: LayerView, texts: readonly Box[], outlines: rea
   ...layout.servers.flatMap((at) => discAround(at, layout.r + 7)),
 ];
 
-/** A plain reply is understood without its words. */
+/** A plain reply and a lost message are understood without words. A short form will do, except for the reason of a refusal. */
 function unsaidRounds(arrows: readonly Arrow[], labels: readonly RoundLabel[]): number {
-  const texts = new Set(
-    arrows.filter((one) => !one.isNoted && one.round.kind !== 'reply').map((one) => one.round.text),
-  );
-  for (const label of labels) if (!label.isShortened) texts.delete(label.round.text);
+  const texts = new Set<string>();
+  for (const { isNoted, fate, round: one } of arrows)
+    if (!isNoted && fate !== 'lost' && one.kind !== 'reply') texts.add(one.text);
+  for (const { isShortened, round: one } of labels)
+    if (!isShortened || one.kind !== 'refused') texts.delete(one.text);
   return texts.size;
 }
 

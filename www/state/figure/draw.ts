@@ -79,7 +79,7 @@ export function drawFigure(
     y += height;
   }
   if (pictures.some(({ legend }) => legend)) {
-    const items = pictures.toReversed().flatMap(({ legend }) => legend?.() ?? []);
+    const items = pictures.flatMap(({ legend }) => legend?.() ?? []);
     y += CAPTION_GAP;
     addLine('legend', drawLegend(items, inner, isStoryboard));
   }
