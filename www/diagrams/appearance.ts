@@ -92,6 +92,8 @@ export interface PlacedLayer {
   readonly boxes: readonly Box[];
   /** Its lines, as thin boxes. The texts of later layers keep off them. */
   readonly outlines?: readonly Box[];
+  /** Its arrows, as small boxes. At rest, messages keep off them. */
+  readonly shafts?: readonly Box[];
   /** How many labels that a reader needs have found no room. */
   readonly flaws?: number;
   /** `texts` are these boxes of the whole picture. */

@@ -17,10 +17,10 @@ import { stopsOfSteps } from '../state/figure/stops.ts';
 export function stopFrames(
   session: SessionView,
   scene: Scene,
-  { stills, range, caseLabels }: PaintRequest,
+  { allStills, range, caseLabels }: PaintRequest,
 ): readonly Frame[] | null {
   const scenario = session.scenario();
-  if (stills) return stills;
+  if (allStills) return allStills;
   if (caseLabels) return null; // their one legend keeps its room, whichever of them is shown
   if (!hasSteps(scenario) || hasInputs(scene) || scene.clip || scenario.protocol !== 'raft') return null;
   const frames: Frame[] = [];

@@ -10,7 +10,7 @@ import { COUNT_WIDTH } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
 import { headWidth, type LogLayer, styledLegend } from '../diagrams/logs/rows.ts';
-import { type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { GROUP_GAP, type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
 import type { LostWrite } from '../diagrams/past.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
@@ -111,12 +111,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     !stops ||
     layers.length > 0 ||
     latestTerm(stops, false) > 0 ||
-    stops.some((one) => lostWrites(one).length > 0);
+    (request.stills ?? stops).some((one) => lostWrites(one).length > 0);
   const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
   const changes = changesOfStills(scene, request);
   const withNoted = notedEntriesIn(session, notes, changes, request.stills);
-  const row = hasState ? STATE_ROW : rowHeight(hasCluster, sharesLegend);
+  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
@@ -145,7 +145,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       const needed =
         drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
         HEIGHTS.rest +
-        legend +
+        (sharesLegend && hasCluster ? spareHeight(room) : legend) +
         added;
       const size = { width: Math.floor(width / zoom), height: Math.min(needed, room.height ?? needed) };
       const height = Math.round(size.height * zoom);
@@ -173,10 +173,10 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   };
 }
 
-function rowHeight(hasCluster: boolean, sharesLegend: boolean): number {
-  if (!hasCluster) return HEIGHTS.row;
-  // Without the spare room of a legend, a line of replaced entries would change the form of the cells.
-  return HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
+/** A partition and a line of replaced entries take their room from the legend. Without one, they would change the form of the cells. */
+function spareHeight({ frame, partitions }: FigureRoom): number {
+  const sides = Math.max(1, ...partitions.map((groups) => groups?.length ?? 1));
+  return 2 * drawnCount(frame) + Math.ceil((sides - 1) * GROUP_GAP * HEIGHTS.row);
 }
 
 type LogsLayout = ReturnType<typeof layOutLogs>;

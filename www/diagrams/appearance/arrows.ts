@@ -54,7 +54,8 @@ export const ARROWS: ClusterLayer = {
     const arrows = arrowsOf(rounds, view, texts);
     const taken = [...obstaclesIn(view, texts, outlines), ...key.map(({ box }) => box)];
     const labels = labelArrows(arrows, key.length > 0 ? 'numbers' : 'words', taken, view.layout.size);
-    return placed(arrows, labels, key);
+    // These arrows stay while messages move along them.
+    return { ...placed(arrows, labels, key), shafts: [] };
   },
 };
 
@@ -89,11 +90,11 @@ const obstaclesIn = ({ layout }: LayerView, texts: readonly Box[], outlines: rea
   ...layout.servers.flatMap((at) => discAround(at, layout.r + 7)),
 ];
 
-/** A plain reply and a lost message are understood without words. A short form will do, except for the reason of a refusal. */
+/** A plain reply, a lost message and that of a client need no words. A short form will do, except for the reason of a refusal. */
 function unsaidRounds(arrows: readonly Arrow[], labels: readonly RoundLabel[]): number {
   const texts = new Set<string>();
   for (const { isNoted, fate, round: one } of arrows)
-    if (!isNoted && fate !== 'lost' && one.kind !== 'reply') texts.add(one.text);
+    if (!isNoted && fate !== 'lost' && one.kind !== 'reply' && one.term !== null) texts.add(one.text);
   for (const { isShortened, round: one } of labels)
     if (!isShortened || one.kind !== 'refused') texts.delete(one.text);
   return texts.size;
@@ -105,6 +106,7 @@ const placed = (
   key: readonly RoundLabel[] = [],
 ): PlacedLayer => ({
   boxes: [...key, ...labels].map(({ box }) => box),
+  shafts: arrows.flatMap(({ points }) => points.map((at) => boxAround(at, { width: 4, height: 4 }))),
   flaws: unsaidRounds(arrows, labels),
   draw: (texts) => [
     ...arrows.map((arrow) => drawArrow(arrow, texts)),

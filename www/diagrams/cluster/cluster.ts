@@ -68,7 +68,11 @@ export const clusterDiagram: ClusterDiagram = (whole, wholeUi, dispatch) => {
   const { frame, layout, ui } = scene;
   const { flights } = ui;
   const lettering = once(() => letteringOf(scene));
-  const trafficAt = (atUs: number) => placeMessages(scene, lettering().boxes, atUs);
+  const taken = once(() => [
+    ...lettering().boxes,
+    ...lettering().layers.flatMap(({ shafts = [] }) => shafts),
+  ]);
+  const trafficAt = (atUs: number) => placeMessages(scene, taken(), atUs);
   const positionsAt = (atUs: number) => () =>
     flights ? flightPositions(flights, layout, atUs) : trafficAt(atUs).messages;
   const listeners = pointerListeners(scene);

@@ -116,13 +116,15 @@ const nameAndTerm = ({ server: s, layout, ui }: ServerProps, r: number): Templat
     ${under ? svg`<text class=${look} font-size=${small} y=${round(clamp(r * 0.42, 11, 17))}>${under}</text>` : nothing}`;
 };
 
-/** The word is left out if the lower half of the circle has no room for it. */
-const termText = (term: number, r: number, size: number, ui: Styled): string =>
-  labelOf(
-    ui,
-    textWidth(labelOf(ui, 'term #', term), size) <= (r < TERM_RADIUS ? 1.5 : 1.72) * r ? 'term #' : 't#',
-    term,
-  );
+/** The word is shortened if the lower half of the circle has no room for it. */
+function termText(term: number, r: number, size: number, ui: Styled): string {
+  const fits = (text: string) => textWidth(text, size) <= (r < TERM_RADIUS ? 1.5 : 1.72) * r;
+  const [whole, short] = [labelOf(ui, 'term #', term), labelOf(ui, 't#', term)];
+  if (fits(whole)) return whole;
+  // An author's word has no short form, and "gen. 2" says more than a bare number.
+  const abbreviated = whole.replace(/^(\p{sc=Latin}{3})\p{sc=Latin}{2,}/u, '$1.');
+  return short === String(term) && fits(abbreviated) ? abbreviated : short;
+}
 
 /** More circles behind the first one, because it stands for many servers. */
 const pile = (r: number): TemplateResult =>

@@ -91,7 +91,7 @@ const EASY_ROW = 24;
 /** Logs rather get this much smaller while they have gaps and added lines, than change the form of their entries. */
 const LEAST_STACKED_SCALE = 0.85;
 /** The space between two groups, in rows. */
-const GROUP_GAP = 0.4;
+export const GROUP_GAP = 0.4;
 /** The space between two entries that the triangles of nextIndex and matchIndex need. */
 const TRIANGLES = 8;
 /** The height of the line above a log for the label of its nextIndex. */

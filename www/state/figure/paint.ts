@@ -95,7 +95,12 @@ function* paintStills(
   const painted: PaintedStill[] = [];
   for (const session of new Set(stills.map((still) => still.session))) {
     const own = stills.filter((still) => still.session === session);
-    const ofRun = { ...request, stills: own.map(({ frame }) => frame), stillBefore: own[0]?.previous };
+    const ofRun = {
+      ...request,
+      stills: own.map(({ frame }) => frame),
+      allStills: stills.map(({ frame }) => frame),
+      stillBefore: own[0]?.previous,
+    };
     const paintings = yield* paintRun(planning, session, pictures, ofRun);
     for (const still of own) painted.push({ ...still, paintings });
   }

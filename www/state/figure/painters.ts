@@ -98,6 +98,8 @@ export interface PaintRequest extends PictureChoice {
   readonly isFirstCase?: boolean;
   /** In a storyboard, all frames that it will draw. So it can take just the room that they need. */
   readonly stills?: readonly Frame[];
+  /** The same for all cases, which share a legend. */
+  readonly allStills?: readonly Frame[];
   /** The last one that all cases share, if another painting draws that. */
   readonly stillBefore?: Frame | undefined;
 }

@@ -109,4 +109,5 @@ test.each([250, ...WIDTHS])('a long refusal crosses no arrows at %i px', (width)
   const pictures = storyboard(`${fields}\nservers A B C\nset no-op off\n${steps}`)('cluster', width);
   expect(pictures.flatMap(({ root }) => crossingLabels(root))).toEqual([]);
   expect(pictures.flatMap(({ root }) => textsOf(root, '.round-label')).join(' ')).toContain('generation');
+  expect(pictures.flatMap(({ root }) => textsOf(root, '.in-term'))).toContain('gen. 2');
 });
