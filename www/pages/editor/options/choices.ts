@@ -331,7 +331,11 @@ function comparisonRows(props: ChoiceProps, scene: Scene): TemplateResult {
           setFields(props, { readouts: unlessEmpty(toggled(readouts, name)) }),
         )
       : nothing;
-  return html`${choiceRow('Compare', casesChoice(props, scene))}${choiceRow('Numbers', READOUTS.map(readout))}`;
+  // The field does not go with `case` lines.
+  const compare = parseScenario(props.draft.text).cases
+    ? nothing
+    : choiceRow('Compare', casesChoice(props, scene));
+  return html`${compare}${choiceRow('Numbers', READOUTS.map(readout))}`;
 }
 
 function wordRows(props: ChoiceProps, { caption, alt }: Scene): TemplateResult {
