@@ -212,18 +212,25 @@ export class FigurePreview extends RaftPlayground {
     const key = JSON.stringify([this.atUs, this.state.page]);
     if (!box || this.#scrolledFor === key) return;
     this.#scrolledFor = key;
-    const form = this.figure?.plan.form;
-    const stills = form?.kind === 'stills' ? form.stills : [];
-    const parts = box.querySelectorAll(
-      stills.length > 0 ? '[data-figure=caption]' : '.transmission, .lifeline-note',
-    );
-    const shown =
-      stills.length > 0 ? 1 + stills.filter(({ frame }) => frame.atUs < this.atUs).length : Infinity;
-    const bottoms = Array.from(parts, (part) => part.getBoundingClientRect().bottom).slice(0, shown);
+    const parts = this.#partsOfStill(box) ?? box.querySelectorAll('.transmission, .lifeline-note');
+    const bottoms = Array.from(parts, (part) => part.getBoundingClientRect().bottom);
     if (bottoms.length === 0) return;
     const { bottom, height } = box.getBoundingClientRect();
     box.scrollTop += ((Math.max(...bottoms) - bottom) * box.clientHeight) / height + SCROLL_MARGIN;
     keepNamesInView(box);
+  }
+
+  /** Those of the still that includes the playhead, in the case that the text plays; `null` without a storyboard. */
+  #partsOfStill(box: Element): Iterable<Element> | null {
+    const plan = this.figure?.plan;
+    if (plan?.form.kind !== 'stills') return null;
+    const story = plan.form.stills.filter(
+      ({ caseIndex }) => caseIndex === null || caseIndex === plan.shownCase,
+    );
+    const still = story.find(({ frame }) => frame.atUs >= this.atUs) ?? story.at(-1);
+    return box.querySelectorAll(
+      `[data-still="${still?.caseIndex ?? ''} ${still?.mark}"]:not([data-figure=legend])`,
+    );
   }
 
   /** Pictures shrink to fit, and scroll if that cannot help. Those that scroll with the playhead anyway stay larger. */

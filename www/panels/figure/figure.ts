@@ -78,8 +78,9 @@ function pictures(
   const [width, height] = [drawnWidth - 2 * PADDING, Math.max(0, drawing.height - 2 * PADDING)];
   const layer = (content: unknown) =>
     html`<svg width=${Math.round(width * zoom)} height=${Math.ceil(height * zoom)} viewBox="${PADDING} ${PADDING} ${width} ${height}">${content}</svg>`;
-  const placed = ({ name, box, svg: picture }: PlacedPicture) =>
-    svg`<g data-figure=${name} transform="translate(${box.x} ${box.y})">${picture}</g>`;
+  const placed = ({ name, box, svg: picture, panel: { caseIndex, caption } }: PlacedPicture) =>
+    svg`<g data-figure=${name} data-still=${caption?.mark ? `${caseIndex ?? ''} ${caption.mark}` : nothing}
+      transform="translate(${box.x} ${box.y})">${picture}</g>`;
   const { alt, serverClick } = props.state.scene;
   const buttons = props.overPictures?.(pictures) ?? (serverClick && serverButtons(props, pictures));
   const described = alt ? [] : pictures.filter(({ describesItself }) => describesItself);

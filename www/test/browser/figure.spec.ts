@@ -142,6 +142,7 @@ test('cases and a storyboard can be prerendered', async () => {
     ahead.firstPicture({ text: readFileSync(`examples/figures/${name}.raft`, 'utf8') });
   expect(await drawn('four-systems')).toMatch(/>Databend<.*>Another run</s);
   expect(await drawn('figure-8')).toContain('(d) S5 wins');
+  expect(await drawn('figure-8-both-endings')).toMatch(/>Either<.*>Or</s);
   expect(await drawn('talk')).toMatch(/>Back<.*>Next<.*>1 of 20</s);
 });
 
