@@ -30,8 +30,8 @@ export function mostColumns(plan: FigurePlan, width: number): number {
   const panels = panelsInGrid(plan);
   const most = clamp(Math.floor((width + GUTTER) / (leastPanelWidth(plan) + GUTTER)), 1, panels);
   if (form.kind !== 'stills' || headings.length < 2) return evenly(panels, most);
-  // Each case has a column. Only short endings leave the choice to the shared stills.
-  const shared = hasLongEnding(form.stills) ? 0 : panels - headings.length;
+  // Each case has a column. Single pictures with short endings can have more, as the paper's Figure 8 has.
+  const shared = hasLongEnding(form.stills) || plan.pictures.length > 1 ? 0 : panels - headings.length;
   return Math.min(most, Math.max(headings.length, shared));
 }
 

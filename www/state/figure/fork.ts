@@ -83,8 +83,9 @@ function* isShared(cases: readonly ForkedCase[], position: number, scene: Scene)
 /** What a picture at rest shows of a frame. Timers and the ids of events may differ. */
 function lookOf({ servers, clients, groups, cuts, saidHolds }: Frame, { pictures }: Scene): unknown {
   const ofServers = servers.map((one) => [
-    [one.up, one.paused, one.stalled, one.role, one.term, one.votedFor, one.votes],
-    [one.log, one.commitIndex, one.snapshot, one.state, one.configuration],
+    [one.up, one.paused, one.stalled, one.role, one.term, one.votedFor, one.role !== 'leader' && one.votes],
+    [one.log, one.commitIndex, one.snapshot, one.state],
+    [one.configuration.voters, one.configuration.outgoing, one.configuration.learners],
     pictures?.includes('disks') && [one.syncedIndex, one.onDisk],
     pictures?.includes('indexes') && one.progress,
     pictures?.includes('leases') && one.leaseLeft,

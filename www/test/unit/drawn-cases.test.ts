@@ -3,9 +3,13 @@
 // How a story with several endings is drawn: live, as a storyboard, and in files.
 
 import { beforeAll, describe, expect, test } from 'vitest';
+import { markupOf } from '../../embed/ahead/markup.ts';
 import { figureSentence } from '../../export/figure.ts';
 import { asIfStepped, withFigure } from '../../export/figure-files.ts';
+import { livePictureSvg } from '../../export/live-picture.ts';
+import type { PictureRenderer } from '../../export/renderer.ts';
 import { drawFigure } from '../../state/figure/draw.ts';
+import { PLAIN_PAGE, pictureScale } from '../../state/figure/surroundings.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
 
@@ -98,7 +102,7 @@ describe.each([
 test.each([
   [
     'stops that look alike are shared',
-    'case "1"; crash A; crash B; case "2"; off one-vote; crash A; crash C',
+    'case "1"; crash A; crash B; case "2"; off commit-majority; crash A; crash C',
     ['A crashes.', 'B crashes. | C crashes.'],
   ],
   [
@@ -139,5 +143,19 @@ test('a GIF has the sentences of the stops, and none between them', async () => 
     const times = gif.scenario.steps.flatMap(({ result }) => (result ? [result.fromUs, result.toUs] : []));
     const sentences = [...new Set(times)].map((atUs) => figureSentence(gif, gif.momentAt(atUs)));
     expect(sentences.filter((one) => one !== '')).toEqual(['One.', 'Two.']);
+  });
+});
+
+test('a live picture has the layout of the figure that replaces it', async () => {
+  const text = 'servers A B C D E\nleader A\npartition A B | C D E\nleader C\nget x via C';
+  await withFigure(text, { narration: 'auto' }, (running) => {
+    const moment = running.momentAt(running.scenario.endUs);
+    const renderer = { picture: (template) => markupOf(template) } as PictureRenderer;
+    const picture = livePictureSvg(renderer, running, moment, 680, running.scenario);
+    const live = drawFigure(running.plan, moment, pictureScale(680, PLAIN_PAGE).drawnWidth);
+    const places = (markup: string) =>
+      Array.from(markup.matchAll(/class="server [^>]*transform="(.*?)"/g), ([, at]) => at);
+    expect(places(picture)).toHaveLength(5);
+    expect(places(picture)).toEqual(live.pictures.flatMap(({ svg }) => places(markupOf(svg))));
   });
 });
