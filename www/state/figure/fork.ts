@@ -22,7 +22,7 @@ export interface ForkedCase extends OpenCase {
   readonly scenario: Scenario;
   /** Including the shared ones. */
   readonly stops: readonly Stop[];
-  /** Whether it violates a property. `null` if no case does. */
+  /** Whether it violates a property. `null` if that does not set the cases apart. */
   readonly verdict: 'safe' | 'violated' | null;
 }
 
@@ -37,7 +37,12 @@ export function* forkOf(open: readonly OpenCase[], scene: Scene): Sliced<Fork> {
     const range = scene.clip ?? { fromUs: startUsOf(scenario), toUs: scenario.endUs };
     const stops = stopsOfCase(scenario, one.sharedSteps, range, scene.stops);
     const verdict = violated.has(one) ? 'violated' : 'safe';
-    return { ...one, scenario, stops, verdict: violated.size > 0 ? verdict : null };
+    return {
+      ...one,
+      scenario,
+      stops,
+      verdict: violated.size > 0 && violated.size < open.length ? verdict : null,
+    };
   });
   // The last stop is always compared, because it may be the author's point that the cases end alike.
   const most = Math.max(...cases.map(({ stops }) => stops.length)) - 1;
