@@ -10,7 +10,7 @@ import { COUNT_WIDTH } from '../diagrams/logs/copies.ts';
 import { COMMIT_INDEX, DETAILS, STORAGE } from '../diagrams/logs/details.ts';
 import { sample } from '../diagrams/logs/legend.ts';
 import { headWidth, type LogLayer, styledLegend } from '../diagrams/logs/rows.ts';
-import { type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
+import { GROUP_GAP, type LogsLook, layOutLogs, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { linesOfEntries } from '../diagrams/logs/wrapping.ts';
 import type { LostWrite } from '../diagrams/past.ts';
 import type { LayerDefinition } from '../diagrams/show.ts';
@@ -111,14 +111,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     !stops ||
     layers.length > 0 ||
     latestTerm(stops, false) > 0 ||
-    stops.some((one) => lostWrites(one).length > 0);
+    (request.stills ?? stops).some((one) => lostWrites(one).length > 0);
   const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
   const changes = changesOfStills(scene, request);
   const withNoted = notedEntriesIn(session, notes, changes, request.stills);
-  // A line of replaced entries otherwise takes the spare room of the legend.
-  const compactRow = HEIGHTS.compactRow + (sharesLegend ? 2 : 0);
-  const row = hasState ? STATE_ROW : hasCluster ? compactRow : HEIGHTS.row;
+  const row = hasState ? STATE_ROW : hasCluster ? HEIGHTS.compactRow : HEIGHTS.row;
   const linesAt = (width: number, isPlain: boolean, ui: Ui, { frame }: FigureRoom): number => {
     const beside = headWidth(frame, !isPlain, ui) + COUNT_WIDTH + (chosen.aside?.width(width) ?? 0) + 2;
     return linesOfEntries(scenario, ui.series ?? [frame], width - beside, ui);
@@ -147,7 +145,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       const needed =
         drawnCount(request.appearance.shownPart(room.frame)) * (row + (lines - 1) * CELL_LINE) +
         HEIGHTS.rest +
-        legend +
+        (sharesLegend && hasCluster ? spareHeight(room) : legend) +
         added;
       const size = { width: Math.floor(width / zoom), height: Math.min(needed, room.height ?? needed) };
       const height = Math.round(size.height * zoom);
@@ -173,6 +171,12 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
       };
     },
   };
+}
+
+/** A partition and a line of replaced entries take their room from the legend. Without one, they would change the form of the cells. */
+function spareHeight({ frame, partitions }: FigureRoom): number {
+  const sides = Math.max(1, ...partitions.map((groups) => groups?.length ?? 1));
+  return 2 * drawnCount(frame) + Math.ceil((sides - 1) * GROUP_GAP * HEIGHTS.row);
 }
 
 type LogsLayout = ReturnType<typeof layOutLogs>;
