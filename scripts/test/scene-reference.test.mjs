@@ -3,10 +3,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { RESULT_LABELS } from '../../www/diagrams/appearance/labels-results.ts';
 import { PICTURES } from '../../www/pictures/table.ts';
 import { FIELDS } from '../../www/scene/fields.ts';
 import { FLAG } from '../../www/scene/formats.ts';
+import { RESULT_LABELS } from '../../www/translations/results.ts';
 import { CONTENTS } from '../lib/docs-contents.mjs';
 import { checkGenerated } from '../lib/generated.mjs';
 

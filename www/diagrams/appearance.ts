@@ -4,7 +4,7 @@ import { nothing } from 'lit-html';
 import { filledIn } from '../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
 import type { Frame, ServerFrame, WordedOperation } from '../generated/engine.ts';
-import type { Label } from './appearance/labels.ts';
+import type { Label } from '../translations/labels.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';

@@ -1,6 +1,5 @@
 // Chooses the few messages that tell the result of a step. A figure with steps draws them as arrows, unless its author uses `show`.
 
-import type { Label } from '../diagrams/appearance/labels.ts';
 import { labelOf, type Styled } from '../diagrams/appearance.ts';
 import type { Link, Round } from '../diagrams/past.ts';
 import { entryText, messageText } from '../diagrams/sequence/words.ts';
@@ -17,6 +16,7 @@ import {
 } from '../diagrams/transmission.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../generated/engine.ts';
+import type { Label } from '../translations/labels.ts';
 import { chooseMessages, confirmsRead, isLeftOut, messagesOf } from './choice.ts';
 import { firstSeqAt } from './excerpt.ts';
 import { asksForVote, goesAlong, hasType, roundsOf, traceBefore } from './rounds.ts';

@@ -6,7 +6,7 @@ import { classes } from '../diagrams/selectable.ts';
 import { time } from '../explain/format.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { BranchFrame } from '../generated/engine.ts';
-import { belongsToInputMethod } from '../start/input-method.ts';
+import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { type BranchesState, MAX_BRANCH_NAME, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';

@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { directive } from 'lit-html/directive.js';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { belongsToInputMethod } from '../start/input-method.ts';
+import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import { icons } from './icons.ts';
 import { Popup, type PopupOptions } from './popup.ts';
 

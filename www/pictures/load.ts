@@ -1,11 +1,11 @@
 // Loads the pictures of table.ts one by one. What a page does not show is not loaded.
 
-import { isChinese } from '../diagrams/appearance/labels.ts';
 import { PICTURE_NAMES, type PictureName } from '../diagrams/show.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type FigurePicture, statedPictures } from '../state/figure/outline.ts';
 import type { Painters } from '../state/figure/painters.ts';
+import { isChinese } from '../translations/labels.ts';
 import cluster from './cluster.ts';
 import type { PictureDefinition } from './definition.ts';
 import { logs, terms } from './logs.ts';

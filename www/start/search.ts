@@ -1,6 +1,6 @@
 // The script of the manual's pages, mainly their search field. The index and its library load when the field first gets the focus.
 
-import { belongsToInputMethod } from './input-method.ts';
+import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import { showOwnUrl, withOwnUrl } from './own-url.ts';
 import type { ManualSearch, ManualSection } from './search-index.ts';
 

@@ -241,6 +241,9 @@ const FORBIDDEN: &[(&[&str], &[&str], &str)] = &[
 const PAGE_FOLDERS: &[&str] = &[
     "generated",
     "style",
+    "translations",
+    "keyboard",
+    "start",
     "engine",
     "explain",
     "scenario",

@@ -1,11 +1,11 @@
 // Builds the appearance of a figure's pictures from the fields of its scene.
 
+import { labelsFor } from '../../translations/labels.ts';
 import type { Appearance } from '../appearance.ts';
 import { LONG_LINKS, STEP_ARROWS } from './arrows.ts';
 import { cachedLayouts } from './cluster-layout.ts';
 import { hiding } from './hiding.ts';
 import { fitLabels, hasLabelsBeside } from './label-room.ts';
-import { labelsFor } from './labels.ts';
 import { layerDrawings } from './layers.ts';
 import type { NamedRegion } from './regions.ts';
 

@@ -10,6 +10,7 @@ import {
   reachedBy,
 } from '../../explain/quorum.ts';
 import { type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
+import type { Label } from '../../translations/labels.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { isLand } from '../cluster/zones.ts';
 import { type Box, interpolate, type Point, round } from '../geometry.ts';
@@ -17,7 +18,6 @@ import { confirmedCopies } from '../logs/copies.ts';
 import { grown } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
-import type { Label } from './labels.ts';
 import { cellWithLayers, hasArrowLayer } from './rows.ts';
 
 const DOT_PITCH = 11;

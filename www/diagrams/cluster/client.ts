@@ -4,7 +4,7 @@ import { svg, type TemplateResult } from 'lit-html';
 import { isRead, writtenValue } from '../../explain/operation.ts';
 import { operationResult } from '../../explain/operation-result.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
-import type { Label } from '../appearance/labels.ts';
+import type { Label } from '../../translations/labels.ts';
 import { editableName, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';

@@ -3,7 +3,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import type { Label } from '../appearance/labels.ts';
+import type { Label } from '../../translations/labels.ts';
 import { isHidden, labelOf, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
-import { belongsToInputMethod } from '../../start/input-method.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { type Fold, fold, lineCount, unfold } from './text.ts';
 
 /** The text in the editor. */

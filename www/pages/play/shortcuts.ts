@@ -2,6 +2,7 @@
 
 import type { ShownViolation } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import type { LessonCommand } from '../../lessons/progress.ts';
 import {
   actionOf,
@@ -16,7 +17,6 @@ import { HEAL } from '../../scenario/commands.ts';
 import { VIEWS } from '../../scene/fields.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { DEFAULT_SPEED } from '../../scene/speed.ts';
-import { belongsToInputMethod } from '../../start/input-method.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';

@@ -4,12 +4,12 @@ import type { TemplateResult } from 'lit-html';
 import editorSheet from '../../editor/editor.css?inline';
 import { type Engine, engine, programOf } from '../../engine/engine.ts';
 import { download } from '../../export/download.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { keepAcrossReload, wasReloaded } from '../../shell/reload.ts';
 import type { Shared } from '../../shell/share-dialog.ts';
-import { belongsToInputMethod } from '../../start/input-method.ts';
 import { type Course, course, runnable } from './exam.ts';
 import '../../style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../style/sheets.ts';

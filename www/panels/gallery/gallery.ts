@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { Lazy } from '../../engine/lazy.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { screenOf } from '../../scene/screen.ts';
-import { belongsToInputMethod } from '../../start/input-method.ts';
 import type { PageProps } from '../card.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Result, Results } from './find.ts';

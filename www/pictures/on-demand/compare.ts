@@ -1,7 +1,6 @@
 // The picture `compare`: one read in each read mode.
 
 import { html, type TemplateResult } from 'lit-html';
-import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { type ComparedReads, compareDiagram } from '../../diagrams/compare.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../engine/sliced.ts';
@@ -12,6 +11,7 @@ import { isTimeless } from '../../state/figure/outline.ts';
 import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import { askFiveWays } from '../../state/five-ways.ts';
 import styles from '../../style/compare.css?inline';
+import { isChinese } from '../../translations/labels.ts';
 import { fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 

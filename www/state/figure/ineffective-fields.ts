@@ -1,6 +1,5 @@
 // Finds the valid fields that have no effect in their figure, or probably not the intended one.
 
-import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { PICTURE_NAMES, timeOf, traitsOf } from '../../diagrams/show.ts';
 import { hasCommand, hasSteps, serverNames } from '../../engine/scenario.ts';
 import { duration, serverName } from '../../explain/format.ts';
@@ -15,6 +14,7 @@ import {
   type SceneText,
   withDefaults,
 } from '../../scene/scene.ts';
+import { isChinese } from '../../translations/labels.ts';
 import { hasPlayButton, hasStopButtons, isTimeless, statedPictures } from './outline.ts';
 
 type FieldMessage = readonly [name: string, message: string];

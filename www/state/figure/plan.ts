@@ -3,7 +3,6 @@
 import { annotatedPeriods } from '../../diagrams/annotations/periods.ts';
 import { mostLinkNotes, namesOf } from '../../diagrams/annotations/targets.ts';
 import { appearanceOf, type StepWording } from '../../diagrams/appearance/build.ts';
-import { isLabel } from '../../diagrams/appearance/labels.ts';
 import { type Appearance, isHidden, translated, withNames } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { isPictureName, type PictureName, timeOf } from '../../diagrams/show.ts';
@@ -19,6 +18,7 @@ import type { SystemPreset } from '../../scenario/system-presets.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { hasOwnStory, isFigure, type Scene } from '../../scene/scene.ts';
 import { layoutOf } from '../../scene/screen.ts';
+import { isLabel } from '../../translations/labels.ts';
 import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
 import { FieldError } from './field-error.ts';

@@ -1,13 +1,13 @@
 // Words the results of steps in a figure's language, and with its author's labels. Other figures do not load this, and use the engine's English.
 
 import type { StepWording } from '../../diagrams/appearance/build.ts';
-import { isChinese, labelsFor } from '../../diagrams/appearance/labels.ts';
-import { RESULT_LABELS } from '../../diagrams/appearance/labels-results.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { capitalized } from '../../explain/format.ts';
 import { RUNNING, resultSentence, runningLine, STOPS, withAside } from '../../explain/steps/results.ts';
 import type { Scenario, StepResultFrame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { isChinese, labelsFor } from '../../translations/labels.ts';
+import { RESULT_LABELS } from '../../translations/results.ts';
 
 /** A text, or a label with a value for each `#`. */
 export type Phrase = string | readonly [label: string, values: readonly Phrase[]];

@@ -4,11 +4,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { isLabel } from '../../diagrams/appearance/labels.ts';
-import { RESULT_LABELS } from '../../diagrams/appearance/labels-results.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { LABELS } from '../../scene/figure-formats.ts';
 import { isResultLabel, stepWording } from '../../state/figure/wording.ts';
+import { isLabel } from '../../translations/labels.ts';
+import { RESULT_LABELS } from '../../translations/results.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
 import { withoutKeptTerms } from '../english-terms.ts';

@@ -1,12 +1,12 @@
 // Each field of the table is read in the ways in which YAML can write its value.
 
 import { describe, expect, test } from 'vitest';
-import { isChinese } from '../../diagrams/appearance/labels.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { FLAG } from '../../scene/formats.ts';
 import { withoutEnding } from '../../scene/query-ending.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
+import { isChinese } from '../../translations/labels.ts';
 
 const marked = (yaml: string) => `raft 1\n${yaml.replace(/^/gm, '#| ')}\nservers 3\n`;
 

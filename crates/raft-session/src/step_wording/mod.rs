@@ -2,7 +2,7 @@
 //! [`Scenario::with_names`](raft_scenario::Scenario::with_names) gives them the author's names.
 //!
 //! The other modules return clauses, which lack a full stop and may begin in lower case. A clause is made of labels, which
-//! `www/diagrams/appearance/labels-results.ts` translates.
+//! `www/translations/results.ts` translates.
 
 mod accounts;
 mod asides;

@@ -1,9 +1,9 @@
 // The labels of the pictures and of a figure's player, in English and in simplified Chinese (model-translated). The English text is the
 // key, so a picture in English needs no table. Each `#` stands for a number or a name.
 
-import { CONTROL_LABELS } from './labels-controls.ts';
-import { SETTING_LABELS } from './labels-settings.ts';
-import { TIMELINE_LABELS } from './labels-timeline.ts';
+import { CONTROL_LABELS } from './controls.ts';
+import { SETTING_LABELS } from './settings.ts';
+import { TIMELINE_LABELS } from './timeline.ts';
 
 const CHINESE = {
   ...TIMELINE_LABELS,
