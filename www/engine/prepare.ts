@@ -1,5 +1,6 @@
 // What the page loads before the engine opens a scenario.
 
+import { clusterState } from './cluster-state.ts';
 import { isRefusal, programOf, resolveInSlices, type Session } from './engine.ts';
 import { Lazy } from './lazy.ts';
 import { outlineOf } from './outline.ts';
@@ -38,7 +39,7 @@ export function watchProgram(session: Session, refused: (sentence: string) => vo
   let isWatching = true;
   const check = () =>
     queueMicrotask(() => {
-      const limit = isWatching ? session.frame(1, 0).limit : null;
+      const limit = isWatching ? clusterState(session).limit : null;
       if (limit !== null) refused(limit);
     });
   const stop = programs.whenRefused(check);

@@ -2,6 +2,7 @@
 
 import { appearanceOf } from '../diagrams/appearance/build.ts';
 import type { Appearance } from '../diagrams/appearance.ts';
+import { clusterState, stateWithMessages } from '../engine/cluster-state.ts';
 import type { Session } from '../engine/engine.ts';
 import { serverNames } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
@@ -61,7 +62,7 @@ export async function exportFile(
 ): Promise<ExportedFile | string> {
   const { state, session } = context;
   const { source } = request;
-  const fileStem = `${fileStemOf(state.preset ?? session.frame(1, 0).title)}.${source}`;
+  const fileStem = `${fileStemOf(state.preset ?? clusterState(session).title)}.${source}`;
   if (source === 'trace' || source === 'history') return data(source, fileStem, session);
   switch (request.format) {
     case 'mermaid':
@@ -106,7 +107,7 @@ function appearanceIn(session: Session, { figure }: State): Appearance | undefin
 function drawingOf(source: ExportedView, { session, state }: ExportContext) {
   const exported: State = {
     ...state,
-    size: sizesOf(state.size, session.frame(1, 0)),
+    size: sizesOf(state.size, stateWithMessages(session)),
     scene: { ...state.scene, playing: false },
     gesture: null,
     partitionChoice: null,
@@ -120,7 +121,7 @@ function drawingOf(source: ExportedView, { session, state }: ExportContext) {
 function textsOf(source: ExportedView, { session, state }: ExportContext): PictureTexts {
   const { reads } = state;
   const { window } = state.scene;
-  return describePicture(source, session.frame(1, 0), {
+  return describePicture(source, stateWithMessages(session), {
     window,
     reads,
     fingerprint: session.fingerprint(),
@@ -130,7 +131,7 @@ function textsOf(source: ExportedView, { session, state }: ExportContext): Pictu
 }
 
 function diagram(fileStem: string, { state, session }: ExportContext): ExportedFile {
-  const frame = session.frame(1, 0);
+  const frame = stateWithMessages(session);
   const reader = new TraceReader(session);
   const { fromUs, toUs } = state.scene.window;
   const known = { fromUs, toUs: Math.min(toUs, frame.endUs) };
@@ -173,7 +174,7 @@ async function animation(
   theme: Theme,
   { session, state, open }: ExportContext,
 ): Promise<ExportedFile | string> {
-  const frame = session.frame(1, 0);
+  const frame = stateWithMessages(session);
   const { endUs, clients } = frame;
   const { cluster: size } = sizesOf(state.size, frame);
   const texts = textsOf('cluster', { session, state, open });
@@ -229,7 +230,7 @@ async function drawAnimation(
     const recorder = new Animation(script, { ...ui, appearance: appearanceIn(session, state) }, renderer);
     for (const us of sampleTimes(script)) {
       while (session.playTo(us, SLICE_MS) < us && !session.isOver()) await pauseIfDue();
-      recorder.addFrame(session.frame(1, 0), stepCaptionAt(scenario, session.atUs()));
+      recorder.addFrame(stateWithMessages(session), stepCaptionAt(scenario, session.atUs()));
       await pauseIfDue();
     }
     return recorder.document(texts);

@@ -1,5 +1,6 @@
 // Asks one question in five copies of the present moment, one for each way to read.
 
+import { clusterState, stateWithMessages } from '../engine/cluster-state.ts';
 import { isRefusal, type SessionView } from '../engine/engine.ts';
 import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../explain/five-reads.ts';
 import { currentConfiguration } from '../explain/quorum.ts';
@@ -18,7 +19,7 @@ export function askFiveWays(
   session: SessionView,
   wish: Partial<ReadQuestion>,
 ): Omit<FiveReads, 'played' | 'readCase' | 'canReturn'> {
-  const frame = session.frame(1, 0);
+  const frame = stateWithMessages(session);
   const question = questionAt(frame, wish);
   const asked = { atUs: frame.atUs, seq: frame.seq, question, clients: askers(frame), keys: keysOf(frame) };
   const none = (text: string) => ({
@@ -47,7 +48,7 @@ function ask(moment: SessionView, frame: Frame, question: ReadQuestion, way: Way
     inCopy(moment, (copy) => {
       copy.branchWith(commands);
       copy.seek(atUs);
-      return copy.frame(1, 0, true);
+      return clusterState(copy);
     });
   let reason = reasonOf({ way, read, question, frame, frameAt });
   const wait = commands.find((command) => command.type === 'wait');

@@ -7,6 +7,7 @@ import { firstIndexAtEnd, workbenchColumns } from '../../diagrams/logs/layout.ts
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { type Size, type Ui, UNTOUCHED } from '../../diagrams/types.ts';
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { highlightOf } from '../../explain/violation-highlight.ts';
 import { NO_HIGHLIGHT, violationAt } from '../../explain/violations.ts';
@@ -74,7 +75,7 @@ function pictureOf(ask: Ask, session: SessionView, request: Request): string {
   const { view, theme, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
   const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
   const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
-  const frame = session.frame(1, 0);
+  const frame = stateWithMessages(session);
   const sizes = sizesFor(frame, width, height);
   if (view === 'stage') {
     const figure = plannedFigure(session, scene, allPainters(chart ?? null));

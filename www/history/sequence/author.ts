@@ -4,6 +4,7 @@ import { annotationsIn } from '../../diagrams/annotations/lanes.ts';
 import { namesOf } from '../../diagrams/annotations/targets.ts';
 import type { Window } from '../../diagrams/geometry.ts';
 import type { SequenceNote } from '../../diagrams/sequence/types.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
 import { firstSeqAt, type SequenceSource } from '../excerpt.ts';
@@ -31,7 +32,7 @@ export function bannersOf(
 function holdsAt(source: SequenceSource, atUs: number): boolean {
   const playheadUs = source.atUs();
   source.seek(atUs);
-  const { saidHolds } = source.frame(1, 0, true);
+  const { saidHolds } = clusterState(source);
   source.seek(playheadUs);
   return saidHolds !== false;
 }

@@ -2,6 +2,7 @@
 
 import { withNames } from '../../diagrams/appearance.ts';
 import type { LineResult } from '../../editor/line-results.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import { openSession, type Session } from '../../engine/engine.ts';
 import { isWithoutEffect } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
@@ -35,7 +36,7 @@ function* commandResults({ text, scenario, lines }: Reading): Sliced<[line: numb
   const session = openSession(text);
   try {
     yield* simulate(session, scenario.endUs, () => session.eventCount() > MOST_EVENTS);
-    const knownUs = Math.min(scenario.endUs, session.frame(1, 0, true).endUs);
+    const knownUs = Math.min(scenario.endUs, clusterState(session).endUs);
     session.seek(knownUs);
     const acting = scenario.script.filter(({ command }) => !isWithoutEffect(command));
     const results: [number, LineResult][] = [];

@@ -1,6 +1,7 @@
 // Runs a continuation with the built-in Raft, and tells the result with the names, indices and commands of the trace.
 
 import type { Name } from '../../diagrams/types.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import { type Engine, isRefusal } from '../../engine/engine.ts';
 import { list } from '../../explain/format.ts';
 import { CANDIDATE_CLAUSES } from '../../explain/refusals.ts';
@@ -35,7 +36,7 @@ export function answerTo(
 ): Answer | string {
   try {
     const session = engine.open(continuation.text);
-    for (let atUs = 0; atUs < LONGEST_US && !isSettled(session.frame(1, 0, true)); atUs += LOOK_US)
+    for (let atUs = 0; atUs < LONGEST_US && !isSettled(clusterState(session)); atUs += LOOK_US)
       session.seek(atUs);
     const [{ servers }, events] = [session.frame(1, LOG_COUNT), session.events(0, session.seq())];
     session.free();

@@ -1,5 +1,6 @@
 // The reader's place in a lesson. It remembers where each step began, and puts the run and the moment of a screen on the page.
 
+import { clusterState, stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import type { Goal, Lesson, LessonStep } from '../../lessons/lesson.ts';
 import { type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../../lessons/progress.ts';
@@ -78,7 +79,7 @@ export class LessonCursor {
   /** Whether the page runs the lesson's scenario, perhaps with commands of the reader. */
   isLessonRun(session = this.#run.session): boolean {
     const first = this.starts[0]?.frame;
-    const { title, seed } = session?.frame(1, 0) ?? {};
+    const { title, seed } = session ? clusterState(session) : {};
     return first !== undefined && title === first.title && seed === first.seed;
   }
 
@@ -102,7 +103,7 @@ export class LessonCursor {
 
   /** Starts a step at the playhead, and stores the place so that the reader can return to it. */
   start(session: Session, step: number, isJustDone = false): void {
-    const frame = session.frame(1, 0);
+    const frame = stateWithMessages(session);
     const last = session.events(frame.seq - 1, 1)[0]?.atUs ?? 0;
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
     const removed = step > 0 ? (this.stepEvents?.removed(session) ?? []) : [];
@@ -132,7 +133,7 @@ export class LessonCursor {
     const asks = !isJustDone && screen === this.lastScreenOf(step);
     const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
     if (session.atUs() !== atUs) session.seek(atUs);
-    const captionAtStart = session.frame(1, 0).said;
+    const captionAtStart = clusterState(session).said;
     this.update({
       step,
       screen,

@@ -1,5 +1,6 @@
 // Finds out whether an option of a question is right: runs a copy of the moment, and checks the option's condition at its end.
 
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import { openSession } from '../../engine/engine.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
@@ -38,7 +39,7 @@ export function runTrial(option: QuestionOption, asked: AskedAt): OptionTrial {
   const session = openSession(text);
   try {
     session.seek(asked.atUs);
-    const events = new StepEvents({ atUs: asked.atUs, frame: session.frame(1, 0), text });
+    const events = new StepEvents({ atUs: asked.atUs, frame: stateWithMessages(session), text });
     if (until !== null)
       do session.seek(nextCheckUs(session.atUs()));
       while (!events.holds(session, until) && !session.isOver());

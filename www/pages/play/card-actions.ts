@@ -1,6 +1,7 @@
 // The actions of the cards that need the run: replaying without a rule, and choosing a message with the keyboard.
 
 import type { Selection } from '../../diagrams/types.ts';
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { serverNumber } from '../../explain/format.ts';
@@ -28,7 +29,7 @@ export function skipRule(session: Session, action: Action & { type: 'ruleSkipped
 
 /** Selects the next or previous message in flight. While the network is quiet, it goes through the latest ones. */
 export function nextMessage(session: Session, selection: Selection | null, by: 1 | -1): Action | null {
-  const messages = session.frame(1, 0).messages.map(({ id, seq }) => ({ id, seq }));
+  const messages = stateWithMessages(session).messages.map(({ id, seq }) => ({ id, seq }));
   if (messages.length === 0)
     for (const { seq, event } of new TraceReader(session).before(session.seq(), 'messages', RECENT_EVENTS))
       if (event.type === 'Sent') messages.unshift({ id: event.message, seq });

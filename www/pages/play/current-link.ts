@@ -2,6 +2,7 @@
 
 import { followPlayhead } from '../../diagrams/geometry.ts';
 import { hasWindow } from '../../diagrams/show.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import { type Fork, parseScenario, type Session } from '../../engine/engine.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import type { BranchFrame } from '../../generated/engine.ts';
@@ -29,7 +30,7 @@ export function currentLink(
   const { scene, branches, evidence, moves, preset, written } = state;
   if (scene.mode.type === 'logs' && !ofMode.needsRun)
     return () => ({ run: null, scene: { mode: scene.mode } });
-  const frame = session.frame(1, 0, true);
+  const frame = clusterState(session);
   // A reader can step between events of the same time. Then the time alone does not say where the playhead is.
   const mayBeBetween =
     !scene.playing && session.events(frame.seq - 1, 2).every(({ atUs }) => atUs === frame.atUs);

@@ -1,5 +1,6 @@
 // Finds the commands after which the ways to read differ: a server is cut off, and a client writes a new value on the other side.
 
+import { clusterState } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { currentConfiguration, isMajority, leaderOf, majorities } from '../../explain/quorum.ts';
@@ -63,7 +64,7 @@ export function differenceAt(session: SessionView, key: string): Difference | nu
 
 /** Keeps the reader's own split if it has a majority. Restarts the servers that are needed. */
 function sidesAt(session: SessionView): Sides | null {
-  const now = session.frame(1, 0, true);
+  const now = clusterState(session);
   const split = majorityIn(now) < 0 ? splitCommand(now) : [];
   const frame = firstFrame(session, split, () => true) ?? now;
   const side = majorityIn(frame);
@@ -102,12 +103,12 @@ function firstFrame(
 ): Frame | null {
   return inCopy(session, (copy) => {
     if (commands.length > 0) copy.branchWith(commands);
-    let frame = copy.frame(1, 0, true);
+    let frame = clusterState(copy);
     const stepUs = Math.ceil(settingValue(frame.settings, 'election-timeout').maxUs / LOOKS_PER_ELECTION);
     for (let look = 0; !holds(frame, copy); look += 1) {
       if (look === ELECTIONS * LOOKS_PER_ELECTION) return null;
       copy.seek(frame.atUs + stepUs);
-      frame = copy.frame(1, 0, true);
+      frame = clusterState(copy);
     }
     return frame;
   });

@@ -1,5 +1,6 @@
 // Carries out a write or read that the user has clicked in free play.
 
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { leadersOf, reachedBy } from '../../explain/quorum.ts';
@@ -16,7 +17,7 @@ export function requestDirectly(
   const writes = commands.some((one) => one.type === 'operation' && one.operation.type === 'Put');
   // Latency varies, so a write could overtake one that is still on its way. Without a leader, writes would also pile up on the wire.
   if (writes) awaitRequests(session, 'any');
-  const frame = session.frame(1, 0);
+  const frame = stateWithMessages(session);
   const all = writes ? writeSettings(frame, session.scenario()) : [];
   // While a request travels, a leader would sync and send out the write before it. A user who has paused does not expect that.
   const isInstant =
@@ -51,7 +52,7 @@ function canSendNow(client: string, server: string, frame: Frame): boolean {
 
 /** Advances the run until the clients' requests to running servers of this role have arrived. */
 function awaitRequests(session: Session, role: 'leader' | 'any'): void {
-  const { messages, servers } = session.frame(1, 0);
+  const { messages, servers } = stateWithMessages(session);
   const receivers = servers.filter((one) => one.up && !one.paused && (role === 'any' || one.role === role));
   let lastUs = 0;
   for (const { kind, to, heldUs, arrivesUs } of messages)

@@ -1,5 +1,6 @@
 // Carries out the actions that need only the session: they move the playhead, or give commands to the run.
 
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import { isShownAt, TraceReader } from '../../engine/trace-reader.ts';
@@ -93,7 +94,7 @@ function give(session: Session, given: readonly Command[], { preset }: State): v
 
 /** Where *Jump to the end* goes: to the end of the known run, and from there to the end of the scenario. */
 export function endOf(session: Session): number {
-  const { live, atUs, endUs, scenarioEndUs } = session.frame(1, 0);
+  const { live, atUs, endUs, scenarioEndUs } = stateWithMessages(session);
   return Math.max(atUs, live ? (scenarioEndUs ?? atUs + BEYOND_END_US) : endUs);
 }
 
@@ -102,7 +103,7 @@ function toNextNotableEvent(session: Session): void {
   const deadline = performance.now() + SEARCH_BUDGET_MS;
   let seq = session.seq();
   while (session.stepForward() && performance.now() < deadline) {
-    const frame = session.frame(1, 0);
+    const frame = stateWithMessages(session);
     const passed = session.events(seq, frame.seq - seq);
     if (passed.some(({ event }) => isShownAt(event, 'story'))) return;
     if ((violationAt(frame)?.seq ?? -1) >= seq) return;

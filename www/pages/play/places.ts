@@ -1,6 +1,7 @@
 // Keeps the page's URL a link to what it shows, and gives each place an entry in the browser's history: a scenario, the stage or the
 // workbench, the list of lessons, a lesson, a question about logs, a figure. It also keeps the visitor's run when they leave it.
 
+import { clusterState } from '../../engine/cluster-state.ts';
 import { isRefusal, parseScenario } from '../../engine/engine.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
@@ -221,7 +222,8 @@ export class Places {
   async #update(): Promise<void> {
     const [last, timer] = [this.#last, this.#timer];
     if (last === null) return;
-    if (!this.#store.state.scene.playing && this.#effects.run.session?.frame(1, 0).limit === null)
+    const { session } = this.#effects.run;
+    if (!this.#store.state.scene.playing && session && clusterState(session).limit === null)
       await urlOf(last.link(), this.#links, true);
     if (this.#timer !== timer) return;
     this.#wait();

@@ -1,5 +1,6 @@
 // The controller of free play. It keeps the open panel of the stage up to date with the run, and carries out what the reader chooses in Compare reads.
 
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import type { Way } from '../../explain/ways-to-read.ts';
 import type { Command } from '../../generated/engine.ts';
@@ -118,7 +119,7 @@ export class PlayController implements Controller {
   }
 
   #report(session: Session): void {
-    const frame = session.frame(1, 0);
+    const frame = stateWithMessages(session);
     const report = (frame.protocol === 'raft' && electionsText(session, frame)) || '';
     if (report !== this.#store.state.stagePanels.report) this.#tell({ report });
   }

@@ -1,6 +1,7 @@
 // Restores the parts of a link that live in the session, and checks that they exist in this run.
 
 import type { Selection } from '../../diagrams/types.ts';
+import { clusterState, stateWithMessages } from '../../engine/cluster-state.ts';
 import { isRefusal, type Session } from '../../engine/engine.ts';
 import { simulate } from '../../engine/sliced.ts';
 import { violationAt } from '../../explain/violations.ts';
@@ -36,7 +37,7 @@ export function restoreHistory(
   if (branchName) apply({ type: 'branchNamed', id: session.branch(), name: branchName });
   if (evidenceOf) {
     session.seek(session.events(evidenceOf, 1)[0]?.atUs ?? atUs);
-    const violation = violationAt(session.frame(1, 0), evidenceOf);
+    const violation = violationAt(stateWithMessages(session), evidenceOf);
     session.seek(atUs);
     const events = violation ? session.violationContext(evidenceOf).events : [];
     // If the sender has since selected something else, the playhead still marks the evidence.
@@ -74,7 +75,7 @@ function addBranch(session: Session, text: string | null, history: StatedScene['
 }
 
 export function existsIn(session: Session, selection: Selection): boolean {
-  const { servers } = session.frame(1, 0, true);
+  const { servers } = clusterState(session);
   // A client can join later in the run.
   const has = (name: string) => /^C[1-9]$/.test(name) || servers.some(({ id }) => id === name);
   switch (selection.type) {

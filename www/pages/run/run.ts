@@ -1,5 +1,6 @@
 // The run that a playground shows: opens scenarios, moves the playhead, and keeps earlier runs for undo. It reports each change to the store.
 
+import { clusterState } from '../../engine/cluster-state.ts';
 import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
 import { watchProgram } from '../../engine/prepare.ts';
 import { hasSteps, startUsOf } from '../../engine/scenario.ts';
@@ -184,7 +185,7 @@ export class Run {
   suspend(): boolean {
     const session = this.#session;
     if (!session || this.pending || session.undoable() || session.branches().length > 1) return false;
-    const { atUs, seq, endUs, scenarioEndUs, branch } = session.frame(1, 0, true);
+    const { atUs, seq, endUs, scenarioEndUs, branch } = clusterState(session);
     if (branch !== 0 || endUs > (scenarioEndUs ?? Infinity)) return false;
     this.#suspendedAt = { atUs, seq, endUs };
     this.#session = null;
@@ -347,7 +348,7 @@ export class Run {
 
   async #continueJump(session: Session, atUs: number, options: JumpOptions): Promise<JumpResult> {
     const deadline = performance.now() + (options.patienceMs ?? Infinity);
-    const endUs = Math.min(atUs, session.frame(1, 0, true).scenarioEndUs ?? Infinity);
+    const endUs = Math.min(atUs, clusterState(session).scenarioEndUs ?? Infinity);
     try {
       while (performance.now() < deadline) {
         this.#store.apply({ type: 'workProgressed', progress: session.atUs() / Math.max(1, endUs) });
@@ -380,7 +381,7 @@ export class Run {
       this.#unseenFrom = session.seq();
       // If the reader has changed anything, such as the seed, the expected violation may never come.
       const isUnchanged = session.text() === written.canonicalAtOpening;
-      pauses = !isUnchanged || !isMainViolationAhead(written.opened, session.frame(1, 0).violations);
+      pauses = !isUnchanged || !isMainViolationAhead(written.opened, clusterState(session).violations);
       // The result of the step names the violation, and the story goes on.
       if (screenOf(this.#store.state).isOnStage && hasSteps(session.scenario())) pauses = false;
     }

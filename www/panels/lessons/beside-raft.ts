@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Ui } from '../../diagrams/types.ts';
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import { editScenario, openSession, parseCommands } from '../../engine/engine.ts';
 import { summary } from '../../explain/summary.ts';
 import type { Frame } from '../../generated/engine.ts';
@@ -18,7 +19,7 @@ function frameUnderRaft({ text, scenario, frame }: ViewModel): Frame {
   const session = openSession(editScenario(raft, { script: [...election, ...scenario.script] }));
   try {
     session.seek(frame.atUs);
-    last = { text, frame: session.frame(1, 0) };
+    last = { text, frame: stateWithMessages(session) };
     return last.frame;
   } finally {
     session.free();

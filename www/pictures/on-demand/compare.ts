@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { type ComparedReads, compareDiagram } from '../../diagrams/compare.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../engine/sliced.ts';
 import { FIELDS } from '../../scene/fields.ts';
@@ -34,7 +35,7 @@ function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sl
   // A scenario that has ended answers no read.
   const atUs = Math.max(
     0,
-    Math.min(playheadUs || range.toUs, (session.frame(1, 0).scenarioEndUs ?? Infinity) - 1),
+    Math.min(playheadUs || range.toUs, (clusterState(session).scenarioEndUs ?? Infinity) - 1),
   );
   if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
   let reads = ask();

@@ -5,6 +5,7 @@ import { isHidden } from '../../diagrams/appearance.ts';
 import { sequenceDiagram } from '../../diagrams/sequence/sequence.ts';
 import type { Sequence } from '../../diagrams/sequence/types.ts';
 import type { Ui } from '../../diagrams/types.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { duration } from '../../explain/format.ts';
@@ -63,7 +64,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   if (follow && !buttons && notes[0]?.kind === 'no-operation')
     throw new FieldError(
       FIELDS.figure.follow,
-      `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, session.frame(1, 0, true).endUs))}.`,
+      `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, clusterState(session).endUs))}.`,
     );
   return {
     ...(follow && toUs > fromUs && { span: { fromUs, toUs } }),

@@ -7,6 +7,7 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -30,7 +31,7 @@ export default {
 const HIGHEST = 440;
 
 function* paint(session: SessionView, scene: Scene, { range, appearance }: PaintRequest): Sliced<Painting> {
-  const start = appearance.shownPart(session.frame(1, 0));
+  const start = appearance.shownPart(stateWithMessages(session));
   const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
   const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
   if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));

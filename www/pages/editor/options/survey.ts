@@ -1,5 +1,6 @@
 // What the editor offers from a run: how far a clip can reach, the moments worth marking, and the clients' operations.
 
+import { clusterState } from '../../../engine/cluster-state.ts';
 import { openSession, type Session } from '../../../engine/engine.ts';
 import { finish, type Sliced, simulate } from '../../../engine/sliced.ts';
 import { time } from '../../../explain/format.ts';
@@ -78,7 +79,7 @@ function* surveyOf(session: Session, seenUs: number, chosenUs?: number): Sliced<
   session.seek(knownUs);
   const { marks, ops } = session.lanes(0, knownUs);
   // The lanes of a busy run have only a sample of its operations.
-  const latest = session.frame(1, 0, true).clients.flatMap(({ last }) => last ?? []);
+  const latest = clusterState(session).clients.flatMap(({ last }) => last ?? []);
   const chosen = chosenUs === undefined ? [] : session.lanes(chosenUs, chosenUs + 1).ops;
 
   const landmarks: Landmark[] = [];

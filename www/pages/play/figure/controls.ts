@@ -1,5 +1,6 @@
 // Carries out what changes the run of a figure: its buttons, its slider, a click on a server, and the changes in a link.
 
+import { clusterState } from '../../../engine/cluster-state.ts';
 import { commandText, isRefusal, type Session } from '../../../engine/engine.ts';
 import type { Sliced } from '../../../engine/sliced.ts';
 import type { Scenario } from '../../../generated/engine.ts';
@@ -105,7 +106,7 @@ export class FigureControls {
     const { serverClick } = this.#store.state.scene;
     const { changes } = figure;
     if (!serverClick) return;
-    const command = clickCommand(serverClick, changes.session.frame(1, 0, true), server, isOut);
+    const command = clickCommand(serverClick, clusterState(changes.session), server, isOut);
     yield* this.#playCommands(figure, commandText(command));
   }
 

@@ -1,5 +1,6 @@
 // Keeps the plan of a figure up to date with its scene and its run, and reports it to the page.
 
+import { clusterState } from '../../../engine/cluster-state.ts';
 import type { Session } from '../../../engine/engine.ts';
 import { leaderWait } from '../../../engine/settings.ts';
 import type { Sliced } from '../../../engine/sliced.ts';
@@ -163,6 +164,6 @@ function changedRange({ changes, original, plan }: OpenFigure, scene: Scene): Sc
   // The axes stay, unless a command at their very end would have no visible effect.
   const keptUs = Math.max(toUs, plan.toUs ?? 0);
   if (keepsMoment(scene) && lastUs < keptUs) return { fromUs, toUs: keptUs };
-  const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(session.frame(1, 0, true).settings).maxUs;
+  const aftermathUs = AFTERMATH_TIMEOUTS * leaderWait(clusterState(session).settings).maxUs;
   return { fromUs, toUs: Math.max(toUs, Math.max(fromUs, lastUs) + aftermathUs) };
 }

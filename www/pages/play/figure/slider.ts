@@ -1,6 +1,7 @@
 // The slider of a figure: its positions, and the value that each stands for.
 
 import { labelOf, nameOf, type Styled, translated, withNames } from '../../../diagrams/appearance.ts';
+import { clusterState } from '../../../engine/cluster-state.ts';
 import { commandText, parseValue, type Session, valueText } from '../../../engine/engine.ts';
 import { settingValue } from '../../../engine/settings.ts';
 import { duration, durationParts, durationRange, percent } from '../../../explain/format.ts';
@@ -42,7 +43,7 @@ export class Slider {
     { appearance }: Styled,
   ) {
     const { label, setting, isMax = false, from, to } = range;
-    const frame = session.frame(1, 0, true);
+    const frame = clusterState(session);
     const [word, server = null] = setting.split(' ');
     if (server && !frame.servers.some(({ id }) => id === server))
       throw new FieldError(FIELDS.figure.slider, `This scenario has no ${server}.`);
@@ -101,7 +102,7 @@ export class Slider {
 
   #valueIn(session: Session): Value {
     if (!this.setting) return session.scenario().servers;
-    const { settings } = this.#reruns ? session.scenario() : session.frame(1, 0, true);
+    const { settings } = this.#reruns ? session.scenario() : clusterState(session);
     return settingValue(settings, this.setting.name, this.#server);
   }
 
