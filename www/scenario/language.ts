@@ -264,7 +264,7 @@ export const COMMANDS: readonly CommandWord[] = [
     protocol: '',
     label: 'Say',
     description:
-      'Shows a caption to the reader. With “about S2 S4” after the text, the picture highlights these.',
+      'Shows a caption to the reader. To highlight servers, write “about S2 S4” after the text.',
   },
   {
     name: 'note',

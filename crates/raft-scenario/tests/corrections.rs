@@ -54,7 +54,7 @@ put city=new york to B ==> put city=new-york to B
 put x=1 B ==> none
 put x=1 stored ==> none
 put x=2 on B ==> put x=2 to B
-get x from B ==> get x via B
+get x on B ==> get x via B
 crash B then restart B ==> restart B
 crash B, and then restart B ==> restart B
 put x=1 to B; replicate x to C ==> replicate to C

@@ -182,6 +182,7 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
                 Scenario {
                     names: Vec::new(),
                     steps: Vec::new(),
+                    cases: None,
                     title: title.clone().unwrap_or_default().trim_start().to_owned(),
                     servers,
                     protocol,

@@ -70,7 +70,7 @@ replicate $l $r = replicate via $a to $b $r
 set $p !key = put $p
 put $p $q = put $p; put $q
 put $p on/at/in $a = put $p to $a # \"to\" before the followers that get the entry, or \"via\" before the server that the client asks
-get $k on/at/from $a = get $k via $a
+get $k on/at $a = get $k via $a
 put $p $v $r !word = put $p-$v $r # a value without spaces. To show other words, add them in quotes after \"as\"
 put/write/set $k to? $v !key = put $k=$v
 transfer/move leadership to $b = transfer $b

@@ -238,7 +238,7 @@ impl Player {
         };
         match replication.subject {
             Subject::Operation(_, op) if self.operation(op).is_some_and(Operation::reads) => {
-                self.implied.routine.push((index, term))
+                self.implied.routine.push((index, term));
             }
             Subject::Operation(..) => self.implied.appended = Some((replication.actor, index)),
             _ => {}

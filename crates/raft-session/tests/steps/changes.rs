@@ -127,7 +127,7 @@ impl Observed<'_> {
         for headline in self.headlines() {
             match headline {
                 Headline::Wins(win) | Headline::WinsWithout(win, _) | Headline::HandsOver(_, win) => {
-                    winners.push((win.server, win.term))
+                    winners.push((win.server, win.term));
                 }
                 Headline::Waited(_, leader) => winners.extend(*leader),
                 _ => {}
