@@ -150,7 +150,7 @@ test('a live picture has the layout of the figure that replaces it', async () =>
   const text = 'servers A B C D E\nleader A\npartition A B | C D E\nleader C\nget x via C';
   await withFigure(text, { narration: 'auto' }, (running) => {
     const moment = running.momentAt(running.scenario.endUs);
-    const renderer = { picture: (template) => markupOf(template) } as PictureRenderer;
+    const renderer = { picture: markupOf } as unknown as PictureRenderer;
     const picture = livePictureSvg(renderer, running, moment, 680, running.scenario);
     const live = drawFigure(running.plan, moment, pictureScale(680, PLAIN_PAGE).drawnWidth);
     const places = (markup: string) =>

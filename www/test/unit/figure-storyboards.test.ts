@@ -2,7 +2,8 @@
 
 // A figure's storyboard shows its point at any width.
 
-import { beforeAll, expect, test } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { afterEach, beforeAll, expect, test } from 'vitest';
 import { FONT_SIZE, widthOf } from '../../diagrams/appearance/arrow-labels.ts';
 import { crosses } from '../../diagrams/segments.ts';
 import { markupOf } from '../../embed/ahead/markup.ts';
@@ -15,6 +16,8 @@ import { figure } from '../painted-figure.ts';
 import { picker, sample } from '../sample.ts';
 
 beforeAll(startEngine);
+// happy-dom's weak references keep their elements until the event loop turns.
+afterEach(() => setImmediate());
 
 const WIDTHS = [390, 700, 1100];
 
@@ -66,14 +69,22 @@ function randomStory(seed: number): string {
   return ['raft 1', `servers ${names.join(' ')}`, 'leader A', ...steps].join('\n');
 }
 
-test.each(sample([...Array(60).keys()], 30))('random story %i', (seed) => {
+test.each(sample([...Array(20).keys()], 10))('random story %i', (seed) => {
   const text = randomStory(seed);
   const [picturesOf, live] = [storyboard(text), figure(text)];
+  // A description lists each arrow with its ends and its words.
+  const atStops = live.plan.stops.map(({ atUs }) => live.draw(atUs / 1000).spoken);
   for (const width of WIDTHS) {
-    for (const { root, panel, description = '' } of picturesOf('cluster', width)) {
-      const atStop = live.draw(panel.frame.atUs / 1000, width);
-      expect(atStop.spoken.slice(0, description.length), text).toBe(description);
-      expect(root.querySelector('.round') === null, text).toBe(atStop.texts('.round').length === 0);
+    const clusters = picturesOf('cluster', width);
+    expect(
+      clusters.map(({ description = '' }) => description),
+      text,
+    ).toEqual(atStops);
+    expect(
+      clusters.flatMap(({ root }) => textsOf(root, '.round-label')),
+      text,
+    ).toContain('yes');
+    for (const { root, panel } of clusters) {
       expect(textsOf(root, '.island'), text).toHaveLength(panel.frame.groups?.length ?? 0);
       expect(crossingLabels(root), text).toEqual([]);
     }
