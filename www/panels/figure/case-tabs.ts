@@ -16,5 +16,5 @@ export function caseTabs(
       html`<button type="button" class=${classes(verdict !== null && `is-${verdict}`)} dir="auto"
         aria-pressed=${index === open} @click=${() => choose(index)}>${label}</button>`,
   );
-  return html`<div class=${classes('figure-tabs', isShared && 'shared')}>${tabs}</div>`;
+  return html`<div class=${classes('figure-tabs', isShared && 'shared')} data-open=${headings[open]?.label}>${tabs}</div>`;
 }
