@@ -131,6 +131,7 @@ function renderReads(text: string) {
   const viewModel = {
     scenario: parseScenario(text),
     frame: aFrame([aServer(1)], { clients: [aClient(1)] }),
+    ui: {},
   } as ViewModel;
   const send = (action: Action | Report) => {
     actions.push(action);

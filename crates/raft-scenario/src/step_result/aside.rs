@@ -114,7 +114,7 @@ pub enum Aside {
     GivesUp(ClientId),
     /// This client still waits, although its entry exists.
     Unanswered(ClientId),
-    /// A leader has got a delayed acknowledgement, and this operation has not ended even so.
+    /// A leader has got a delayed acknowledgement, or a `wait` has passed, and this operation has not ended even so.
     StillOpen(ClientId, WordedOperation),
     /// Clients go on repeating their requests, and the step has ended all the same.
     EndlessRetries,
@@ -132,8 +132,8 @@ pub enum Aside {
         violation: Box<Violation>,
         /// The command that a new leader lacks.
         payload: Option<WordedPayload>,
-        /// Whether an `expect` line names this property.
-        is_expected: bool,
+        /// Whether the `expect` lines name other properties, but not this one.
+        is_incidental: bool,
     },
     /// Further asides are left out.
     More,

@@ -2,10 +2,10 @@
 
 use super::accounts::clauses;
 use super::asides;
-use super::harm::property;
+use super::harm::{harm, property};
 use super::phrase::{Phrase, say};
 use super::phrases::Audience;
-use raft_scenario::{Aside, ServerChange, StepResult};
+use raft_scenario::{Aside, ServerChange, StepOutcome, StepResult};
 
 /// About three lines below a picture on a phone.
 const MAX_WORDS: usize = 30;
@@ -54,27 +54,24 @@ impl Summary {
         let named = named_violation(&result.asides);
         let mut besides = vec![Vec::new(); result.asides.len()];
         let mut weights = vec![Weight::Harm, Weight::Answer];
-        // Beside harm, lesser news would only distract.
-        if !result
+        let has_loss = result
             .asides
             .iter()
-            .any(|aside| matches!(aside, Aside::WriteLost(..)))
-        {
+            .any(|aside| matches!(aside, Aside::WriteLost(..)));
+        // Beside harm, lesser news would only distract.
+        if !has_loss {
             weights.push(Weight::Change);
             weights.extend(named.is_none().then_some(Weight::Circumstance));
         }
         for weight in weights {
             for (place, aside) in result.asides.iter().enumerate() {
                 if weight_of(aside) != weight
+                    || is_undone(result, place)
                     || matches!(aside, Aside::Violates { .. }) && named != Some(place)
                 {
                     continue;
                 }
-                let mut wordings = vec![asides::aside(aside, Audience::Reader)];
-                if let Aside::Violates { violation, .. } = aside {
-                    wordings.push(vec![say!("# is violated", property(violation))]);
-                }
-                besides[place] = wordings
+                besides[place] = wordings(aside, has_loss)
                     .into_iter()
                     .find(|one| budget.spend(one))
                     .unwrap_or_default();
@@ -91,6 +88,40 @@ impl Summary {
     }
 }
 
+/// The longest first.
+fn wordings(aside: &Aside, has_loss: bool) -> Vec<Vec<Phrase>> {
+    let whole = asides::aside(aside, Audience::Reader);
+    match aside {
+        Aside::Violates {
+            is_incidental: true, ..
+        } if has_loss => Vec::new(),
+        Aside::Violates {
+            is_incidental: true,
+            violation,
+            payload,
+        } => vec![vec![harm(violation, payload.as_ref())]],
+        Aside::Violates { violation, .. } => vec![whole, vec![say!("# is violated", property(violation))]],
+        _ => vec![whole],
+    }
+}
+
+/// Whether the same step has reversed this change of a leader, so that the picture contradicts it.
+fn is_undone(result: &StepResult, place: usize) -> bool {
+    let subject = |aside: &Aside| match *aside {
+        Aside::Wins(ref victory) => Some(victory.server),
+        Aside::Deposed(id, _) | Aside::LosesQuorum(id) | Aside::Retires(id) => Some(id),
+        _ => None,
+    };
+    let Some(id) = subject(&result.asides[place]) else {
+        return false;
+    };
+    matches!(result.outcome, StepOutcome::Won(winner, _) if winner == id)
+        || result.asides[place + 1..]
+            .iter()
+            .filter_map(subject)
+            .any(|other| other == id)
+}
+
 /// The position of the expected violation, or else of the first in the order of the paper's Figure 3.
 fn named_violation(asides: &[Aside]) -> Option<usize> {
     let ranks = asides
@@ -99,9 +130,9 @@ fn named_violation(asides: &[Aside]) -> Option<usize> {
         .filter_map(|(place, aside)| match aside {
             Aside::Violates {
                 violation,
-                is_expected,
+                is_incidental,
                 ..
-            } => Some((!is_expected, violation.property(), place)),
+            } => Some((*is_incidental, violation.property(), place)),
             _ => None,
         });
     ranks.min().map(|(.., place)| place)

@@ -16,7 +16,13 @@ impl Player {
         if self.world().steering() != steering.as_ref() {
             self.give(&[Command::Steer(steering.map(Into::into))])?;
         }
+        let oldest = self.witness.open.first().cloned();
         self.run_to(end)?;
+        if let Some((client, op, operation)) = oldest
+            && self.witness.open.iter().any(|(_, open, _)| *open == op)
+        {
+            self.mention(Aside::StillOpen(client, operation));
+        }
         self.told_win = self.world().leader().map(|leader| (leader, self.term(leader)));
         Ok(Report::done(Headline::Waited(time, self.told_win)))
     }

@@ -93,7 +93,7 @@ impl Player {
             .rposition(|write| write.operation.operation.key() == key)
     }
 
-    /// Whether no server has the write, or a leader of the latest term lacks it. Such a leader may yet be deposed, so without a
+    /// Whether no server has the write, or the latest leader has won a later term without it. Such a leader may yet be deposed, so without a
     /// read to show the loss, it must also have committed another entry in that place.
     fn is_lost(&self, write: &AcknowledgedWrite, cluster: &ClusterState, needs_commit: bool) -> bool {
         let created = &self.created[write.entry];
@@ -107,6 +107,7 @@ impl Player {
             || cluster.servers.iter().any(|server| {
                 server.role == Role::Leader
                     && Some(server.term) == latest
+                    && server.term > term
                     && !has_it(&server.log)
                     && (!needs_commit || server.commit_index >= index)
             })

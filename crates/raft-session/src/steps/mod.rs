@@ -97,12 +97,16 @@ impl StepResolver {
         for aside in &mut result.asides {
             if let Aside::Violates {
                 violation,
-                is_expected,
+                is_incidental,
                 ..
             } = aside
             {
                 let line = StepAction::Expect(Expected::Violation(violation.property()));
-                *is_expected = self.steps.iter().any(|step| step.action == line);
+                let expects_any = self
+                    .steps
+                    .iter()
+                    .any(|step| matches!(step.action, StepAction::Expect(Expected::Violation(_))));
+                *is_incidental = expects_any && self.steps.iter().all(|step| step.action != line);
             }
         }
         let step = &mut self.steps[self.next];

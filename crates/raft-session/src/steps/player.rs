@@ -290,7 +290,7 @@ impl Player {
             self.witness.asides.add(Aside::Violates {
                 violation: Box::new(violation.clone()),
                 payload: None,
-                is_expected: false,
+                is_incidental: false,
             });
             self.violations += 1;
         }

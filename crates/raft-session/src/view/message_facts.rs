@@ -4,7 +4,7 @@ use super::arrows::Arrows;
 use super::meaning::{MessagePurpose, Upshot};
 use super::refusals::refusal_in;
 use raft_core::Refusal;
-use raft_trace::{Event, Seq, Trace, TraceEvent};
+use raft_trace::{Event, MessageId, Seq, Trace, TraceEvent};
 use serde::Serialize;
 
 /// What is known of a message at the event that sends it. If its arrival or loss tells more, that event has facts too.
@@ -40,6 +40,11 @@ pub enum StepLoss {
 }
 
 impl Arrows {
+    /// What a message was for when it was sent.
+    pub(crate) fn purpose(&self, message: MessageId) -> MessagePurpose {
+        self.dissector.meaning(message).as_sent().purpose()
+    }
+
     /// The facts at an event of this trace.
     pub(crate) fn facts(&self, trace: &Trace, event: &TraceEvent) -> Option<MessageFacts> {
         let dissector = &self.dissector;

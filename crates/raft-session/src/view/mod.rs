@@ -44,6 +44,7 @@ mod violation_context;
 mod window;
 mod write_settings;
 
+pub(crate) use arrows::Arrows;
 pub use frame::ONE_BY_ONE;
 pub use meaning::MessagePurpose;
 pub use message_facts::{MessageFacts, StepLoss};

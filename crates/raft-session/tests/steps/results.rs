@@ -110,6 +110,26 @@ fn readers_get_the_harm_in_plain_words_and_one_property() {
             "",
             "Election Safety is violated: A and C have both won term 1.",
         ),
+        (
+            LOSS,
+            "get x; expect violation LeaderCompleteness",
+            "C1 reads nothing. C1’s write x=1 is lost.$",
+        ),
+        (
+            "leader A; isolate A; put x=1",
+            "wait 2s without elections",
+            "C1’s put x=1 still has no answer.",
+        ),
+        (
+            "set no-op off; leader A; elect B by C",
+            "elect A",
+            "votes of B and C. B’s heartbeats",
+        ),
+        (
+            RIVALS,
+            "put x=1 via A to B; get x via C",
+            "C1 reads nothing, which is stale.",
+        ),
         (RIVALS, "put x=1 via A to B", "A is the leader that serves C1."),
         (
             "set stickiness on; leader A",
@@ -120,7 +140,7 @@ fn readers_get_the_harm_in_plain_words_and_one_property() {
         let scenario = resolved(&format!("servers A B C; {start}; {steps}"));
         let mut results = scenario.steps.iter().filter_map(|step| step.result.as_ref());
         let last = results.rfind(|result| !result.accounts.is_empty()).unwrap();
-        let words = scenario.with_names(&said(last, Audience::Reader));
+        let words = scenario.with_names(&said(last, Audience::Reader)) + "$";
         assert!(words.contains(wanted), "{steps}: {words}");
     }
 }

@@ -3,10 +3,11 @@
 use super::asides::Asides;
 use super::moment::Moment;
 use crate::steps::queries::op_of;
+use crate::view::{Arrows, MessagePurpose};
 use raft_core::Duration;
 use raft_scenario::{Aside, Command, MessageContent, MessageGist, StepAction};
 use raft_sim::{Transit, World};
-use raft_trace::{Endpoint, Event, Handling, LostBecause, MessageId, Packet, PacketKind, Plan};
+use raft_trace::{Endpoint, Event, Handling, LostBecause, MessageId, Packet, PacketKind, Plan, TraceEvent};
 
 /// Every step waits for messages. That matters if one takes as long as a heartbeat or an election timeout may: ten times the default.
 const SLOW: Duration = Duration::millis(100);
@@ -17,10 +18,8 @@ pub(crate) struct Messages {
     plans: Vec<Plan>,
     /// The messages that were held or dropped, and for which no other has arrived yet.
     withheld: Vec<Withheld>,
-    /// The heartbeats on their way, while there are plans or withheld messages.
-    heartbeats: Option<Vec<MessageId>>,
-    /// Whether one of them has arrived in this moment.
-    answers_heartbeat: bool,
+    /// It tells which replies answer heartbeats.
+    arrows: Arrows,
     /// The slow messages that the current step has sent.
     slow: Vec<(MessageId, Endpoint, Endpoint, Duration)>,
     /// The links on which `hold all` or `drop all` has taken a message in the current step.
@@ -81,8 +80,15 @@ impl Messages {
         self.blocked.contains(&(from, to))
     }
 
-    pub(super) fn observe(&mut self, event: &Event, moment: &Moment<'_>, is_wait: bool, asides: &mut Asides) {
-        match *event {
+    pub(super) fn observe(
+        &mut self,
+        event: &TraceEvent,
+        moment: &Moment<'_>,
+        is_wait: bool,
+        asides: &mut Asides,
+    ) {
+        self.arrows.push(event, moment.world);
+        match event.event {
             Event::Sent {
                 message,
                 ref packet,
@@ -92,7 +98,8 @@ impl Messages {
                 if takes >= SLOW && !is_wait {
                     self.slow.push((message, from, to, takes));
                 }
-                let is_planned = self.heartbeats.is_some() && self.sent(message, packet, moment, asides);
+                let is_watched = !self.plans.is_empty() || !self.withheld.is_empty();
+                let is_planned = is_watched && self.sent(message, packet, moment, asides);
                 if !is_planned && let Some(plan) = moment.world.standing_plan(from, to, packet.kind()) {
                     if !self.has_blocked(from, to) {
                         self.blocked.push((from, to));
@@ -120,10 +127,8 @@ impl Messages {
     /// Returns whether a plan for this single message has decided its fate.
     fn sent(&mut self, id: MessageId, packet: &Packet, moment: &Moment<'_>, asides: &mut Asides) -> bool {
         let mut gist = MessageGist::from(packet);
-        gist.answers_heartbeat = self.answers_heartbeat && gist.kind == PacketKind::AppendEntriesReply;
-        if gist.kind == PacketKind::Heartbeat {
-            self.heartbeats.get_or_insert_default().push(id);
-        }
+        gist.answers_heartbeat =
+            gist.kind == PacketKind::AppendEntriesReply && self.arrows.purpose(id) != MessagePurpose::Entries;
         for withheld in &mut self.withheld {
             if repeats(packet, &withheld.packet) {
                 withheld.repeats.push((id, gist));
@@ -152,10 +157,6 @@ impl Messages {
         if let Some(&(_, from, to, takes)) = self.slow.iter().find(|(slow, ..)| *slow == id) {
             asides.add(Aside::WaitsForMessage(from, to, takes));
         }
-        self.answers_heartbeat = self
-            .heartbeats
-            .as_ref()
-            .is_some_and(|heartbeats| heartbeats.contains(&id));
         // One message can stand in for several, and is told once.
         let mut repeated = None;
         self.withheld.retain(|withheld| {
@@ -181,27 +182,14 @@ impl Messages {
     /// A message has left the network.
     fn forget(&mut self, id: MessageId) {
         self.slow.retain(|(slow, ..)| *slow != id);
-        let Some(heartbeats) = &mut self.heartbeats else {
-            return;
-        };
-        heartbeats.retain(|heartbeat| *heartbeat != id);
         for withheld in &mut self.withheld {
             withheld.repeats.retain(|(repeat, _)| *repeat != id);
         }
     }
 
     pub(super) fn end_moment(&mut self, world: &World) {
-        self.answers_heartbeat = false;
         if self.plans.len() != world.plans().len() {
             self.plans = world.plans().to_vec();
-        }
-        if self.plans.is_empty() && self.withheld.is_empty() {
-            self.heartbeats = None;
-        } else if self.heartbeats.is_none() {
-            let heartbeats = world
-                .transits()
-                .filter(|transit| transit.packet.kind() == PacketKind::Heartbeat);
-            self.heartbeats = Some(heartbeats.map(|transit| transit.id).collect());
         }
     }
 }

@@ -65,7 +65,7 @@ impl Witness {
     pub(super) fn observe(&mut self, moment: &Moment<'_>) {
         let is_wait = self.acts_since.is_none();
         self.pass_time(moment.world.now());
-        for TraceEvent { event, at, .. } in moment.events {
+        for traced @ TraceEvent { event, at, .. } in moment.events {
             match event {
                 Event::Noted { server, note } => self.roles.note(*server, note, moment, &mut self.asides),
                 Event::Crashed { server } | Event::PoweredOff { server, .. } => self.roles.stop(*server),
@@ -90,7 +90,7 @@ impl Witness {
                 });
             }
             self.leases.observe(event, moment.world, &mut self.asides);
-            self.messages.observe(event, moment, is_wait, &mut self.asides);
+            self.messages.observe(traced, moment, is_wait, &mut self.asides);
             self.observe_logs(event, moment);
             self.observe_clients(event, moment);
         }
