@@ -210,6 +210,8 @@ impl Folder {
         let outputs = "examples/trace/outputs";
         copy_all(&root.join(outputs), &folder.join(outputs));
         copy(root.join("README.md"), folder.join("README.md")).expect("a readable file");
+        create_dir_all(folder.join("content")).expect("a writable folder");
+        copy(root.join("README.md"), folder.join("content/post.md")).expect("a readable file");
         copy(root.join("examples/first.raft"), folder.join("first.raft")).expect("a readable file");
         let course = "crates/raft-own/src/course";
         copy_all(&root.join(course), &folder.join(course));

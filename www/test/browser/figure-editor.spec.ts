@@ -226,7 +226,7 @@ test('replaced entries are struck out in a file too', async ({ page }) => {
   await press(page, 'Edit this figure', 'Export');
   await expect(page.locator('.figure .removed').first()).toBeVisible();
   // A file has wider columns, but the same stroke across each entry.
-  const strokes = String(await saved(page, 'SVG')).match(/<path class="\w+" d="M1 \d+L[\d.]+ 1"/g);
+  const strokes = String(await saved(page, 'SVG')).match(/<path class="\w+"[^>]* d="M1 \d+L[\d.]+ 1"/g);
   expect(strokes).toHaveLength(await page.locator('.figure .removed path').count());
 });
 

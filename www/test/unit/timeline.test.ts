@@ -30,7 +30,8 @@ async function figureOf(scenario: string, ...fields: string[]) {
   const draw = (width = 680, atUs = plan.atUs, isStill = false) => {
     session.seek(atUs);
     const moment = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene: { ...scene, atUs } }, null);
-    const { pictures, height } = drawFigure(plan, { ...moment, ui: { ...moment.ui, isStill } }, width);
+    const { pictures: all, height } = drawFigure(plan, { ...moment, ui: { ...moment.ui, isStill } }, width);
+    const pictures = all.filter(({ name }) => name !== 'rules'); // disabled-rules.test.ts covers that line
     const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
     const texts = Array.from(markup.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, one]) => one);
     return {
