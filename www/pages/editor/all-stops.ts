@@ -5,6 +5,7 @@ import { hasCommand, startUsOf } from '../../engine/scenario.ts';
 import { count } from '../../explain/format.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { withDefaults } from '../../scene/scene.ts';
+import { stopsOfCase } from '../../state/figure/fork.ts';
 import { usesStops } from '../../state/figure/ineffective-fields.ts';
 import { stopsOfSteps } from '../../state/figure/stops.ts';
 import type { Reading } from './reading.ts';
@@ -24,7 +25,10 @@ export function skippedStepsResult(reading: Reading): [line: number, LineResult]
   const [first, second] = lines.filter(({ step }) => step?.kind === 'caption' || step?.kind === 'condition');
   if (!first || !leavesStopsOpen(reading)) return [];
   const range = scene.clip ?? { fromUs: startUsOf(scenario), toUs: scenario.endUs };
-  const skipped = stopsOfSteps(scenario, range, 'all').length - stopsOfSteps(scenario, range, 'say').length;
+  const { cases } = scenario;
+  const stops = (which: 'all' | 'say') =>
+    cases ? stopsOfCase(scenario, cases.sharedSteps, range, which) : stopsOfSteps(scenario, range, which);
+  const skipped = stops('all').length - stops('say').length;
   if (skipped <= 0) return [];
   const offer = {
     label: 'To stop at each step, write',

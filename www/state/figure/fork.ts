@@ -55,7 +55,7 @@ const sharedUntilUs = ({ steps }: Scenario, sharedSteps: number): number =>
   sharedSteps === 0 ? -1 : (steps[sharedSteps - 1]?.result?.toUs ?? Infinity);
 
 /** The shared steps choose their stops by themselves, so that no `say` of one case changes them. */
-function stopsOfCase(
+export function stopsOfCase(
   scenario: Scenario,
   sharedSteps: number,
   range: Ui['window'],

@@ -107,6 +107,12 @@ describe('the first sentence', () => {
     expect(wouldLoseStops(readingOf(text))).toBe(expected),
   );
 
+  test('does not count the step before a fork, which is a stop', () => {
+    const text =
+      'servers A B C\nleader A\nput x=1\nsay "Written."\ncrash A\ncase "B"\nelect B\ncase "C"\nelect C';
+    expect(resultAt(text, 4)?.text).toBe('Next skips 1 step');
+  });
+
   test('offers to keep the steps as stops', () => {
     const text = `${STEPS}\nsay "A is gone."`;
     const result = resultAt(text, 5);
