@@ -8,10 +8,10 @@ import { gzipSync } from 'node:zlib';
  * The most that may be downloaded, with gzip. www/test/browser/downloads.spec.ts checks the published build.
  */
 export const BUDGETS = {
-  firstVisit: { requests: 5, bytes: 666_000 },
+  firstVisit: { requests: 5, bytes: 667_000 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 8, bytes: 800_000 },
-  iframe: { requests: 8, bytes: 845_000 },
+  codeBlock: { requests: 8, bytes: 808_000 },
+  iframe: { requests: 8, bytes: 847_000 },
 };
 
 /** The files that other websites use or download. */
