@@ -71,6 +71,7 @@ fn readers_get_neither_the_tally_nor_advice() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row for each story")]
 fn readers_get_the_harm_in_plain_words_and_one_property() {
     const LOSS: &str = "off up-to-date-vote; leader A; put x=1 to B; crash A; elect C";
     const RIVALS: &str = "off one-vote; elect A by B; timeout C to B";
