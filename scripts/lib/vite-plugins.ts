@@ -188,7 +188,11 @@ export const plainImports: Plugin = {
   apply: 'build',
   transform: {
     filter: { id: /vite\/preload-helper\.js$/ },
-    handler: () => ({ code: 'export const __vitePreload = (load) => load();', map: null }),
+    handler: () => ({
+      code: `export const __vitePreload = (load) => load();
+        export const __vitePreloadThunk = async (load) => (await load())();`,
+      map: null,
+    }),
   },
 };
 

@@ -13,15 +13,7 @@ import type { Link } from './past.ts';
 import { isNamed, type Spotlight } from './spotlight.ts';
 
 export type Hideable =
-  | 'timers'
-  | 'term-numbers'
-  | 'roles'
-  | 'clients'
-  | 'heartbeats'
-  | 'legend'
-  | 'arrows'
-  | 'changes'
-  | 'rules';
+  'timers' | 'term-numbers' | 'roles' | 'clients' | 'heartbeats' | 'legend' | 'arrows' | 'changes' | 'rules';
 
 export interface Appearance {
   /** The author's names for servers, clients and regions, by their names in the scenario. */

@@ -49,14 +49,7 @@ export function twoPhaseNoun({ from, to, transaction, body }: TwoPhaseMessage): 
 }
 
 type StateLabel =
-  | 'coordinator'
-  | 'participant'
-  | 'prepared'
-  | 'blocked'
-  | 'commit'
-  | '# of #'
-  | '# of # votes'
-  | '# locked';
+  'coordinator' | 'participant' | 'prepared' | 'blocked' | 'commit' | '# of #' | '# of # votes' | '# locked';
 
 /** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
 export function twoPhaseState(

@@ -7,8 +7,7 @@ import { parseServers, SCREEN_KEYWORDS, type Screen, type ScreenLook, ScreenRead
 
 /** What the reader chooses: one outcome, or any number of servers, or of the entries of one server. */
 export type QuestionSubject =
-  | { readonly kind: 'outcome' | 'servers' }
-  | { readonly kind: 'entries'; readonly server: string };
+  { readonly kind: 'outcome' | 'servers' } | { readonly kind: 'entries'; readonly server: string };
 
 /** Commands that a trial gives. */
 export interface TriedCommands {

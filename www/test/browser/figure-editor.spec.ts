@@ -254,3 +254,13 @@ test('a still has no controls in an article, and keeps its caption and colours',
   await expect(figure.locator('.about > span')).toHaveText('Mine');
   await expect(figure.locator('.figure').locator('button, input')).toHaveCount(0);
 });
+
+// @codemirror/view 6.44.5 drops the line break after a block widget, such as a step's rows. So www/package.json stays at 6.43.
+test('typing at the end of a step keeps the next line apart', async ({ page }) => {
+  await page.goto('./?editor=figure-8-overwritten');
+  await page.locator('.cm-line[data-outcome]', { hasText: 'put x=2 to B' }).click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.type('put x=7 to B C');
+  expect(await page.locator('.cm-line', { hasText: 'x=7' }).textContent()).toBe('put x=7 to B C');
+});
