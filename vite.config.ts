@@ -4,6 +4,7 @@ import {
   compileAhead,
   embedChunks,
   inlineRuntime,
+  listStageChunks,
   pageChunks,
   referToElement,
 } from './scripts/lib/chunks.ts';
@@ -61,6 +62,7 @@ const page: UserConfig = {
     firstPicture(),
     linkPreview,
     framePage,
+    listStageChunks,
     inlineRuntime,
     compileAhead,
   ],

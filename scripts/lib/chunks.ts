@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { STAGE_CHUNKS } from './service-worker.mjs';
 
 const ENGINE = 'engine/wasm-url.ts';
 const DECODER = 'engine/xz.ts';
@@ -99,6 +100,43 @@ function importsOf(file: string, graph: Rolldown.ChunkingContext): Set<string> {
   }
   return ids;
 }
+
+/** The files and directories that the stage loads for its controls, cards and dialogs, or when it is idle. */
+const OFFLINE_STAGE = [
+  ...FIRST_CLICK,
+  ...PANELS,
+  CATALOG,
+  'panels/stage/',
+  'panels/overlays.ts',
+  'panels/reads.ts',
+  'panels/controls/groups.ts',
+  'panels/lessons/lessons.ts',
+  'state/your-run.ts',
+  'explain/steps.ts',
+  'explain/events.ts',
+  'diagrams/appearance/build.ts',
+  'diagrams/annotations/annotator.ts',
+];
+
+/** Tells the service worker which scripts to store first. */
+export const listStageChunks: Plugin = {
+  name: 'list-stage-chunks',
+  generateBundle(_, bundle) {
+    const all = Object.values(bundle).filter((file) => file.type === 'chunk');
+    const names = new Set<string>();
+    for (const source of OFFLINE_STAGE) {
+      const found = all.filter(({ facadeModuleId, moduleIds }) =>
+        [facadeModuleId, ...moduleIds].some((id) => id?.startsWith(`${resolve('www')}/${source}`)),
+      );
+      if (found.length === 0) this.error(`chunks.ts names www/${source}, which is not in the bundle.`);
+      for (const { fileName } of found) names.add(fileName);
+    }
+    for (const name of names)
+      for (const imported of all.find(({ fileName }) => fileName === name)?.imports ?? [])
+        names.add(imported);
+    this.emitFile({ type: 'asset', fileName: STAGE_CHUNKS, source: JSON.stringify([...names]) });
+  },
+};
 
 /**
  * Rolldown keeps its 200 bytes of helper functions in a file of their own, whatever the groups say. They have no state, so each chunk

@@ -4,6 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { bundleScript } from './bundle-script.mjs';
 import { Stop } from './shell.mjs';
+import { firstVisit } from './size.mjs';
+
+/** Lists the scripts of the stage. chunks.ts writes it. */
+export const STAGE_CHUNKS = '.stage-chunks.json';
 
 /**
  * All pages with their engines, the front page, the answers, the manual and the search. Screenshots, link previews and the element for other websites
@@ -35,7 +39,15 @@ export async function writeServiceWorker(folder) {
     readFileSync(`${folder}/index.html`, 'utf8'),
   )?.[1];
   if (script === undefined) throw new Stop(`${folder}/index.html has no main script.`);
-  const define = { STORED_FILES: JSON.stringify(manifestEntries), MAIN_SCRIPT: JSON.stringify(script) };
+  const stage = [
+    ...firstVisit(folder).map(({ name }) => name),
+    ...JSON.parse(readFileSync(`${folder}/${STAGE_CHUNKS}`, 'utf8')),
+  ];
+  const define = {
+    STORED_FILES: JSON.stringify(manifestEntries),
+    STAGE_FILES: JSON.stringify([...new Set(stage)]),
+    MAIN_SCRIPT: JSON.stringify(script),
+  };
   await bundleScript(
     folder,
     'www/shell/service-worker.ts',

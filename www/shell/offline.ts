@@ -7,17 +7,28 @@ import { showNotice } from './notice.ts';
 import { releaseLock } from './release-lock.ts';
 
 /**
- * Registers the service worker when the page is idle. Without one (an old browser, a private window, a reader who saves data) the page
- * works too, but only online.
+ * Registers the service worker when the page is idle. Without one (an old browser, a private window) the page works too,
+ * but only online.
  */
 export async function keepForOffline(): Promise<void> {
-  if (!('serviceWorker' in navigator) || savesData()) return;
+  if (!('serviceWorker' in navigator)) return;
   holdReleaseLock();
   if (ENGINE.failures === 0) await ENGINE.load().catch(() => {}); // the page needs the network for this first
   await whenIdle();
   const workbox = await import('workbox-window').catch(() => null); // the network is gone already
   if (workbox === null) return;
   const worker = new workbox.Workbox('./sw.js');
+  const storeRest = async () => {
+    const registration = await navigator.serviceWorker.getRegistration();
+    const newest = registration?.waiting ?? registration?.active;
+    if (!newest) return;
+    // On a first visit, these did not pass through the service worker.
+    const urls = performance.getEntriesByType('resource').map(({ name }) => name);
+    await workbox.messageSW(newest, { type: 'STORE_VISITED', urls });
+    if (savesData()) return;
+    const added: number = await workbox.messageSW(newest, { type: 'STORE_MORE' });
+    if (added > 0) await storeRest();
+  };
   const reload = async () => {
     // Another tab may have activated the new service worker already.
     const registration = await navigator.serviceWorker.getRegistration();
@@ -35,11 +46,21 @@ export async function keepForOffline(): Promise<void> {
     else offerReload(reload);
   });
   worker.addEventListener('activated', deleteOldCaches);
-  // Browsers look for a new service worker when a page opens. This one may stay open for days.
-  document.addEventListener('visibilitychange', () => {
-    if (!document.hidden) worker.update().catch(() => {}); // offline
-  });
-  await worker.register().catch(() => {});
+  worker.addEventListener('installed', storeRest);
+  if (!(await worker.register().catch(() => null))) return;
+  const resume = () => {
+    if (document.hidden) return;
+    // Browsers look for a new service worker when a page opens. This one may stay open for days. Registering again
+    // repeats a first installation that has failed.
+    navigator.serviceWorker
+      .register('./sw.js')
+      .then((registration) => registration.update())
+      .then(storeRest, () => {}); // offline
+  };
+  document.addEventListener('visibilitychange', resume);
+  addEventListener('online', resume);
+  navigator.serviceWorker.addEventListener('controllerchange', storeRest);
+  void storeRest();
   await deleteOldCaches();
 }
 

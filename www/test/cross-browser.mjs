@@ -23,6 +23,16 @@ export function findByName(selector, source, counts = false) {
   return counts ? found.length : (found[0] ?? null);
 }
 
+/** Runs in the playground's page. Whether every file that the published service worker lists is stored. */
+export async function isAllStored() {
+  const worker = await (await fetch('sw.js', { cache: 'no-store' })).text();
+  const files = worker.match(/(?<=url:["`])[^"`]+/g);
+  const name = (await caches.keys()).find((one) => one.startsWith('workbox-precache'));
+  if (!name) return false;
+  const stored = new Set((await (await caches.open(name)).keys()).map(({ url }) => url.split('?')[0]));
+  return files.every((file) => stored.has(new URL(file, location.href).href));
+}
+
 export const STAGE_WITH_LEADER = '?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms';
 
 /**

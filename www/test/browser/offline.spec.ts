@@ -6,6 +6,7 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
+import { siteIsStored, stageIsStored } from './stored-site.ts';
 
 const SIDE_PAGES = ['?break', '?experiments', '?own', '?run'];
 
@@ -19,7 +20,7 @@ test.describe('after one visit', () => {
     const server = await serve(SITE, '0', strict);
     try {
       await page.goto(server.address);
-      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+      await siteIsStored(page);
       return server.address;
     } finally {
       server.close();
@@ -38,11 +39,73 @@ test.describe('after one visit', () => {
       ['?embed&scenario=figure-8', '[data-picture] svg'],
       ['index.html?scenario=figure-8', '[data-picture] svg'],
       ['docs/cli.html', 'main pre'],
+      ['questions/up-to-date-vote', '.story-panel'],
+      ['questions?q=vote', '#search-results a'],
     ] as const) {
       await page.goto(site + path);
       await expect(page.locator(content).first(), path).toBeVisible();
     }
   });
+
+  test('a reader who saves data has only the stage and the pages that they visited', async ({ page }) => {
+    await page.addInitScript(() =>
+      Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+    );
+    const served: string[] = [];
+    const { address, close } = await serve(SITE, '0', strict, (path) => void served.push(path));
+    await page.goto(`${address}?break`);
+    await stageIsStored(page);
+    await page.goto(`${address}docs/cli.html`, { waitUntil: 'networkidle' });
+    close();
+    expect(served.filter((path) => /\.html$|write-page/.test(path))).toEqual([
+      '/index.html',
+      '/docs/cli.html',
+    ]);
+
+    const failed: string[] = [];
+    page.on('requestfailed', (request) => failed.push(request.url()));
+    await page.goto(`${address}?stage&scenario=leader-crash`, { waitUntil: 'networkidle' });
+    await cluster(page).click();
+    await expect(page.locator('.inspect-card')).toBeVisible();
+    expect(failed).toEqual([]);
+    for (const [path, heading] of [
+      ['?break', /^Take one rule away/],
+      ['docs/cli.html', 'Use the command line'],
+      ['docs/own.html', 'This page is not available offline'],
+    ] as const) {
+      await page.goto(address + path);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(heading);
+    }
+    expectProblems(page);
+  });
+
+  for (const [when, lastFile] of [
+    ['the stage', /^\/index\.html/],
+    ['the rest', /^\/docs\/cli\.html/],
+  ] as const)
+    test(`storing continues when the network returns, after it failed during ${when}`, async ({ page }) => {
+      let isDown = false;
+      const first = await serve(SITE, '0', strict, (path) => {
+        if (!lastFile.test(path)) return;
+        first.close();
+        isDown = true;
+      });
+      await page.goto(first.address);
+      await expect.poll(() => isDown).toBe(true);
+      await page.waitForLoadState('networkidle');
+      const stored = await page.evaluate(async () => {
+        const cache = await caches.open((await caches.keys())[0] ?? '');
+        return (await cache.keys()).map(({ url }) => new URL(url).pathname);
+      });
+
+      const served: string[] = [];
+      const second = await serve(SITE, new URL(first.address).port, strict, (path) => void served.push(path));
+      await page.evaluate(() => dispatchEvent(new Event('online')));
+      await siteIsStored(page);
+      second.close();
+      expect(served.filter((path) => stored.includes(path))).toEqual([]);
+      expectProblems(page);
+    });
 
   test('an answer plays offline', async ({ page }) => {
     await page.goto(`${await visitOnce(page)}questions/up-to-date-vote.html`);

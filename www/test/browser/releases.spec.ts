@@ -8,6 +8,7 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
+import { siteIsStored } from './stored-site.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -65,7 +66,7 @@ const keptReleases = (page: Page) =>
 async function visit(page: Page): Promise<void> {
   await page.goto(server.address);
   await ready(page);
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await siteIsStored(page);
 }
 
 const ready = (page: Page) => expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
@@ -150,14 +151,13 @@ test('an old page that opens offline keeps its files while a new release waits',
   expectProblems(page); // the browser reports that the server is gone
 });
 
-test('a reader who saves data gets no file unasked', async ({ page }) => {
-  await page.addInitScript(() =>
-    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
-  );
-  await page.goto(server.address);
-  await ready(page);
-  await page.waitForLoadState('networkidle');
-  expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+test('a new release is stored completely while it waits', async ({ page }) => {
+  await visit(page);
+  publish(2);
+  await lookForRelease(page);
+  await expect(offer(page)).toBeVisible();
+  await siteIsStored(page);
+  expect(await releases(page)).toEqual([1]);
 });
 
 test('a visitor with the service worker from before Workbox gets the new release @slow', async ({

@@ -7,12 +7,13 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
-import { STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
+import { isAllStored, STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
@@ -263,6 +264,36 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     ownServer.close();
   });
 
+  /** Adds a slow network's latency to each file. */
+  const serveSlowly = (port, isStuck = () => false) =>
+    serve(SITE, port, strict, (path) => {
+      if (path !== '/') return isStuck(path) ? new Promise(() => {}) : sleep(150);
+    });
+
+  test('at 150 ms a request, the stage works offline after a short visit, and the next visit stores the rest', {
+    timeout: 480_000,
+  }, async (t) => {
+    const first = await serveSlowly('0', (path) => /^\/(docs|questions|start|search)\//.test(path));
+    t.after(first.close);
+    const page = await running.browser.newPage();
+    await page.goto(first.address);
+    await until(page, () => navigator.serviceWorker.controller !== null);
+    await page.close();
+    first.close();
+    const app = new Playground(running.browser);
+    await app.visit(first.address + STAGE_WITH_LEADER);
+    await useFiveControls(app, (name) => app.click('button', name));
+
+    const second = await serveSlowly(new URL(first.address).port);
+    t.after(second.close);
+    await app.page.reload();
+    while (!(await app.page.evaluate(isAllStored))) await sleep(2_000, null, { signal: t.signal });
+    second.close();
+    await app.page.goto(`${first.address}questions/up-to-date-vote`);
+    await until(app.page, () => document.querySelector('.story-panel'));
+    await app.page.close();
+  });
+
   test('the page requests nothing from other hosts, and works offline after the first visit', {
     skip: SLOW,
     timeout: 180_000,
@@ -273,6 +304,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
     await page.goto(ownServer.address);
     await until(page, () => navigator.serviceWorker.controller !== null);
+    await until(page, isAllStored);
     assert.deepEqual(
       [...origins].filter((origin) => origin.startsWith('http')),
       [new URL(ownServer.address).origin],
