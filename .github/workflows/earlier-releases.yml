@@ -54,6 +54,6 @@ jobs:
           name: earlier-${{ matrix.build.name }}
           path: target/releases
           include-hidden-files: true # without its .stamp, the release would be built again
-          if-no-files-found: error
+          if-no-files-found: warn # a release that does not build is left out, if it was never published
           overwrite: true
           retention-days: 7

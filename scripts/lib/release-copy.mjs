@@ -31,6 +31,9 @@ export function writeReleaseCopy(built, output, commit) {
   writeFileSync(join(output, LIST), JSON.stringify({ commit, files }));
 }
 
+/** No page can link to such a release, so leaving it out breaks nothing. */
+export class NeverPublished extends Stop {}
+
 /**
  * Downloads what `writeReleaseCopy` wrote. Stops unless it is complete, and of this commit.
  *
@@ -39,6 +42,8 @@ export function writeReleaseCopy(built, output, commit) {
 export async function downloadReleaseCopy(url, output, commit) {
   const read = urlReader(url, LIST);
   const files = listedFiles(await read(LIST), commit);
+  if (files === null && (await read('index.html')) === null)
+    throw new NeverPublished(`${url} does not exist.`);
   if (files === null) throw new Stop(`${url} has no valid ${LIST} for commit ${commit}.`);
   rmSync(output, { recursive: true, force: true });
   const [missing] = await copyFiles(files, read, output);

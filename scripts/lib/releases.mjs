@@ -9,8 +9,8 @@ import { PUBLISHED } from './builds.mjs';
 import { digest, ifChanged } from './if-changed.mjs';
 import { locked } from './lock.mjs';
 import { gitHubAddress, projectAddress } from './project-address.mjs';
-import { downloadReleaseCopy, writeReleaseCopy } from './release-copy.mjs';
-import { run, Stop, say } from './shell.mjs';
+import { downloadReleaseCopy, NeverPublished, writeReleaseCopy } from './release-copy.mjs';
+import { run, Stop, say, warn } from './shell.mjs';
 
 /** The commits that were published with each version, the newest first. */
 const RELEASES = 'scripts/releases.json';
@@ -41,13 +41,19 @@ function earlierBuilds() {
   }));
 }
 
-/** Returns the folder of the build. */
+/** Returns the folder of the build, or `null` if the website has to do without it. */
 async function buildUnlessCached(release) {
   const built = `target/releases/${release.name}`;
-  await ifChanged(`${built}/.stamp`, release.inputs, () =>
-    buildOrDownload(release, built, projectAddress()?.homepage),
-  );
-  return built;
+  try {
+    await ifChanged(`${built}/.stamp`, release.inputs, () =>
+      buildOrDownload(release, built, projectAddress()?.homepage),
+    );
+    return built;
+  } catch (error) {
+    if (!(error instanceof NeverPublished)) throw error;
+    warn(`Release ${release.name} is left out: it does not build, and was never published.`);
+    return null;
+  }
 }
 
 /** A release that no longer builds must not block the website, if that has a copy of it. */
@@ -62,10 +68,14 @@ export async function buildOrDownload(release, output, homepage, build = buildRe
 }
 
 async function addReleases() {
-  const all = earlierBuilds();
-  for (const release of all)
-    writeReleaseCopy(await buildUnlessCached(release), `dist/releases/${release.name}`, release.commit);
-  writeFileSync('dist/releases/versions.txt', all.map(({ name }) => name).join('\n'));
+  const names = [];
+  for (const release of earlierBuilds()) {
+    const built = await buildUnlessCached(release);
+    if (built === null) continue;
+    writeReleaseCopy(built, `dist/releases/${release.name}`, release.commit);
+    names.push(release.name);
+  }
+  writeFileSync('dist/releases/versions.txt', names.join('\n'));
 }
 
 /** The name of each build's folder: the version for its newest build, and with the commit for the others. */

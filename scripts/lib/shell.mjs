@@ -43,6 +43,11 @@ export function say(text) {
   console.log(`\n▸ ${text}`);
 }
 
+/** GitHub Actions also shows the warning in the summary of the run. */
+export function warn(text) {
+  console.warn(`\n${process.env.GITHUB_ACTIONS ? '::warning::' : 'Warning: '}${text}`);
+}
+
 /** The path of a program on PATH, or `undefined`. */
 export function which(program) {
   return process.env.PATH.split(delimiter)

@@ -63,6 +63,11 @@ const PARTS = {
       await allSettled([buildAll(PUBLISHED), compileRustTests(), installGenerators()]);
       return [await chromiumTests('generators', { SITE: PUBLISHED.folder })];
     }),
+  hosting: () =>
+    usingBuild(PUBLISHED, async () => {
+      await buildAll(PUBLISHED);
+      return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
+    }),
   website: () =>
     usingBuild(PUBLISHED, async () => {
       await releases();

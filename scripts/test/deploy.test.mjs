@@ -1,9 +1,11 @@
 // What a deploy keeps of the website that it replaces. www/test/website/deploy.spec.ts opens such a website in a browser.
 
+import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { KEPT_BUILDS, prepareDeploy } from '../lib/deploy.mjs';
 import { projectAddress } from '../lib/project-address.mjs';
@@ -160,6 +162,22 @@ test.each([
   const getRelease = await publishRelease();
   writeFileSync(at(`${COPY}/release-files.json`), JSON.stringify(list));
   await expect(getRelease()).rejects.toThrow(reason);
+});
+
+test('a release that does not build is left out with a warning, unless the website may have it', async () => {
+  mkdirSync(at('clone'));
+  cpSync('scripts', at('clone/scripts'), { recursive: true }); // without the history, no release builds
+  cpSync('package.json', at('clone/package.json'));
+  const { address, close } = await serve(at('host'), '0');
+  onTestFinished(close);
+  const buildEarlier = () =>
+    promisify(execFile)(process.execPath, ['scripts/run.mjs', 'earlier-release', '0.1.0'], {
+      cwd: at('clone'),
+      env: { ...process.env, WEBSITE_URL: `${address}raft/` },
+    });
+  expect((await buildEarlier()).stderr).toContain('Release 0.1.0 is left out');
+  close();
+  await expect(buildEarlier()).rejects.toThrow('could not be downloaded');
 });
 
 test.each([

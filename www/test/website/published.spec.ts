@@ -1,6 +1,6 @@
-// The website below a sub-path, as GitHub Pages serves it. `npm run releases` has added the earlier releases.
+// The website below a sub-path, as GitHub Pages serves it. `npm run releases` adds the earlier releases.
 
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
@@ -47,6 +47,8 @@ test.beforeEach(({ page }) => {
 
 test.afterEach(() => expect(problems, 'errors and missing files').toEqual([]));
 
+const hasRelease = (name: string) => existsSync(`${SITE}/releases/${name}`);
+
 const firstServer = (within: Pick<Page, 'getByRole'>) => within.getByRole('button', { name: /^S1, / });
 
 test('the page, a search in a worker, the front page and the manual open', async ({ page }) => {
@@ -81,6 +83,8 @@ test('the manual’s script URLs, current and pinned, draw its first figure on a
 
   const figure = /```raft\n(.*?)```/s.exec(manual)?.[1];
   for (const url of urls) {
+    const pinned = /releases\/([\d.]+)/.exec(url)?.[1];
+    test.skip(pinned !== undefined && !hasRelease(pinned), 'the pinned release is not built');
     writeFileSync(
       join(folder, 'post.html'),
       `<!doctype html><title>Post</title><link rel="icon" href="data:,"><script type="module" src="${url}"></script>
@@ -121,6 +125,7 @@ for (const { name } of builds(JSON.parse(readFileSync('scripts/releases.json', '
   test(`a link of ${name} ${changed ? 'leads to the release that made it' : 'opens its run'}`, async ({
     page,
   }) => {
+    test.skip(!hasRelease(name), 'this release is not built');
     await page.goto(`${site}releases/${name}/?scenario=${changed ?? 'leader-crash'}`);
     const link = await sharedLink(page);
     await page.goto(site + link);
