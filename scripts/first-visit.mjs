@@ -151,9 +151,15 @@ async function open(address, network) {
           const there = document.querySelector('raft-playground')?.shadowRoot?.querySelector(selector);
           if (there)
             setTimeout(() => resolve(performance.now())); // after this frame
-          else requestAnimationFrame(look);
+          else requestAnimationFrame(lookAfterRendering);
         };
-        look();
+        // The element renders in a later callback of the same frame. A new observer is called after all of those.
+        const lookAfterRendering = () =>
+          new ResizeObserver((_, observer) => {
+            observer.disconnect();
+            look();
+          }).observe(document.documentElement);
+        requestAnimationFrame(lookAfterRendering);
       });
     window.loaded = new Promise((resolve) =>
       window.addEventListener('load', () =>

@@ -11,8 +11,8 @@
 // `--what-if`           compares a move of What if…? with the same edit in the editor instead
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
-// `--against DIR`       with `--stage`: compares with the site of another build
-// `--rounds N`          with `--stage` or `--what-if`: takes the median of N runs (3)
+// `--against DIR`       with `--stage` or `--editor`: compares with the site of another build
+// `--rounds N`          with `--stage`, `--editor` or `--what-if`: takes the median of N runs (3)
 // `--cpu-time`          with `--stage`: counts CPU time instead of elapsed time, for a busy machine
 //
 // The tables show CPU time of the main thread, so other programs hardly change the result. `wall` is the elapsed time.
@@ -91,7 +91,11 @@ const browser = await chromium.launch({
 });
 if (options.rerun || options.editor || options['what-if']) {
   if (options.rerun) await measureReruns(browser, address);
-  if (options.editor) await measureEditor(browser, address);
+  if (options.editor) {
+    const builds = { dist: address };
+    if (options.against) builds.other = (await serve(options.against, '0')).address;
+    await measureEditor(browser, builds, Number(options.rounds));
+  }
   if (options['what-if']) await measureMoves(browser, address, Number(options.rounds));
   await browser.close();
   process.exit();

@@ -4,40 +4,52 @@
 import { inflateRawSync } from 'node:zlib';
 import { editorUrl } from './live-figures.mjs';
 
-const ROUNDS = 40;
+/** In each round. */
+const KEYS = 40;
 /** As in www/pages/editor/live-text.ts. */
 const TYPING_PAUSE_MS = 150;
 
-/** @param {import('@playwright/test').Browser} browser @param {string} address */
-export async function measureEditor(browser, address) {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
-  await page.goto(`${address}?editor=figure-8-overwritten`);
-  await page.locator('.cm-line[data-outcome]', { hasText: 'put x=2 to B' }).click();
-  await page.keyboard.press('End');
-  /** @param {string} key @param {boolean} changesResults */
-  async function timeOf(key, changesResults) {
-    const watch = await page.evaluateHandle(watchAnswer, changesResults);
-    await page.keyboard.press(key);
-    return watch.evaluate(({ ms }) => ms);
-  }
-
-  const moves = [];
-  for (let n = 0; n < ROUNDS; n += 1) moves.push(await timeOf(n % 10 < 5 ? 'ArrowDown' : 'ArrowUp', false));
-  const edits = [];
-  for (let n = 0; n < ROUNDS; n += 1) {
-    // Each text is new, because the engine remembers the latest ones.
+/**
+ * The builds take turns with each key, because a machine's speed can change within seconds.
+ *
+ * @param {import('@playwright/test').Browser} browser @param {Record<string, string>} builds the URL of each @param {number} rounds
+ */
+export async function measureEditor(browser, builds, rounds) {
+  const editors = [];
+  for (const [name, address] of Object.entries(builds)) {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
+    await page.goto(`${address}?editor=figure-8-overwritten`);
+    await page.locator('.cm-line[data-outcome]', { hasText: 'put x=2 to B' }).click();
     await page.keyboard.press('End');
-    await page.keyboard.press('Shift+Home');
-    await page.keyboard.insertText(`put x=${100 + n} to ${n % 2 === 0 ? 'B, ' : ''}S`);
-    edits.push((await timeOf(n % 2 === 0 ? '3' : '2', true)) - TYPING_PAUSE_MS);
+    editors.push({ name, page, moves: [], edits: [] });
   }
+  for (let n = 0; n < KEYS; n += 1)
+    for (const { page, moves } of editors)
+      moves.push(await timeOf(page, n % 10 < 5 ? 'ArrowDown' : 'ArrowUp', false));
+  for (let n = 0; n < KEYS * rounds; n += 1)
+    for (const { page, edits } of editors) {
+      // Each text is new, because the engine remembers the latest ones.
+      await page.keyboard.press('End');
+      await page.keyboard.press('Shift+Home');
+      await page.keyboard.insertText(`put x=${100 + n} to ${n % 2 === 0 ? 'B, ' : ''}S`);
+      edits.push((await timeOf(page, n % 2 === 0 ? '3' : '2', true)) - TYPING_PAUSE_MS);
+    }
   console.log('\nFigure 8 in the editor: ms from a key to the paint, as median and 95th percentile');
-  for (const [name, times] of Object.entries({ 'cursor move': moves, 'edit, after the pause': edits })) {
-    times.sort((a, b) => a - b);
-    const cells = [0.5, 0.95].map((p) => times[Math.floor(p * times.length)].toFixed(1).padStart(8));
-    console.log(name.padEnd(24) + cells.join(''));
+  for (const { name, page, moves, edits } of editors) {
+    for (const [what, times] of Object.entries({ 'cursor move': moves, 'edit, after the pause': edits })) {
+      times.sort((a, b) => a - b);
+      const cells = [0.5, 0.95].map((p) => times[Math.floor(p * times.length)].toFixed(1).padStart(8));
+      console.log(`${what.padEnd(24)}${cells.join('')}  ${name}`);
+    }
+    await page.close();
   }
-  await page.close();
+}
+
+/** @param {import('@playwright/test').Page} page @param {string} key @param {boolean} changesResults */
+async function timeOf(page, key, changesResults) {
+  const watch = await page.evaluateHandle(watchAnswer, changesResults);
+  await page.keyboard.press(key);
+  return watch.evaluate(({ ms }) => ms);
 }
 
 /** Runs in the page. Times the next key until the new picture, and the new results, are painted. @param {boolean} changesResults */
