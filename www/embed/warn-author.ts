@@ -9,6 +9,8 @@ import { warningsOf } from '../state/figure/warnings.ts';
 const MAX_WARNINGS = 20;
 
 export async function warnAuthor(text: string, attributes: SceneText): Promise<void> {
+  // A page can be idle just before the frame that first draws the figure.
+  await new Promise(requestAnimationFrame);
   await whenIdle();
   // The element itself reports a text that cannot run.
   const warnings = await finishInSlices(warningsOf(text, attributes)).catch(() => []);

@@ -30,6 +30,8 @@ export type SequenceSource = Pick<
 
 /** The engine decodes its trace in chunks of this many events. */
 const CHUNK = 512;
+/** A step has a few dozen events, and converting a whole chunk to objects for them would take a twentieth of an edit. */
+const SMALL_CHUNK = 32;
 /** Reading this many events takes about half a second, and no diagram could show more. */
 export const MAX_EVENTS = 100_000;
 
@@ -45,6 +47,7 @@ export class TraceExcerpt {
   readonly #first: number;
   readonly #toUs: number;
   readonly #op: number | undefined;
+  #chunkSize = CHUNK;
   #changes: readonly MemberChange[] = [];
   /** In the order of sending. */
   messages: readonly Transmission[] = [];
@@ -67,6 +70,7 @@ export class TraceExcerpt {
   /** Simulates and reads on, until the excerpt is complete or has this many events. */
   *read(count = MAX_EVENTS): Sliced<this> {
     const { source, events } = this;
+    if (this.#chunks.size === 0 && count < CHUNK / 2) this.#chunkSize = SMALL_CHUNK;
     while (this.isCutShort && events.length < count) {
       const seq = this.#first + events.length;
       if (events.length % CHUNK === 0) {
@@ -102,8 +106,8 @@ export class TraceExcerpt {
   /** Any event of the trace, also outside the excerpt. */
   event(seq: number | null): TraceEvent | null {
     if (seq === null || seq < 0) return null;
-    const first = seq - (seq % CHUNK);
-    const chunk = this.#chunks.get(first) ?? this.source.events(first, CHUNK);
+    const first = seq - (seq % this.#chunkSize);
+    const chunk = this.#chunks.get(first) ?? this.source.events(first, this.#chunkSize);
     this.#chunks.set(first, chunk);
     return chunk[seq - first] ?? null;
   }
@@ -171,9 +175,10 @@ export class TraceExcerpt {
   }
 
   #factsAt(seq: number): MessageFacts | undefined {
-    const first = seq - (seq % CHUNK);
+    const first = seq - (seq % this.#chunkSize);
     const chunk =
-      this.#facts.get(first) ?? new Map(this.source.messages(first, CHUNK).map((one) => [one.seq, one]));
+      this.#facts.get(first) ??
+      new Map(this.source.messages(first, this.#chunkSize).map((one) => [one.seq, one]));
     this.#facts.set(first, chunk);
     return chunk.get(seq);
   }

@@ -5,10 +5,9 @@ import type { LogLayer } from '../diagrams/logs/rows.ts';
 import { termClass } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import { hasSteps } from '../engine/scenario.ts';
-import { finish } from '../engine/sliced.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
-import { frameAt } from '../state/figure/frames.ts';
+import { stageFrame } from '../state/figure/frames.ts';
 import { hasInputs } from '../state/figure/outline.ts';
 import type { PaintRequest } from '../state/figure/painters.ts';
 import { stopsOfSteps } from '../state/figure/stops.ts';
@@ -24,10 +23,14 @@ export function stopFrames(
   if (caseLabels) return null; // their one legend keeps its room, whichever of them is shown
   if (!hasSteps(scenario) || hasInputs(scene) || scene.clip || scenario.protocol !== 'raft') return null;
   const frames: Frame[] = [];
+  // Going back after each stop, as `frameAt` does, would replay the same events again and again.
+  const playheadUs = session.atUs();
   for (const { atUs } of stopsOfSteps(scenario, range, scene.stops)) {
-    frames.push(finish(frameAt(session, atUs, null)));
+    session.seek(atUs);
+    frames.push(stageFrame(session, null));
     if (latestTerm(frames, true) > 0 && latestTerm(frames, false) > 0) break;
   }
+  session.seek(playheadUs);
   return frames;
 }
 

@@ -20,9 +20,9 @@ const CLIP_S = { least: 3, most: 40 };
 /** On a very fast network, full slow motion would look like a frozen picture. */
 const MOST_SLOWDOWN = 50;
 
-/** A paused figure without sentences needs nothing of the automatic story, which takes a third of the time of a rerun. */
-export const isSilentAndPaused = ({ figure, scene }: State): boolean =>
-  figure !== null && scene.narration === 'none' && !scene.playing;
+/** A paused figure that is silent or a storyboard needs nothing of the automatic story, which takes a third of the time of a rerun. */
+export const needsNoStory = ({ figure, scene }: State): boolean =>
+  figure !== null && (scene.narration === 'none' || figure.plan.form.kind === 'stills') && !scene.playing;
 
 /** As much of the automatic story as the scene and Next leave. */
 export function shownStory(automatic: StoryView, state: State, frame: Frame, scenario: Scenario): StoryView {

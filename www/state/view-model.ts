@@ -32,7 +32,7 @@ import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { OverwrittenEntries } from './overwritten.ts';
-import { isSilentAndPaused, NO_STORY, shownStory } from './own-story.ts';
+import { NO_STORY, needsNoStory, shownStory } from './own-story.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
@@ -188,9 +188,7 @@ export class ViewModelBuilder {
     if (tellsStory) {
       const tellsFailover = screenOf(state).hasMainControls;
       const options = { playing, builtIn, runsOn: runsOn(state), omitsClients, tellsFailover };
-      story = isSilentAndPaused(state)
-        ? NO_STORY
-        : this.#story.build(this.session, frame, parts.text, options);
+      story = needsNoStory(state) ? NO_STORY : this.#story.build(this.session, frame, parts.text, options);
     }
     story &&= shownStory(story, state, frame, parts.scenario);
     this.#still = playsOnStage

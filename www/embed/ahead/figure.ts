@@ -30,7 +30,22 @@ const PLACE = `:host(.as-figure:not([theme=light],[theme=dark])){color-scheme:in
 .root{border-radius:var(--radius);background:var(--card);background:light-dark(rgb(from currentcolor 255 255 255/calc(g - 128)),rgb(from currentcolor 30 32 36/calc(128 - g)))}
 @container (width<${NARROW}px){.figure:first-child{display:none}}@container (width>=${NARROW}px){.figure+.figure{display:none}}`;
 
-export const figureStyles = [...PICTURE_STYLES, timeSlider, figure, lettering, story, PLACE].join('');
+/**
+ * Styling and laying out the pictures that are out of sight would delay the one in sight. Their size does not depend on their content, but
+ * their marks reach a little beyond it.
+ */
+const SKIP_UNSEEN = `@media screen{@supports (overflow-clip-margin:24px){
+.figure-pictures div>svg{content-visibility:auto;overflow-clip-margin:24px}}}`;
+
+export const figureStyles = [
+  ...PICTURE_STYLES,
+  timeSlider,
+  figure,
+  lettering,
+  story,
+  PLACE,
+  SKIP_UNSEEN,
+].join('');
 
 /** Throws an error for the author if the scenario or a field is invalid. */
 export async function prerenderedFigure(

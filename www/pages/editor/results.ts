@@ -9,7 +9,7 @@ import { hasSteps } from '../../engine/scenario.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { hasInputs } from '../../state/figure/outline.ts';
-import { warningsOf } from '../../state/figure/warnings.ts';
+import { warningsOfParsed } from '../../state/figure/warnings.ts';
 import { skippedStepsResult } from './all-stops.ts';
 import { falseCaptionResults } from './false-captions.ts';
 import { noteResults } from './note-results.ts';
@@ -24,7 +24,8 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
   for (const one of readings)
     for (const [line, result] of yield* runResults(one)) if (!results.has(line)) results.set(line, result);
   for (const [line, result] of readings.flatMap(falseCaptionResults)) results.set(line, result);
-  addWarnings(results, yield* warningsOf(reading.text));
+  const scenarios = readings.map(({ scenario }) => scenario);
+  addWarnings(results, yield* warningsOfParsed(reading.text, scenarios));
   for (const { line, step } of readings.flatMap(({ lines }) => lines)) {
     const result = results.get(line);
     if (result && step && isPlayed(step)) results.set(line, { ...result, unfolds: true });

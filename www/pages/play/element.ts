@@ -404,7 +404,7 @@ export class RaftPlayground extends HTMLElement {
     if (!picture) return;
     const replay = earlyPresses(picture);
     picture.remove();
-    this.renderNow();
+    this.#measureAndRender();
     if (replay(this.#root)) this.#readerActed();
   }
 
@@ -494,6 +494,10 @@ export class RaftPlayground extends HTMLElement {
   /** Renders at once and at the present size. Printing does not wait for the next frame. */
   protected renderNow(): void {
     this.#render(); // creates the areas of the diagrams
+    this.#measureAndRender();
+  }
+
+  #measureAndRender(): void {
     const areas = this.#root.querySelectorAll('[data-picture]');
     const measured = (target: Element) => ({ target, contentRect: target.getBoundingClientRect() });
     this.#resized(Array.from(areas, measured));

@@ -14,7 +14,15 @@ const STEP_MS = 5;
 
 /** In the order of their lines. Throws a `ParseErrorFrame` if the text is no scenario. */
 export function* warningsOf(text: string, attributes?: SceneText): Sliced<LineWarning[]> {
-  const scenarios = scenariosOf(text);
+  return yield* warningsOfParsed(text, scenariosOf(text), attributes);
+}
+
+/** For a caller that already has the scenario of each case. */
+export function* warningsOfParsed(
+  text: string,
+  scenarios: readonly Scenario[],
+  attributes?: SceneText,
+): Sliced<LineWarning[]> {
   const lines = text.split('\n');
   const ofCases = scenarios.map((scenario) => fieldWarnings(text, scenario, attributes));
   // A field has an effect if it has one in any case.
