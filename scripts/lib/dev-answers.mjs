@@ -64,7 +64,10 @@ export function devAnswers() {
  */
 async function answerPage(slug, drawer) {
   const path = `questions/${slug}.html`;
-  let page = htmlPage({ title: slug, description: '', path, picture: '', body: '<main></main>' }, undefined);
+  let page = htmlPage(
+    { title: slug, description: '', path, picture: '', pictureAlt: '', body: '<main></main>' },
+    undefined,
+  );
   /** @type {string[]} */
   let mistakes = [];
   try {

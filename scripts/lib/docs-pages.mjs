@@ -8,17 +8,17 @@ import { CONTENTS } from './docs-contents.mjs';
 import { withOutline } from './docs-outline.mjs';
 import { EDITIONS } from './front-page.mjs';
 import { highlighted } from './highlight.mjs';
-import { escaped, htmlPage, summary, upFrom } from './html.mjs';
+import { escaped, GENERAL_PREVIEW, htmlPage, summary, upFrom } from './html.mjs';
 import { editorUrl, figuresHead, liveFigure } from './live-figures.mjs';
 import { writeLlmsIndex } from './llms-index.mjs';
 import { MOVED, withFormerAnchors } from './moved-urls.mjs';
 import { NOTICES_FILE } from './notices.mjs';
+import { withReferenceTables } from './reference-tables.mjs';
 import { addThumbnails } from './thumbnails.mjs';
 
 const DECISIONS = 'docs/decisions';
 /** The first page. It is for readers of the website, who have nothing to install. */
 const FIRST = 'docs/README.md';
-const PREVIEW = 'start/pictures/playground.png';
 const SCRIPT = 'docs/manual.js';
 
 const STEPS = 'docs/STEPS.md';
@@ -63,7 +63,8 @@ export async function writeDocs(site, address, prerenderer) {
     readFileSync(source, 'utf8')
       .replaceAll(PLACEHOLDER, () => url)
       .replaceAll(REPOSITORY, repository);
-  const texts = new Map(sources.map((source) => [source, read(source)]));
+  const texts = new Map();
+  for (const source of sources) texts.set(source, await withReferenceTables(source, read(source)));
   pages.set(DECISIONS, 'docs/decisions/index.html');
   texts.set(DECISIONS, listOfDecisions(texts));
   const written = [];
@@ -84,7 +85,7 @@ ${navigation(pages, path)}
     writeFileSync(
       `${site}/${path}`,
       htmlPage(
-        { title, description, path, picture: PREVIEW, head, body, current: 'docs' },
+        { title, description, path, ...GENERAL_PREVIEW, head, body, current: 'docs' },
         address?.homepage,
       ),
     );
@@ -113,7 +114,7 @@ location.replace(link.href);
       description: 'This page is now part of another page of the docs.',
       path,
       canonical: `${dirname(path)}/${target}`,
-      picture: PREVIEW,
+      ...GENERAL_PREVIEW,
       head: `<script type="module" src="${relative(path, script)}"></script>
     <noscript><meta http-equiv="refresh" content="0; url=${target}" /></noscript>`,
       body: `<main class="text"><h1>This page has moved</h1><p><a href="${target}">Go to its new place</a></p></main>`,

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Marked } from 'marked';
 import { articleText } from './article-text.mjs';
-import { escaped, htmlPage, upFrom } from './html.mjs';
+import { escaped, GENERAL_PREVIEW, htmlPage, upFrom } from './html.mjs';
 import { FIGURE_STYLES, figuresHead, liveFigure } from './live-figures.mjs';
 import { withFormerAnchors } from './moved-urls.mjs';
 
@@ -54,7 +54,7 @@ export async function writeFrontPage(site, address, prerenderer) {
     ];
     const page = {
       ...edition,
-      picture: 'start/pictures/playground.png',
+      ...GENERAL_PREVIEW,
       current: 'article',
       head: head.join('\n    '),
       body: `<main class="text explainer">\n${article}</main>`,

@@ -8,25 +8,33 @@ export const escaped = (text) =>
 
 const ICON = `<link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E%3Cg fill='%231f5fbf'%3E%3Ccircle cx='16' cy='6' r='5'/%3E%3Ccircle cx='6' cy='23' r='4'/%3E%3Ccircle cx='26' cy='23' r='4'/%3E%3C/g%3E%3C/svg%3E" />`;
 
+/** For pages without a picture of their own. */
+export const GENERAL_PREVIEW = {
+  picture: 'start/pictures/playground.png',
+  pictureAlt: 'A partitioned Raft cluster with two leaders, and the log of each server.',
+};
+
 /**
  * Adds what chats show next to a link (https://ogp.me): the title and description of the page, and a picture. The addresses must be absolute,
  * so nothing is added if the address of the website is not known.
  *
  * @param {string} html the page
- * @param {{ path: string, picture: string }} place of the page and its picture, relative to the website
+ * @param {{ path: string, picture: string, pictureAlt: string }} place of the page and its picture, relative to the website
  * @param {string | undefined} address of the website, with a slash at its end
  */
-export function withPreview(html, { path, picture }, address) {
+export function withPreview(html, { path, picture, pictureAlt }, address) {
   if (address === undefined) return html;
   // Both are HTML already.
   const title = /<title>(?<text>[^<]+)/.exec(html)?.groups?.text;
   const description = /name="description" content="(?<text>[^"]+)"/.exec(html)?.groups?.text;
   const tags = {
+    'og:type': 'website',
     'og:title': title,
     'og:description': description,
     // LinkedIn and Facebook replace a shared link with this one. A link to the playground would lose its run.
     ...(path !== '' && { 'og:url': new URL(path, address).href }),
     'og:image': new URL(picture, address).href,
+    'og:image:alt': escaped(pictureAlt),
     'twitter:card': 'summary_large_image',
   };
   const lines = Object.entries(tags).map(
@@ -55,11 +63,11 @@ const canonicalLink = (path, address) =>
 /**
  * A page below `start/` or `docs/`.
  *
- * @param {{ title: string, description: string, path: string, picture: string, body: string, current?: string, head?: string, lang?: string, canonical?: string }} page `current` is its name in the bar. A page that only forwards has its target's path as `canonical`.
+ * @param {{ title: string, description: string, path: string, picture: string, pictureAlt: string, body: string, current?: string, head?: string, lang?: string, canonical?: string }} page `current` is its name in the bar. A page that only forwards has its target's path as `canonical`.
  * @param {string | undefined} address of the website
  */
 export function htmlPage(
-  { title, description, path, picture, body, current, head = '', lang = 'en', canonical = path },
+  { title, description, path, picture, pictureAlt, body, current, head = '', lang = 'en', canonical = path },
   address,
 ) {
   const up = upFrom(path);
@@ -85,7 +93,7 @@ ${body}
   </body>
 </html>
 `;
-  return withPreview(page, { path, picture }, address);
+  return withPreview(page, { path, picture, pictureAlt }, address);
 }
 
 /**
@@ -107,6 +115,11 @@ export const notFoundPage = (address = '/') => `<!doctype html>
     <main>
       <h1>Page not found</h1>
       <p>Check the address, or go to <a href="${escaped(address)}">the home page</a>.</p>
+      <form role="search" action="${escaped(address)}questions/">
+        <p><label for="q">Search the questions and the manual</label></p>
+        <input id="q" type="search" name="q" maxlength="200" required />
+        <button>Search</button>
+      </form>
     </main>
   </body>
 </html>

@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { marked } from 'marked';
 import { lessons, scenarioGroups } from './catalog.mjs';
-import { escaped, htmlPage, summary, upFrom } from './html.mjs';
+import { escaped, GENERAL_PREVIEW, htmlPage, summary, upFrom } from './html.mjs';
 import { HEIGHT, openEngine, pngOf, runToDraw, svgOf, WIDTH } from './run-picture.mjs';
 
 /** The pages of the playground that are neither a lesson nor a scenario. docs/gallery/links has their pictures. */
@@ -31,6 +31,8 @@ const PARTS = [
     text: 'Drop in the output of your Raft servers. The playground opens at the line that breaks a rule, and shows what should have happened.',
   },
 ];
+
+const RUN_ALT = 'A timeline of the run, with a line for each server and the messages between them.';
 
 /**
  * Writes the pages and their pictures.
@@ -79,7 +81,8 @@ function partPage({ name, title, text }) {
     { image },
     [[`?${name}`, `Open ${title}`]],
   );
-  return { title, description: text, path: `start/${name}.html`, picture, body };
+  const pictureAlt = `A screenshot of the page “${title}”.`;
+  return { title, description: text, path: `start/${name}.html`, picture, pictureAlt, body };
 }
 
 /** A rule's answer has replaced the page of its broken scenario. A static host cannot redirect. */
@@ -92,7 +95,7 @@ function forwardingPage(name, title) {
     description: 'Why Raft needs this rule, and what goes wrong without it.',
     path,
     canonical,
-    picture: 'start/pictures/break.png',
+    ...GENERAL_PREVIEW,
     head: `<meta http-equiv="refresh" content="0; url=${target}" />`,
     body: `<main class="text"><h1>This page has moved</h1><p><a href="${target}">Go to its new place</a></p></main>`,
   };
@@ -114,6 +117,7 @@ function scenarioPage(name, title, scenario) {
     description: summary(text),
     path,
     picture: `start/pictures/${name}.png`,
+    pictureAlt: RUN_ALT,
     body: body.replace('</main>', () => `${source}\n</main>`),
   };
 }
@@ -155,6 +159,7 @@ function lessonPage({ name, title, length }, next) {
     ),
     path,
     picture: `start/pictures/lessons/${name}.png`,
+    pictureAlt: RUN_ALT,
     body: body.replace(
       '</main>',
       () => `<h2>First steps</h2>\n<ol>${titles.join('\n')}</ol>${following}\n</main>`,

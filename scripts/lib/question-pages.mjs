@@ -6,10 +6,11 @@ import { linksOfAnswers } from './answer-links.mjs';
 import { answerHtml } from './answer-page.mjs';
 import { readAnswers } from './answers.mjs';
 import { bundleScript, importBundled } from './bundle-script.mjs';
-import { escaped, htmlPage, summary } from './html.mjs';
+import { GENERAL_PREVIEW, htmlPage, summary } from './html.mjs';
+import { canDrawText, previewOf } from './link-preview.mjs';
 import { projectAddress } from './project-address.mjs';
 import { ABOUT, indexHtml } from './question-index.mjs';
-import { Stop } from './shell.mjs';
+import { Stop, warn } from './shell.mjs';
 
 /** @import { DrawnStill, DrawnStory } from '../../www/embed/ahead/answer.ts' */
 /** @import { LinkGroup } from './answer-links.mjs' */
@@ -23,8 +24,6 @@ import { Stop } from './shell.mjs';
  * @property {boolean} [hasPreviews] whether to draw the pictures that chats show beside a link
  * @property {{ homepage: string, repository: string | null } | null} [address]
  */
-
-const GENERAL_PREVIEW = 'start/pictures/playground.png';
 
 /** @type {(drawer: Drawer) => Record<'answer' | 'index' | 'pictures', string>} */
 const styleSheets = (drawer) => ({
@@ -51,6 +50,12 @@ export const loadDrawer = () => importBundled('www/embed/ahead/answer.ts', 'answ
 
 /** @type {(site: string, drawer: Drawer, options: Options) => Promise<void>} */
 export async function writeQuestions(site, drawer, { address = projectAddress(), ...options }) {
+  if (options.hasPreviews && !(await canDrawText())) {
+    warn(
+      'This machine has no fonts, so all answers get the same link preview. On Debian, install fonts-dejavu-core.',
+    );
+    options.hasPreviews = false;
+  }
   const answers = readAnswers();
   const links = linksOfAnswers(answers, drawer.RULES, address?.repository ?? null);
   /** @type {Map<string, DrawnStill>} */
@@ -66,7 +71,7 @@ export async function writeQuestions(site, drawer, { address = projectAddress(),
     title: 'Questions about Raft',
     description: ABOUT,
     path: 'questions/',
-    picture: GENERAL_PREVIEW,
+    ...GENERAL_PREVIEW,
     current: 'questions',
     head: styles('index', drawer),
     body: indexHtml(answers, drawer.RULES, decisive),
@@ -91,16 +96,17 @@ export async function writeAnswer(site, answer, links, drawer, { only, hasPrevie
     writeFileSync(`${folder}/pictures/${slug}.svg`, story.files.wide);
     writeFileSync(`${folder}/pictures/narrow/${slug}.svg`, story.files.narrow);
   }
-  let picture = GENERAL_PREVIEW;
+  let preview = GENERAL_PREVIEW;
   if (still && hasPreviews) {
-    picture = `questions/previews/${slug}.png`;
+    const picture = `questions/previews/${slug}.png`;
     writeFileSync(`${site}/${picture}`, await previewOf(title, still, drawer));
+    preview = { picture, pictureAlt: `${title} ${still.caption}` };
   }
   const page = {
     title,
     description: summary(lead.replace(/\[([^\]]+)\]\([^)]*\)/g, '$1').replace(/[*`]/g, ''), 300),
     path: `questions/${slug}.html`,
-    picture,
+    ...preview,
     current: 'questions',
     head: `${styles('answer', drawer)}\n    <script type="module" src="answer.js"></script>`,
     body: answerHtml(answer, story, links, drawer),
@@ -140,31 +146,4 @@ function decisiveStill({ slug, preview, fieldLines }, { stills }) {
       `questions/${slug}.md:${fieldLines.preview}: "preview" must be a number from 1 to ${stills.length}.`,
     );
   return still;
-}
-
-/**
- * The question above one still, in the size that chats expect.
- *
- * @type {(title: string, still: DrawnStill, drawer: Drawer) => Promise<Buffer>}
- */
-async function previewOf(title, still, { balanced }) {
-  const [width, height, margin] = [1200, 630, 48];
-  let y = 20;
-  let texts = '';
-  for (const { text, size, weight } of [
-    { text: title, size: 42, weight: 700 },
-    { text: still.caption, size: 24, weight: 400 },
-  ]) {
-    const measuredSize = weight === 700 ? size * 1.15 : size; // bold letters are wider
-    for (const line of balanced(text, width - 2 * margin, measuredSize)) {
-      y += size * 1.25;
-      texts += `<text x="${margin}" y="${y}" font-size="${size}" font-weight="${weight}">${escaped(line)}</text>`;
-    }
-    y += 16;
-  }
-  const box = `x="${margin}" y="${y}" width="${width - 2 * margin}" height="${height - y - 20}"`;
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">
-    <g font-family="sans-serif" fill="#1f1e1b">${texts}</g>${still.file().replace(/width="\d+" height="\d+"/, box)}</svg>`;
-  const { default: sharp } = await import('sharp');
-  return sharp(Buffer.from(svg)).flatten({ background: 'white' }).png().toBuffer();
 }

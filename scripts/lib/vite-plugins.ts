@@ -8,7 +8,7 @@ import { parseAnswerFile } from '../../www/scenario/answer-file.mjs';
 import { bar } from './bar.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { elementsManifest } from './elements-manifest.ts';
-import { withPreview } from './html.mjs';
+import { GENERAL_PREVIEW, withPreview } from './html.mjs';
 import { lateModules } from './late-modules.mjs';
 import { bundleNotices, noticesText } from './notices.mjs';
 import { projectAddress } from './project-address.mjs';
@@ -75,7 +75,7 @@ export const linkPreview: Plugin = {
   name: 'link-preview',
   apply: 'build',
   transformIndexHtml: (html) =>
-    withPreview(html, { path: '', picture: 'start/pictures/playground.png' }, projectAddress()?.homepage),
+    withPreview(html, { path: '', ...GENERAL_PREVIEW }, projectAddress()?.homepage),
 };
 
 /** Adds the page for iframes. It has no first picture, which a reader without scripts would take for the author's figure. */

@@ -140,40 +140,6 @@ function json() {
   return page;
 }
 
-/** Systems that are built on another one. Their tables leave out the rows that are the same there. */
-const BUILT_ON = new Map([
-  ['k3s', 'etcd'],
-  ['consul', 'hashicorp-raft'],
-  ['vault', 'hashicorp-raft'],
-  ['databend', 'openraft'],
-]);
-
-/** @type {(name: string) => { setting: string, row: string[] }[]} */
-function settingsOf(name) {
-  const lines = readFileSync(`scenarios/systems/${name}.raft`, 'utf8').matchAll(
-    /^(set (\S+) .+?)(?: +# (.+))?$/gm,
-  );
-  return Array.from(lines, ([, line, setting, source = '']) => ({ setting, row: [code(line), source] }));
-}
-
-/** @param {string} name */
-function settingsTable(name) {
-  const base = BUILT_ON.get(name);
-  const own = settingsOf(name);
-  let rows = own.map(({ row }) => row);
-  if (base) {
-    for (const { setting, row } of settingsOf(base)) {
-      expect(
-        own.map((one) => one.setting),
-        name,
-      ).toContain(setting);
-      rows = rows.filter((other) => other.join() !== row.join());
-    }
-    rows.push(['all others', `as in [${base}](#${base.replace('-', '')})`]);
-  }
-  return table(['setting', 'source'], rows);
-}
-
 function presets() {
   const parts = [
     'A preset gives the simulated Raft the default [settings](settings.md) of a real system. No value is fitted unless it says so. Choose one under *Timeouts* in the playground, or copy the `set` lines of its file into a scenario.',
@@ -183,7 +149,7 @@ function presets() {
     const file = `scenarios/systems/${name}.raft`;
     const text = readFileSync(file, 'utf8').replace(' No fitted values.', '');
     const notes = text.split(/^#$/m).map((part) => part.match(/(?<=^# ).+/gm)?.join(' ') ?? '');
-    parts.push(`## ${title}`, ...notes, settingsTable(name), `File: [${file}](../../${file})`);
+    parts.push(`## ${title}`, ...notes, `Settings and sources: [${file}](../../${file})`);
   }
   return parts;
 }

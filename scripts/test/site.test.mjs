@@ -9,10 +9,11 @@ import { openLink } from '../../www/scenario/links.ts';
 import { FIGURES } from '../../www/scenario/logs/prepared.ts';
 import { KINDS, SiteSearch } from '../../www/search/site-search.ts';
 import { ENGINE, startEngine } from '../../www/test/engine.ts';
+import { RESULT_LABELS } from '../../www/translations/results.ts';
 import { readAnswers } from '../lib/answers.mjs';
 import { CONTENTS } from '../lib/docs-contents.mjs';
 import { highlighted } from '../lib/highlight.mjs';
-import { escaped, summary, withPreview } from '../lib/html.mjs';
+import { escaped, GENERAL_PREVIEW, summary, withPreview } from '../lib/html.mjs';
 import { onlyForwards, withFormerAnchors } from '../lib/moved-urls.mjs';
 import { loadDrawer, writeQuestions } from '../lib/question-pages.mjs';
 import { writeSite } from '../lib/site.mjs';
@@ -382,9 +383,31 @@ test('the page for missing files works under any path', () => {
   expect([linksOf(sites.published), linksOf(sites.elsewhere)]).toEqual([[ADDRESS.homepage], ['/']]);
 });
 
+test('the page for a missing file has a search', () => {
+  const page = readFileSync(join(sites.published, '404.html'), 'utf8');
+  expect(page).toContain(`<form role="search" action="${ADDRESS.homepage}questions/">`);
+  expect(page).toContain('name="q"');
+});
+
+test('each preview has a type, and describes its picture', () => {
+  for (const { path, html } of pagesOf(sites.published)) {
+    expect(html, path).toContain('"og:type" content="website"');
+    expect(html, path).toMatch(/"og:image:alt" content="[^"]{10}/);
+  }
+});
+
+test('the reference has every label of a result, and every setting of a preset', () => {
+  const page = (name) => readFileSync(join(sites.published, `docs/reference/${name}.html`), 'utf8');
+  const [results, presets] = [page('results'), page('presets')];
+  for (const key of Object.values(RESULT_LABELS).flatMap(Object.keys))
+    expect(results).toContain(escaped(key.trim()));
+  const files = readdirSync('scenarios/systems').map((name) => readFileSync(`scenarios/systems/${name}`));
+  expect(presets.match(/<td><code>set /g)).toHaveLength(files.join('').match(/^set /gm).length);
+});
+
 test('the preview of the playground names no URL, so that a shared link keeps its run', () => {
   const preview = (path) =>
-    withPreview(readFileSync('index.html', 'utf8'), { path, picture: 'a.png' }, ADDRESS.homepage);
+    withPreview(readFileSync('index.html', 'utf8'), { path, ...GENERAL_PREVIEW }, ADDRESS.homepage);
   expect(preview('')).toContain('og:image');
   expect(preview('')).not.toContain('og:url');
   expect(preview('docs/')).toContain(`"og:url" content="${ADDRESS.homepage}docs/"`);
