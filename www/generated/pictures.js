@@ -23523,17 +23523,31 @@ ${[...lines, ...below].join("\n")}
 		const dispatch = ui.dispatch ?? (() => {});
 		if (!changes) return stageLogs(frame, ui, look, dispatch);
 		const deleted = [];
+		const told = [...ui.spotlight?.removed ?? []];
 		for (const entry of changes.deleted) {
 			const isSame = (one) => one?.index === entry.index && one.term === entry.term;
-			if (!ui.spotlight?.removed?.some((one) => one.server === entry.server && isSame(one))) deleted.push(lost.some(({ position }) => isSame(position)) ? {
+			const isHarmless = Boolean(entry.isHarmless) && !lost.some(({ position }) => isSame(position));
+			const at = told.findIndex((one) => one.server === entry.server && isSame(one));
+			if (told[at]) told[at] = {
+				...told[at],
+				isHarmless
+			};
+			else deleted.push({
 				...entry,
-				isHarmless: false
-			} : entry);
+				isHarmless
+			});
 		}
+		const judged = ui.spotlight?.removed ? {
+			...ui,
+			spotlight: {
+				...ui.spotlight,
+				removed: told
+			}
+		} : ui;
 		const placed = deleted.length > 0 ? placeDeletions(deleted, layOutLogs(frame, ui, look), ui) : void 0;
 		const marked = changes.marked.filter(({ index }) => index || !look.hasCluster);
 		const backdrop = (grid, rows) => [logMarks(marked, grid, rows), rows.map(({ server, y }) => placed?.drawBeside(server.id, grid, y))];
-		return stageLogs(frame, withLosses(ui, placed?.inColumns ?? []), {
+		return stageLogs(frame, withLosses(judged, placed?.inColumns ?? []), {
 			...look,
 			backdrop
 		}, dispatch);

@@ -189,12 +189,17 @@ function markedLogs(
   const dispatch = ui.dispatch ?? (() => {});
   if (!changes) return stageLogs(frame, ui, look, dispatch);
   const deleted: RemovedEntry[] = [];
+  const told = [...(ui.spotlight?.removed ?? [])];
   for (const entry of changes.deleted) {
     const isSame = (one: LogPosition | RemovedEntry | null) =>
       one?.index === entry.index && one.term === entry.term;
-    if (!ui.spotlight?.removed?.some((one) => one.server === entry.server && isSame(one)))
-      deleted.push(lost.some(({ position }) => isSame(position)) ? { ...entry, isHarmless: false } : entry);
+    const isHarmless = Boolean(entry.isHarmless) && !lost.some(({ position }) => isSame(position));
+    const at = told.findIndex((one) => one.server === entry.server && isSame(one));
+    // A sentence already has a place for the entries that it is about, but does not know whether they were acknowledged.
+    if (told[at]) told[at] = { ...told[at], isHarmless };
+    else deleted.push({ ...entry, isHarmless });
   }
+  const judged = ui.spotlight?.removed ? { ...ui, spotlight: { ...ui.spotlight, removed: told } } : ui;
   const placed = deleted.length > 0 ? placeDeletions(deleted, layOutLogs(frame, ui, look), ui) : undefined;
   // The cluster marks the servers themselves.
   const marked = changes.marked.filter(({ index }) => index || !look.hasCluster);
@@ -202,7 +207,7 @@ function markedLogs(
     logMarks(marked, grid, rows),
     rows.map(({ server, y }) => placed?.drawBeside(server.id, grid, y)),
   ];
-  return stageLogs(frame, withLosses(ui, placed?.inColumns ?? []), { ...look, backdrop }, dispatch);
+  return stageLogs(frame, withLosses(judged, placed?.inColumns ?? []), { ...look, backdrop }, dispatch);
 }
 
 /** A partition and a line of replaced entries take their room from the legend. Without one, they would change the form of the cells. */

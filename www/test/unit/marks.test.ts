@@ -9,6 +9,7 @@ import { allPainters, plannedFigure, toldMoment } from '../../export/headless/fi
 import { panelInWords } from '../../figure/description.ts';
 import { drawFigure } from '../../figure/draw.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { element, opened } from '../drawn-figure.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aUi } from '../frames.ts';
 import { figure } from '../painted-figure.ts';
@@ -168,6 +169,15 @@ test('only an acknowledged write is struck out in red, even if other logs keep i
   const { text } = lastOf('servers 3; leader S1; put x=1; put y=2 to nobody; wipe S1');
   expect(text('.harmless .content')).toBe('no-op y=2');
   expect(text('.removed:not(.harmless) .content')).toBe('x=1');
+});
+
+test('in the player, an unacknowledged write is not red either, although the caption is about it', async () => {
+  const steps =
+    'leader S1; isolate S1; put x=1 via S1; elect S2; C2 put x=2 via S2; say "Two leaders."; heal; replicate';
+  const text = `raft 1; servers 3; set no-op off; ${steps}; say "S1 steps down, and x=2 replaces its entry."`;
+  const page = await opened(element(`<raft-playground figure>${text}</raft-playground>`));
+  await page.seek((page.plan().stops.at(-1)?.atUs ?? 0) / 1000);
+  expect(all(page.root, '.removed').map((one) => one.matches('.harmless'))).toEqual([true]);
 });
 
 test('a live figure has marks at its stops, and none while a step runs', () => {
