@@ -103,15 +103,12 @@ async function deleteUnusedFiles(): Promise<void> {
 async function respond(event: FetchEvent): Promise<Response> {
   const { request } = event;
   const file = fileAt(request.url);
-  // The relative URLs in a directory's page need the slash.
-  if (precache.getCacheKeyForURL(`${file}/index.html`))
-    return Response.redirect(`${file}/${new URL(request.url).search}`);
   const isAsset = file.startsWith(ASSETS);
   const lookup = isAsset ? caches.match(file, { cacheName }) : precache.matchPrecache(file);
   const stored = await lookup.catch(() => undefined); // damaged storage must not block the network
   if (stored === undefined) {
     const response = await fetch(request).catch(() => null);
-    if (response === null) return request.mode === 'navigate' ? offlinePage() : Response.error();
+    if (response === null) return request.mode === 'navigate' ? offlinePage(request.url) : Response.error();
     event.waitUntil(keep(file, response));
     return response;
   }
@@ -133,7 +130,11 @@ async function download(request: Request): Promise<Response | null> {
   }
 }
 
-function offlinePage(): Response {
+function offlinePage(url: string): Response {
+  // As a host does, because the relative URLs in a directory's page need the final slash.
+  const directory = `${fileAt(url)}/`;
+  if (precache.getCacheKeyForURL(fileAt(directory)))
+    return Response.redirect(directory + new URL(url).search);
   const page = `<!doctype html><html lang="en"><title>Offline · Raft Playground</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
 <main><h1>This page is not available offline</h1>
