@@ -49,11 +49,13 @@ jobs:
         env:
           NAME: ${{ matrix.build.name }}
           WEBSITE_URL: ${{ inputs.url }}
+      # A release that does not build is left out, if it was never published.
       - uses: actions/upload-artifact@v7
+        if: hashFiles('target/releases/*/index.html') != ''
         with:
           name: earlier-${{ matrix.build.name }}
           path: target/releases
           include-hidden-files: true # without its .stamp, the release would be built again
-          if-no-files-found: warn # a release that does not build is left out, if it was never published
+          if-no-files-found: error
           overwrite: true
           retention-days: 7
