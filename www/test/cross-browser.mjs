@@ -23,10 +23,17 @@ export function findByName(selector, source, counts = false) {
   return counts ? found.length : (found[0] ?? null);
 }
 
-/** Runs in the playground's page. Whether every file that the published service worker lists is stored. */
-export async function isAllStored() {
-  const worker = await (await fetch('sw.js', { cache: 'no-store' })).text();
-  const files = worker.match(/(?<=url:["`])[^"`]+/g);
+/**
+ * The files that the published service worker lists. The page must not ask for them: a request during a handover restarts the old worker,
+ * and Chromium then delays the new one.
+ */
+export async function offlineFiles(address) {
+  const worker = await (await fetch(new URL('sw.js', address))).text();
+  return worker.match(/(?<=url:["`])[^"`]+/g);
+}
+
+/** Runs in the playground's page. */
+export async function isAllStored(files) {
   const name = (await caches.keys()).find((one) => one.startsWith('workbox-precache'));
   if (!name) return false;
   const stored = new Set((await (await caches.open(name)).keys()).map(({ url }) => url.split('?')[0]));

@@ -13,7 +13,7 @@ import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
-import { isAllStored, STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
+import { isAllStored, offlineFiles, STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
@@ -287,7 +287,8 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     const second = await serveSlowly(new URL(first.address).port);
     t.after(second.close);
     await app.page.reload();
-    while (!(await app.page.evaluate(isAllStored))) await sleep(2_000, null, { signal: t.signal });
+    const files = await offlineFiles(second.address);
+    while (!(await app.page.evaluate(isAllStored, files))) await sleep(2_000, null, { signal: t.signal });
     second.close();
     await app.page.goto(`${first.address}questions/up-to-date-vote`);
     await until(app.page, () => document.querySelector('.story-panel'));
@@ -304,7 +305,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
     await page.goto(ownServer.address);
     await until(page, () => navigator.serviceWorker.controller !== null);
-    await until(page, isAllStored);
+    await until(page, isAllStored, await offlineFiles(ownServer.address));
     assert.deepEqual(
       [...origins].filter((origin) => origin.startsWith('http')),
       [new URL(ownServer.address).origin],
