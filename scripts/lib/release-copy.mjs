@@ -31,7 +31,7 @@ export function writeReleaseCopy(built, output, commit) {
   writeFileSync(join(output, LIST), JSON.stringify({ commit, files }));
 }
 
-/** No page can link to such a release, so leaving it out breaks nothing. */
+/** Leaving out such a release breaks no URL that has ever worked. */
 export class NeverPublished extends Stop {}
 
 /**

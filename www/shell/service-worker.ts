@@ -131,7 +131,7 @@ async function download(request: Request): Promise<Response | null> {
 }
 
 function offlinePage(url: string): Response {
-  // As a host does, because the relative URLs in a directory's page need the final slash.
+  // Redirects `questions` to `questions/`, because its relative URLs need the trailing slash.
   const directory = `${fileAt(url)}/`;
   if (precache.getCacheKeyForURL(fileAt(directory)))
     return Response.redirect(directory + new URL(url).search);
