@@ -2,6 +2,14 @@
 
 import { addressedPage, type PageName } from './address.ts';
 
+/** Browsers reload the URL that they knew when the reload began. Until the response arrives, the page can change it a few more times. */
+export const RELOAD_LAG = 10;
+
+let earlierUrls: string[] = [];
+
+/** The URLs at which a reload of this page may arrive. */
+export const recentUrls = (): string[] => [...earlierUrls, location.href];
+
 /** The entries of one page. `State` is what an entry remembers beyond its address. */
 export class PageHistory<State = null> {
   readonly #page: PageName;
@@ -38,8 +46,10 @@ export class PageHistory<State = null> {
 
 /** Browsers throw if a page writes too often, or if a URL is too long. The page goes on, and its next write corrects the URL. */
 function write(method: 'pushState' | 'replaceState', address: string, state: unknown): void {
+  const before = location.href;
   try {
     history[method](state, '', address);
+    if (location.href !== before) earlierUrls = [...earlierUrls, before].slice(-RELOAD_LAG);
   } catch (thrown) {
     console.warn(thrown);
   }

@@ -1,5 +1,6 @@
 // Carries a page's view across a reload, where the view refers to something that the URL does not have: a trace, or the reader's own work.
 
+import { recentUrls } from './history.ts';
 import { Stored } from './storage.ts';
 
 const stored = new Stored('raft-playground.reloaded-view', 'tab');
@@ -18,10 +19,10 @@ export function keepAcrossReload<View>(
   current: () => View | null,
   signal?: AbortSignal,
 ): View | null {
-  const owner = () => `${script} ${location.href}`;
-  const before = stored.readJson() as { owner: string; view: View } | null;
+  const before = stored.readJson() as { script: string; urls: string[]; view: View } | null;
   stored.write(null);
-  const save = () => stored.write(JSON.stringify({ owner: owner(), view: current() }));
+  const save = () => stored.write(JSON.stringify({ script, urls: recentUrls(), view: current() }));
   window.addEventListener('pagehide', save, signal && { signal });
-  return wasReloaded() && before?.owner === owner() ? before.view : null;
+  if (!wasReloaded() || before?.script !== script) return null;
+  return before.urls.includes(location.href) ? before.view : null;
 }

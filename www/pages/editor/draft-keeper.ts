@@ -5,6 +5,7 @@
 // * Undo and redo go to the draft of the state that they reach. So they change a draft only by taking back or repeating its own edits.
 
 import { query } from '../../shell/address.ts';
+import { RELOAD_LAG } from '../../shell/history.ts';
 import { type StorageFailure, Stored } from '../../shell/storage.ts';
 import { addressOf } from './address.ts';
 import { type EditorEntry, editorHistory, OpenDraft, upToDate } from './drafts.ts';
@@ -13,8 +14,6 @@ import type { TextChange, TextPane } from './text-pane.ts';
 
 /** Safari refuses more than 100 changes of the history in 30 seconds. */
 const ENTRY_PAUSE_MS = 400;
-/** A reload can lag a few changes of the address behind. */
-const RECENT_ADDRESSES = 10;
 
 const undoHistory = new Stored('raft-playground.editor-history', 'tab');
 /** Release 0.7.0 stored only CodeMirror's state. */
@@ -167,7 +166,7 @@ export class DraftKeeper {
     const address = this.#isLeaving ? location.search + location.hash : this.#address;
     editorHistory.replace(address, { ...this.#draft.entry, line });
     if (address !== this.#recentAddresses.at(-1))
-      this.#recentAddresses = [...this.#recentAddresses, address].slice(-RECENT_ADDRESSES);
+      this.#recentAddresses = [...this.#recentAddresses, address].slice(-RELOAD_LAG);
   }
 
   /** Follows CodeMirror, which joins quick edits into one state, and forgets the oldest states of a long history. */

@@ -111,7 +111,6 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   expect(await releases(back)).toEqual([2]);
   await expect(offer(back)).toHaveCount(0);
   await expect.poll(() => keptReleases(back)).toEqual(['2']);
-  await expect(back).toHaveURL(/edit=1/);
   await reloadOffline(back);
   await expect(back.getByRole('textbox', { name: 'Scenario' })).toBeVisible(); // a reload keeps it open
   expect(await releases(back)).toEqual([2]);

@@ -1,5 +1,6 @@
 // The scene where it needs a real browser: a reload, the element's methods and attributes, and the page as one file.
 
+import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
@@ -17,6 +18,20 @@ test('a reload right after an action restores it', async ({ page }) => {
   await page.reload();
   await expect(page.locator('.inspect-title')).toContainText('S2');
   expect(await timeMs(page)).toBe(at);
+});
+
+test('a slow reload keeps a command, although the URL changes meanwhile', async ({ page }) => {
+  await page.goto('./?scenario=leader-crash&view=stage&at=500ms');
+  await page.route(
+    ({ pathname }) => pathname === '/',
+    async (route) => {
+      await setTimeout(2500); // the URL follows an action within a second
+      await route.continue();
+    },
+  );
+  await page.getByRole('button', { name: /^Crash/ }).click();
+  await page.reload();
+  await expect(server(page, /^S\d, .*crashed/)).toBeVisible();
 });
 
 test('a lesson keeps its step in a reload and in Share’s link', async ({ page }) => {
