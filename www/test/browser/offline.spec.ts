@@ -63,10 +63,15 @@ test.describe('after one visit', () => {
     ]);
 
     const failed: string[] = [];
-    page.on('requestfailed', (request) => failed.push(request.url()));
-    await page.goto(`${address}?stage&scenario=leader-crash`, { waitUntil: 'networkidle' });
-    await cluster(page).click();
-    await expect(page.locator('.inspect-card')).toBeVisible();
+    page.on('requestfailed', (request) => {
+      // Leaving a page aborts its pending requests. A file that is not stored gives ERR_FAILED.
+      if (request.failure()?.errorText !== 'net::ERR_ABORTED') failed.push(request.url());
+    });
+    for (const query of ['?scenario=leader-crash&view=stage', '?scenario=leader-crash']) {
+      await page.goto(address + query, { waitUntil: 'networkidle' });
+      await cluster(page).click();
+      await expect(page.locator('.inspect-card')).toBeVisible();
+    }
     expect(failed).toEqual([]);
     for (const [path, heading] of [
       ['?break', /^Take one rule away/],
