@@ -60,7 +60,7 @@ export interface LostWrite {
   readonly operation: WordedOperation;
 }
 
-export type MoveReason =
+export type RoleChangeReason =
   | 'times out'
   | 'times out again'
   | 'wins a pre-vote'
@@ -74,12 +74,12 @@ export type MoveReason =
   | 'restarts';
 
 /** A change of role, or another election. A follower that only adopts a term does not move. */
-export interface Move {
+export interface RoleChange {
   readonly server: string;
   readonly from: Role | 'down';
   readonly to: Role;
   /** The server's term afterwards. */
   readonly term: number;
-  readonly reason: MoveReason;
+  readonly reason: RoleChangeReason;
   readonly seq: number;
 }

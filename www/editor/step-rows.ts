@@ -8,8 +8,8 @@ import type { Selection, Ui } from '../diagrams/types.ts';
 import { type Sliced, simulate } from '../engine/sliced.ts';
 import { clientName, serverName, serverNumber } from '../explain/format.ts';
 import { type LostBecause, ONE_BY_ONE, type TraceEvent } from '../generated/engine.ts';
-import { type SequenceSource, TraceExcerpt } from '../history/excerpt.ts';
-import { catchUpOf, commitOf, noteOf } from '../history/sequence/notes.ts';
+import { type SequenceSource, TraceExcerpt } from '../trace-queries/excerpt.ts';
+import { catchUpOf, commitOf, noteOf } from '../trace-queries/sequence/notes.ts';
 import { FoldedRows, type Happening, type StepRow } from './folded-rows.ts';
 
 const EVENTS_PER_SLICE = 64;

@@ -2,4 +2,4 @@
 
 import { Lazy } from '../engine/lazy.ts';
 
-export const NARRATOR = new Lazy(async () => (await import('./steps.ts')).StoryTeller);
+export const NARRATOR = new Lazy(async () => (await import('./steps.ts')).Narrator);

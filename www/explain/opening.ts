@@ -2,7 +2,7 @@
 // the scenario's events: shown.test.ts checks the claims in every frame.
 
 import { type Claim, hasRole, mentions, type Statement, type Thing } from './claims.ts';
-import type { StoryStep } from './steps/narration.ts';
+import type { NarrationStep } from './steps/narration.ts';
 
 interface Moment extends Statement {
   readonly atUs: number;
@@ -223,7 +223,7 @@ const SENT_TWICE: readonly Moment[] = [
   },
 ];
 
-interface WrittenStory {
+interface WrittenNarration {
   readonly moments: readonly Moment[];
   /** The stage treats an `opening` as an introduction: it can be skipped, and ends with an invitation. */
   readonly kind: 'opening' | 'caption';
@@ -231,17 +231,17 @@ interface WrittenStory {
   readonly lookSeconds: number;
 }
 
-const STORIES = new Map<string, WrittenStory>([
+const STORIES = new Map<string, WrittenNarration>([
   ['two-may-crash', { moments: TWO_MAY_CRASH, kind: 'opening', lookSeconds: 2 }],
   ['five-servers', { moments: FIVE_SERVERS, kind: 'opening', lookSeconds: 0 }],
   ['once', { moments: SENT_TWICE, kind: 'caption', lookSeconds: 1 }],
 ]);
 
 /** The steps of a built-in scenario that ends at this time, if they are written by hand. */
-export function openingSteps(scenario: string, endUs: number): StoryStep[] | undefined {
-  const story = STORIES.get(scenario);
-  if (!story) return undefined;
-  const { moments, kind, lookSeconds } = story;
+export function openingSteps(scenario: string, endUs: number): NarrationStep[] | undefined {
+  const narration = STORIES.get(scenario);
+  if (!narration) return undefined;
+  const { moments, kind, lookSeconds } = narration;
   return moments.map(({ atUs, text, aside = null, claims = [] }, i) => {
     const untilUs = moments[i + 1]?.atUs ?? endUs;
     const unnamed = moments.slice(i + 1).flatMap(({ names }) => names ?? []);
@@ -250,7 +250,7 @@ export function openingSteps(scenario: string, endUs: number): StoryStep[] | und
 }
 
 /** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
-export function splitAtFirstPicture(steps: readonly StoryStep[]): readonly StoryStep[] {
+export function splitAtFirstPicture(steps: readonly NarrationStep[]): readonly NarrationStep[] {
   const [first, ...rest] = steps;
   if (first?.kind !== 'opening' || first.untilUs <= FIRST_PICTURE_US) return steps;
   return [

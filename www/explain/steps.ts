@@ -13,31 +13,31 @@ import { shownCaption } from './say-lines.ts';
 import { Elections } from './steps/elections.ts';
 import { Incidents } from './steps/incidents.ts';
 import { Mishaps } from './steps/mishaps.ts';
-import { type Flight, Narration, type StoryStep } from './steps/narration.ts';
+import { type Flight, type NarrationStep, NarrationWriter } from './steps/narration.ts';
 import { Operations } from './steps/operations.ts';
 import { Procedures } from './steps/procedures.ts';
 import { type StepSentence, stepSentences } from './steps/results.ts';
 import { Transactions } from './steps/transactions.ts';
 import { withSpaces } from './violations.ts';
 
-export type { Flight, StepKind, StoryStep } from './steps/narration.ts';
+export type { Flight, NarrationStep, StepKind } from './steps/narration.ts';
 
-/** The story of a run: its steps, and the messages that they are about. */
-export interface Story {
-  readonly steps: readonly StoryStep[];
+/** The narration of a run: its steps, and the messages that they are about. */
+export interface Narration {
+  readonly steps: readonly NarrationStep[];
   readonly flights: readonly Flight[];
 }
 
-/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
-export class StoryTeller implements Story {
+/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+export class Narrator implements Narration {
   readonly #run: SessionView;
   readonly #trace: TraceReader;
-  readonly #narration: Narration;
+  readonly #narration: NarrationWriter;
   readonly #tellers: readonly { read(event: TraceEvent): void }[];
   readonly #procedures: Procedures;
   /** The sentences of the scenario's steps that are still to come. */
   readonly #untold: StepSentence[];
-  /** Where the story begins. Its first step can be later, if a caption has replaced the start. */
+  /** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
   readonly start: Pick<Frame, 'seq' | 'atUs'>;
   /** The next event to read. */
   seq: number;
@@ -46,11 +46,11 @@ export class StoryTeller implements Story {
   /** When a log, a commit index, a role or a client changed last. */
   changedUs = 0;
 
-  /** Without a frame, the story begins with the run. */
+  /** Without a frame, the narration begins with the run. */
   constructor(run: SessionView, from?: Frame, omitsClients = false) {
     this.#run = run;
     this.#trace = new TraceReader(run, 128);
-    this.#narration = new Narration(this.#trace, run, from?.servers.length);
+    this.#narration = new NarrationWriter(this.#trace, run, from?.servers.length);
     this.start = { seq: from?.seq ?? 0, atUs: from?.atUs ?? 0 };
     this.seq = this.start.seq;
     this.knownUs = this.start.atUs;
@@ -62,7 +62,7 @@ export class StoryTeller implements Story {
     );
   }
 
-  get steps(): readonly StoryStep[] {
+  get steps(): readonly NarrationStep[] {
     return this.#narration.steps;
   }
 

@@ -9,7 +9,6 @@ import { finish } from '../engine/sliced.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { count, time } from '../explain/format.ts';
 import { stepCaptionAt } from '../explain/steps/results.ts';
-import { TraceExcerpt } from '../history/excerpt.ts';
 import { annotationsOf } from '../scenario/annotations.ts';
 import {
   animationRange,
@@ -25,6 +24,7 @@ import { ViewModelBuilder } from '../state/view-model.ts';
 import timelineStyle from '../style/run-timeline.css?inline';
 import { sheetOf } from '../style/sheets.ts';
 import lanesStyle from '../style/time-lanes.css?inline';
+import { TraceExcerpt } from '../trace-queries/excerpt.ts';
 import { Animation, type AnimationScript, sampleTimes } from './animation.ts';
 import { download, fileStemOf, kB, pngOf, svgBlob } from './download.ts';
 import { History } from './jsonl.ts';

@@ -16,7 +16,7 @@ import { casesOf } from '../state/figure/forms.ts';
 import { planInSlices, withinClip } from '../state/figure/plan.ts';
 import { loadPresets } from '../state/figure/presets.ts';
 import { stopsOfSteps } from '../state/figure/stops.ts';
-import { betweenStops } from '../state/own-story.ts';
+import { betweenStops } from '../state/own-narration.ts';
 import { advance, type Pace, readingSeconds } from '../state/pace.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { INITIAL_STATE } from '../state/state.ts';
@@ -112,7 +112,7 @@ export async function withFigure<Result>(
       session.seek(atUs);
       for (;;) {
         const moment = builder.build(state, null);
-        if (!moment.story?.isReading) return moment;
+        if (!moment.narration?.isReading) return moment;
       }
     };
     const simulateTo = async (atUs: number) => {
@@ -200,8 +200,8 @@ export function asIfStepped(figure: RunningFigure): RunningFigure {
   if (!hasSteps(scenario) || !plan.stops.some(({ isSaid }) => isSaid)) return figure;
   function momentAt(atUs: number): ToldMoment {
     const moment = figure.momentAt(atUs);
-    if (!moment.story || plan.stops.some((stop) => stop.atUs === atUs)) return moment;
-    return { ...moment, story: betweenStops(moment.story, scene) };
+    if (!moment.narration || plan.stops.some((stop) => stop.atUs === atUs)) return moment;
+    return { ...moment, narration: betweenStops(moment.narration, scene) };
   }
   return { ...figure, momentAt };
 }
@@ -280,9 +280,9 @@ function usualStepUs({ frame: { messages, settings } }: ToldMoment): number {
   return Math.floor(Math.min(leaderWait(settings).maxUs / USUAL_FRAMES.timer, ...steps));
 }
 
-const paceOf = ({ scene, plan }: RunningFigure, { story }: ToldMoment): Pace =>
+const paceOf = ({ scene, plan }: RunningFigure, { narration }: ToldMoment): Pace =>
   plan.pace(scene) ??
-  (scene.speed === null && story ? story.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }]);
+  (scene.speed === null && narration ? narration.pace : [{ fromUs: 0, speed: speedAt(scene.speed) }]);
 
 async function gifOf(
   figure: RunningFigure,

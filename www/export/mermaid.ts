@@ -14,9 +14,9 @@ import { clientName, serverName, time } from '../explain/format.ts';
 import { messageParts } from '../explain/message-names.ts';
 import { shortened } from '../explain/operation-result.ts';
 import type { Event, Frame, TraceEvent } from '../generated/engine.ts';
-import { chooseMessages, isLeftOut } from '../history/choice.ts';
-import type { TraceExcerpt } from '../history/excerpt.ts';
 import type { Annotation } from '../scenario/annotations.ts';
+import { chooseMessages, isLeftOut } from '../trace-queries/choice.ts';
+import type { TraceExcerpt } from '../trace-queries/excerpt.ts';
 
 /** Larger diagrams are unreadable, and code hosts reject texts of more than 50,000 characters. */
 export const MAX_MESSAGES = 150;

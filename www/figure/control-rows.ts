@@ -2,9 +2,8 @@
 
 import { textWidth } from '../diagrams/text-size.ts';
 import type { Scene } from '../scene/scene.ts';
-import { hasInputs, hasPlayButton, movesByItself } from '../state/figure/outline.ts';
+import { hasInputs, hasPlayButton, movesByItself, offersWhatIf } from '../state/figure/outline.ts';
 import type { FigurePlan } from '../state/figure/plan.ts';
-import { offersWhatIf } from '../state/figure/what-if.ts';
 
 /** The least widths, with the gap after each. style/figure.css has the same. */
 const WIDTHS = {

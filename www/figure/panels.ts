@@ -63,7 +63,7 @@ export function panelsOf(plan: FigurePlan, moment: ToldMoment): ShownPanels {
     isOnStage: true,
     ...(plan.series.length > 0 && { series: plan.series }),
     // Only automatic narration explains the marks of a violation.
-    ...(moment.story?.isOwn && { highlight: NO_HIGHLIGHT }),
+    ...(moment.narration?.isOwn && { highlight: NO_HIGHLIGHT }),
   };
   switch (form.kind) {
     case 'run':
@@ -133,7 +133,7 @@ function told(frame: Frame, playheadUi: Ui, caption: Caption): { ui: Ui; sentenc
     flights: null,
     highlight: NO_HIGHLIGHT,
   };
-  const sentence = sentenceOf({ frame, ui, story: null, violation: null }, caption);
+  const sentence = sentenceOf({ frame, ui, narration: null, violation: null }, caption);
   return { ui: { ...ui, spotlight: spotlightOf(sentence) }, sentence };
 }
 

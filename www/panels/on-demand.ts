@@ -48,9 +48,11 @@ export const openCard = (props: PageProps): TemplateResult | typeof nothing =>
   hasCard(props.state) ? withPart(PARTS.cards, ({ selectionCard }) => selectionCard(props)) : nothing;
 
 /** What follows without a rule. That holds only until the run is changed again. */
-export function openWhatIf(props: PageProps): TemplateResult | undefined {
-  const { whatIf } = props.state;
-  return whatIf?.text === props.viewModel.text ? PARTS.cards.value?.whatIfNote(whatIf, props) : undefined;
+export function openWithoutRule(props: PageProps): TemplateResult | undefined {
+  const { withoutRule } = props.state;
+  return withoutRule?.text === props.viewModel.text
+    ? PARTS.cards.value?.withoutRuleNote(withoutRule, props)
+    : undefined;
 }
 
 /** The open dialog. */

@@ -10,7 +10,7 @@ import { icons, lines } from './icons.ts';
 type Content = TemplateResult | typeof nothing;
 
 /** A button that moves through the run. */
-export interface Move {
+export interface StepButton {
   readonly label: string;
   readonly key?: string;
   readonly press: () => void;
@@ -32,8 +32,8 @@ export interface Playback {
   /** The name of the group. */
   readonly name: string;
   readonly play?: Play;
-  readonly back?: Move | Content;
-  readonly forward?: Move | Content;
+  readonly back?: StepButton | Content;
+  readonly forward?: StepButton | Content;
   readonly undo?: Content;
   readonly speed?: Content;
   /** What appears and disappears comes last, so that it moves nothing. */
@@ -46,7 +46,7 @@ const FORWARD = lines('m6 3.5 4.5 4.5-4.5 4.5');
 /** One template for all uses, so the focus survives when a story ends and free play begins. */
 export function playback({ name, play, back, forward, undo, speed, rest }: Playback): TemplateResult {
   const button = (move: Playback['back'], icon: TemplateResult) =>
-    typeof move === 'object' && 'press' in move ? moveButton(move, icon) : move;
+    typeof move === 'object' && 'press' in move ? stepButton(move, icon) : move;
   return html`<div class="stage-controls" role="group" aria-label=${name}>
     ${play && toggleButton(play)}${button(back, BACK)}${button(forward, FORWARD)}
     ${undo}${speed}${rest}
@@ -70,7 +70,10 @@ export function eventSteps(props: PageProps): Omit<Playback, 'name'> {
   };
 }
 
-const moveButton = ({ label, key, press, isDisabled, isMain }: Move, icon: TemplateResult): TemplateResult =>
+const stepButton = (
+  { label, key, press, isDisabled, isMain }: StepButton,
+  icon: TemplateResult,
+): TemplateResult =>
   html`<button type="button" class=${isMain ? 'button primary' : 'tool'} aria-label=${label} title=${key ? `${label} (${key})` : nothing}
     aria-disabled=${isDisabled ?? nothing} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
 

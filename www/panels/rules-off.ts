@@ -10,7 +10,7 @@ export function rulesOffLine({
   state,
 }: PageProps): TemplateResult | typeof nothing {
   // The note of a replay names its rule itself.
-  const named = state.whatIf?.text === text ? state.whatIf.rule : null;
+  const named = state.withoutRule?.text === text ? state.withoutRule.rule : null;
   const rules = disabledRules(scenario).filter(({ name }) => name !== named);
   if (rules.length === 0 || state.scene.hide?.includes('rules')) return nothing;
   // The labels come with the cards. Until then, a rule has its name in the scenario.

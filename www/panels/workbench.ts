@@ -23,7 +23,7 @@ import { levels } from './events.ts';
 import { branchButton, checkResults, clock, editButton, helpButton, viewList } from './header.ts';
 import { helpLink } from './help-link.ts';
 import { problemButtons, replayButton } from './notice.ts';
-import { openDialog, openWhatIf } from './on-demand.ts';
+import { openDialog, openWithoutRule } from './on-demand.ts';
 import { eventSteps, playback, speedList, undoButton } from './playback.ts';
 import { rulesOffLine } from './rules-off.ts';
 import { panelSentence, stagePanel } from './stage/panel.ts';
@@ -64,7 +64,7 @@ export function workbench(
   const hasCaptionInTitle = hasToolbar && layout === 'wide';
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
     ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${hasPlayback ? footer(parts) : nothing}
-    ${casesLine(parts)}${rulesOffLine(parts)}${lessonLine}${openWhatIf(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
+    ${casesLine(parts)}${rulesOffLine(parts)}${lessonLine}${openWithoutRule(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
     ${openDialog(parts)}
   </div>`;

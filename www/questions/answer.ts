@@ -3,8 +3,8 @@
 import { withAddress } from '../export/svg-text.ts';
 import type { SharedStory } from '../panels/share/story-options.ts';
 import { toggleShare } from '../panels/share/story-toggle.ts';
+import { offerWhatIf } from '../panels/what-if/answer-page.ts';
 import { loadElement } from './load-element.ts';
-import { offerWhatIf } from './what-if.ts';
 
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
 const playButton = find('[data-story=play]');

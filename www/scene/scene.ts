@@ -76,7 +76,7 @@ export function hasFigureFields(scene: Scene): boolean {
 
 export const isFigure = ({ mode }: Scene): boolean => mode.type === 'figure';
 
-export const hasOwnStory = ({ narration }: Scene): boolean => narration === 'own' || narration === 'none';
+export const hasOwnNarration = ({ narration }: Scene): boolean => narration === 'own' || narration === 'none';
 
 /** Whether a lesson or a question determines the run. */
 export const isGuided = (mode: Mode | undefined): mode is ModeOf<'lesson'> | ModeOf<'logs'> =>

@@ -20,7 +20,7 @@ export interface PageScreen {
   /** An embedded stage for which the page has asked nothing more. It has a fixed height, and rests when its story is told. */
   readonly isDefaultFigure: boolean;
   /** Whether the run is narrated. Lessons and questions have their own text. */
-  readonly tellsStory: boolean;
+  readonly isNarrated: boolean;
   /** Whether the run is the user's to change, and not that of a lesson, a question or a figure's author. */
   readonly isFreePlay: boolean;
   /** Whether the cluster keeps running, even past the scenario's end. */
@@ -52,7 +52,7 @@ export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): Page
     isWholePage,
     isInArticle: layout === 'figure' || controls === 'play',
     isDefaultFigure: layout === 'figure' && isFreePlay,
-    tellsStory: isOnStage && !isGuided(mode),
+    isNarrated: isOnStage && !isGuided(mode),
     isFreePlay,
     isLive: isOnStage && hasMainControls && !isEmbedded && !prefersStill,
     hasToolbar: controls === 'all' && layout !== 'figure',

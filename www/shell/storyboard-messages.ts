@@ -5,10 +5,10 @@ import type { Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { serverName } from '../explain/format.ts';
 import { rulesOffAt } from '../explain/rules-off.ts';
-import type { StoryStep } from '../explain/steps.ts';
+import type { NarrationStep } from '../explain/steps.ts';
 import type { TraceEvent } from '../generated/engine.ts';
 
-const stepAt = ({ seq, atUs }: TraceEvent, text: string): StoryStep => ({
+const stepAt = ({ seq, atUs }: TraceEvent, text: string): NarrationStep => ({
   seq,
   atUs,
   untilUs: atUs,
@@ -19,11 +19,11 @@ const stepAt = ({ seq, atUs }: TraceEvent, text: string): StoryStep => ({
 });
 
 /** The last vote or acknowledgement before an event that counted in a later term, or twice: how it was sent, and how it was counted. */
-export function miscounted(session: Session, untilSeq: number): StoryStep[] {
+export function miscounted(session: Session, untilSeq: number): NarrationStep[] {
   const trace = new TraceReader(session);
   /** The delivery at which each vote first counted, by voter, candidate and term. */
   const votes = new Map<string, number | null>();
-  let steps: StoryStep[] = [];
+  let steps: NarrationStep[] = [];
   for (const counted of session.events(0, untilSeq + 1)) {
     const { seq, event, cause } = counted;
     const note = event.type === 'Noted' ? event.note : null;

@@ -8,7 +8,7 @@ import { lastIndexOf } from '../diagrams/logs/layout.ts';
 import { BESIDE_CLUSTER, minStageLogsHeight, stageLogs } from '../diagrams/logs/stage-logs.ts';
 import { classes } from '../diagrams/selectable.ts';
 import { type Size, type Ui, UNTOUCHED } from '../diagrams/types.ts';
-import { LOG_ENTRIES, type Panel } from './storyboard.ts';
+import { LOG_ENTRIES, type StoryboardPanel } from './storyboard.ts';
 
 /** The size for which a picture is drawn. It is shown as large as its column. */
 const PICTURE: Size = { width: 236, height: 168 };
@@ -22,7 +22,7 @@ const CELL: Size = { width: 68, height: 40 };
 const FEWEST_COLUMNS = 4;
 
 /** The storyboard. Its pictures show the logs if a client has written anything, or if the harm is done to an entry. */
-export function pictures(panels: readonly Panel[]): TemplateResult {
+export function pictures(panels: readonly StoryboardPanel[]): TemplateResult {
   const hasLogs = panels.some(
     ({ frame, highlight }) =>
       highlight.entries.size > 0 || frame.servers.some(({ log }) => log.some(({ kind }) => kind !== 'noop')),
@@ -31,7 +31,7 @@ export function pictures(panels: readonly Panel[]): TemplateResult {
 }
 
 /** One step. Messages would make the small picture hard to read. */
-function picture(panel: Panel, at: number, hasLogs: boolean): TemplateResult {
+function picture(panel: StoryboardPanel, at: number, hasLogs: boolean): TemplateResult {
   const { frame, text, aside, isHarm, isCommand } = panel;
   const cluster = stillCluster({ ...panel, frame: { ...frame, messages: [] } }, PICTURE);
   const height = minStageLogsHeight(drawnCount(frame)) + SPARE_HEIGHT;
@@ -44,7 +44,7 @@ function picture(panel: Panel, at: number, hasLogs: boolean): TemplateResult {
 
 /** A button for each picture. Only the chosen one is drawn, because four would be too small. It also decides which call the program shows. */
 export function frames(
-  panels: readonly Panel[],
+  panels: readonly StoryboardPanel[],
   chosen: number,
   choose: (at: number) => void,
 ): TemplateResult {
@@ -58,7 +58,7 @@ export function frames(
 }
 
 /** The logs, if the broken rule is about entries and the whole logs fit. Otherwise the cluster. */
-function largePicture(panel: Panel, panels: readonly Panel[]): TemplateResult {
+function largePicture(panel: StoryboardPanel, panels: readonly StoryboardPanel[]): TemplateResult {
   const isAboutEntries = panels.some(({ highlight }) => highlight.entries.size > 0);
   const columns = Math.max(FEWEST_COLUMNS, ...panels.map(({ frame }) => lastIndexOf(frame)));
   if (!isAboutEntries || columns > LOG_ENTRIES)
@@ -67,13 +67,13 @@ function largePicture(panel: Panel, panels: readonly Panel[]): TemplateResult {
   return html`<svg class="visible" viewBox="0 0 ${size.width} ${size.height}">${stillLogs(panel, size, { layers: DETAILS })}</svg>`;
 }
 
-const stillCluster = (panel: Panel, size: Size): TemplateResult =>
+const stillCluster = (panel: StoryboardPanel, size: Size): TemplateResult =>
   clusterDiagram({ ...panel.frame, clients: [], lost: [] }, stillUi(panel, size), () => {});
 
-const stillLogs = (panel: Panel, size: Size, look = BESIDE_CLUSTER): TemplateResult =>
+const stillLogs = (panel: StoryboardPanel, size: Size, look = BESIDE_CLUSTER): TemplateResult =>
   stageLogs(panel.frame, stillUi(panel, size), look, () => {});
 
-const stillUi = ({ frame, highlight }: Panel, size: Size): Ui => ({
+const stillUi = ({ frame, highlight }: StoryboardPanel, size: Size): Ui => ({
   ...UNTOUCHED,
   size: { cluster: size, logs: size, 'space-time': size, timeline: size },
   atUs: frame.atUs,

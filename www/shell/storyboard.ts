@@ -5,7 +5,7 @@ import { TraceReader } from '../engine/trace-reader.ts';
 import { serverName } from '../explain/format.ts';
 import { headline } from '../explain/harm.ts';
 import { entriesAt } from '../explain/steps/cluster.ts';
-import { type StepKind, type StoryStep, StoryTeller } from '../explain/steps.ts';
+import { type NarrationStep, Narrator, type StepKind } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, withSpaces } from '../explain/violations.ts';
 import type { Frame, ViolationFrame } from '../generated/engine.ts';
@@ -14,7 +14,7 @@ import { tellCommands } from './storyboard-commands.ts';
 import { miscounted } from './storyboard-messages.ts';
 
 /** One picture of the storyboard. */
-export interface Panel {
+export interface StoryboardPanel {
   /** The event that the picture shows. */
   readonly seq: number;
   readonly frame: Frame;
@@ -39,7 +39,7 @@ interface WrongEvent {
 export interface Storyboard {
   /** The run that it tells. */
   readonly text: string;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly StoryboardPanel[];
   /** For each picture, the event that it shows and its causes, the latest first. */
   readonly events: readonly (readonly number[])[];
   /** The picture that is chosen at first: that of the wrong step, or else the last one. */
@@ -104,12 +104,12 @@ export function tellRun(
 ): Storyboard {
   const session = engine.open(run.text);
   try {
-    const story = storyOf(session);
-    const others = story.filter(({ atUs }) => atUs !== step?.atUs);
+    const narration = narrationOf(session);
+    const others = narration.filter(({ atUs }) => atUs !== step?.atUs);
     const room = most - (step === null ? 0 : 1);
     const told =
       run.property === null && step !== null
-        ? panelsBefore(session, story, step.atUs, room)
+        ? panelsBefore(session, narration, step.atUs, room)
         : panelsOf(session, others, run, room);
     const panels = step === null ? told : withWrongStep(told, step, session);
     const first = step === null ? panels.length - 1 : panels.findIndex(({ seq }) => seq === step.seq);
@@ -120,10 +120,10 @@ export function tellRun(
 }
 
 /** The pictures of a counterexample, with its commands. */
-export function tellCounterexample(engine: Pick<Engine, 'open'>, run: FoundRun): readonly Panel[] {
+export function tellCounterexample(engine: Pick<Engine, 'open'>, run: FoundRun): readonly StoryboardPanel[] {
   const session = engine.open(run.text);
   try {
-    return panelsWithCommands(engine, session, storyOf(session), run);
+    return panelsWithCommands(engine, session, narrationOf(session), run);
   } finally {
     session.free();
   }
@@ -131,10 +131,10 @@ export function tellCounterexample(engine: Pick<Engine, 'open'>, run: FoundRun):
 
 /** A violation in the same moment needs no picture of its own. */
 function withWrongStep(
-  panels: readonly Panel[],
+  panels: readonly StoryboardPanel[],
   { seq, atUs, server }: WrongEvent,
   session: Session,
-): readonly Panel[] {
+): readonly StoryboardPanel[] {
   const same = panels.find(({ frame }) => frame.atUs === atUs);
   const highlight = same?.highlight ?? { ...NO_HIGHLIGHT, names: new Set([`S${server}`]) };
   const text = `S${server} takes the first wrong step.`;
@@ -153,38 +153,38 @@ function withCauses(session: Session, seq: number): readonly number[] {
 }
 
 /** Simulates the whole run and tells its steps. */
-export function storyOf(session: Session): readonly StoryStep[] {
+export function narrationOf(session: Session): readonly NarrationStep[] {
   const endUs = session.playTo(Number.MAX_SAFE_INTEGER, BUDGET_MS, Number.MAX_SAFE_INTEGER);
-  const story = new StoryTeller(session);
-  story.readOn(endUs);
-  return story.steps;
+  const narration = new Narrator(session);
+  narration.readOn(endUs);
+  return narration.steps;
 }
 
 /** The pictures of a run that was shrunk. The harm needs each of its commands, so each has a picture. */
 export function panelsWithCommands(
   engine: Pick<Engine, 'open'>,
   session: Session,
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   run: FoundRun,
-): readonly Panel[] {
+): readonly StoryboardPanel[] {
   const commands = commandPanels(engine, session);
   const timesUs = commands.map(({ frame }) => frame.atUs);
-  // At the time of a command, the story would repeat it. Only a violation is news.
-  const effects = steps.flatMap((step): StoryStep | [] => {
+  // At the time of a command, the narration would repeat it. Only a violation is news.
+  const effects = steps.flatMap((step): NarrationStep | [] => {
     if (!timesUs.includes(step.atUs)) return step;
     return isViolation(step) ? { ...step, kind: 'violation', text: '', aside: null } : [];
   });
   const panels = panelsOf(session, effects, run, MOST_PANELS);
-  const harm = panels.at(-1) as Panel;
+  const harm = panels.at(-1) as StoryboardPanel;
   const messages = miscounted(session, harm.seq).map((step) => stepPanel(session, step));
-  const others = panels.filter(({ seq }) => seq !== messages[0]?.seq); // the story may have told that vote
+  const others = panels.filter(({ seq }) => seq !== messages[0]?.seq); // the narration may have told that vote
   // The sort is stable, so causes precede their effects.
   return [...commands, ...messages, ...others]
     .filter(({ frame }) => frame.atUs <= harm.frame.atUs)
     .sort((a, b) => a.frame.atUs - b.frame.atUs);
 }
 
-export const commandPanels = (engine: Pick<Engine, 'open'>, session: Session): Panel[] =>
+export const commandPanels = (engine: Pick<Engine, 'open'>, session: Session): StoryboardPanel[] =>
   tellCommands(engine, session, frameAt).map(({ text, frame }) => ({
     seq: frame.seq - 1,
     frame,
@@ -195,14 +195,14 @@ export const commandPanels = (engine: Pick<Engine, 'open'>, session: Session): P
     isHarm: false,
   }));
 
-const isViolation = ({ kind }: StoryStep): boolean => kind === 'violation' || kind === 'violating';
+const isViolation = ({ kind }: NarrationStep): boolean => kind === 'violation' || kind === 'violating';
 
 function panelsOf(
   session: Session,
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   run: FoundRun,
   most: number,
-): readonly Panel[] {
+): readonly StoryboardPanel[] {
   session.toEnd();
   const end = session.frame(1, LOG_ENTRIES);
   const violation = end.violations.find(({ property }) => property === run.property);
@@ -220,17 +220,21 @@ function panelsOf(
 /** The pictures of the steps before this time that matter most. */
 function panelsBefore(
   session: Session,
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   untilUs: number,
   most: number,
-  cited: readonly StoryStep[] = [],
-): readonly Panel[] {
+  cited: readonly NarrationStep[] = [],
+): readonly StoryboardPanel[] {
   const before = steps.filter(({ atUs }) => atUs < untilUs).sort((a, b) => a.seq - b.seq);
   return chosen(before, session, most, cited).map((step) => stepPanel(session, step));
 }
 
 /** The elections and commits that the sentence about a violation refers to. */
-function citedBy({ seq }: ViolationFrame, steps: readonly StoryStep[], session: Session): StoryStep[] {
+function citedBy(
+  { seq }: ViolationFrame,
+  steps: readonly NarrationStep[],
+  session: Session,
+): NarrationStep[] {
   const timesUs = session.violationContext(seq).events.map((one) => session.events(one, 1)[0]?.atUs);
   return steps.filter(
     ({ kind, atUs }) => (kind === 'elected' || kind === 'committed') && timesUs.includes(atUs),
@@ -240,9 +244,9 @@ function citedBy({ seq }: ViolationFrame, steps: readonly StoryStep[], session: 
 /** The first of a server's two votes in one term. The violation's events lack it if it never reached the disk. */
 function firstVote(
   { property, seq, atUs }: ViolationFrame,
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   session: Session,
-): StoryStep[] {
+): NarrationStep[] {
   if (property !== 'OneVotePerTerm') return [];
   const [voter] = session.violationContext(seq).names;
   const termAt = (us: number) => frameAt(session, us).servers.find(({ id }) => id === voter)?.term;
@@ -255,20 +259,20 @@ function firstVote(
   return vote && termAt(vote.atUs) === termAt(atUs) ? [vote] : [];
 }
 
-/** The commits that the violation is about and that the story of the run leaves out. */
+/** The commits that the violation is about and that the narration of the run leaves out. */
 function commitsBefore(
   { seq }: ViolationFrame,
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   session: Session,
-): readonly StoryStep[] {
+): readonly NarrationStep[] {
   const involved = new Set(session.violationContext(seq).events);
   return untoldCommits(steps, session).filter((step) => involved.has(step.seq));
 }
 
 const TELLS_COMMIT: ReadonlySet<StepKind> = new Set(['committed', 'violation', 'violating']);
 
-/** The commits that the story of a run leaves out, because no client asked for these entries. */
-export function untoldCommits(steps: readonly StoryStep[], session: Session): readonly StoryStep[] {
+/** The commits that the narration of a run leaves out, because no client asked for these entries. */
+export function untoldCommits(steps: readonly NarrationStep[], session: Session): readonly NarrationStep[] {
   const told = new Set(steps.filter(({ kind }) => TELLS_COMMIT.has(kind)).map(({ atUs }) => atUs));
   return session.events(0, session.eventCount()).flatMap(({ seq, atUs, event }) => {
     if (event.type !== 'Committed' || told.has(atUs)) return [];
@@ -281,11 +285,11 @@ export function untoldCommits(steps: readonly StoryStep[], session: Session): re
 
 /** At most `most` steps to show, in their order: those that matter most, and of equal ones the latest. */
 function chosen(
-  steps: readonly StoryStep[],
+  steps: readonly NarrationStep[],
   session: Session,
   most: number,
-  cited: readonly StoryStep[],
-): readonly StoryStep[] {
+  cited: readonly NarrationStep[],
+): readonly NarrationStep[] {
   const told = new Map<string, number>();
   const weighed = steps.map((step, at) => {
     const what = `${step.kind} ${session.events(step.seq, 1)[0]?.event.type}`;
@@ -303,15 +307,15 @@ function chosen(
 }
 
 /** What a command does matters as much as an election. */
-const weightOf = (step: StoryStep, session: Session): number =>
+const weightOf = (step: NarrationStep, session: Session): number =>
   isCommand(step, session) ? WEIGHTS.elected : WEIGHTS[step.kind];
 
 /** Whether a command of the scenario is the cause of this incident. */
-export const isCommand = ({ kind, seq }: StoryStep, session: Session): boolean =>
+export const isCommand = ({ kind, seq }: NarrationStep, session: Session): boolean =>
   kind === 'incident' && session.events(seq, 1)[0]?.cause === null;
 
 /** The picture of a step. If the step only names a violation, the sentence says what happened. */
-function stepPanel(session: Session, step: StoryStep): Panel {
+function stepPanel(session: Session, step: NarrationStep): StoryboardPanel {
   const { seq, atUs, kind, text, aside } = step;
   const frame = frameAt(session, atUs);
   const violation = kind === 'violation' ? frame.violations.at(-1) : undefined;
@@ -331,9 +335,9 @@ function stepPanel(session: Session, step: StoryStep): Panel {
 function violationPanel(
   session: Session,
   violation: ViolationFrame,
-  step: StoryStep | undefined,
+  step: NarrationStep | undefined,
   run: FoundRun,
-): Panel {
+): StoryboardPanel {
   return {
     seq: violation.seq,
     frame: frameAt(session, violation.atUs),
@@ -355,7 +359,7 @@ const NEVER_HAPPENS: Readonly<Partial<Record<NonNullable<FoundRun['harm']>, stri
 };
 
 /** The last picture of a run in which something never happens. */
-const harmPanel = (frame: Frame, run: FoundRun): Panel => ({
+const harmPanel = (frame: Frame, run: FoundRun): StoryboardPanel => ({
   seq: frame.seq - 1,
   frame,
   text: (run.harm && NEVER_HAPPENS[run.harm]) ?? `${headline(run)}.`,

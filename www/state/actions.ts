@@ -204,7 +204,7 @@ export type Report =
   | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
   | { readonly type: 'figureTextOpened'; readonly text: string | null }
-  | { readonly type: 'whatIfAnswered'; readonly whatIf: State['whatIf'] }
+  | { readonly type: 'replayedWithoutRule'; readonly withoutRule: State['withoutRule'] }
   | { readonly type: 'replayStarted'; readonly until: State['replay'] }
   | { readonly type: 'shareOpened'; readonly link: SceneLink }
   | { readonly type: 'exportProgressed'; readonly status: string };

@@ -1,8 +1,8 @@
-// Chooses how fast a run plays, so that its story can be followed: messages that matter take about a second to cross, every sentence can be
+// Chooses how fast a run plays, so that its narration can be followed: messages that matter take about a second to cross, every sentence can be
 // read, and repetition passes quickly.
 
 import { withAside } from '../explain/caption.ts';
-import type { Flight, Story, StoryStep } from '../explain/steps.ts';
+import type { Flight, Narration, NarrationStep } from '../explain/steps.ts';
 import { wordCount } from '../explain/word-count.ts';
 
 /** From `fromUs` on, the run plays at this speed, in simulated seconds per second. */
@@ -49,8 +49,8 @@ const clamp = (n: number, least: number, most: number): number => Math.min(Math.
 /** 200 words a minute, and a moment to notice the sentence. */
 export const readingSeconds = (text: string): number => (text === '' ? 0 : 0.6 + 0.3 * wordCount(text));
 
-/** The pace at which a story is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
-export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
+/** The pace at which a narration is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
+export function paceOf({ steps, flights }: Narration, lastSpeed = SLOW): Pace {
   const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
   let passed = 0;
   let open: Flight[] = [];
@@ -73,7 +73,7 @@ export function paceOf({ steps, flights }: Story, lastSpeed = SLOW): Pace {
 }
 
 /** Speeds up the steps that only confirm a command, so that the user sees its effect soon. The last step leads to none. */
-export function withPromptEffects(pace: Pace, steps: readonly StoryStep[]): Pace {
+export function withPromptEffects(pace: Pace, steps: readonly NarrationStep[]): Pace {
   const hastened = [...pace];
   for (const { atUs, untilUs, awaitsEffect } of steps.slice(0, -1)) {
     if (!awaitsEffect) continue;
@@ -90,7 +90,7 @@ export function withPromptEffects(pace: Pace, steps: readonly StoryStep[]): Pace
 }
 
 /** A result may hold for only 1 µs, so the first µs lasts until the sentence is read. Time without messages is skipped. */
-function steered(step: StoryStep, flights: readonly Flight[]): readonly Stretch[] {
+function steered(step: NarrationStep, flights: readonly Flight[]): readonly Stretch[] {
   const { atUs, untilUs, kind } = step;
   const words = kind === 'running' ? 0 : wordCount(withAside(step));
   const reading = words === 0 ? STEERED_S.glance : Math.max(SHORTEST_STEP_S, words * S_PER_WORD);
@@ -104,13 +104,13 @@ function steered(step: StoryStep, flights: readonly Flight[]): readonly Stretch[
 }
 
 /** The rest of a step whose sentence has expired. The sentence that replaces it must be readable too, or not appear at all. */
-function interlude(rest: StoryStep, flights: readonly Flight[]): readonly Stretch[] {
+function interlude(rest: NarrationStep, flights: readonly Flight[]): readonly Stretch[] {
   if (rest.untilUs - rest.atUs <= SKIPPED_US) return [{ fromUs: rest.atUs, speed: Infinity }];
   return stretchesOf({ ...rest, text: '', aside: null }, partsOf(rest, flights));
 }
 
 /** Divides a step wherever an important message leaves or arrives. */
-function partsOf({ atUs, untilUs }: StoryStep, flights: readonly Flight[]): readonly Part[] {
+function partsOf({ atUs, untilUs }: NarrationStep, flights: readonly Flight[]): readonly Part[] {
   const inside = flights
     .flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs])
     .filter((us) => us > atUs && us < untilUs);
@@ -127,7 +127,7 @@ function partsOf({ atUs, untilUs }: StoryStep, flights: readonly Flight[]): read
 
 /** The speeds of one step. */
 function stretchesOf(
-  { text, aside, lookSeconds = 0 }: StoryStep,
+  { text, aside, lookSeconds = 0 }: NarrationStep,
   parts: readonly Part[],
 ): readonly Stretch[] {
   const seconds = ({ us, speed }: Part): number => us / 1e6 / (speed ?? SLOW);

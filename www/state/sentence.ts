@@ -8,9 +8,9 @@ import { outcome } from '../explain/outcome.ts';
 import type { StepKind } from '../explain/steps.ts';
 import { violationSentence } from '../explain/violations.ts';
 import { type Phrase, plainText, rendered } from '../translations/phrase.ts';
+import { isLatest } from './narration.ts';
 import { coloursOf, coloursOfResult } from './sentence-colours.ts';
 import { spotlightOf } from './spotlight.ts';
-import { isLatest } from './story.ts';
 import type { ViewModel } from './view-model.ts';
 
 export interface Sentence extends Statement {
@@ -23,7 +23,7 @@ export interface Sentence extends Statement {
 }
 
 /** The part of a view model from which the sentence and its picture follow. */
-export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'story' | 'violation'>;
+export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'narration' | 'violation'>;
 
 /** The sentence at the playhead, or the given one, with the author's names. */
 export function sentenceOf(moment: ToldMoment, said = chooseSentence(moment)): Sentence {
@@ -66,30 +66,30 @@ function generatedPart(said: Sentence, caption: string | null): string {
 const OF_STEPS: readonly StepKind[] = ['running', 'waiting', 'result', 'stopped', 'caption'];
 
 /** Why the run cannot go on, a new violation, or else the current step of the story. */
-function chooseSentence({ story, violation, frame, ui }: ToldMoment): Sentence {
+function chooseSentence({ narration, violation, frame, ui }: ToldMoment): Sentence {
   if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
   // Automatic narration is English, so within the steps another language keeps to their own sentences.
   const opening =
-    story?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? undefined : ui.appearance?.opening;
+    narration?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? undefined : ui.appearance?.opening;
   const step =
     opening === undefined
-      ? story?.steps[story.at]
-      : story?.steps.findLast(({ kind }, i) => i <= story.at && OF_STEPS.includes(kind));
+      ? narration?.steps[narration.at]
+      : narration?.steps.findLast(({ kind }, i) => i <= narration.at && OF_STEPS.includes(kind));
   if (step?.kind === 'caption' && step.phrases) return step;
-  if (story && opening !== undefined) {
+  if (narration && opening !== undefined) {
     if (!step) return { text: opening };
     if (step.kind === 'caption') return frame.said === '' || frame.saidHolds === false ? { text: '' } : step;
     if (step.kind === 'waiting') return step;
   }
   if (step?.kind === 'stopped') return { ...step, isBad: true };
-  if (step && (story?.isOwn || step.kind === 'running')) return step;
-  if (story && step?.kind === 'result') {
+  if (step && (narration?.isOwn || step.kind === 'running')) return step;
+  if (narration && step?.kind === 'result') {
     // A result names the violations of its step itself.
-    const previous = story.steps.findLast(({ kind, atUs }) => kind === 'result' && atUs < step.atUs);
+    const previous = narration.steps.findLast(({ kind, atUs }) => kind === 'result' && atUs < step.atUs);
     return { ...step, isBad: violation !== null && violation.seq > (previous?.seq ?? 0) };
   }
   const isCaption = step?.kind === 'caption';
-  if (violation !== null && !step?.isSteered && (story === null || isLatest(violation.seq, story)))
+  if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration)))
     return { ...violationSentence(violation), ...(isCaption && { aside: step.text }), isBad: true };
   // A command may have ended the caption, and its condition may not hold here.
   if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);

@@ -3,7 +3,7 @@
 import type { Sequence } from '../diagrams/sequence/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
-import { sequenceOf } from '../history/sequence/model.ts';
+import { sequenceOf } from '../trace-queries/sequence/model.ts';
 import { inCopy } from './five-ways.ts';
 import type { FiveReads } from './stage-panels.ts';
 import type { State } from './state.ts';

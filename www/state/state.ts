@@ -57,7 +57,7 @@ export interface BranchesState {
 }
 
 /** The answer to "What if nobody checked this?". */
-export interface WhatIf {
+export interface WithoutRule {
   readonly rule: RuleName;
   /** The first violation that the run with the rule does not have. */
   readonly violation: ViolationFrame | null;
@@ -102,7 +102,7 @@ export interface State extends Host {
   readonly figureText: string | null;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
-  readonly whatIf: WhatIf | null;
+  readonly withoutRule: WithoutRule | null;
 
   readonly phase: 'loading' | 'ready' | 'broken';
   /** The error message, if the engine failed or did not load. */
@@ -192,7 +192,7 @@ export const INITIAL_STATE: State = {
   finishedCases: [],
   startUs: 0,
   figureText: null,
-  whatIf: null,
+  withoutRule: null,
   phase: 'loading',
   failure: null,
   preset: null,

@@ -5,18 +5,18 @@ import { hasWindow, type Picture } from '../diagrams/show.ts';
 import { settingValue } from '../engine/settings.ts';
 import { driftOf } from '../explain/server-health.ts';
 import type { Frame, Scenario, ServerFrame } from '../generated/engine.ts';
+import type { NarrationView } from './narration.ts';
 import { type State, stagePanelOf } from './state.ts';
-import type { StoryView } from './story.ts';
 
 /** The first time that needs a full render. */
 export function stillUntilUs(
   state: State,
   frame: Frame,
-  story: StoryView | null,
+  narration: NarrationView | null,
   { script }: Scenario,
 ): number {
   const { scene, lessonProgress } = state;
-  const step = story?.steps[story.at];
+  const step = narration?.steps[narration.at];
   const mayShowLeases =
     mayShow((word) => word === 'leases', state) ||
     frame.violations.length > 0 ||
@@ -30,12 +30,12 @@ export function stillUntilUs(
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
     frame.servers.some((server) => hasTimedLabel(server, frame));
   // At time 0, *Back* is disabled.
-  if (showsTime || frame.atUs === 0 || story?.isReading) return frame.atUs;
+  if (showsTime || frame.atUs === 0 || narration?.isReading) return frame.atUs;
   const changes = [
     step?.untilUs,
-    story?.steps[story.at + 1]?.atUs,
+    narration?.steps[narration.at + 1]?.atUs,
     step?.expiresUs,
-    story?.restUs,
+    narration?.restUs,
     frame.scenarioEndUs,
     lessonProgress?.atUs,
     script.find(({ atUs, command }) => command.type === 'note' && atUs > frame.atUs)?.atUs,

@@ -39,7 +39,7 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
 // biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 function ownChanges(state: State, action: Action | Report): Changes {
   const { scene } = state;
-  const { isOnStage, isFreePlay, isLive, tellsStory } = screenOf(state);
+  const { isOnStage, isFreePlay, isLive, isNarrated } = screenOf(state);
   switch (action.type) {
     case 'sceneChanged':
       return action.changes;
@@ -53,7 +53,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'clientSelected':
       if (state.partitionChoice !== null) return {};
       if (action.type === 'serverSelected') return select(state, { type: 'server', id: action.id });
-      return select(state, { type: 'client', id: action.id }, tellsStory ? action.operationSeq : null);
+      return select(state, { type: 'client', id: action.id }, isNarrated ? action.operationSeq : null);
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
     case 'entrySelected':
@@ -122,7 +122,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'undoRequested':
       if (runsOn(state)) return { playing: playsAfterCommand(state) };
       // An embedded stage shows the moment before the command, until the reader goes on.
-      return { messagesOf: null, playing: scene.playing && !tellsStory };
+      return { messagesOf: null, playing: scene.playing && !isNarrated };
     case 'clusterStarted':
     case 'presetChosen':
       if (state.figure) return withoutFigure(scene); // its fields were chosen for another run

@@ -127,9 +127,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { problem: action.problem, fields: withoutUnsentSettings(fields) };
     case 'problemDismissed':
     case 'askCommanded':
-      return { problem: null, whatIf: null };
-    case 'whatIfAnswered':
-      return { whatIf: action.whatIf };
+      return { problem: null, withoutRule: null };
+    case 'replayedWithoutRule':
+      return { withoutRule: action.withoutRule };
 
     case 'engineLoaded':
     case 'restartRequested':

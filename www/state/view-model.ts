@@ -31,14 +31,14 @@ import type { Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
 import type { Inspection, Inspector } from './inspection.ts';
+import { NarrationBuilder, type NarrationView } from './narration.ts';
 import { OverwrittenEntries } from './overwritten.ts';
-import { NO_STORY, needsNoStory, shownStory } from './own-story.ts';
+import { NO_NARRATION, needsNoNarration, shownNarration } from './own-narration.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
-import { StoryBuilder, type StoryView } from './story.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 
 /** Everything that a render needs, as plain data. */
@@ -60,8 +60,8 @@ export interface ViewModel extends EventList {
   readonly branchComparison: BranchComparison | null;
   /** The violation that the page explains. */
   readonly violation: ShownViolation | null;
-  /** The story of the run. Only known while the stage tells it. */
-  readonly story: StoryView | null;
+  /** The narration of the run. Only known while the stage tells it. */
+  readonly narration: NarrationView | null;
   /** The fingerprint of the trace up to the playhead. Only computed while the dialog with the properties is open. */
   readonly fingerprint: string | null;
   /** The figures of the run up to the playhead. Only computed while the same dialog is open. */
@@ -107,7 +107,7 @@ export class ViewModelBuilder {
   readonly session: Session;
   readonly #schedule = new UpdateSchedule();
   readonly #eventList: EventListBuilder;
-  readonly #story = new StoryBuilder(() => NARRATOR.request());
+  readonly #narration = new NarrationBuilder(() => NARRATOR.request());
   readonly #overwritten = new OverwrittenEntries();
   #branch = -1;
   #trace: TraceReader;
@@ -167,7 +167,7 @@ export class ViewModelBuilder {
   build(state: State, undoable: string | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { isOnStage, tellsStory, layout } = screenOf(state);
+    const { isOnStage, isNarrated, layout } = screenOf(state);
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isOnStage ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
@@ -184,23 +184,25 @@ export class ViewModelBuilder {
     const builtIn = isOwnRun(undoable) ? null : state.preset;
     // An answer about logs needs a client only to create entries. The user's first command removes the end.
     const omitsClients = playsAnswer(state) && frame.scenarioEndUs !== null;
-    let story: StoryView | null = null;
-    if (tellsStory) {
+    let narration: NarrationView | null = null;
+    if (isNarrated) {
       const tellsFailover = screenOf(state).hasMainControls;
       const options = { playing, builtIn, runsOn: runsOn(state), omitsClients, tellsFailover };
-      story = needsNoStory(state) ? NO_STORY : this.#story.build(this.session, frame, parts.text, options);
+      narration = needsNoNarration(state)
+        ? NO_NARRATION
+        : this.#narration.build(this.session, frame, parts.text, options);
     }
-    story &&= shownStory(story, state, frame, parts.scenario);
+    narration &&= shownNarration(narration, state, frame, parts.scenario);
     this.#still = playsOnStage
-      ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, story, parts.scenario) }
+      ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
     const reached = this.#reach(parts.text, frame);
     const inspection = this.#inspect(state, frame, parts.text);
-    const said = (isOnStage && inspection?.conclusion) || story?.steps[story.at];
+    const said = (isOnStage && inspection?.conclusion) || narration?.steps[narration.at];
     return {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
       violation,
-      story,
+      narration,
       fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
       figures: state.scene.overlay === 'verdict' ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
@@ -232,7 +234,7 @@ export class ViewModelBuilder {
       trace: this.#trace,
       query: (read) => read(this.session),
       procedures: () => this.session.procedures(),
-      ...(isOnStage && story ? this.#eventList.none() : this.#events(state, frame, violation)),
+      ...(isOnStage && narration ? this.#eventList.none() : this.#events(state, frame, violation)),
     };
   }
 

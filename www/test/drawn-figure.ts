@@ -44,13 +44,13 @@ export async function opened(tag: Element) {
     async playTo(ms: number) {
       for (let before = -1; page.scene().atUs > before; ) {
         before = page.scene().atUs;
-        page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().story?.restUs ?? null });
+        page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().narration?.restUs ?? null });
       }
       await page.settle();
     },
     /** How long it takes to watch a part of the run. */
     seconds(fromUs: number, toUs: number) {
-      const pace = page.view().story?.pace ?? [];
+      const pace = page.view().narration?.pace ?? [];
       let seconds = 0;
       while (advance(pace, fromUs, seconds) < toUs) seconds += 0.1;
       return seconds;

@@ -37,8 +37,8 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     for (;;) {
       builder.invalidateAll();
       const built = builder.build(app.state(), app.effects.run.undoable);
-      const { story, branchComparison, frame } = built;
-      if (!story?.isReading && !(branchComparison && isCatchingUp(branchComparison.frame, frame.atUs)))
+      const { narration, branchComparison, frame } = built;
+      if (!narration?.isReading && !(branchComparison && isCatchingUp(branchComparison.frame, frame.atUs)))
         return built;
     }
   }
@@ -61,8 +61,8 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
   }
 
   async function press(key: string) {
-    const { frame, violation, story } = view();
-    const action = shortcut(key, app.state(), frame, violation, story);
+    const { frame, violation, narration } = view();
+    const action = shortcut(key, app.state(), frame, violation, narration);
     if (action) app.dispatch(action);
     await settle();
   }

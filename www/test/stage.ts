@@ -30,7 +30,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
     onStep();
     for (let frames = 0; page.state().scene.playing && said.length < most; frames += 1) {
       expect(frames, said.join('\n')).toBeLessThan(300);
-      const { steps = [], at = 0, restUs = null } = view().story ?? {};
+      const { steps = [], at = 0, restUs = null } = view().narration ?? {};
       const atUs = steps[at + 1]?.atUs ?? restUs ?? page.frame().scenarioEndUs ?? page.state().scene.atUs + 1;
       page.dispatch({ type: 'ticked', atUs, restUs: restUs ?? page.frame().scenarioEndUs });
       if (sentence() !== said.at(-1)) {
@@ -50,7 +50,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
       if (last?.text === text) last.frames += 1;
       else said.push({ text, frames: 1 });
       onStep();
-      const { pace = [], restUs = null } = view().story ?? {};
+      const { pace = [], restUs = null } = view().narration ?? {};
       atUs = advance(pace, atUs, 0.1);
       page.dispatch({ type: 'ticked', atUs: Math.floor(atUs), restUs });
       if (builder.session !== page.session()) atUs = page.scene().atUs; // the opening has ended

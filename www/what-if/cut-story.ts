@@ -14,7 +14,7 @@ import { stopsOfCase } from '../state/figure/fork.ts';
 import { PRESETS } from '../state/figure/presets.ts';
 import { type Stop, stopsOfSteps } from '../state/figure/stops.ts';
 import { linesToContinue, withReadersSteps } from '../state/figure/variation.ts';
-import type { ForkPoint } from './history.ts';
+import type { ForkPoint } from './attempts.ts';
 import { inPanels, lineOf, type Move } from './moves.ts';
 import { MoveWording } from './wording.ts';
 

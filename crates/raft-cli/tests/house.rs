@@ -1,5 +1,6 @@
 //! The rules of the architecture as tests: allowed dependencies, the length of files, the names of types, and words that must not appear
 //! in the code. `docs/ARCHITECTURE.md` explains them.
+//! This file is long because half of it is the tables of those rules.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -248,7 +249,7 @@ const PAGE_FOLDERS: &[&str] = &[
     "explain",
     "scenario",
     "diagrams",
-    "history",
+    "trace-queries",
     "lessons",
     "search",
     "scene",
@@ -286,10 +287,21 @@ const OWNED_NAMES: &[(&str, &str)] = &[
     ("Finding", "crates/raft-hunt/src/finding.rs"),
     ("Stage", "crates/raft-own/src/course/stages.rs"),
     ("State", "www/state/state.ts"),
+    ("Narration", "www/explain/steps.ts"),
+    ("Move", "www/what-if/moves.ts"),
+    ("RoleChange", "www/diagrams/past.ts"),
+    ("StepButton", "www/panels/playback.ts"),
+    ("FigurePanel", "www/figure/panels.ts"),
+    ("ChartPanel", "www/diagrams/chart/types.ts"),
+    ("StoryboardPanel", "www/shell/storyboard.ts"),
+    ("ControlsProps", "www/panels/controls/panel.ts"),
+    ("WithoutRule", "www/state/state.ts"),
 ];
 
-/// Names that no type may have. The first says too little. The glossary has other words for the rest.
-const RETIRED_NAMES: &[&str] = &["Search", "Harm", "Flaw", "Alarm", "Mistake", "Failure"];
+/// Names that no type may have. The first three say too little. The glossary has other words for the rest.
+const RETIRED_NAMES: &[&str] = &[
+    "Search", "Story", "Panel", "Harm", "Flaw", "Alarm", "Mistake", "Failure",
+];
 
 #[test]
 fn crates_have_only_the_allowed_dependencies() {
@@ -464,7 +476,7 @@ fn folders_of_the_page_import_only_from_folders_below() {
     for (level, folder) in PAGE_FOLDERS.iter().enumerate() {
         for file in files(&www.join(folder), &["ts"]) {
             if *folder == "diagrams" && read(&file).contains("SessionView") {
-                wrong.push(format!("{}: read the session in history/", shown(&file)));
+                wrong.push(format!("{}: read the session in trace-queries/", shown(&file)));
             }
             for import in relative_imports(&read(&file)) {
                 let target = resolve(file.parent().expect("a folder"), import);

@@ -19,7 +19,7 @@ pub(crate) struct Pending {
 }
 
 /// What a procedure needs next.
-pub(crate) enum Move {
+pub(crate) enum OperatorAction {
     Ask(NodeId, Change),
     /// Completes the procedure by stopping this server.
     Stop(NodeId),
@@ -66,13 +66,13 @@ impl World {
     pub(crate) fn why_incomplete(&self, procedure: Procedure) -> NoEffect {
         let replaces = self.procedures().any(|old| old.server() == procedure.server());
         match self.move_for(self.starting_now(procedure), self.available_leader()) {
-            Some(Move::Finish) if !replaces => NoEffect::InForce,
+            Some(OperatorAction::Finish) if !replaces => NoEffect::InForce,
             _ => NoEffect::Incomplete(procedure),
         }
     }
 
     /// The position and move of the oldest procedure that can proceed. One that is stuck does not hold up the others.
-    pub(crate) fn next_move(&self) -> Option<(usize, Move)> {
+    pub(crate) fn next_move(&self) -> Option<(usize, OperatorAction)> {
         let leader = self.available_leader();
         let mut all = self.pending.iter().enumerate();
         all.find_map(|(place, pending)| Some((place, self.move_for(*pending, leader)?)))
@@ -80,28 +80,28 @@ impl World {
 
     pub(crate) fn make_move(&mut self) {
         match self.next_move() {
-            Some((place, Move::Ask(leader, change))) => {
+            Some((place, OperatorAction::Ask(leader, change))) => {
                 let via = Some(leader);
                 self.pending[place].asked = via;
                 self.execute(&Command::Change { change, via });
             }
-            Some((place, Move::Stop(id))) => {
+            Some((place, OperatorAction::Stop(id))) => {
                 self.pending.remove(place);
                 self.execute(&Command::Fault(Fault::Crash, vec![id]));
             }
-            Some((place, Move::Finish)) => {
+            Some((place, OperatorAction::Finish)) => {
                 self.pending.remove(place);
             }
             None => {}
         }
     }
 
-    fn move_for(&self, pending: Pending, leader: Option<&Raft>) -> Option<Move> {
+    fn move_for(&self, pending: Pending, leader: Option<&Raft>) -> Option<OperatorAction> {
         let server = |id: NodeId| self.servers.get(id.0.checked_sub(1)? as usize);
         match pending.procedure {
             Procedure::Join(id) => join(server(id)?, leader?),
             Procedure::Retire(id) if pending.asked == Some(id) && self.has_removed_itself(id) => {
-                Some(Move::Stop(id))
+                Some(OperatorAction::Stop(id))
             }
             Procedure::Retire(id) => retire(server(id)?, leader?),
             Procedure::Failover => self.fail_over(pending.since),
@@ -124,7 +124,7 @@ impl World {
     }
 
     /// Waits for new timers, so that the election uses the current settings, and for a new leader's first heartbeats.
-    fn fail_over(&self, since: WorldTime) -> Option<Move> {
+    fn fail_over(&self, since: WorldTime) -> Option<OperatorAction> {
         let (term, leader) = self.servers.iter().filter_map(Server::leads).max()?;
         let members = self.raft(leader).map(Raft::configuration);
         for server in &self.servers {
@@ -145,14 +145,14 @@ impl World {
                 return None;
             }
         }
-        Some(Move::Stop(leader))
+        Some(OperatorAction::Stop(leader))
     }
 }
 
-fn join(server: &Server, leader: &Raft) -> Option<Move> {
+fn join(server: &Server, leader: &Raft) -> Option<OperatorAction> {
     let members = leader.settled_configuration()?;
     if members.is_voter(server.id) {
-        Some(Move::Finish)
+        Some(OperatorAction::Finish)
     } else if !members.is_member(server.id) {
         ask(leader, Change::AddLearner(server.id))
     } else if server.runs() {
@@ -162,18 +162,18 @@ fn join(server: &Server, leader: &Raft) -> Option<Move> {
     }
 }
 
-fn retire(server: &Server, leader: &Raft) -> Option<Move> {
+fn retire(server: &Server, leader: &Raft) -> Option<OperatorAction> {
     if leader.settled_configuration()?.is_member(server.id) {
         ask(leader, Change::Remove(server.id))
     } else if server.is_up() {
-        Some(Move::Stop(server.id))
+        Some(OperatorAction::Stop(server.id))
     } else {
-        Some(Move::Finish)
+        Some(OperatorAction::Finish)
     }
 }
 
-fn ask(leader: &Raft, change: Change) -> Option<Move> {
+fn ask(leader: &Raft, change: Change) -> Option<OperatorAction> {
     leader
         .accepts_change(&change)
-        .then(|| Move::Ask(leader.id(), change))
+        .then(|| OperatorAction::Ask(leader.id(), change))
 }

@@ -8,7 +8,16 @@ import { curvesPlot } from './curves.ts';
 import { countEnded, quantile } from './distribution.ts';
 import { rangesHeight, rangesPlot } from './ranges.ts';
 import { LINE_NAMES, trendPlot } from './trend.ts';
-import { type Arrow, type ChartData, HIGH, LOW, type Mark, MEDIAN, type Panel, type Plot } from './types.ts';
+import {
+  type Arrow,
+  type ChartData,
+  type ChartPanel,
+  HIGH,
+  LOW,
+  type Mark,
+  MEDIAN,
+  type Plot,
+} from './types.ts';
 
 /** A panel needs at least this width. */
 const PANEL = 250;
@@ -92,7 +101,7 @@ const axisOf = ({ form, unit }: ChartData, extent: Span, { x, y, width, height }
 
 function plotOf(
   data: ChartData,
-  panel: Panel,
+  panel: ChartPanel,
   extent: Span,
   area: Box,
   hasNames: boolean,
@@ -107,7 +116,7 @@ function plotOf(
 
 /** The title of a panel and its horizontal axis of values, behind its content. */
 function panelFrame(
-  panel: Panel | undefined,
+  panel: ChartPanel | undefined,
   { x, y, height }: Box,
   axis: Axis | null,
   content: TemplateResult,

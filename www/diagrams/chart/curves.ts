@@ -5,7 +5,7 @@ import { type Box, clamp, type Point, round } from '../geometry.ts';
 import type { Axis } from './axis.ts';
 import { countEnded, countWithin, NEVER, quantile } from './distribution.ts';
 import { type Label, placeLabels, type Rising } from './labels.ts';
-import { lookOf, type Mark, type Panel, type Plot, type Published, type Series } from './types.ts';
+import { type ChartPanel, lookOf, type Mark, type Plot, type Published, type Series } from './types.ts';
 
 /** A curve needs no more points than this, whatever the number of runs. */
 const POINTS = 240;
@@ -15,7 +15,12 @@ const LEVELS = [0, 0.1, 0.5, 0.9, 1];
 /** Where a curve is that does not get this far. */
 const BEYOND = 100_000;
 
-export function curvesPlot({ series }: Panel, published: readonly Published[], axis: Axis, area: Box): Plot {
+export function curvesPlot(
+  { series }: ChartPanel,
+  published: readonly Published[],
+  axis: Axis,
+  area: Box,
+): Plot {
   const shown = series.filter(({ data }) => data.values.length > 0);
   const compared = published.filter(({ index }) => shown.some((one) => one.index === index));
   const y = (share: number): number => round(area.y + area.height * (1 - share));

@@ -4,7 +4,7 @@ import type { Plan } from '../../engine/experiment-task.ts';
 import type { Distribution } from './distribution.ts';
 import { measureOf } from './measures.ts';
 import { numberOf, shownValue } from './quantities.ts';
-import type { ChartData, Form, Panel, Published, Series } from './types.ts';
+import type { ChartData, ChartPanel, Form, Published, Series } from './types.ts';
 
 /** More panels than this are not readable. */
 const MOST_PANELS = 6;
@@ -75,7 +75,7 @@ export function chartData(
   return {
     form,
     unit: measureOf(plan.measure).unit,
-    panels: [...panels].map(([common, series]): Panel => ({ title: title(common), series })),
+    panels: [...panels].map(([common, series]): ChartPanel => ({ title: title(common), series })),
     published: form === 'curves' ? published : [],
   };
 }

@@ -5,16 +5,16 @@ import { type Box, type Point, round } from '../geometry.ts';
 import { type Axis, labelWidth } from './axis.ts';
 import { quantile } from './distribution.ts';
 import { quantity, type Unit } from './quantities.ts';
-import { HIGH, LOW, lookOf, type Mark, MEDIAN, type Panel, type Plot, type Series } from './types.ts';
+import { type ChartPanel, HIGH, LOW, lookOf, type Mark, MEDIAN, type Plot, type Series } from './types.ts';
 
 /** Half the height of a bar. */
 const HALF = 9;
 /** How much of a row its name and its bar need. */
 const ROW = 52;
 
-export const rangesHeight = ({ series }: Panel): number => series.length * ROW;
+export const rangesHeight = ({ series }: ChartPanel): number => series.length * ROW;
 
-export function rangesPlot({ series }: Panel, axis: Axis, unit: Unit, area: Box): Plot {
+export function rangesPlot({ series }: ChartPanel, axis: Axis, unit: Unit, area: Box): Plot {
   const pitch = area.height / Math.max(1, series.length);
   const shown = series.map((one, row) => ({ ...one, y: round(area.y + (row + 0.5) * pitch + 9) }));
   const drawn = shown.filter(({ data }) => data.values.length > 0);

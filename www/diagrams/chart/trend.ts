@@ -5,7 +5,7 @@ import { type Box, type Point, round } from '../geometry.ts';
 import { type Axis, numberAxis, type Tick } from './axis.ts';
 import { quantile } from './distribution.ts';
 import { spread } from './labels.ts';
-import { HIGH, LOW, lookOf, type Mark, MEDIAN, type Panel, type Plot, type Series } from './types.ts';
+import { type ChartPanel, HIGH, LOW, lookOf, type Mark, MEDIAN, type Plot, type Series } from './types.ts';
 
 const LINES = [
   [HIGH, '9 of 10 below'],
@@ -27,8 +27,8 @@ const INSET = 18;
 
 /** `others` are the other panels. Their medians stand behind this one, to compare. */
 export function trendPlot(
-  { series }: Panel,
-  others: readonly Panel[],
+  { series }: ChartPanel,
+  others: readonly ChartPanel[],
   axis: Axis,
   area: Box,
   hasNames: boolean,

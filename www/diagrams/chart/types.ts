@@ -19,7 +19,7 @@ export interface Series {
 }
 
 /** The cases that share one pair of axes. */
-export interface Panel {
+export interface ChartPanel {
   /** What its cases have in common, if two settings vary. */
   readonly title: string | null;
   readonly series: readonly Series[];
@@ -43,7 +43,7 @@ export type Form = 'curves' | 'trend' | 'ranges';
 export interface ChartData {
   readonly form: Form;
   readonly unit: Unit;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly ChartPanel[];
   readonly published: readonly Published[];
 }
 

@@ -7,7 +7,7 @@ import type { Frame } from '../../generated/engine.ts';
 import { editableName, isHidden, labelOf, nameOf } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
-import type { Move } from '../past.ts';
+import type { RoleChange } from '../past.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';
@@ -27,7 +27,7 @@ import { travel } from './travel.ts';
 const TIP_LENGTH = 8;
 
 /** The moves that explain the picture: those into the newest term, and the very last one. The latest comes last. */
-export function currentMoves(moves: readonly Move[], frame: Frame, ui: Ui): Move[] {
+export function currentChanges(moves: readonly RoleChange[], frame: Frame, ui: Ui): RoleChange[] {
   const term = Math.max(...frame.servers.map((server) => server.term));
   const last = Math.max(...moves.map(({ seq }) => seq));
   const isUp = (id: string) => frame.servers[serverNumber(id) - 1]?.up;
@@ -41,12 +41,12 @@ export function currentMoves(moves: readonly Move[], frame: Frame, ui: Ui): Move
 /** `hasOutside` keeps room for servers without a role, even while there are none. */
 export function rolesDiagram(
   frame: Frame,
-  lastMoves: readonly Move[],
+  lastMoves: readonly RoleChange[],
   layout: RolesLayout,
   hasOutside: boolean,
   ui: Ui,
 ) {
-  const moves = currentMoves(lastMoves, frame, ui);
+  const moves = currentChanges(lastMoves, frame, ui);
   const isRestarting = moves.some(({ from }) => from === 'down');
   const { tokens, groups } = placeServers(frame, layout, isRestarting, ui);
   const { width } = layout;
@@ -90,15 +90,20 @@ export function rolesDiagram(
   };
 }
 
-interface Arrow extends Pick<Move, 'from' | 'to'> {
+interface Arrow extends Pick<RoleChange, 'from' | 'to'> {
   readonly points: readonly Point[];
   readonly lines: readonly string[];
   readonly label: Box;
   /** The move for which it stands out. */
-  readonly move: Move | undefined;
+  readonly move: RoleChange | undefined;
 }
 
-function arrowOf(transition: PlacedTransition, move: Move | undefined, layout: RolesLayout, ui: Ui): Arrow {
+function arrowOf(
+  transition: PlacedTransition,
+  move: RoleChange | undefined,
+  layout: RolesLayout,
+  ui: Ui,
+): Arrow {
   const { labels, room, anchor, isAbove } = transition;
   const text = labelOf(ui, labels.find((one) => one === move?.reason) ?? labels[0]);
   const lines = labelLines(text, room, layout.labelSize);
@@ -110,7 +115,12 @@ function arrowOf(transition: PlacedTransition, move: Move | undefined, layout: R
 }
 
 /** It rises at the left edge, outside the arrows that return to the followers. */
-function restartArrow(from: Box, move: Move | undefined, { states, labelSize }: RolesLayout, ui: Ui): Arrow {
+function restartArrow(
+  from: Box,
+  move: RoleChange | undefined,
+  { states, labelSize }: RolesLayout,
+  ui: Ui,
+): Arrow {
   const { box } = states[0] as PlacedState;
   const x = from.x + 13;
   const text = fitted([labelOf(ui, 'restarts')], 0.6 * box.width + 20, labelSize, true);

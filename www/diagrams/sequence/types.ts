@@ -1,4 +1,4 @@
-// What a sequence diagram shows. `history/sequence/` reads it from a run.
+// What a sequence diagram shows. `trace-queries/sequence/` reads it from a run.
 
 import type { Caption } from '../../explain/caption.ts';
 import type {

@@ -8,7 +8,7 @@ import { storyBody } from '../../figure/story.ts';
 import { drawPanels, PANEL_WIDTHS, partsOf, type StoryPicture } from '../../figure/story-pictures.ts';
 import { footnotesOf } from '../../figure/story-text.ts';
 import { whatIfButton } from '../../figure/what-if-button.ts';
-import { offersWhatIf } from '../../state/figure/what-if.ts';
+import { offersWhatIf } from '../../state/figure/outline.ts';
 
 export function prerenderedPanels(
   { plan, scene }: PlannedFigure,

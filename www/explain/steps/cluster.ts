@@ -1,4 +1,4 @@
-// Asks the engine about the cluster just after the event that a story is reading, and keeps each answer until an event outdates it.
+// Asks the engine about the cluster just after the event that a narration is reading, and keeps each answer until an event outdates it.
 
 import type { SessionView } from '../../engine/engine.ts';
 import type {
@@ -47,7 +47,7 @@ export class Cluster {
   groups: Groups = [];
   /** The groups before the latest change. */
   lastGroups: Groups = [];
-  /** Whether the story has followed the run from its start. */
+  /** Whether the narration has followed the run from its start. */
   knowsAll = true;
   /** If the event stops a server or changes its role: the server as it was. */
   previous: ServerRole | null = null;
@@ -59,7 +59,7 @@ export class Cluster {
   readonly #servers: (ServerRole | null)[];
   #sides: readonly Reach[] | null = null;
 
-  /** `servers` is their number where the story begins. */
+  /** `servers` is their number where the narration begins. */
   constructor(session: SessionView, servers = session.scenario().servers) {
     const { protocol } = session.scenario();
     this.#session = session;

@@ -5,7 +5,7 @@ import { mentions, type Statement, sentence } from '../claims.ts';
 import { serverName, verb } from '../format.ts';
 import { isMajority } from '../quorum.ts';
 import { rulesOffAt } from '../rules-off.ts';
-import type { Narration } from './narration.ts';
+import type { NarrationWriter } from './narration.ts';
 
 interface Campaign {
   readonly term: number;
@@ -24,12 +24,12 @@ type Reason = (losers: readonly string[]) => string;
 const TOGETHER_US = 20_000;
 
 export class Defeats {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   /** By candidate. */
   readonly #campaigns = new Map<string, Campaign>();
 
-  constructor(story: Narration) {
-    this.#story = story;
+  constructor(narration: NarrationWriter) {
+    this.#narration = narration;
   }
 
   /** Follows a new candidate. Returns whether its previous election has timed out undecided. */
@@ -54,7 +54,7 @@ export class Defeats {
   }
 
   #messageOf(traceEvent: TraceEvent) {
-    const packet = this.#story.packetOf(traceEvent);
+    const packet = this.#narration.packetOf(traceEvent);
     return packet?.type === 'Raft' ? packet.message : null;
   }
 
@@ -74,7 +74,7 @@ export class Defeats {
     if (reply?.body.type !== 'RequestVoteReply' || reply.body.granted) return;
     const campaign = this.#campaign(reply.to, reply.term);
     if (!campaign || campaign.lostUs !== undefined) return;
-    const { cluster, lookup } = this.#story;
+    const { cluster, lookup } = this.#narration;
     const { answers, refusers } = campaign;
     const name = serverName(reply.to);
     refusers.add(serverName(reply.from));
@@ -89,14 +89,14 @@ export class Defeats {
   }
 
   #gaveUp(traceEvent: TraceEvent, id: number): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const { name, term } = cluster.server(id);
     const campaign = this.#campaign(id, cluster.previous?.term);
     const message = this.#messageOf(traceEvent);
     this.#campaigns.delete(name);
     if (!campaign || !message) return;
     // Another step of the same moment, such as the winner's, may have displaced the defeat.
-    const told = this.#story.steps.findLast(({ kind, names }) => kind === 'lost' && names.includes(name));
+    const told = this.#narration.steps.findLast(({ kind, names }) => kind === 'lost' && names.includes(name));
     if (told && told.atUs >= (campaign.lostUs ?? Infinity)) return;
     const winner = serverName(message.from);
     if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => `term ${term} has already begun`);
@@ -108,9 +108,9 @@ export class Defeats {
       ...sentence(names, `${verb(names, 'loses', 'lose')} the election: ${reason(names)}.`),
       claims: [mentions(...names, ...others)],
     });
-    const once = `${name} lost ${reason([])} ${this.#story.changes}`;
+    const once = `${name} lost ${reason([])} ${this.#narration.changes}`;
     const topic = `lost ${term} ${reason([])}`;
-    this.#story.tell(traceEvent, 'lost', [name], say, { topic, once, withinUs: TOGETHER_US });
+    this.#narration.tell(traceEvent, 'lost', [name], say, { topic, once, withinUs: TOGETHER_US });
   }
 }
 

@@ -10,7 +10,7 @@ import { type BriefRefusal, briefRefusal, sharedRefusal } from '../refusals.ts';
 import { rulesOffAt } from '../rules-off.ts';
 import { badTiming } from '../timing.ts';
 import { Defeats } from './defeats.ts';
-import type { Narration } from './narration.ts';
+import type { NarrationWriter } from './narration.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
@@ -38,7 +38,7 @@ interface Election {
 }
 
 export class Elections {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   readonly #defeats: Defeats;
   #election: Election | null = null;
   /** How many elections have failed in a row since the latest change from outside. */
@@ -48,26 +48,27 @@ export class Elections {
   /** The latest reason of each voter to refuse each candidate. */
   readonly #refusals = new Map<string, BriefRefusal>();
 
-  constructor(story: Narration) {
-    this.#story = story;
-    this.#defeats = new Defeats(story);
+  constructor(narration: NarrationWriter) {
+    this.#narration = narration;
+    this.#defeats = new Defeats(narration);
   }
 
-  /** Whether the story has said that elections go on and on. */
+  /** Whether the narration has said that elections go on and on. */
   get #isOldNews(): boolean {
     return (
-      this.#story.isRestless || (this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes)
+      this.#narration.isRestless ||
+      (this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes)
     );
   }
 
   /** Whether the requests for votes and the votes of this candidate are steps of their own. */
   #isInDetail(candidate: number, traceEvent: TraceEvent): boolean {
-    return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+    return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
   }
 
   /** Whether a server reaches too few others to win an election. */
   #isHopeless(id: number, traceEvent: TraceEvent): boolean {
-    const { cluster, lookup } = this.#story;
+    const { cluster, lookup } = this.#narration;
     const { name, isUp } = cluster.server(id);
     return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
   }
@@ -78,29 +79,29 @@ export class Elections {
     if (event.type === 'Sent' && event.packet.type === 'Raft') {
       const { from, to, term, body } = event.packet.message;
       if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
-      this.#story.watch(traceEvent.atUs, event);
+      this.#narration.watch(traceEvent.atUs, event);
       if (body.type === 'RequestVote') this.#requested(traceEvent, from);
       if (body.type === 'RequestVoteReply' && body.granted) this.#granted(traceEvent, from, to, term);
     } else if (event.type === 'TimerFired' && event.timer === 'heartbeat') {
       this.#heartbeats(traceEvent, serverName(event.server));
-    } else if (event.type === 'Noted' && !this.#story.isRestless) this.#note(traceEvent, event);
+    } else if (event.type === 'Noted' && !this.#narration.isRestless) this.#note(traceEvent, event);
   }
 
   #heartbeats(traceEvent: TraceEvent, leader: string): void {
-    if (this.#story.isRestless) return;
+    if (this.#narration.isRestless) return;
     const say = (): Statement => ({
       ...sentence([leader], 'sends heartbeats, so that no other server starts an election.'),
       claims: hasRole([leader], 'leader'),
     });
-    this.#story.tell(traceEvent, 'heartbeats', [leader], say, { once: 'heartbeats' });
+    this.#narration.tell(traceEvent, 'heartbeats', [leader], say, { once: 'heartbeats' });
   }
 
   #note(traceEvent: TraceEvent, { server: id, note }: Extract<Event, { type: 'Noted' }>): void {
-    const server = this.#story.cluster.server(id);
+    const server = this.#narration.cluster.server(id);
     const { name, term } = server;
     const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
     const stepsDown = (predicate: string, ...claims: Claim[]) =>
-      this.#story.tell(
+      this.#narration.tell(
         traceEvent,
         'steppedDown',
         [name],
@@ -117,7 +118,7 @@ export class Elections {
     if (note.type !== 'Became') return;
     if (note.role === 'leader') this.#won(traceEvent, server);
     else if (note.role === 'follower') {
-      const { cluster } = this.#story;
+      const { cluster } = this.#narration;
       if (cluster.previous?.role !== 'leader') return;
       const hasVote = cluster.count([name], name).some(({ counted }) => counted.length > 0);
       if (!hasVote && cluster.previous.term === term) this.#left(traceEvent, id);
@@ -125,7 +126,7 @@ export class Elections {
     } else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
     else if (note.role === 'candidate') this.#stood(traceEvent, server);
     else
-      this.#story.tell(
+      this.#narration.tell(
         traceEvent,
         'timeout',
         [name],
@@ -143,7 +144,7 @@ export class Elections {
   /** A leader has committed a configuration in which it has no vote. */
   #left(traceEvent: TraceEvent, id: number): void {
     const names = [serverName(id)];
-    const next = [...this.#story.rest(traceEvent)].filter(
+    const next = [...this.#narration.rest(traceEvent)].filter(
       (event) => 'server' in event && event.server === id,
     );
     const stops = next.some(({ type }) => type === 'Crashed');
@@ -156,12 +157,12 @@ export class Elections {
       aside: takesSnapshot ? 'Its snapshot records the change.' : null,
       claims: stops ? [{ type: 'process', names, is: 'down' }] : hasRole(names, 'follower'),
     });
-    this.#story.tell(traceEvent, 'steppedDown', names, say, { once: `${names} ${traceEvent.atUs}` });
+    this.#narration.tell(traceEvent, 'steppedDown', names, say, { once: `${names} ${traceEvent.atUs}` });
   }
 
   /** Tells once for each side that its candidates are too few. */
   #cannotWin(traceEvent: TraceEvent, { name, role }: ServerRole): void {
-    const { cluster, changes } = this.#story;
+    const { cluster, changes } = this.#narration;
     const reached = cluster.reachedBy(name).map((one) => one.name);
     const sets = cluster.count(reached, name);
     const say = (): Statement => ({
@@ -170,30 +171,33 @@ export class Elections {
       aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets, 'servers')}.`,
       claims: [...hasRole([name], role), mentions(...reached)],
     });
-    this.#story.tell(traceEvent, 'stalemate', [name], say, { once: `${reached} cannot win ${changes}` });
+    this.#narration.tell(traceEvent, 'stalemate', [name], say, { once: `${reached} cannot win ${changes}` });
   }
 
   /** A server has become a candidate. */
   #stood(traceEvent: TraceEvent, { name, term }: ServerRole): void {
-    const story = this.#story;
+    const narration = this.#narration;
     const last = this.#election;
     const isOpen = last !== null && !last.isWon;
     const isNext = last === null || term > last.term;
-    const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
-    const isLed = story.cluster.servers.some(({ role }) => role === 'leader');
+    const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
+    const isLed = narration.cluster.servers.some(({ role }) => role === 'leader');
     const whyDeposed = isLed ? timing?.whyDeposed : null;
     if (isNext) {
-      const isRepeated = this.#changes === story.changes;
+      const isRepeated = this.#changes === narration.changes;
       this.#election = { term, isWon: false, failed: isOpen ? term - 1 : null };
-      this.#changes = story.changes;
+      this.#changes = narration.changes;
       this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
       // A user who has chosen such a timeout wants to see its effect, not the details of the first election.
-      story.isRestless =
-        (isRepeated || (story.script.isOpen && story.hadLeader)) && timing?.doLeadersLast === false;
-      if (story.isRestless) this.#election = null; // the story no longer follows who wins
-      const text = story.isRestless ? 'There is no stable leader.' : 'One election after another fails.';
-      if (story.isRestless || this.#failures === MOST_FAILURES)
-        story.tell(traceEvent, 'stalemate', [], () => ({ text, aside: whyDeposed ?? timing?.cause ?? null }));
+      narration.isRestless =
+        (isRepeated || (narration.script.isOpen && narration.hadLeader)) && timing?.doLeadersLast === false;
+      if (narration.isRestless) this.#election = null; // the narration no longer follows who wins
+      const text = narration.isRestless ? 'There is no stable leader.' : 'One election after another fails.';
+      if (narration.isRestless || this.#failures === MOST_FAILURES)
+        narration.tell(traceEvent, 'stalemate', [], () => ({
+          text,
+          aside: whyDeposed ?? timing?.cause ?? null,
+        }));
     }
     if (this.#isOldNews) return;
     const wasUndecided = this.#defeats.follow(name, term);
@@ -213,37 +217,37 @@ export class Elections {
       if (isOpen && isNext)
         return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
       if (isOpen && term === last.term) return sentence([name], `is a candidate in term ${term} too.`);
-      if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+      if (this.#narration.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
       return sentence([name], `times out first and becomes a candidate in term ${term}.`);
     };
-    story.tell(
+    narration.tell(
       traceEvent,
       'timeout',
       [name],
       (names) => ({ ...words(names), claims: hasRole(names, 'candidate', term) }),
-      { topic: `timeout ${term}`, ...story.oneRound },
+      { topic: `timeout ${term}`, ...narration.oneRound },
     );
   }
 
   /** Why a server starts an election although there has been a leader. */
   #whyCandidate(traceEvent: TraceEvent, isTooShort: boolean): string {
-    const packet = this.#story.packetOf(traceEvent);
+    const packet = this.#narration.packetOf(traceEvent);
     if (packet?.type === 'Raft' && packet.message.body.type === 'TimeoutNow')
       return 'The leader has asked it to take over:';
     if (packet?.type === 'Raft' && packet.message.body.type === 'PreVoteReply')
       return 'A majority would vote for it:';
-    const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
+    const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
     // A timer that fires without a cause was set off by a command.
     if (timer?.event.type !== 'TimerFired' || timer.cause === null) return 'A timer runs out:';
     return isTooShort ? `${TOO_SHORT}:` : 'No heartbeat came in time:';
   }
 
   #requested(traceEvent: TraceEvent, from: number): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const { name, term, role } = cluster.server(from);
     // A slow disk can delay the requests until the server has given up.
     if (role !== 'candidate' || !this.#isInDetail(from, traceEvent)) return;
-    if (!this.#story.isNew(`${name} asks in ${term}`)) return;
+    if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
     const [set] = cluster.count([], name);
     const say = (names: readonly string[]): Statement => ({
       ...sentence(
@@ -255,23 +259,23 @@ export class Elections {
         : null,
       claims: hasRole(names, 'candidate'),
     });
-    this.#story.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
+    this.#narration.tell(traceEvent, 'votesRequested', [name], say, { topic: 'votesRequested' });
   }
 
   /** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
   #granted(traceEvent: TraceEvent, from: number, to: number, term: number): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const { name: candidate, role } = cluster.server(to);
     const isCurrent = this.#election?.term === term && cluster.server(from).term === term;
     if (!isCurrent || role !== 'candidate' || !this.#isInDetail(to, traceEvent)) return;
-    const off = rulesOffAt(traceEvent, this.#story.lookup);
+    const off = rulesOffAt(traceEvent, this.#narration.lookup);
     const votesOnce = !['one-vote', 'durable-vote', 'synced-vote'].some((rule) => off.has(rule));
     const say = (names: readonly string[]): Statement => ({
       ...sentence(names, `${verb(names, 'votes', 'vote')} for ${candidate}.`),
       aside: votesOnce ? 'A server votes only once per term.' : null,
       claims: [{ type: 'votedFor', names, candidate }],
     });
-    this.#story.tell(traceEvent, 'votesGranted', [serverName(from)], say, {
+    this.#narration.tell(traceEvent, 'votesGranted', [serverName(from)], say, {
       topic: `votes for ${candidate} in ${term}`,
       withinUs: Number.POSITIVE_INFINITY,
     });
@@ -283,11 +287,11 @@ export class Elections {
     { candidate, because }: NoteOf<'VoteRefused'>,
   ): void {
     const asks = serverName(candidate);
-    const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
+    const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
     if (reason === null) return;
     this.#refusals.set(`${name} ${asks}`, reason);
     const inTerm: Claim[] = because.type === 'AlreadyVoted' ? [{ type: 'term', names: [name], term }] : [];
-    this.#story.tell(
+    this.#narration.tell(
       traceEvent,
       'refused',
       [name],
@@ -307,18 +311,18 @@ export class Elections {
 
   /** Tells that a vote comes too late. */
   #ignored(traceEvent: TraceEvent, { name }: ServerRole): void {
-    const packet = this.#story.packetOf(traceEvent);
+    const packet = this.#narration.packetOf(traceEvent);
     if (packet?.type !== 'Raft' || packet.message.body.type !== 'RequestVoteReply') return;
     const { from, term, body } = packet.message;
     if (!body.granted) return;
     const said = sentence([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
     const claims = [mentions(name, serverName(from))];
-    this.#story.tell(traceEvent, 'refused', [name], () => ({ ...said, claims }), { once: 'old vote' });
+    this.#narration.tell(traceEvent, 'refused', [name], () => ({ ...said, claims }), { once: 'old vote' });
   }
 
   #won(traceEvent: TraceEvent, { name, term, votes }: ServerRole): void {
-    const { cluster } = this.#story;
-    this.#story.hadLeader = true;
+    const { cluster } = this.#narration;
+    this.#narration.hadLeader = true;
     this.#failures = 0;
     // The elections of a minority are not recorded, so this term can be a later one.
     if (this.#election && this.#election.term <= term) this.#election.isWon = true;
@@ -331,7 +335,7 @@ export class Elections {
       : old.length > 0
         ? `${list(old)} still ${verb(old, 'thinks it is leader', 'think they are leaders')}.`
         : null;
-    this.#story.tell(traceEvent, 'elected', [name], () => ({
+    this.#narration.tell(traceEvent, 'elected', [name], () => ({
       ...sentence([name], `wins term ${term} with ${shareOf(sets, 'votes')}.`),
       aside,
       claims: [

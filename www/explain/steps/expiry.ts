@@ -1,4 +1,4 @@
-// Finds the event after which a claim no longer holds. The story must know this in advance, so that each sentence is read while it is true.
+// Finds the event after which a claim no longer holds. The narration must know this in advance, so that each sentence is read while it is true.
 
 import type { Event } from '../../generated/engine.ts';
 import type { Claim } from '../claims.ts';

@@ -12,31 +12,31 @@ import {
 } from '../interventions.ts';
 import { appendRefusal } from '../refusals.ts';
 import type { Groups } from './cluster.ts';
-import type { Narration, Say } from './narration.ts';
+import type { NarrationWriter, Say } from './narration.ts';
 import { SettingChanges } from './settings.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
 
 export class Incidents {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   readonly #settings = new SettingChanges();
   /** Whether the scenario duplicates a message on purpose. */
   #isDuplicating = false;
 
-  constructor(story: Narration) {
-    this.#story = story;
+  constructor(narration: NarrationWriter) {
+    this.#narration = narration;
   }
 
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
     switch (event.type) {
       case 'Restored':
-        if (this.#story.isNew(`S${event.server} restored ${event.through}`))
+        if (this.#narration.isNew(`S${event.server} restored ${event.through}`))
           this.#describe(traceEvent, event);
         break;
       case 'Ordered':
         // A change of the voters that begins at once is told as such.
-        if (event.order.type !== 'Change' || ![...this.#story.rest(traceEvent)].some(isReconfiguration))
+        if (event.order.type !== 'Change' || ![...this.#narration.rest(traceEvent)].some(isReconfiguration))
           this.#describe(traceEvent, event);
         break;
       case 'LinkCut':
@@ -47,8 +47,8 @@ export class Incidents {
         this.#settingChanged(traceEvent, event.setting);
         break;
       case 'ServersAdded':
-        // Otherwise the story tells what the new server becomes.
-        if (![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+        // Otherwise the narration tells what the new server becomes.
+        if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
         break;
       case 'OrderLost':
       case 'Recovered':
@@ -67,8 +67,8 @@ export class Incidents {
         this.#partitioned(traceEvent, event);
         break;
       case 'ClientsAdded':
-        // Otherwise the story tells what the new client is for.
-        if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+        // Otherwise the narration tells what the new client is for.
+        if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
         break;
       case 'Planned':
         this.#isDuplicating ||= event.handling === 'duplicate';
@@ -80,21 +80,27 @@ export class Incidents {
         this.#lost(traceEvent, event);
         break;
       case 'Written':
-        this.#caughtUp(traceEvent, this.#story.cluster.server(event.server), event.write);
+        this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
         break;
       case 'Noted':
-        this.#note(traceEvent, this.#story.cluster.server(event.server), event.note);
+        this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
         break;
     }
   }
 
   #tell(traceEvent: TraceEvent, names: readonly string[], say: Say, topic: string, once?: string): void {
-    this.#story.tell(traceEvent, 'incident', names, say, once === undefined ? { topic } : { topic, once });
+    this.#narration.tell(
+      traceEvent,
+      'incident',
+      names,
+      say,
+      once === undefined ? { topic } : { topic, once },
+    );
   }
 
   #settingChanged(traceEvent: TraceEvent, words: string): void {
-    if (this.#story.preparesWrite(traceEvent)) return;
-    this.#settings.add(words, this.#story.changedSetting(traceEvent.seq));
+    if (this.#narration.preparesWrite(traceEvent)) return;
+    this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
     this.#tell(traceEvent, [words], this.#settings.say, 'settings');
   }
 
@@ -105,17 +111,17 @@ export class Incidents {
   }
 
   #delivery(traceEvent: TraceEvent, event: Delivery, once?: string): void {
-    const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
+    const text = deliveryText(event, traceEvent.cause, this.#narration.lookup);
     this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
   }
 
   #partitioned(traceEvent: TraceEvent, event: Intervention): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const sides = sidesOf(cluster.groups);
     if (sides.join('|') === sidesOf(cluster.lastGroups).join('|') && this.#movedClient(traceEvent)) return;
     // A new server only joins one side.
     if (
-      this.#story.lookup.event(traceEvent.seq - 1)?.event.type === 'ServersAdded' &&
+      this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === 'ServersAdded' &&
       cluster.lastGroups.length > 0
     )
       return;
@@ -149,7 +155,7 @@ export class Incidents {
 
   /** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
   #movedClient(traceEvent: TraceEvent): boolean {
-    const { groups, lastGroups } = this.#story.cluster;
+    const { groups, lastGroups } = this.#narration.cluster;
     const sideOf = (name: string, all: Groups) => all.find((group) => group.includes(name))?.filter(isServer);
     const client = [...groups, ...lastGroups]
       .flat()
@@ -157,7 +163,7 @@ export class Incidents {
     if (client === undefined) return false;
     const side = sideOf(client, groups);
     const where = side ? `on the side of ${list(side) || 'no server'}` : 'between the sides';
-    if (![...this.#story.rest(traceEvent)].some(concernsClients))
+    if (![...this.#narration.rest(traceEvent)].some(concernsClients))
       this.#tell(
         traceEvent,
         [],
@@ -170,14 +176,14 @@ export class Incidents {
   /** Tells messages that the scenario drops, and answers that never reach their client. */
   #lost(traceEvent: TraceEvent, event: Extract<Event, { type: 'Lost' }>): void {
     const { because } = event;
-    const packet = because === 'dropped' || because === 'cut' ? this.#story.packetOf(traceEvent) : null;
+    const packet = because === 'dropped' || because === 'cut' ? this.#narration.packetOf(traceEvent) : null;
     if (packet === null || (because === 'cut' && packet.type !== 'Response')) return;
     const once = packet.type === 'Response' ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
     this.#delivery(traceEvent, event, once);
   }
 
   #note(traceEvent: TraceEvent, server: ServerRole, note: Note): void {
-    if (this.#story.isRestless) return;
+    if (this.#narration.isRestless) return;
     switch (note.type) {
       case 'Truncated':
         this.#truncated(traceEvent, server, note);
@@ -201,8 +207,8 @@ export class Incidents {
 
   /** Tells when a server receives entries that were committed without it. */
   #caughtUp(traceEvent: TraceEvent, { name, term }: ServerRole, { append }: Write): void {
-    if (!append || append.entries.length === 0 || this.#story.isRestless) return;
-    const packet = this.#story.packetOf(traceEvent);
+    if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
+    const packet = this.#narration.packetOf(traceEvent);
     const body = packet?.type === 'Raft' ? packet.message.body : null;
     if (body?.type !== 'AppendEntries' || body.leaderCommit < append.first) return;
     const say: Say = (names) => ({
@@ -212,23 +218,23 @@ export class Incidents {
       ),
       claims: [{ type: 'entry', names, index: append.first + append.entries.length - 1, is: 'present' }],
     });
-    this.#story.tell(traceEvent, 'learned', [name], say, {
+    this.#narration.tell(traceEvent, 'learned', [name], say, {
       topic: `missed ${append.first + append.entries.length}`,
       once: `${name} ${term} missed`,
     });
   }
 
   #truncated(traceEvent: TraceEvent, server: ServerRole, { from, through }: NoteOf<'Truncated'>): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const { removed } = cluster;
     const isNamed = through - from < 2 && removed.length > through - from;
     const texts = removed.map(({ text }) => text);
     const what = isNamed ? list(texts) : entries(from, through);
     const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
-    const packet = this.#story.packetOf(traceEvent);
+    const packet = this.#narration.packetOf(traceEvent);
     const leader = packet?.type === 'Raft' ? [serverName(packet.message.from)] : [];
     const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
-    this.#story.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
+    this.#narration.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
     const say: Say = (names) => ({
       ...sentence(names, `${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`),
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,
@@ -236,15 +242,15 @@ export class Incidents {
       explainedIn: 'log-repair',
     });
     const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
-    this.#story.tell(traceEvent, 'incident', [server.name], say, { topic, ...this.#story.oneRound });
+    this.#narration.tell(traceEvent, 'incident', [server.name], say, { topic, ...this.#narration.oneRound });
   }
 
   #refused(traceEvent: TraceEvent, { name }: ServerRole, { leader, because }: NoteOf<'AppendRefused'>): void {
-    const sender = this.#story.cluster.server(leader);
+    const sender = this.#narration.cluster.server(leader);
     const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
     if (because.type === 'StaleTerm') {
-      // The story has already said that the sender has stepped down.
-      if (this.#story.script.isOpen && sender.term > because.theirs) return;
+      // The narration has already said that the sender has stepped down.
+      if (this.#narration.script.isOpen && sender.term > because.theirs) return;
       const said = sentence(
         [name],
         `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`,
@@ -261,7 +267,7 @@ export class Incidents {
     }
     if (because.type !== 'LogTooShort' && because.type !== 'TermMismatch') return;
     const index = because.prevLogIndex;
-    if (!this.#story.isNew(once)) return;
+    if (!this.#narration.isNew(once)) return;
     // The message can outlive its sender's leadership.
     const retries = sender.role === 'leader';
     const say: Say = (names) => ({
@@ -279,7 +285,7 @@ export class Incidents {
       ],
     });
     const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
-    this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#story.changes}`);
+    this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
   }
 
   #reconfigured(
@@ -289,7 +295,7 @@ export class Incidents {
   ): void {
     const { voters, outgoing, learners } = configuration;
     const named = (ids: readonly number[]) => list(ids.map(serverName));
-    const cause = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause)?.event;
+    const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
     const change = cause?.type === 'Ordered' && cause.order.type === 'Change' ? cause.order.change : null;
     if (change?.type === 'remove') {
       const removed = serverName(change.servers);

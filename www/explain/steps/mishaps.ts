@@ -4,7 +4,7 @@ import type { Event, ServerRole, TraceEvent } from '../../generated/engine.ts';
 import { mentions, type Statement, sentence } from '../claims.ts';
 import { capitalized, list, serverName, verb } from '../format.ts';
 import { isMajority, shareOf } from '../quorum.ts';
-import type { Narration, Say } from './narration.ts';
+import type { NarrationWriter, Say } from './narration.ts';
 
 /** What a server does, or what happens to a part of it. */
 type Predicate = string | { readonly its: string };
@@ -30,26 +30,27 @@ const FORGOTTEN_COMMITS = 'Committed entries look dashed until a leader confirms
 type Mishap = keyof typeof MISHAPS;
 
 export class Mishaps {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   /** The servers that were leaders when they stopped, as they were then. */
   readonly #stoppedLeaders = new Map<number, ServerRole>();
   /** When each server last lost power. */
   readonly #poweredOffUs = new Map<number, number>();
 
-  constructor(story: Narration) {
-    this.#story = story;
+  constructor(narration: NarrationWriter) {
+    this.#narration = narration;
   }
 
   read(traceEvent: TraceEvent): void {
     const { event } = traceEvent;
-    const { previous } = this.#story.cluster;
+    const { previous } = this.#narration.cluster;
     switch (event.type) {
       case 'Crashed':
       case 'PoweredOff':
         if (previous?.role === 'leader') this.#stoppedLeaders.set(event.server, previous);
         if (event.type === 'PoweredOff') this.#poweredOffUs.set(event.server, traceEvent.atUs);
         // A server that restarts in the same moment is told by what happens to it in between.
-        if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+        if (![...this.#narration.rest(traceEvent)].some(restarts(event.server)))
+          this.#befalls(traceEvent, event);
         break;
       case 'Restarted':
       case 'Paused': // with a cause, its machine froze
@@ -73,8 +74,8 @@ export class Mishaps {
     const isPowerCycle = type === 'Restarted' && this.#poweredOffUs.get(server) === traceEvent.atUs;
     const topic = isPowerCycle ? 'PowerCycled' : type;
     const [ofOne, ofSeveral, is] = MISHAPS[topic];
-    const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-    const forgets = type === 'Restarted' && this.#story.cluster.isRaft && this.#story.hadLeader;
+    const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+    const forgets = type === 'Restarted' && this.#narration.cluster.isRaft && this.#narration.hadLeader;
     const say: Say = (names) => ({
       ...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
       aside: is === 'down' ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
@@ -83,25 +84,25 @@ export class Mishaps {
         mentions(...(is === 'down' ? left : [])),
       ],
     });
-    this.#story.tell(traceEvent, 'incident', [serverName(server)], say, { topic });
+    this.#narration.tell(traceEvent, 'incident', [serverName(server)], say, { topic });
   }
 
   /** Tells that a removed server stops. Returns false if this is an ordinary crash. */
   #retired(traceEvent: TraceEvent, name: string): boolean {
-    const { cluster, script } = this.#story;
+    const { cluster, script } = this.#narration;
     if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
     const say: Say = (names) => ({
       ...sentence(names, 'stops, because its removal is committed.'),
       claims: [{ type: 'process', names, is: 'down' }],
     });
     // A leader's stop has been told together with its stepping down.
-    this.#story.tell(traceEvent, 'incident', [name], say, { once: `${name} ${traceEvent.atUs}` });
+    this.#narration.tell(traceEvent, 'incident', [name], say, { once: `${name} ${traceEvent.atUs}` });
     return true;
   }
 
   /** What the loss of these servers means for those that are left. */
   #afterLossOf(names: readonly string[], left: readonly string[]): string | null {
-    const { cluster, script } = this.#story;
+    const { cluster, script } = this.#narration;
     if (left.length === 0 || !cluster.isRaft) return null;
     const sets = cluster.count(left);
     const are = `${shareOf(sets)} ${verb(

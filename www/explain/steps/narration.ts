@@ -51,7 +51,7 @@ export type StepKind =
   | 'outcome';
 
 /** A moment of a run that matters, told in one or two short sentences. Its claims hold from `atUs` on. */
-export interface StoryStep extends Statement {
+export interface NarrationStep extends Statement {
   /** The event that completes the step. */
   readonly seq: number;
   readonly atUs: number;
@@ -132,18 +132,18 @@ const INDIRECT_CHANGES: ReadonlySet<Event['type']> = new Set(['Healed', 'LinkMen
 /** The settings that come with the user's first write. */
 const FOR_REQUESTS = ['storage', 'client-retry', 'client-window'];
 
-type Draft = { -readonly [key in keyof StoryStep]: StoryStep[key] } & {
+type OpenStep = { -readonly [key in keyof NarrationStep]: NarrationStep[key] } & {
   readonly names: readonly string[];
   readonly topic: string | undefined;
   readonly beganUs: number;
 };
 
-export class Narration {
+export class NarrationWriter {
   readonly cluster: Cluster;
   readonly loads: Loads;
   readonly script: Script;
   readonly lookup: EventLookup;
-  readonly steps: Draft[] = [];
+  readonly steps: OpenStep[] = [];
   /** The setting that an event has changed. */
   readonly changedSetting: (seq: number) => Setting | null;
   readonly flights: Flight[] = [];
@@ -155,7 +155,7 @@ export class Narration {
   healedUs = -1;
   /** How often servers, the network or the settings have been changed from outside. */
   changes = 0;
-  /** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+  /** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
   isRestless = false;
   /** Whether there has been a leader before. */
   hadLeader = false;
@@ -178,7 +178,7 @@ export class Narration {
     return this.script.isOpen ? { withinUs: ROUND_US } : {};
   }
 
-  /** Whether a setting changes only for the sake of the user's write. The story tells the write. */
+  /** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
   preparesWrite(traceEvent: TraceEvent): boolean {
     if (traceEvent.event.type !== 'SettingChanged' || !this.script.isOpen) return false;
     const name = this.changedSetting(traceEvent.seq)?.name ?? '';
@@ -215,7 +215,7 @@ export class Narration {
     const { text, subject, aside: more = null, claims = [], explainedIn } = say(all);
     const aside = more !== null && fits(text, more) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
-    const step: Draft = {
+    const step: OpenStep = {
       seq,
       atUs,
       untilUs: atUs,
@@ -241,7 +241,7 @@ export class Narration {
     this.steps.push(told);
   }
 
-  /** Adds a caption of the author. It replaces what the story would say about the same moment. */
+  /** Adds a caption of the author. It replaces what the narration would say about the same moment. */
   caption({ seq, atUs }: TraceEvent, caption: Caption): void {
     const last = this.steps.at(-1);
     if (last && last.kind !== 'caption' && !last.isSteered && atUs - last.atUs <= TOGETHER_US)
@@ -254,7 +254,7 @@ export class Narration {
   }
 
   /** Adds a step as it is, however soon it follows the last one. */
-  add(step: Omit<StoryStep, 'untilUs'>): void {
+  add(step: Omit<NarrationStep, 'untilUs'>): void {
     const { atUs, kind } = step;
     const before = this.steps.at(-1);
     if (before) before.untilUs = atUs;
@@ -331,7 +331,7 @@ export class Narration {
 }
 
 /** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
-function asOneStep(last: Draft, next: Draft): Draft {
+function asOneStep(last: OpenStep, next: OpenStep): OpenStep {
   const { kind, subject, text, seq, atUs } = next;
   if (text === last.text) return last;
   const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;

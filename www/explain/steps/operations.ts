@@ -9,7 +9,7 @@ import { allServers, clientName, inWords, list, serverName, verb } from '../form
 import { isRead, operationLabel, queuedOperation, wanted, writtenValue } from '../operation.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
-import type { Narration } from './narration.ts';
+import type { NarrationWriter } from './narration.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;
 
@@ -63,7 +63,7 @@ function wish(operation: WordedOperation): string {
 }
 
 export class Operations {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   readonly #requests = new Map<number, Request>();
   /** The client of each operation that has not ended. */
   readonly #unanswered = new Map<number, string>();
@@ -76,9 +76,9 @@ export class Operations {
   #example: Request | null = null;
   #exampleEntry: OpenEntry | null = null;
 
-  /** `from` is the first frame of a story that begins in the middle of a run. */
-  constructor(story: Narration, from?: Frame) {
-    this.#story = story;
+  /** `from` is the first frame of a narration that begins in the middle of a run. */
+  constructor(narration: NarrationWriter, from?: Frame) {
+    this.#narration = narration;
     for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
   }
 
@@ -97,16 +97,16 @@ export class Operations {
 
   #invoked({ seq, atUs }: TraceEvent, { client, op, operation }: Of<'Invoked'>): void {
     const last = this.#last.get(client);
-    const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
+    const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
     const isQuick =
-      (isOfLoad || !this.#story.script.isOpen) &&
+      (isOfLoad || !this.#narration.script.isOpen) &&
       last !== undefined &&
       atUs - last.atUs <= STREAM_US &&
       isRead(last.operation) === isRead(operation);
-    const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
+    const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
     const request: Request = {
       client: clientName(client),
-      operation: this.#story.lookup.operation(op) ?? operation,
+      operation: this.#narration.lookup.operation(op) ?? operation,
       atUs,
       seq,
       isOfLoad,
@@ -124,10 +124,10 @@ export class Operations {
   }
 
   #queued(traceEvent: TraceEvent, event: Of<'Queued'>): void {
-    if (!this.#story.script.isByHand(traceEvent.atUs)) return;
+    if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
     const name = clientName(event.client);
-    const operation = queuedOperation(event, traceEvent.atUs, this.#story.lookup);
-    this.#story.tell(traceEvent, 'requested', [], () => ({
+    const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
+    this.#narration.tell(traceEvent, 'requested', [], () => ({
       text: `${name} will ${wish(operation)} after its earlier request.`,
       claims: [mentions(name)],
     }));
@@ -141,22 +141,22 @@ export class Operations {
     } else if (packet.type === 'Response') {
       const request = this.#requests.get(packet.op);
       if (!request || request.isRepetition) return;
-      this.#story.watch(traceEvent.atUs, event);
+      this.#narration.watch(traceEvent.atUs, event);
       request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
     } else if (packet.type === 'Forwarded' && 'op' in packet.packet) {
       const request = this.#requests.get(packet.packet.op);
-      if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
+      if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
     } else if (packet.type === 'Raft' && this.#isAboutOpenEntry(packet.message))
-      this.#story.watch(traceEvent.atUs, event);
+      this.#narration.watch(traceEvent.atUs, event);
   }
 
   #staleCause(response: TraceEvent, server: string): StaleCause | null {
-    const query = this.#story.packetOf(response);
+    const query = this.#narration.packetOf(response);
     if (query?.type !== 'Query') return null;
-    const { servers, groups } = this.#story.cluster;
+    const { servers, groups } = this.#narration.cluster;
     const standing = servers.map(({ name, isUp, role, term }) => ({ id: name, up: isUp, role, term }));
     return staleCause(server, query.mode, { servers: standing, groups }, (ids) =>
-      isMajority(this.#story.cluster.count(ids, server)),
+      isMajority(this.#narration.cluster.count(ids, server)),
     );
   }
 
@@ -167,7 +167,7 @@ export class Operations {
         ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length
         : body.type === 'AppendEntriesReply' && body.success && body.index >= index;
     return this.#open.some(
-      ({ index, term }) => carries(index) && this.#story.isNew(`${from} ${to} ${index} ${term}`),
+      ({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`),
     );
   }
 
@@ -176,13 +176,13 @@ export class Operations {
     const isAgain = asked.length > 0;
     const givesUp = (next: Event): boolean => next.type === 'Returned' && clientName(next.client) === client;
     if (request.isRepetition) this.#stream(traceEvent, client);
-    else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
+    else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
     else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
     else {
-      this.#story.watch(traceEvent.atUs, event);
-      request.hadMajority = this.#story.cluster.sideOf(server).canCommit;
+      this.#narration.watch(traceEvent.atUs, event);
+      request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
       const asks = sentence([client], `asks ${server} to ${wish(operation)}.`);
-      const before = this.#story.steps.at(-1);
+      const before = this.#narration.steps.at(-1);
       const say = (names: readonly string[]): Statement => {
         const claims = [...(names.length > 1 ? (before?.claims ?? []) : []), waits(client), mentions(server)];
         if (names.length > 2) return { text: `${list(names)} send requests.`, claims };
@@ -190,14 +190,14 @@ export class Operations {
         return { ...asks, aside: this.#aboutRequest(request, server), claims };
       };
       const kind = isRead(operation) ? 'readRequested' : 'requested';
-      this.#story.tell(traceEvent, kind, [client], say, { topic: 'requested' });
+      this.#narration.tell(traceEvent, kind, [client], say, { topic: 'requested' });
     }
     asked.push(server);
   }
 
   /** What the user should know when a client first asks. */
   #aboutRequest({ client, operation, atUs }: Request, server: string): string | null {
-    const { cluster, script } = this.#story;
+    const { cluster, script } = this.#narration;
     if (operation.type === 'Read' && operation.mode === 'stale')
       return 'Any server may answer, even with a stale value.';
     if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
@@ -210,17 +210,20 @@ export class Operations {
   }
 
   #stream(traceEvent: TraceEvent, client: string): void {
-    if (traceEvent.atUs === this.#story.incidentUs) return; // the incident has this moment, and the next request will do
+    if (traceEvent.atUs === this.#narration.incidentUs) return; // the incident has this moment, and the next request will do
     const say = (names: readonly string[]): Statement => ({
       ...sentence(names, `${verb(names, 'sends', 'send')} one request after another.`),
       claims: [mentions(...names)],
     });
-    this.#story.tell(traceEvent, 'requested', [client], say, { topic: 'stream', once: `stream ${client}` });
+    this.#narration.tell(traceEvent, 'requested', [client], say, {
+      topic: 'stream',
+      once: `stream ${client}`,
+    });
   }
 
-  /** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
+  /** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
   #askedAgain(traceEvent: TraceEvent, event: Of<'Sent'>, request: Request, server: string): void {
-    const { cluster, isRestless } = this.#story;
+    const { cluster, isRestless } = this.#narration;
     const { client, operation, asked, seq } = request;
     const leaders = cluster
       .reachedBy(client)
@@ -230,10 +233,10 @@ export class Operations {
       server === asked.at(-1) ||
       this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
     const tell = (once: string, predicate: string, ...others: string[]) => {
-      if (!this.#story.isNew(`${seq} ${once}`)) return;
-      this.#story.watch(traceEvent.atUs, event);
+      if (!this.#narration.isNew(`${seq} ${once}`)) return;
+      this.#narration.watch(traceEvent.atUs, event);
       const claims = [waits(client), mentions(...others)];
-      this.#story.tell(traceEvent, 'requested', [client], () => ({
+      this.#narration.tell(traceEvent, 'requested', [client], () => ({
         ...sentence([client], predicate),
         claims,
       }));
@@ -247,8 +250,8 @@ export class Operations {
   /** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
   #appended(traceEvent: TraceEvent, { server: id, write: { append } }: Of<'Written'>): void {
     if (append === null) return;
-    const leader = this.#story.cluster.server(id);
-    const arrived = leader.role === 'leader' ? this.#story.packetOf(traceEvent) : null;
+    const leader = this.#narration.cluster.server(id);
+    const arrived = leader.role === 'leader' ? this.#narration.packetOf(traceEvent) : null;
     const packet = arrived?.type === 'Forwarded' ? arrived.packet : arrived;
     const request = packet?.type === 'Request' ? this.#requests.get(packet.op) : undefined;
     if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
@@ -266,14 +269,14 @@ export class Operations {
     const isExample = request === this.#example && this.#exampleEntry === null;
     if (isExample) this.#exampleEntry = entry;
     else if (
-      !this.#story.script.isByHand(request.atUs) ||
-      !this.#story.isNew(`${request.seq} appended by ${id}`)
+      !this.#narration.script.isByHand(request.atUs) ||
+      !this.#narration.isNew(`${request.seq} appended by ${id}`)
     )
       return;
     if (this.#isHealedSince(request.atUs)) return;
     const label = operationLabel(request.operation);
     const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
-    this.#story.tell(traceEvent, 'appended', [leader.name], () => ({
+    this.#narration.tell(traceEvent, 'appended', [leader.name], () => ({
       ...sentence([leader.name], predicate),
       aside,
       claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
@@ -282,32 +285,32 @@ export class Operations {
 
   /** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
   #isHealedSince(atUs: number): boolean {
-    const { healedUs, script } = this.#story;
+    const { healedUs, script } = this.#narration;
     return healedUs > atUs && script.isByHand(healedUs);
   }
 
   /** A user who has paused here wants to know whether a crash can still lose the entry. */
   #aboutEntry(traceEvent: TraceEvent, label: string, isExample: boolean): [string, string | null] {
-    const { script } = this.#story;
+    const { script } = this.#narration;
     const isWriteFirst = settingValue(script.settingsAt(traceEvent.atUs), 'storage') === 'write-first';
     if (isWriteFirst && script.isOpen) return [`adds ${label} to its log.`, 'It is not committed yet.'];
     if (isExample) return [`adds ${label} to its log and sends it out.`, 'It is not committed yet.'];
-    const haveLeft = [...this.#story.rest(traceEvent)].some(sendsEntries);
+    const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
     return [`waits for a majority to confirm ${label}.`, haveLeft ? 'Copies have already left.' : null];
   }
 
   /** Tells the example when a majority has it on disk. */
   #synced(traceEvent: TraceEvent): void {
     const entry = this.#exampleEntry;
-    if (entry === null || !this.#open.includes(entry) || this.#story.hasTold('written')) return;
-    const { cluster } = this.#story;
+    if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold('written')) return;
+    const { cluster } = this.#narration;
     const { index, request } = entry;
     const leader = serverName(entry.leader);
     const { holders, onDisk } = cluster.copies(entry);
     const others = holders.filter((name) => name !== leader);
     const isStored = isMajority(cluster.count(onDisk));
-    if (others.length === 0 || !isStored || !this.#story.isNew('written')) return;
-    this.#story.tell(traceEvent, 'written', others, () => ({
+    if (others.length === 0 || !isStored || !this.#narration.isNew('written')) return;
+    this.#narration.tell(traceEvent, 'written', others, () => ({
       ...sentence(others, `${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`),
       aside: `${leader} waits until a majority has answered.`,
       claims: [{ type: 'entry', names: holders, index, is: 'present' }, mentions(leader)],
@@ -315,7 +318,7 @@ export class Operations {
   }
 
   #committed(traceEvent: TraceEvent, { server: id, through }: Of<'Committed'>): void {
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const server = cluster.server(id);
     if (server.role !== 'leader') {
       this.#learned(traceEvent, id, through);
@@ -332,14 +335,14 @@ export class Operations {
     this.#open = this.#open.filter(({ request }) => !requests.has(request));
     if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
     const names = done.map(({ request }) => operationLabel(request.operation));
-    const answers = [...this.#story.rest(traceEvent)].flatMap((event) =>
+    const answers = [...this.#narration.rest(traceEvent)].flatMap((event) =>
       event.type === 'Sent' && event.packet.type === 'Response' ? [clientName(event.packet.to)] : [],
     );
     const claims = done.flatMap(({ index, term }): Claim[] => [
       { type: 'entry', names: [server.name], index, is: 'committed' },
       { type: 'entry', names: cluster.copies({ index, term }).holders, index, is: 'present' },
     ]);
-    const before = this.#story.steps.at(-1)?.claims ?? [];
+    const before = this.#narration.steps.at(-1)?.claims ?? [];
     // One sentence tells all entries, so an unusual reason of any of them comes first.
     const reason =
       done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== 'majority') ??
@@ -354,9 +357,9 @@ export class Operations {
       aside,
       claims: [...(all.length > names.length ? before : []), ...claims, mentions(...answers)],
     });
-    this.#story.tell(traceEvent, 'committed', names, say, {
+    this.#narration.tell(traceEvent, 'committed', names, say, {
       topic: `committed ${reason}`,
-      ...this.#story.oneRound,
+      ...this.#narration.oneRound,
     });
   }
 
@@ -365,13 +368,13 @@ export class Operations {
     const entry = this.#exampleEntry;
     if (entry === null || this.#open.includes(entry) || through < entry.index) return;
     // Later commits of this server add nothing, unless it has restarted.
-    if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
-    const { servers } = this.#story.cluster;
-    const { informed } = this.#story.cluster.copies(entry);
+    if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
+    const { servers } = this.#narration.cluster;
+    const { informed } = this.#narration.cluster.copies(entry);
     if (informed.length < servers.length) return;
     // `failover` can crash the leader at this very instant.
-    if ([...this.#story.rest(traceEvent)].some(({ type }) => type === 'Crashed')) return;
-    this.#story.tell(
+    if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === 'Crashed')) return;
+    this.#narration.tell(
       traceEvent,
       'learned',
       [],
@@ -390,7 +393,7 @@ export class Operations {
       ({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck,
     );
     for (const one of waiting) one.isStuck = true;
-    const { cluster } = this.#story;
+    const { cluster } = this.#narration;
     const { name, isUp, role, term } = cluster.server(entry.leader);
     if (!isUp || role !== 'leader' || term !== entry.term) return;
     if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
@@ -401,7 +404,7 @@ export class Operations {
     const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
     const isListed = labels.length <= MOST_LISTED;
     const subject = isEven ? verb(labels, 'It is', 'They are') : `${first} is`;
-    this.#story.tell(traceEvent, 'written', labels, () => ({
+    this.#narration.tell(traceEvent, 'written', labels, () => ({
       text: `${name} cannot commit ${isListed ? list(labels) : `${first} and ${inWords(later.length)} more`}.`,
       aside: isMajority(sets)
         ? 'It has not heard from a majority.'
@@ -432,7 +435,7 @@ export class Operations {
     // The picture of a client that goes on at once shows its next request.
     const goesOn =
       [...this.#unanswered.values()].includes(client) ||
-      [...this.#story.rest(traceEvent)].some(
+      [...this.#narration.rest(traceEvent)].some(
         (next) => next.type === 'Invoked' && clientName(next.client) === client,
       );
     const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
@@ -444,8 +447,10 @@ export class Operations {
       claims: [result, ...claims],
     });
     const shared =
-      isWrite && this.#story.script.isOpen ? { topic: `${client} ${outcome.type}`, withinUs: Infinity } : {};
-    this.#story.tell(
+      isWrite && this.#narration.script.isOpen
+        ? { topic: `${client} ${outcome.type}`, withinUs: Infinity }
+        : {};
+    this.#narration.tell(
       traceEvent,
       outcome.type === 'Unknown' ? 'gaveUp' : 'answered',
       [String(op)],

@@ -2,30 +2,30 @@
 
 import type { TimedCommand } from '../../generated/engine.ts';
 import { mentions } from '../claims.ts';
-import type { Narration } from './narration.ts';
+import type { NarrationWriter } from './narration.ts';
 
 export class Procedures {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   readonly #untold: TimedCommand[];
 
-  constructor(story: Narration, fromUs: number) {
-    this.#story = story;
-    const script = story.script.isOpen ? story.lookup.scenario().script : [];
+  constructor(narration: NarrationWriter, fromUs: number) {
+    this.#narration = narration;
+    const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
     this.#untold = script.filter(
       ({ atUs, latestUs, command }) => command.type === 'procedure' && atUs > fromUs && atUs === latestUs,
     );
   }
 
-  /** The story has read all events up to this time. `seq` is the last of them. */
+  /** The narration has read all events up to this time. `seq` is the last of them. */
   tellUntil(untilUs: number, seq: number): void {
     for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
       this.#untold.shift();
       const { atUs, command } = line;
-      if (command.type !== 'procedure' || this.#story.steps.at(-1)?.atUs === atUs) continue;
+      if (command.type !== 'procedure' || this.#narration.steps.at(-1)?.atUs === atUs) continue;
       const { kind, server } = command.procedure;
       if (server === null || server === 'leader') continue;
       const text = `${kind === 'join' ? 'Adding' : 'Removing'} ${server} waits until the cluster is ready for it.`;
-      this.#story.tell({ seq, atUs }, 'incident', [server], () => ({ text, claims: [mentions(server)] }));
+      this.#narration.tell({ seq, atUs }, 'incident', [server], () => ({ text, claims: [mentions(server)] }));
     }
   }
 }

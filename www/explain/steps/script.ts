@@ -1,4 +1,4 @@
-// What a story needs to know about the commands of its scenario. The trace does not say which events somebody has asked for.
+// What a narration needs to know about the commands of its scenario. The trace does not say which events somebody has asked for.
 
 import { timedSettings } from '../../engine/scenario.ts';
 import type { Settings } from '../../engine/settings.ts';
@@ -38,7 +38,7 @@ export class Script {
     return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
   }
 
-  /** Whether the reader may have given a command at this time. Then the story must answer it, whatever it has just said. */
+  /** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
   isByHand(atUs: number): boolean {
     return this.isOpen && this.#times.has(atUs);
   }

@@ -25,7 +25,7 @@ function timeOf(name: SettingName, settings: Settings): string | null {
   return [...new Set([minUs, maxUs])].map(duration).join(' to ');
 }
 
-/** The settings that have changed in a story. A step knows each by the words of its event. */
+/** The settings that have changed in a narration. A step knows each by the words of its event. */
 export class SettingChanges {
   readonly #byWords = new Map<string, Setting>();
 

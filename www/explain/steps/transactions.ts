@@ -4,15 +4,15 @@ import type { TraceEvent, TransactionChange, TwoPhaseNote, TwoPhaseReason } from
 import { mentions, sentence } from '../claims.ts';
 import { serverName, verb } from '../format.ts';
 import { changeText, transactionName } from '../two-phase-names.ts';
-import type { Narration } from './narration.ts';
+import type { NarrationWriter } from './narration.ts';
 
 export class Transactions {
-  readonly #story: Narration;
+  readonly #narration: NarrationWriter;
   /** What each transaction changes, by its name. */
   readonly #changes = new Map<string, TransactionChange>();
 
-  constructor(story: Narration) {
-    this.#story = story;
+  constructor(narration: NarrationWriter) {
+    this.#narration = narration;
   }
 
   read(traceEvent: TraceEvent): void {
@@ -21,12 +21,12 @@ export class Transactions {
     if (event.type !== 'Sent' || event.packet.type !== 'TwoPhase') return;
     const { from, to, transaction, body } = event.packet.message;
     const name = transactionName(transaction);
-    const isNew = this.#story.isNew(`${name} ${from} ${to} ${body.type}`);
-    if (isNew) this.#story.watch(atUs, event);
+    const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
+    if (isNew) this.#narration.watch(atUs, event);
     if (!isNew || body.type !== 'Vote') return;
     const key = this.#changes.get(name)?.key;
     const isYes = body.refused === null;
-    this.#story.tell(
+    this.#narration.tell(
       traceEvent,
       isYes ? 'votesGranted' : 'refused',
       [serverName(from)],
@@ -44,29 +44,29 @@ export class Transactions {
     if (note.type === 'Began') this.#changes.set(name, note.change);
     const change = this.#changes.get(name);
     if (change === undefined) return;
-    const story = this.#story;
+    const narration = this.#narration;
     const what = changeText(change);
     switch (note.type) {
       case 'Began':
-        story.tell(traceEvent, 'votesRequested', [server], () => ({
+        narration.tell(traceEvent, 'votesRequested', [server], () => ({
           ...sentence([server], `asks every server to vote on ${what}.`),
           aside: 'A single no stops it.',
         }));
         break;
       case 'GaveUp':
-        story.tell(traceEvent, 'refused', [server], () => ({
+        narration.tell(traceEvent, 'refused', [server], () => ({
           ...sentence([server], `aborts ${what}.`),
           aside: whyAborted(note.because),
         }));
         break;
       case 'AcknowledgementCounted':
         if (serverName(note.from) === server)
-          story.tell(traceEvent, 'committed', [server], () => ({
+          narration.tell(traceEvent, 'committed', [server], () => ({
             text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
           }));
         break;
       case 'Blocked':
-        story.tell(
+        narration.tell(
           traceEvent,
           'incident',
           [server],
@@ -82,7 +82,7 @@ export class Transactions {
         );
         break;
       case 'ReadWaits':
-        story.tell(
+        narration.tell(
           traceEvent,
           'incident',
           [server],

@@ -8,21 +8,21 @@ import type { Plan } from '../../engine/experiment-task.ts';
 import { EMPTY, NEVER } from '../../engine/samples.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { staleAnswerIn } from '../../explain/stale-answer.ts';
-import { StoryTeller } from '../../explain/steps.ts';
+import { Narrator } from '../../explain/steps.ts';
 import { type ShownViolation, violationAt } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { CHART_STYLES, chartPainting } from '../../pictures/chart.ts';
 import { PICTURES } from '../../pictures/table.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
-import { hasOwnStory, readScene, type Scene, withDefaults } from '../../scene/scene.ts';
+import { hasOwnNarration, readScene, type Scene, withDefaults } from '../../scene/scene.ts';
 import type { FigurePicture } from '../../state/figure/outline.ts';
 import type { Paintable, Painter, Painters } from '../../state/figure/painters.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import * as wording from '../../state/figure/wording.ts';
-import { ownStory } from '../../state/own-story.ts';
+import { NarrationBuilder } from '../../state/narration.ts';
+import { ownNarration } from '../../state/own-narration.ts';
 import { invalidField } from '../../state/problems.ts';
 import type { ToldMoment } from '../../state/sentence.ts';
-import { StoryBuilder } from '../../state/story.ts';
 import type { PlannedFigure } from '../figure.ts';
 
 export interface FinishedSweep extends Plan {
@@ -74,13 +74,13 @@ export function plannedFigure(
 export function toldMoment(session: SessionView, scene: Scene, ui: Ui): ToldMoment {
   const logCount = STAGE_COLUMNS + 2;
   const frame = session.frame(scene.logFrom ?? 0, logCount + 1);
-  const builder = new StoryBuilder(() => StoryTeller);
-  let story = builder.build(session, frame, '');
-  while (story.isReading) story = builder.build(session, frame, '');
+  const builder = new NarrationBuilder(() => Narrator);
+  let narration = builder.build(session, frame, '');
+  while (narration.isReading) narration = builder.build(session, frame, '');
   return {
     frame,
     ui: { ...ui, logCount, logFrom: scene.logFrom ?? firstIndexAtEnd(frame, logCount) },
-    story: hasOwnStory(scene) ? ownStory(story, frame, session.scenario(), scene) : story,
+    narration: hasOwnNarration(scene) ? ownNarration(narration, frame, session.scenario(), scene) : narration,
     violation: shownViolation(session, frame),
   };
 }

@@ -5,15 +5,15 @@ import { identityOf } from '../../engine/scenario.ts';
 import { serverName } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { leaderOf } from '../../explain/quorum.ts';
-import type { StoryStep } from '../../explain/steps.ts';
+import type { NarrationStep } from '../../explain/steps.ts';
 import { NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { withSettings } from '../../scenario/with-settings.ts';
 import {
   commandPanels,
   frameAt,
-  type Panel,
+  narrationOf,
   panelsWithCommands,
-  storyOf,
+  type StoryboardPanel,
   untoldCommits,
   WEIGHTS,
 } from '../../shell/storyboard.ts';
@@ -30,11 +30,11 @@ export interface Rescue {
   /** The refusal that leads to this, or else what that picture says instead. */
   readonly instead: string;
   /** The same moments with the rule on. */
-  readonly panels: readonly Panel[];
+  readonly panels: readonly StoryboardPanel[];
 }
 
 export interface Storyboard {
-  readonly panels: readonly Panel[];
+  readonly panels: readonly StoryboardPanel[];
   readonly rescue: Rescue;
 }
 
@@ -42,7 +42,7 @@ export interface Storyboard {
 export function tellHarm(engine: Pick<Engine, 'open'>, run: FoundRun, rule: string): Storyboard {
   const session = engine.open(run.text);
   try {
-    const steps = storyOf(session);
+    const steps = narrationOf(session);
     const panels = panelsWithCommands(engine, session, steps, run);
     const rescue = rescueOf(engine, session, steps, panels, withRule(run.text, rule));
     return { panels, rescue };
@@ -55,18 +55,18 @@ export function tellHarm(engine: Pick<Engine, 'open'>, run: FoundRun, rule: stri
 function rescueOf(
   engine: Pick<Engine, 'open'>,
   broken: Session,
-  brokenSteps: readonly StoryStep[],
-  panels: readonly Panel[],
+  brokenSteps: readonly NarrationStep[],
+  panels: readonly StoryboardPanel[],
   text: string,
 ): Rescue {
   const session = engine.open(text);
   try {
-    const story = storyOf(session);
+    const narration = narrationOf(session);
     const commands = commandPanels(engine, session);
-    const steps = [...story, ...untoldCommits(story, session)];
+    const steps = [...narration, ...untoldCommits(narration, session)];
     const known = new Set(brokenSteps.map((step) => step.text));
-    const news = story.filter((step) => WEIGHTS[step.kind] > 1 && !known.has(step.text));
-    const rescued: Panel[] = [];
+    const news = narration.filter((step) => WEIGHTS[step.kind] > 1 && !known.has(step.text));
+    const rescued: StoryboardPanel[] = [];
     for (const [i, panel] of panels.entries()) {
       const command = panel.isCommand && commands.shift();
       if (command) {
@@ -87,7 +87,7 @@ function rescueOf(
     const first = panels.findIndex(
       (panel, i) => panel.isHarm || panel.isViolation || panel.text !== rescued[i]?.text,
     );
-    const different = rescued[first] as Panel; // at the latest, the picture of the harm
+    const different = rescued[first] as StoryboardPanel; // at the latest, the picture of the harm
     const refusal = news.findLast(({ kind, atUs }) => kind === 'refused' && atUs <= different.frame.atUs);
     const { text: what, aside } = refusal ?? different;
     return { from: first + 1, instead: aside ? `${what} ${aside}` : what, panels: rescued };
@@ -97,9 +97,14 @@ function rescueOf(
 }
 
 /** A picture with the rule on. `step` is the same step in that run, or else what has happened instead since the picture before. */
-function samePanel(session: Session, broken: Session, panel: Panel, step: StoryStep | undefined): Panel {
+function samePanel(
+  session: Session,
+  broken: Session,
+  panel: StoryboardPanel,
+  step: NarrationStep | undefined,
+): StoryboardPanel {
   const frame = frameAt(session, panel.frame.atUs);
-  const told = (text: string, aside: string | null, shown = frame): Panel => ({
+  const told = (text: string, aside: string | null, shown = frame): StoryboardPanel => ({
     seq: shown.seq - 1,
     frame: shown,
     text,
@@ -115,7 +120,7 @@ function samePanel(session: Session, broken: Session, panel: Panel, step: StoryS
   if (isViolation && step?.text === panel.text && step.atUs === frame.atUs)
     return told(step.text, difference ?? holds);
   if (step) return told(step.text, step.aside ?? holds, frameAt(session, step.atUs));
-  // The story of a run does not tell each message that a storyboard names.
+  // The narration of a run does not tell each message that a storyboard names.
   if (
     !isViolation &&
     cause?.event.type === 'Sent' &&

@@ -4,7 +4,7 @@ import { type Engine, isParseError, isRefusal } from '../../engine/engine.ts';
 import { openLink } from '../../scenario/links.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { messageOf } from '../../shell/errors.ts';
-import { type Panel, tellCounterexample } from '../../shell/storyboard.ts';
+import { type StoryboardPanel, tellCounterexample } from '../../shell/storyboard.ts';
 import { linksTo, type RunLinks } from './run-links.ts';
 import { type FoundRun, type SearchReport, startSearch } from './search.ts';
 import { commandsOf } from './solution.ts';
@@ -40,7 +40,7 @@ const IDLE = { asked: null, fragment: null, isSearching: false, report: null, pr
 
 interface ToldRun {
   readonly run: FoundRun;
-  readonly panels: readonly Panel[];
+  readonly panels: readonly StoryboardPanel[];
   readonly links: RunLinks;
   /** The number of commands that the scenario had. */
   readonly before: number;

@@ -9,9 +9,9 @@ import { contentOf, titleAndBody } from '../../panels/cards/cards.ts';
 import { keepsFocus } from '../../panels/popup.ts';
 import type { Action } from '../../state/actions.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { checkedAtUs } from './what-if.ts';
+import { checkedAtUs } from './without-rule.ts';
 
-export { skipRule } from './what-if.ts';
+export { skipRule } from './without-rule.ts';
 
 export interface EditorCard {
   readonly selection: Selection | null;

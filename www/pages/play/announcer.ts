@@ -20,11 +20,11 @@ export class Announcer {
 
   /** Announces the step or the last event before the playhead, unless it was announced already. `now` is real time in ms. */
   tell(
-    { past, frame, trace, story, ui }: Pick<ViewModel, 'past' | 'frame' | 'trace' | 'story' | 'ui'>,
+    { past, frame, trace, narration, ui }: Pick<ViewModel, 'past' | 'frame' | 'trace' | 'narration' | 'ui'>,
     playing: boolean,
     now: number,
   ): void {
-    const step = story?.steps[story.at];
+    const step = narration?.steps[narration.at];
     const event = step ?? past[past.length - 1];
     const { branch } = frame;
     const last = this.#announced;

@@ -24,7 +24,7 @@ export function skipRule(session: Session, action: Action & { type: 'ruleSkipped
   store.apply({ type: 'commandGiven', commands: [] });
   // The user has asked for a replay, even if they paused to open the card.
   store.apply({ type: 'sceneChanged', changes: { playing: !store.state.prefersStill } });
-  store.apply({ type: 'whatIfAnswered', whatIf: { rule, violation, text: session.text() } });
+  store.apply({ type: 'replayedWithoutRule', withoutRule: { rule, violation, text: session.text() } });
 }
 
 /** Selects the next or previous message in flight. While the network is quiet, it goes through the latest ones. */

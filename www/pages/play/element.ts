@@ -126,7 +126,7 @@ export class RaftPlayground extends HTMLElement {
       tick: (atUs) => {
         this.#requestedFrame ??= 0; // renders in this frame, because a new request would wait for the next one
         // A reader who has chosen a speed wants to see time pass.
-        const restUs = this.state.scene.speed === null ? (this.#viewModel?.story?.restUs ?? null) : null;
+        const restUs = this.state.scene.speed === null ? (this.#viewModel?.narration?.restUs ?? null) : null;
         this.act({ type: 'ticked', atUs, restUs });
         if (this.state.scene.atUs !== atUs || !this.#moveOnly()) this.#render();
       },
@@ -240,7 +240,7 @@ export class RaftPlayground extends HTMLElement {
       void helpers.openEditor?.(shown, () => this.leave());
     }
     if (change.type === 'sceneChanged' && 'variations' in change.changes) {
-      // The URL follows at once, because the next click may leave the page. An answer writes its own (questions/what-if.ts).
+      // The URL follows at once, because the next click may leave the page. An answer writes its own (panels/what-if/answer-page.ts).
       void this.leave();
       this.dispatchEvent(new CustomEvent('variations-change', { detail: change.changes.variations }));
     }
@@ -437,7 +437,7 @@ export class RaftPlayground extends HTMLElement {
     const { playing, atUs, speed } = this.state.scene;
     const isSeen = this.#isVisible && document.visibilityState === 'visible';
     const running = playing && !this.#isForgotten() && isSeen;
-    const pace = speed !== null ? undefined : (this.#viewModel?.story?.pace ?? lessonPace(this.state));
+    const pace = speed !== null ? undefined : (this.#viewModel?.narration?.pace ?? lessonPace(this.state));
     const { figure, scene } = this.state;
     this.#player.follow(
       atUs,
@@ -452,9 +452,9 @@ export class RaftPlayground extends HTMLElement {
     if (acted && screenOf(this.state).layout !== 'figure') SHORTCUTS.request(); // it may have opened as a figure
     if (this.#effects) this.shown(this.#viewModel, this.state, this.#effects.run.identity);
     if (acted || !running) this.#compareReads(this.#viewModel);
-    const { branchComparison, frame, story } = this.#viewModel;
+    const { branchComparison, frame, narration } = this.#viewModel;
     if (isSeen) this.#continuePaintings();
-    if (story?.isReading && !running) this.#requestRender();
+    if (narration?.isReading && !running) this.#requestRender();
     if (branchComparison !== null && isCatchingUp(branchComparison.frame, frame.atUs)) this.#requestRender();
     this.#announce();
     this.#eventScroll.follow(this.#root, this.state.scene);
@@ -563,9 +563,9 @@ export class RaftPlayground extends HTMLElement {
   #useShortcut(event: KeyboardEvent): boolean {
     this.#renderActions();
     if (this.#viewModel === null) return false;
-    const { frame, violation, story } = this.#viewModel;
+    const { frame, violation, narration } = this.#viewModel;
     const shortcut = SHORTCUTS.value?.shortcut ?? figureKey;
-    const action = shortcut(event.key, this.state, frame, violation, story);
+    const action = shortcut(event.key, this.state, frame, violation, narration);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key

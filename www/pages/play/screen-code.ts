@@ -41,7 +41,7 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
   if (scene.story) STORY.request();
   await Promise.all([
     loadForFirstPicture(screen),
-    loadAll(screen.tellsStory && !isOpening ? [NARRATOR] : []),
+    loadAll(screen.isNarrated && !isOpening ? [NARRATOR] : []),
   ]);
   if (!screen.controllers.includes('figure')) return;
   await loadAll([FIGURE_PARTS]);

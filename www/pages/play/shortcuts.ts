@@ -19,8 +19,8 @@ import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import { type Action, ASK_THE_LOGS, backToQuestion, SHOW_LESSONS } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
 import { isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
+import { continueNarration, type NarrationView, nextSlide, rewindNarration } from '../../state/narration.ts';
 import { hasDialog, type State, stagePanelOf } from '../../state/state.ts';
-import { continueStory, nextSlide, rewindStory, type StoryView } from '../../state/story.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 import { figureKey } from './keys.ts';
 
@@ -35,7 +35,7 @@ type Shortcut =
       state: State,
       frame: Frame,
       violation: ShownViolation | null,
-      story: StoryView | null,
+      narration: NarrationView | null,
     ) => Action | null);
 
 const selectedServer = ({ scene: { selection } }: State): string | undefined =>
@@ -61,9 +61,11 @@ const slower: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.s
 export const KEYS: Readonly<Record<string, Shortcut>> = {
   ' ': 'playToggled',
   k: 'playToggled',
-  ArrowRight: (state, _, __, story) => (story ? continueStory(state, story) : { type: 'steppedForward' }),
+  ArrowRight: (state, _, __, narration) =>
+    narration ? continueNarration(state, narration) : { type: 'steppedForward' },
   '.': 'steppedForward',
-  ArrowLeft: (state, _, __, story) => (story ? rewindStory(state, story) : { type: 'steppedBack' }),
+  ArrowLeft: (state, _, __, narration) =>
+    narration ? rewindNarration(state, narration) : { type: 'steppedBack' },
   ',': 'steppedBack',
   n: 'storyForward',
   p: 'storyBack',
@@ -160,7 +162,7 @@ export function shortcut(
   state: State,
   frame: Frame,
   violation: ShownViolation | null = null,
-  story: StoryView | null = null,
+  narration: NarrationView | null = null,
 ): Action | null {
   const { layout, isOnStage, isWholePage, hasMainControls } = screenOf(state);
   if (layout === 'figure') return figureKey(key, state);
@@ -169,8 +171,8 @@ export function shortcut(
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
   // A presenter's remote sends these keys. In an article or a dialog, they scroll.
   if ((key === 'PageDown' || key === 'PageUp') && isOnStage && isWholePage && !hasDialog(state)) {
-    if (key === 'PageDown' && story && layout !== 'lesson') return nextSlide(state, story);
-    return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, story);
+    if (key === 'PageDown' && narration && layout !== 'lesson') return nextSlide(state, narration);
+    return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, narration);
   }
   if (/^[1-9]$/.test(key)) {
     const option = optionWithNumber(state, Number(key));
@@ -191,5 +193,5 @@ export function shortcut(
   // TypeScript can check this only for up to 25 plain actions.
   return typeof meaning === 'string'
     ? ({ type: meaning } as Action)
-    : meaning(state, frame, violation, story);
+    : meaning(state, frame, violation, narration);
 }

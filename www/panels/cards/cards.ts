@@ -24,7 +24,7 @@ import { serverCard } from './server.ts';
 import { wholeRows } from './whole-rows.ts';
 
 export { labelOf as ruleLabel } from '../../scenario/rules.ts';
-export { whatIfNote } from './what-if.ts';
+export { withoutRuleNote } from './without-rule.ts';
 
 /** From this width on, a low page has the cluster, the logs and the card side by side. */
 const THREE_LOW_COLUMNS = 720;

@@ -31,7 +31,7 @@ export const folded = (summary: string, content: TemplateResult | typeof nothing
 export const timeLink = (atUs: number, dispatch: Dispatch): TemplateResult =>
   html`<button type="button" class="link" title="Go to this time" @click=${() => dispatch({ type: 'scrubbed', atUs })}>${time(atUs)}</button>`;
 
-const WHAT_IF = 'What if nobody checked this?';
+const WITHOUT_RULE = 'What if nobody checked this?';
 /** Marks a "no" that refuses nothing. */
 const DASH = lines('M4 8h8');
 
@@ -50,8 +50,8 @@ export function checkList(
     const offer =
       rule === null || isOff
         ? nothing
-        : html`<button type="button" class="link" aria-label=${WHAT_IF} title="Replay without this rule: ${ruleText(rule)[1]}"
-            @click=${() => dispatch({ type: 'ruleSkipped', rule, fromUs })}>${stops ? WHAT_IF : 'What if…'}</button>`;
+        : html`<button type="button" class="link" aria-label=${WITHOUT_RULE} title="Replay without this rule: ${ruleText(rule)[1]}"
+            @click=${() => dispatch({ type: 'ruleSkipped', rule, fromUs })}>${stops ? WITHOUT_RULE : 'What if…'}</button>`;
     return html`<li class=${stops ? 'stops' : isOff ? 'skipped' : passed ? 'passed' : ''}>
       ${stops ? icons.bad : passed ? icons.good : DASH}
       <p class="asks">${link === nothing ? question : link} ${rule && stops ? ruleText(rule)[0] : nothing}<span class="visually-hidden"> ${passed ? 'Yes.' : 'No.'}</span></p>

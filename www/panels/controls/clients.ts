@@ -5,7 +5,7 @@ import type { Load, Operation, ReadMode } from '../../generated/engine.ts';
 import { type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
 import { MOST_CLIENTS } from '../../scenario/instructive.ts';
 import { giving } from '../../state/actions.ts';
-import { type Content, field, linesOf, type Panel, preview, selectField } from './panel.ts';
+import { type Content, type ControlsProps, field, linesOf, preview, selectField } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 
@@ -14,7 +14,7 @@ const DEFAULT = 'default';
 const READ_MODES: readonly ReadMode[] = ['stale', 'leader-local', 'read-index', 'lease'];
 const LOAD_KINDS: readonly Load['kind'][] = ['put', 'get', 'del', 'mixed'];
 
-export function clients(panel: Panel): TemplateResult {
+export function clients(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const count = frame.clients.length;
   const add = commandControl('clients', [{ type: 'clients', count: count + 1 }], panel, {
@@ -32,7 +32,7 @@ export function clients(panel: Panel): TemplateResult {
 }
 
 /** `C1 put x=1 via S3 within 500ms` */
-function singleOperation(names: readonly string[], panel: Panel): TemplateResult {
+function singleOperation(names: readonly string[], panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const client = chosenClient(panel, 'client', names);
   const verb = field(panel, 'verb', 'put');
@@ -53,7 +53,7 @@ function singleOperation(names: readonly string[], panel: Panel): TemplateResult
     ${commandPreview('Send', commands, panel)}`;
 }
 
-function operationOf(verb: string, panel: Panel): Operation {
+function operationOf(verb: string, panel: ControlsProps): Operation {
   const [key, value] = [field(panel, 'key', 'x').trim(), field(panel, 'value', '1').trim()];
   if (isForLeaderAlone(verb, panel, ''))
     return { type: 'LeaderWrite', key, value: verb === 'put' ? value : null };
@@ -65,7 +65,7 @@ function operationOf(verb: string, panel: Panel): Operation {
 }
 
 /** `load C1 mixed 90% every 50ms queue 10 of 10 keys via S3 within 500ms` */
-function load(names: readonly string[], panel: Panel): TemplateResult {
+function load(names: readonly string[], panel: ControlsProps): TemplateResult {
   const client = chosenClient(panel, 'load-client', names);
   const kind = LOAD_KINDS.find((one) => one === field(panel, 'load-kind', '')) ?? 'put';
   const pace = field(panel, 'pace', '') === 'after' ? 'after' : 'every';
@@ -106,38 +106,38 @@ const IN_TURN = 'x, y, z in turn';
 const CONFIRMATIONS = ['a majority', 'the leader'];
 
 /** Whether a client can choose who must have its write before it gets an answer. */
-const canChoose = (operation: string, { viewModel }: Panel): boolean =>
+const canChoose = (operation: string, { viewModel }: ControlsProps): boolean =>
   operation !== 'get' && viewModel.frame.protocol === 'raft';
 
 /** The field for who must have a write before the client gets its answer. */
-const confirmationField = (operation: string, panel: Panel, prefix: string): Content =>
+const confirmationField = (operation: string, panel: ControlsProps, prefix: string): Content =>
   canChoose(operation, panel)
     ? selectField(panel, `${prefix}confirmed`, 'Acknowledged by', CONFIRMATIONS)
     : nothing;
 
-const isForLeaderAlone = (operation: string, panel: Panel, prefix: string): boolean =>
+const isForLeaderAlone = (operation: string, panel: ControlsProps, prefix: string): boolean =>
   canChoose(operation, panel) && field(panel, `${prefix}confirmed`, '') === CONFIRMATIONS[1];
 
 /** The fields for the server that a client tries first and for its timeout. Both forms have them. */
-function targetAndTimeout(panel: Panel, prefix: string): Content {
+function targetAndTimeout(panel: ControlsProps, prefix: string): Content {
   const servers = panel.viewModel.frame.servers.map(({ id }) => id);
   return html`${selectField(panel, `${prefix}via`, 'First server', [DEFAULT, ...servers])}
     ${textField(panel, `${prefix}within`, 'Give up after', '')}`;
 }
 
 /** What these two fields say. */
-function howToAsk(panel: Panel, prefix: string, read: ReadNumber): Pick<Load, 'via' | 'withinUs'> {
+function howToAsk(panel: ControlsProps, prefix: string, read: ReadNumber): Pick<Load, 'via' | 'withinUs'> {
   const [via, within] = [field(panel, `${prefix}via`, DEFAULT), field(panel, `${prefix}within`, '').trim()];
   return { via: via === DEFAULT ? null : via, withinUs: within === '' ? null : read('time', within) };
 }
 
 /** The client that is chosen in a field, or the first one if it does not exist. */
-function chosenClient(panel: Panel, name: string, names: readonly string[]): string {
+function chosenClient(panel: ControlsProps, name: string, names: readonly string[]): string {
   const client = field(panel, name, names[0] ?? '');
   return names.includes(client) ? client : (names[0] ?? '');
 }
 
 /** The command that a form gives, and the button for it. */
-const commandPreview = (words: string, commands: Entered, panel: Panel): TemplateResult =>
+const commandPreview = (words: string, commands: Entered, panel: ControlsProps): TemplateResult =>
   html`<div class="composed">${preview(commands, panel)}
     <button type="button" class="button primary" @click=${() => panel.dispatch(giving(commands))}>${words}</button></div>`;

@@ -11,13 +11,13 @@ import { PARTS, withPart } from '../on-demand.ts';
 import { withServerNames } from '../renamed.ts';
 import { type TabItem, tabs } from '../tabs.ts';
 import { faults } from './faults.ts';
-import { type Content, field, type Panel, timeTag } from './panel.ts';
+import { type Content, type ControlsProps, field, timeTag } from './panel.ts';
 
 /** The groups that do not apply to two-phase commit. */
 const RAFT_ONLY: readonly Group[] = ['log', 'reads', 'members', 'rules'];
 
 export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const panel: Panel = { viewModel, state, dispatch };
+  const panel: ControlsProps = { viewModel, state, dispatch };
   const isRaft = viewModel.frame.protocol === 'raft';
   const items = (Object.keys(GROUPS) as Group[]).filter((id) => isRaft || !RAFT_ONLY.includes(id));
   const group = items.includes(state.scene.group) ? state.scene.group : 'faults';
@@ -43,17 +43,17 @@ export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Disp
   </div>`;
 }
 
-function groupContent(group: Group, panel: Panel): TemplateResult {
+function groupContent(group: Group, panel: ControlsProps): TemplateResult {
   if (group === 'faults') return faults(panel);
   return withPart(PARTS.settings, ({ groupControls }) => groupControls(group, panel));
 }
 
 const chooseGroup =
-  ({ dispatch }: Panel) =>
+  ({ dispatch }: ControlsProps) =>
   (group: Group) =>
     dispatch({ type: 'groupChosen', group });
 
-function searchField(panel: Panel): TemplateResult {
+function searchField(panel: ControlsProps): TemplateResult {
   const seek = (event: Event) =>
     panel.dispatch({ type: 'fieldEdited', name: 'find', value: (event.target as HTMLInputElement).value });
   return html`<input type="search" class="field" placeholder="Find a control…" aria-label="Find a control"
@@ -61,7 +61,7 @@ function searchField(panel: Panel): TemplateResult {
 }
 
 /** The groups as a drop-down list, where there is no room for tabs. */
-function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel): TemplateResult {
+function groupList(groups: readonly TabItem<Group>[], group: Group, panel: ControlsProps): TemplateResult {
   const change = (event: Event) => chooseGroup(panel)((event.target as HTMLSelectElement).value as Group);
   return html`<select class="field" aria-label="Control group" @change=${change}>${groups.map(
     ({ id, label, mark }) =>
@@ -70,7 +70,7 @@ function groupList(groups: readonly TabItem<Group>[], group: Group, panel: Panel
 }
 
 /** The last command, below all groups. The explanation of a control covers it while the control has the pointer or the focus. */
-function lastCommand(panel: Panel): Content {
+function lastCommand(panel: ControlsProps): Content {
   const { viewModel } = panel;
   const commands = viewModel.lastCommands;
   // The first write comes after its settings.

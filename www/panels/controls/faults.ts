@@ -9,10 +9,10 @@ import { FAULTS } from '../../scenario/vocabulary.ts';
 import { serverActions } from '../selection-actions.ts';
 import {
   type ButtonOptions,
+  type ControlsProps,
   commandWithHelp,
   field,
   findCommand,
-  type Panel,
   selectField,
   targetRow,
 } from './panel.ts';
@@ -20,13 +20,13 @@ import {
 const faultButton = (
   name: string,
   commands: readonly Command[],
-  panel: Panel,
+  panel: ControlsProps,
   options: ButtonOptions,
 ): TemplateResult => commandWithHelp(findCommand(name, FAULTS), commands, panel, options);
 
 /** The servers that the reader has chosen. If there are none, the leader or all servers. */
 export function targetServers(
-  { viewModel, state }: Panel,
+  { viewModel, state }: ControlsProps,
   otherwise: 'leader' | 'all',
 ): readonly ServerFrame[] {
   const { servers } = viewModel.frame;
@@ -41,7 +41,7 @@ export const idsOf = (servers: readonly ServerFrame[]): readonly string[] => ser
 
 const BUTTONS = ['crash', 'power-off', 'pause', 'restart', 'power-on', 'resume', 'freeze'] as const;
 
-export function faults(panel: Panel): TemplateResult {
+export function faults(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const isRaft = frame.protocol === 'raft';
   const chosen = targetServers(panel, 'leader');
@@ -72,7 +72,7 @@ function stateText(server: ServerFrame, frame: Frame): string {
 }
 
 /** Buttons that transfer the leadership and start elections. Only for Raft. */
-function leadership(panel: Panel, chosen: readonly ServerFrame[]): TemplateResult {
+function leadership(panel: ControlsProps, chosen: readonly ServerFrame[]): TemplateResult {
   const { frame } = panel.viewModel;
   const { servers } = frame;
   const leader = servers.find(isLeading)?.id;

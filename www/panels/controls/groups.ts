@@ -5,7 +5,7 @@ import { COMMANDS, SETTINGS } from '../../scenario/language.ts';
 import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
-import { type Panel, withExplanation } from './panel.ts';
+import { type ControlsProps, withExplanation } from './panel.ts';
 import { rules } from './rules.ts';
 import { clocks, disk, log, members } from './servers.ts';
 import { settingRow, settings } from './setting.ts';
@@ -15,7 +15,7 @@ import { timing, warningsFor, warningsOf } from './timing.ts';
 /** A setting of another group that leases depend on. The group for reads shows it too. */
 const LEASE_SETTINGS = SETTINGS.filter(({ name }) => name === 'stickiness');
 
-const GROUP_CONTENT: Readonly<Partial<Record<Group, (panel: Panel) => TemplateResult>>> = {
+const GROUP_CONTENT: Readonly<Partial<Record<Group, (panel: ControlsProps) => TemplateResult>>> = {
   clients,
   network,
   timing,
@@ -29,15 +29,15 @@ const GROUP_CONTENT: Readonly<Partial<Record<Group, (panel: Panel) => TemplateRe
 };
 
 /** A group of controls. Warnings about its settings follow them, so that no control moves when one appears. */
-export const groupControls = (id: Group, panel: Panel): TemplateResult =>
+export const groupControls = (id: Group, panel: ControlsProps): TemplateResult =>
   html`${GROUP_CONTENT[id]?.(panel)}${warningsFor(id, panel)}`;
 
 /** The groups with warnings about their settings. */
-export const groupsWithWarnings = (panel: Panel): readonly Group[] =>
+export const groupsWithWarnings = (panel: ControlsProps): readonly Group[] =>
   warningsOf(panel).map((warning) => warning.group);
 
 /** The controls of all groups whose name, label or explanation contains a text. */
-export function searchResults(find: string, panel: Panel): TemplateResult {
+export function searchResults(find: string, panel: ControlsProps): TemplateResult {
   const { protocol } = panel.viewModel.frame;
   const fits = (...words: string[]) => words.join(' ').toLowerCase().includes(find);
   const known = SETTINGS.filter(

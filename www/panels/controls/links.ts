@@ -2,18 +2,18 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import type { Link } from '../../engine/settings.ts';
-import { field, type Panel, selectField } from './panel.ts';
+import { type ControlsProps, field, selectField } from './panel.ts';
 
 const ANY = 'any';
 export const BOTH = '↔';
 
-export function targetLink({ from, to }: Link, { dispatch }: Panel): void {
+export function targetLink({ from, to }: Link, { dispatch }: ControlsProps): void {
   for (const [name, value] of Object.entries({ from, to, ways: '→' }))
     dispatch({ type: 'fieldEdited', name, value });
 }
 
 /** The chosen links, one per direction. `null` means all links. */
-export function linksOf(panel: Panel): readonly Link[] | null {
+export function linksOf(panel: ControlsProps): readonly Link[] | null {
   const { frame } = panel.viewModel;
   const [from, to] = [field(panel, 'from', ANY), field(panel, 'to', ANY)];
   if (from === ANY && to === ANY) return null;
@@ -25,7 +25,7 @@ export function linksOf(panel: Panel): readonly Link[] | null {
   return [...new Map(links.map(([a, b]) => [`${a} ${b}`, { from: a, to: b }])).values()];
 }
 
-export function linkRow(panel: Panel): TemplateResult {
+export function linkRow(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const names = [ANY, ...[...frame.servers, ...frame.clients].map(({ id }) => id)];
   return html`<div class="form three" role="group" aria-label="Links">

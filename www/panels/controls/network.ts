@@ -9,10 +9,10 @@ import { HEAL, partition } from '../../scenario/commands.ts';
 import { moveCommand } from '../../scenario/partition.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
 import { linkRow, linksOf } from './links.ts';
-import { type Content, field, linesOf, type Panel, selectField, withExplanation } from './panel.ts';
+import { type Content, type ControlsProps, field, linesOf, selectField, withExplanation } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 
-export function network(panel: Panel): TemplateResult {
+export function network(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   return html`
     ${panel.state.partitionChoice === null ? partitionButtons(panel) : partitionForm(frame, panel)}
@@ -89,7 +89,7 @@ export function partitions(
 /** In large clusters, some partitions would need thousands of cuts. */
 const MOST_CUTS = 330;
 
-function partitionButtons(panel: Panel): TemplateResult {
+function partitionButtons(panel: ControlsProps): TemplateResult {
   const { viewModel, dispatch } = panel;
   const { frame } = viewModel;
   const names = frame.servers.map(({ id }) => id);
@@ -118,7 +118,7 @@ function partitionButtons(panel: Panel): TemplateResult {
   ${frame.groups ? html`<p class="soft">Current split: ${frame.groups.map(namesOrCount).join(' | ')}</p>` : nothing}`;
 }
 
-function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult {
+function partitionForm(frame: Frame, { state, dispatch }: ControlsProps): TemplateResult {
   const side = state.partitionChoice ?? [];
   const commands = moveCommand({ ...frame, groups: null }, side, 'alone') ?? [];
   return html`<div class="notice" role="group" aria-label="New split">
@@ -135,7 +135,7 @@ function partitionForm(frame: Frame, { state, dispatch }: Panel): TemplateResult
   </div>`;
 }
 
-function cutButtons(panel: Panel): TemplateResult {
+function cutButtons(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const isCut = (link: Link) => frame.cuts.some(({ from, to }) => link.from === from && link.to === to);
   const button = (type: 'cut' | 'mend') => {
@@ -158,7 +158,7 @@ function cutButtons(panel: Panel): TemplateResult {
   }`;
 }
 
-function messageButtons(panel: Panel): TemplateResult {
+function messageButtons(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const kind = kindsOf(frame.protocol).find((one) => one === field(panel, 'kind', '')) ?? null;
   const links = linksOf(panel) ?? [];

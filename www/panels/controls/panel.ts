@@ -13,7 +13,7 @@ import type { ViewModel } from '../../state/view-model.ts';
 export type Content = TemplateResult | typeof nothing;
 
 /** What a group of controls needs to render. */
-export interface Panel {
+export interface ControlsProps {
   readonly viewModel: ViewModel;
   readonly state: State;
   readonly dispatch: Dispatch;
@@ -45,10 +45,11 @@ export const commandButton = (
     @click=${() => dispatch({ type: 'commandGiven', commands })}>${words}</button>`;
 
 /** The time of the playhead as a line of a scenario begins with it. */
-export const timeTag = ({ viewModel }: Panel): string => `@${valueText('time', viewModel.frame.atUs)}`;
+export const timeTag = ({ viewModel }: ControlsProps): string =>
+  `@${valueText('time', viewModel.frame.atUs)}`;
 
 /** The line that these commands add to the scenario, or why there is none. */
-export function preview(commands: Entered, panel: Panel): Content {
+export function preview(commands: Entered, panel: ControlsProps): Content {
   if (typeof commands === 'string') return html`<code>${commands}</code>`;
   const [first] = commands;
   if (!first) return nothing;
@@ -63,7 +64,7 @@ export function withExplanation(
   content: TemplateResult,
   description: string,
   commands: Entered,
-  panel: Panel,
+  panel: ControlsProps,
   className = '',
 ): TemplateResult {
   return html`<div class="told ${className}">${content}
@@ -75,7 +76,7 @@ export function withExplanation(
 export function commandWithHelp(
   { name, label, description }: CommandWord,
   commands: Entered,
-  panel: Panel,
+  panel: ControlsProps,
   options: ButtonOptions = {},
 ): TemplateResult {
   const words = options.text ?? label;
@@ -93,7 +94,7 @@ export function findCommand(name: string, commands: readonly CommandWord[]): Com
 }
 
 /** Chooses the servers to which the controls apply. `none` is the label for no choice. */
-export function targetRow(panel: Panel, none: string): TemplateResult {
+export function targetRow(panel: ControlsProps, none: string): TemplateResult {
   const { viewModel, state, dispatch } = panel;
   const chip = (words: string, on: boolean, servers: readonly string[]) =>
     html`<button type="button" class="chip toggle" aria-pressed=${on} @click=${() => dispatch({ type: 'targetsChosen', servers })}>${words}</button>`;
@@ -110,11 +111,11 @@ export function targetRow(panel: Panel, none: string): TemplateResult {
 }
 
 /** The value of a form field. It is in the page's state, so that the form can show the resulting command while the reader types. */
-export const field = ({ state }: Panel, name: string, initial: string): string =>
+export const field = ({ state }: ControlsProps, name: string, initial: string): string =>
   state.fields[name] ?? initial;
 
 export function selectField(
-  panel: Panel,
+  panel: ControlsProps,
   name: string,
   label: string,
   options: readonly string[],

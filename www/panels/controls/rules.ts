@@ -5,11 +5,11 @@ import { isOn } from '../../engine/settings.ts';
 import { set } from '../../scenario/commands.ts';
 import { RULE_CHAPTERS, type Rule } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
-import { type Panel, withExplanation } from './panel.ts';
+import { type ControlsProps, withExplanation } from './panel.ts';
 import { toggle } from './setting.ts';
 
 /** All rules by chapter, or those that contain the text `find`. */
-export function rules(panel: Panel, find = ''): readonly TemplateResult[] {
+export function rules(panel: ControlsProps, find = ''): readonly TemplateResult[] {
   return RULE_CHAPTERS.flatMap(({ title, rules }) => {
     const found = rules.filter(({ name, label, description }) =>
       `${name} ${label} ${description}`.toLowerCase().includes(find),
@@ -18,7 +18,7 @@ export function rules(panel: Panel, find = ''): readonly TemplateResult[] {
   });
 }
 
-function row({ name, label, description }: Rule, panel: Panel): TemplateResult {
+function row({ name, label, description }: Rule, panel: ControlsProps): TemplateResult {
   const holds = isOn(panel.viewModel.frame.settings, name);
   const commands = [set('rule', holds ? 'off' : 'on', name)];
   const content = html`<span class="setting-name">${label}${holds ? nothing : html` <b class="off-word">off</b>`}</span>

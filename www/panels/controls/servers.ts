@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fault } from '../../scenario/commands.ts';
 import { entered } from '../../scenario/entered.ts';
 import { idsOf, targetServers } from './faults.ts';
-import { type Content, field, type Panel, selectField, targetRow } from './panel.ts';
+import { type Content, type ControlsProps, field, selectField, targetRow } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 
-export function disk(panel: Panel): TemplateResult {
+export function disk(panel: ControlsProps): TemplateResult {
   const chosen = idsOf(targetServers(panel, 'all'));
   const stall = entered((read) =>
     chosen.map((server) => ({ type: 'stall', server, us: read('time', field(panel, 'stall', '300ms')) })),
@@ -34,7 +34,7 @@ export function disk(panel: Panel): TemplateResult {
     }`;
 }
 
-export function clocks(panel: Panel): TemplateResult {
+export function clocks(panel: ControlsProps): TemplateResult {
   const jump = entered((read) =>
     idsOf(targetServers(panel, 'all')).map((server) => ({
       type: 'clockJump',
@@ -52,7 +52,7 @@ export function clocks(panel: Panel): TemplateResult {
     <p class="soft">The clock error that leases tolerate is a setting in the group <i>Reading</i>.</p>`;
 }
 
-export function log(panel: Panel): TemplateResult {
+export function log(panel: ControlsProps): TemplateResult {
   return html`${settings('log', panel)}
     <h3>Once</h3>
     ${targetRow(panel, 'All')}
@@ -65,7 +65,7 @@ export function log(panel: Panel): TemplateResult {
     )}`;
 }
 
-export function members(panel: Panel): TemplateResult {
+export function members(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const servers = idsOf(targetServers(panel, 'leader'));
   const receiver = field(panel, 'via', ANYONE);

@@ -26,9 +26,9 @@ import { linksOf, targetLink } from './links.ts';
 import {
   type ButtonOptions,
   type Content,
+  type ControlsProps,
   commandWithHelp,
   findCommand,
-  type Panel,
   withExplanation,
 } from './panel.ts';
 
@@ -36,18 +36,18 @@ import {
 export const commandControl = (
   name: string,
   commands: Entered,
-  panel: Panel,
+  panel: ControlsProps,
   look: ButtonOptions = {},
 ): TemplateResult => commandWithHelp(findCommand(name, COMMANDS), commands, panel, look);
 
 /** One row per setting of a group. */
-export const settings = (group: Group, panel: Panel): readonly Content[] =>
+export const settings = (group: Group, panel: ControlsProps): readonly Content[] =>
   SETTINGS.filter((one) => one.group === group && isAvailable(one, panel.viewModel.frame.protocol)).map(
     (one) => settingRow(one, panel),
   );
 
 /** The links or servers to which a setting applies. `null` stands for all of them. */
-function scopesOf({ scope }: SettingWord, panel: Panel): readonly (Scope | null)[] {
+function scopesOf({ scope }: SettingWord, panel: ControlsProps): readonly (Scope | null)[] {
   const { state, viewModel } = panel;
   if (scope === '[link]') return linksOf(panel) ?? [null];
   if (scope === '') return [null];
@@ -55,7 +55,7 @@ function scopesOf({ scope }: SettingWord, panel: Panel): readonly (Scope | null)
   return scope === 'server' ? viewModel.frame.servers.map(({ id }) => id) : [null];
 }
 
-export function settingRow(word: SettingWord, panel: Panel): TemplateResult {
+export function settingRow(word: SettingWord, panel: ControlsProps): TemplateResult {
   const { name, kind, label, description } = word;
   const { viewModel, state, dispatch } = panel;
   const scopes = scopesOf(word, panel);
@@ -119,7 +119,7 @@ function sometimesField(
   { label, name }: SettingWord,
   range: TimeRange,
   apply: Apply,
-  { dispatch }: Panel,
+  { dispatch }: ControlsProps,
 ): TemplateResult {
   const change = (event: Event) => {
     const text = inputValue(event).trim();
@@ -208,7 +208,7 @@ function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFiel
 function exceptionChips(
   { name, kind, label }: SettingWord,
   scopes: readonly (Scope | null)[],
-  panel: Panel,
+  panel: ControlsProps,
 ): Content {
   const chosen = new Set(scopes.map(scopeText));
   const others = exceptions(panel.viewModel.frame.settings, name).filter(

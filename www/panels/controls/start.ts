@@ -6,7 +6,7 @@ import { HEADERS } from '../../scenario/language.ts';
 import { applySystem, type SystemPreset, systemPresets } from '../../scenario/system-presets.ts';
 import { lines } from '../icons.ts';
 import { presetNotes } from '../preset-notes.ts';
-import { field, type Panel, selectField, withExplanation } from './panel.ts';
+import { type ControlsProps, field, selectField, withExplanation } from './panel.ts';
 import { commandControl } from './setting.ts';
 import { textField } from './text-field.ts';
 
@@ -17,7 +17,7 @@ const DICE = lines(
   [8, 8, 1.1],
 );
 
-export function start(panel: Panel): TemplateResult {
+export function start(panel: ControlsProps): TemplateResult {
   const { frame, scenario } = panel.viewModel;
   const { dispatch } = panel;
   const voters = scenario.voters ?? scenario.servers;
@@ -48,7 +48,7 @@ export function start(panel: Panel): TemplateResult {
 const header = (name: string) => HEADERS.find((one) => one.name === name);
 const labelOf = (name: string): string => header(name)?.label ?? '';
 
-const row = (name: string, panel: Panel, control: TemplateResult): TemplateResult =>
+const row = (name: string, panel: ControlsProps, control: TemplateResult): TemplateResult =>
   withExplanation(
     name,
     html`<span class="setting-name">${labelOf(name)}</span>${control}`,
@@ -58,7 +58,7 @@ const row = (name: string, panel: Panel, control: TemplateResult): TemplateResul
     'setting',
   );
 
-function protocol({ viewModel, dispatch }: Panel): TemplateResult {
+function protocol({ viewModel, dispatch }: ControlsProps): TemplateResult {
   const isRaft = viewModel.frame.protocol === 'raft';
   const choose = (event: Event) =>
     dispatch({
@@ -81,7 +81,7 @@ function stepper(
   value: number,
   least: number,
   most: number,
-  panel: Panel,
+  panel: ControlsProps,
 ): TemplateResult {
   // Without a line for voters, all servers are voters.
   const to = (n: number) =>
@@ -101,7 +101,7 @@ function stepper(
   );
 }
 
-function presetPicker(panel: Panel): TemplateResult {
+function presetPicker(panel: ControlsProps): TemplateResult {
   const name = field(panel, 'system', systemPresets()[0]?.name ?? '');
   const system = systemPresets().find((one) => one.name === name);
   return html`<div class="form">${selectField(
@@ -113,7 +113,7 @@ function presetPicker(panel: Panel): TemplateResult {
     ${system ? presetDetails(system, panel) : ''}`;
 }
 
-function presetDetails(system: SystemPreset, panel: Panel): TemplateResult {
+function presetDetails(system: SystemPreset, panel: ControlsProps): TemplateResult {
   const { settings, sources } = system;
   const { frame } = panel.viewModel;
   const lines = settings.map((setting) => commandText({ type: 'set', setting }));

@@ -1,10 +1,10 @@
 // A text field in a form of the controls.
 
 import { html, type TemplateResult } from 'lit-html';
-import { field, type Panel } from './panel.ts';
+import { type ControlsProps, field } from './panel.ts';
 
 export function textField(
-  panel: Panel,
+  panel: ControlsProps,
   name: string,
   label: string,
   initial: string,

@@ -7,13 +7,13 @@ import type { Frame } from '../../generated/engine.ts';
 import { checkTiming, type TimingReport, type Warning } from '../../scenario/timing-checks.ts';
 import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { SPEEDS, speedAt, speedLabel } from '../../scene/speed.ts';
-import type { Content, Panel } from './panel.ts';
+import type { Content, ControlsProps } from './panel.ts';
 import { settings } from './setting.ts';
 
 const reports = new WeakMap<Frame, TimingReport>();
 
 /** The times of the current cluster, measured from the position of its leader. Several groups of controls ask for them in one rendering. */
-function timingOf({ viewModel: { frame } }: Panel): TimingReport {
+function timingOf({ viewModel: { frame } }: ControlsProps): TimingReport {
   const configuration = currentConfiguration(frame);
   const report = reports.get(frame) ?? checkTiming(frame.settings, configuration, leaderOf(frame)?.id);
   reports.set(frame, report);
@@ -21,18 +21,18 @@ function timingOf({ viewModel: { frame } }: Panel): TimingReport {
 }
 
 /** The warnings about the timing settings. Only for Raft. */
-export const warningsOf = (panel: Panel): readonly Warning[] =>
+export const warningsOf = (panel: ControlsProps): readonly Warning[] =>
   isAvailable({ protocol: 'raft' }, panel.viewModel.frame.protocol) ? timingOf(panel).warnings : [];
 
 /** The warnings about settings of this group. */
-export const warningsFor = (group: Group, panel: Panel): Content => {
+export const warningsFor = (group: Group, panel: ControlsProps): Content => {
   const own = warningsOf(panel).filter((warning) => warning.group === group);
   return own.length === 0
     ? nothing
     : html`<ul class="notice warn" aria-label="Warnings" tabindex="0">${own.map(({ text }) => html`<li>${text}</li>`)}</ul>`;
 };
 
-export function timing(panel: Panel): TemplateResult {
+export function timing(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const judged = timingOf(panel);
   return html`${settings('timing', panel)}
@@ -45,7 +45,7 @@ const LONGEST_WAIT_S = 15;
 const FAST_WAIT_S = 5;
 
 /** Offers a higher speed if a failover takes long to watch. This happens with the long timeouts of some real systems. */
-function fasterPlayback(failoverUs: number, { state, dispatch }: Panel): Content {
+function fasterPlayback(failoverUs: number, { state, dispatch }: ControlsProps): Content {
   const lasts = (speed: number) => failoverUs / 1e6 / speed;
   if (lasts(speedAt(state.scene.speed)) <= LONGEST_WAIT_S) return nothing;
   const found = SPEEDS.findIndex((speed) => lasts(speed) <= FAST_WAIT_S);

@@ -8,13 +8,13 @@ import { arrangeControls } from '../../figure/control-rows.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { hasInputs, hasPlayButton, keepsMoment, movesByItself } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
-import { isTold } from '../../state/story.ts';
+import { isTold } from '../../state/narration.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { playButton } from '../playback.ts';
+import { playerWhatIf } from '../what-if/load.ts';
 import { stopButtons } from './stop-buttons.ts';
 import { timeSlider } from './time-slider.ts';
-import { playerWhatIf } from './what-if-code.ts';
 
 export function figureControls(
   props: PageProps,
@@ -45,7 +45,7 @@ export function figureControls(
     ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}`;
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
     ${hasStopButtons ? stopButtons(figure.plan, ui, isAdvancing, (by) => dispatch({ type: 'figureStepped', by }), afterLastStop) : nothing}
-    ${hasPlayer ? playButton(props, afterStory(props) ?? { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
+    ${hasPlayer ? playButton(props, afterNarration(props) ?? { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${hasStopButtons ? playerWhatIf(props, figure.plan) : nothing}
     ${hasInputsBelow ? nothing : inputs}
@@ -63,9 +63,10 @@ function linkPlace(ui: Styled, isShort: boolean): TemplateResult {
 }
 
 /** A default figure rests when its story is told, even if its run has no end. */
-function afterStory({ viewModel: { story, frame }, state, dispatch }: PageProps) {
+function afterNarration({ viewModel: { narration, frame }, state, dispatch }: PageProps) {
   const { playing, speed } = state.scene;
-  if (!screenOf(state).isDefaultFigure || playing || speed !== null || !story || !isTold(story)) return null;
+  if (!screenOf(state).isDefaultFigure || playing || speed !== null || !narration || !isTold(narration))
+    return null;
   const atUs = state.startUs < frame.atUs ? state.startUs : 0;
   return { isAtEnd: true, press: () => dispatch({ type: 'stepChosen', atUs, playing: true }) };
 }

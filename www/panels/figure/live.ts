@@ -7,9 +7,9 @@ import { screenOf } from '../../scene/screen.ts';
 import { NARROW } from '../../state/figure/outline.ts';
 import { openDialog } from '../on-demand.ts';
 import { drawChosen } from '../stage/chosen.ts';
+import { shownVariation } from '../what-if/load.ts';
 import { type FigureProps, figureCard } from './figure.ts';
 import { STORY } from './story-code.ts';
-import { shownVariation } from './what-if-code.ts';
 
 /** In a wider element, the pictures are centred. */
 const WIDEST = 860;

@@ -17,9 +17,9 @@ import { PLAIN_PAGE } from '../../state/figure/surroundings.ts';
 import type { State } from '../../state/state.ts';
 import { openDialog } from '../on-demand.ts';
 import { toggleShare } from '../share/story-toggle.ts';
+import { hasWhatIf, pressWhatIf, shownVariation } from '../what-if/load.ts';
 import { type FigureProps, problemNotice } from './figure.ts';
 import { livePanels } from './story-panels.ts';
-import { hasWhatIf, pressWhatIf, shownVariation } from './what-if-code.ts';
 
 const TITLES = new Lazy(() => import('../../scenario/answer-titles.ts'));
 

@@ -121,8 +121,8 @@ function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options 
   const panel = stagePanelOf(props.state);
   const embeds = isEmbedding(chosen.format);
   // A comparison of reads is about this moment.
-  const tellsStory = embeds && mode.type === 'play' && panel !== 'reads';
-  const { start = !tellsStory ? 'moment' : storyUsOf(props) > 0 ? 'story' : 'start' } = chosen;
+  const isNarrated = embeds && mode.type === 'play' && panel !== 'reads';
+  const { start = !isNarrated ? 'moment' : storyUsOf(props) > 0 ? 'story' : 'start' } = chosen;
   return {
     start,
     view: embeds && view === 'workbench' ? 'stage' : view,

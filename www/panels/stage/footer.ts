@@ -7,24 +7,24 @@ import { disabledRules } from '../../explain/disabled-rules.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
-import { showsOnlyOpening } from '../../state/opening.ts';
-import { runsOn } from '../../state/running.ts';
-import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import {
-  continueStory,
+  continueNarration,
   hasEnded,
   isAtRest,
   isStop,
+  type NarrationView,
   nextStep,
-  rewindStory,
-  type StoryView,
-} from '../../state/story.ts';
+  rewindNarration,
+} from '../../state/narration.ts';
+import { showsOnlyOpening } from '../../state/opening.ts';
+import { runsOn } from '../../state/running.ts';
+import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
 import { bottomBar, mainControls } from '../bottom-bar.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { type Move, playback, playOf, speedList, undoButton } from '../playback.ts';
+import { playback, playOf, type StepButton, speedList, undoButton } from '../playback.ts';
 import { progressDots } from './parts.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
@@ -40,18 +40,18 @@ const FIRST_LESSON = '01-consensus';
 
 export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { viewModel, state } = props;
-  const { story, frame } = viewModel;
-  if (story === null) return nothing;
-  const invites = isInvitation(props, story);
+  const { narration, frame } = viewModel;
+  if (narration === null) return nothing;
+  const invites = isInvitation(props, narration);
   const { isWholePage, hasMainControls } = screenOf(state);
   const isFreePlay =
     isWholePage &&
     !showsOnlyOpening(viewModel, state) &&
-    (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, story));
-  const controls = storyControls(props, story, isFreePlay);
+    (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, narration));
+  const controls = narrationControls(props, narration, isFreePlay);
   if (!hasMainControls) return controls;
   // The opening adds one idea at a time.
-  const hasTimeline = isWholePage && (isFreePlay || !isOpening(story));
+  const hasTimeline = isWholePage && (isFreePlay || !isOpening(narration));
   return bottomBar(props, {
     playback: controls,
     controls: mainControls(props, invites && stagePanelOf(state) === null ? 'crash' : undefined),
@@ -60,21 +60,21 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
 }
 
 /** A story has *Continue* and its steps. Free play has a small button instead, *Undo* and a speed. */
-function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean): TemplateResult {
+function narrationControls(props: PageProps, narration: NarrationView, isFreePlay: boolean): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame, undoable } = viewModel;
   // The reader's own run has no last step, so it has no dots either.
   const isOwn = screenOf(state).hasMainControls && isOwnRun(undoable);
-  const invites = isInvitation(props, story);
+  const invites = isInvitation(props, narration);
   const goesOn = isFreePlay && (invites || !hasEnded(frame));
   const pauseAt = (atUs: number) => dispatch({ type: 'stepChosen', atUs, playing: false });
   const startUs = startUsOf(viewModel.scenario);
   const restart =
-    isOwn || goesOn || showsOnlyOpening(viewModel, state) ? nothing : restartButton(props, story);
+    isOwn || goesOn || showsOnlyOpening(viewModel, state) ? nothing : restartButton(props, narration);
   // Choosing a case drops the reader's commands.
   const offersCases = screenOf(state).hasMainControls && Boolean(viewModel.scenario.cases);
   const hasUndo = isOwn || goesOn || ((isFreePlay || offersCases) && undoable !== null);
-  const isSkippable = showsOnlyOpening(viewModel, state) || !isAtRest(story, frame);
+  const isSkippable = showsOnlyOpening(viewModel, state) || !isAtRest(narration, frame);
   const hasSpeed = isFreePlay || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
   return playback({
     name: 'Story',
@@ -82,42 +82,43 @@ function storyControls(props: PageProps, story: StoryView, isFreePlay: boolean):
     back: {
       label: 'Back',
       key: '←',
-      press: () => dispatch(rewindStory(state, story)),
+      press: () => dispatch(rewindNarration(state, narration)),
       isDisabled: frame.atUs === 0 || frame.atUs === startUs,
     },
     forward: goesOn
-      ? { label: 'Next step', key: '→', press: () => dispatch(nextStep(state, story)) }
-      : mainButton(props, story),
+      ? { label: 'Next step', key: '→', press: () => dispatch(nextStep(state, narration)) }
+      : mainButton(props, narration),
     undo: hasUndo ? undoButton(props) : nothing,
     speed: hasSpeed ? speedList(props) : nothing,
-    rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(story, startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
-      ${restart}${isOpening(story) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
+    rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(narration, startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
+      ${restart}${isOpening(narration) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
   });
 }
 
 /** The part of the story that gets dots. */
-function stopsOf(story: StoryView, startUs: number, ui: Styled): StoryView {
-  const stops = (steps: StoryView['steps']) => steps.filter((step) => isStop(step) && step.atUs >= startUs);
+function stopsOf(narration: NarrationView, startUs: number, ui: Styled): NarrationView {
+  const stops = (steps: NarrationView['steps']) =>
+    steps.filter((step) => isStop(step) && step.atUs >= startUs);
   return {
-    ...story,
-    steps: stops(story.steps).map((step) => ({
+    ...narration,
+    steps: stops(narration.steps).map((step) => ({
       ...step,
       text: captionText(ui, { text: step.text, phrases: step.phrases }),
     })),
-    at: Math.max(0, stops(story.steps.slice(0, story.at + 1)).length - 1),
+    at: Math.max(0, stops(narration.steps.slice(0, narration.at + 1)).length - 1),
   };
 }
 
-const isOpening = ({ steps, at }: StoryView): boolean => steps[at]?.kind === 'opening';
+const isOpening = ({ steps, at }: NarrationView): boolean => steps[at]?.kind === 'opening';
 
 /** Whether the user has reached the opening's last step, or has given a command and undone it. The controls then stay when they go back. */
 const hasSeenOpening = (
   { state, viewModel: { reachedUs, branches } }: PageProps,
-  story: StoryView,
+  narration: NarrationView,
 ): boolean =>
   screenOf(state).hasMainControls &&
-  isOpening(story) &&
-  (reachedUs >= (story.steps.at(-1)?.atUs ?? 0) || branches.length > 1);
+  isOpening(narration) &&
+  (reachedUs >= (narration.steps.at(-1)?.atUs ?? 0) || branches.length > 1);
 
 function skipButton({ viewModel: { frame }, state, dispatch }: PageProps): TemplateResult {
   const skip = ({ currentTarget }: Event) => {
@@ -133,19 +134,19 @@ function skipButton({ viewModel: { frame }, state, dispatch }: PageProps): Templ
 }
 
 /** Whether the opening is over, and the stage invites the reader to crash the leader. */
-function isInvitation({ state, viewModel }: PageProps, story: StoryView): boolean {
-  if (!screenOf(state).hasMainControls || !isAtRest(story, viewModel.frame)) return false;
-  return viewModel.text === FRESH_RUN || (isOpening(story) && !showsOnlyOpening(viewModel, state));
+function isInvitation({ state, viewModel }: PageProps, narration: NarrationView): boolean {
+  if (!screenOf(state).hasMainControls || !isAtRest(narration, viewModel.frame)) return false;
+  return viewModel.text === FRESH_RUN || (isOpening(narration) && !showsOnlyOpening(viewModel, state));
 }
 
 /** What follows that invitation. `null` at other times. */
 export function lessonsOffer(props: PageProps): TemplateResult | null {
   const {
-    viewModel: { story },
+    viewModel: { narration },
     state,
     dispatch,
   } = props;
-  if (story === null || !isInvitation(props, story) || stagePanelOf(state) !== null) return null;
+  if (narration === null || !isInvitation(props, narration) || stagePanelOf(state) !== null) return null;
   const open = () => {
     dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
     dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
@@ -154,10 +155,10 @@ export function lessonsOffer(props: PageProps): TemplateResult | null {
 }
 
 /** *Continue*, or what follows the end of the story. */
-function mainButton({ viewModel, state, dispatch }: PageProps, story: StoryView) {
-  const button = (label: string, press: () => void): Move => ({ label, press, isMain: true });
+function mainButton({ viewModel, state, dispatch }: PageProps, narration: NarrationView) {
+  const button = (label: string, press: () => void): StepButton => ({ label, press, isMain: true });
   if (!hasEnded(viewModel.frame))
-    return { ...button('Continue', () => dispatch(continueStory(state, story))), key: '→' };
+    return { ...button('Continue', () => dispatch(continueNarration(state, narration))), key: '→' };
   if (playsAnswer(state)) return button(BACK_TO_QUESTION, () => dispatch(backToQuestion(state)));
   const [broken] = disabledRules(viewModel.scenario);
   if (broken && state.preset !== null && state.home !== '')
@@ -179,7 +180,7 @@ function mainButton({ viewModel, state, dispatch }: PageProps, story: StoryView)
 /** The way back to the start, where the story has ended. */
 function restartButton(
   { viewModel, state, dispatch }: PageProps,
-  { at, steps }: StoryView,
+  { at, steps }: NarrationView,
 ): TemplateResult | typeof nothing {
   const isAtLastStep = !state.scene.playing && (at === steps.length - 1 || viewModel.violation !== null);
   if (

@@ -9,7 +9,7 @@ import { hasCard, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { casesLine } from '../case-switch.ts';
 import { problemButtons } from '../notice.ts';
-import { openDialog, openWhatIf } from '../on-demand.ts';
+import { openDialog, openWithoutRule } from '../on-demand.ts';
 import { rulesOffLine } from '../rules-off.ts';
 import { isLow } from './shapes.ts';
 
@@ -28,7 +28,7 @@ export function stagePage(
   { bar, main, look = '' }: { bar: Content; main: Content; look?: string },
 ): TemplateResult {
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isWholePage ? 'whole' : ''} ${look}">
-    ${bar}${casesLine({ viewModel, state, dispatch })}${rulesOffLine({ viewModel, state, dispatch })}${openWhatIf({ viewModel, state, dispatch })}
+    ${bar}${casesLine({ viewModel, state, dispatch })}${rulesOffLine({ viewModel, state, dispatch })}${openWithoutRule({ viewModel, state, dispatch })}
     <div class="stage-main ${hasCard(state) ? 'with-card' : ''}" role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog({ viewModel, state, dispatch })}
   </div>`;

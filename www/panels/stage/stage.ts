@@ -7,10 +7,10 @@ import { LATE_QUESTIONS } from '../../explain/answer-slugs.ts';
 import { addServer } from '../../scenario/members.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
+import { isAtRest, isStop } from '../../state/narration.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { canChangeMembers, hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
-import { isAtRest, isStop } from '../../state/story.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { answerLink } from '../answer-link.ts';
 import { askButton } from '../ask-buttons.ts';
@@ -43,10 +43,10 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
 
 /** The readers of a story with captions have not seen its text. So while a step runs, the last sentence stays in place of its line. */
 function withoutStepLines(viewModel: ViewModel): ViewModel {
-  const { story, scenario } = viewModel;
-  if (story === null || !scenario.steps.some(({ kind }) => kind === 'caption')) return viewModel;
-  const at = story.steps.findLastIndex((step, i) => i <= story.at && isStop(step));
-  return at < 0 ? viewModel : { ...viewModel, story: { ...story, at } };
+  const { narration, scenario } = viewModel;
+  if (narration === null || !scenario.steps.some(({ kind }) => kind === 'caption')) return viewModel;
+  const at = narration.steps.findLastIndex((step, i) => i <= narration.at && isStop(step));
+  return at < 0 ? viewModel : { ...viewModel, narration: { ...narration, at } };
 }
 
 function bar(props: PageProps): TemplateResult {
@@ -105,10 +105,11 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   if (state.problem !== null) return problemText(state.problem, dispatch);
   const invites =
     screenOf(state).hasMainControls && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
-  const { story, frame } = viewModel;
-  const isIdle = story !== null && isAtRest(story, frame) && !showsOnlyOpening(viewModel, state);
+  const { narration, frame } = viewModel;
+  const isIdle = narration !== null && isAtRest(narration, frame) && !showsOnlyOpening(viewModel, state);
   // An ordinary election needs no help, nor does a run that plays an answer.
-  const isStuck = isIdle || story?.steps[story.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
+  const isStuck =
+    isIdle || narration?.steps[narration.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
   const help =
     isStuck && !said.isBad && !hasSteps(viewModel.scenario) && !playsAnswer(state)
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
@@ -120,7 +121,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
       ? html` Click a message, or drag a server.`
       : nothing);
   // The note stands at the beginning and at the end, so that it is not in the way of the story.
-  const hasNote = story?.at === 0 || ((isIdle || frame.ended) && help === nothing);
+  const hasNote = narration?.at === 0 || ((isIdle || frame.ended) && help === nothing);
   const replay = state.scene.sinceUs === null ? undefined : replayButton(dispatch);
   if (hasNote && state.beginningNote !== null && !said.isBad)
     return stageText({ ...said, aside: state.beginningNote, colours: [] }, replay);
@@ -136,10 +137,10 @@ function whyLink({ explainedIn }: Sentence, { viewModel, state }: PageProps): Te
 }
 
 /** The answer to the latest turning point since the last command. Its sentence passes in a few seconds. */
-function lastExplained({ story, scenario, frame }: ViewModel): Sentence['explainedIn'] {
+function lastExplained({ narration, scenario, frame }: ViewModel): Sentence['explainedIn'] {
   const given = scenario.script.findLast(
     ({ atUs, command }) => atUs <= frame.atUs && !isWithoutEffect(command),
   );
-  const step = story?.steps.findLast(({ atUs, explainedIn }) => explainedIn && atUs <= frame.atUs);
+  const step = narration?.steps.findLast(({ atUs, explainedIn }) => explainedIn && atUs <= frame.atUs);
   return given && step && step.atUs >= given.atUs ? step.explainedIn : undefined;
 }

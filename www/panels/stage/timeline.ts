@@ -4,13 +4,13 @@ import type { TemplateResult } from 'lit-html';
 import { commandTimes } from '../../diagrams/timeline/run.ts';
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import type { TimerSpan } from '../../generated/engine.ts';
-import { causeUs } from '../../history/band-causes.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { windowChoice } from '../../state/timeline-window.ts';
 import own from '../../style/run-timeline.css?inline';
 import { timelineSheet } from '../../style/sheets.ts';
 import lanes from '../../style/time-lanes.css?inline';
+import { causeUs } from '../../trace-queries/band-causes.ts';
 import type { PageProps } from '../card.ts';
 import { timeline } from '../timeline.ts';
 

@@ -8,8 +8,6 @@ import { columnsFor, panelWidthFor } from '../../figure/story-pictures.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { type Continuation, continuationOf } from '../../what-if/continuation.ts';
-import { cutStory, runsOf, variationText } from '../../what-if/cut-story.ts';
 import {
   type Attempts,
   type ForkPoint,
@@ -18,7 +16,9 @@ import {
   withFork,
   withMove,
   writeAttempts,
-} from '../../what-if/history.ts';
+} from '../../what-if/attempts.ts';
+import { type Continuation, continuationOf } from '../../what-if/continuation.ts';
+import { cutStory, runsOf, variationText } from '../../what-if/cut-story.ts';
 import type { PageProps } from '../card.ts';
 import { Clipboard } from '../clipboard.ts';
 import type { LivePanels } from '../figure/story-panels.ts';

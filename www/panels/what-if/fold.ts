@@ -4,7 +4,7 @@ import type { FigurePanel } from '../../figure/panels.ts';
 import type { PanelFold } from '../../figure/story.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
 import type { Still } from '../../state/figure/storyboard.ts';
-import type { ForkPoint } from '../../what-if/history.ts';
+import type { ForkPoint } from '../../what-if/attempts.ts';
 
 /** `undefined` in the player, and before the first stop. */
 export function stillAt({ form }: FigurePlan, point: ForkPoint): Still | undefined {

@@ -10,9 +10,9 @@ import { hasCommand, timedSettings } from '../../engine/scenario.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { serverName } from '../../explain/format.ts';
 import { type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
-import { movesIn } from '../../history/moves.ts';
 import { hasInputs } from '../../state/figure/outline.ts';
 import styles from '../../style/roles.css?inline';
+import { roleChangesIn } from '../../trace-queries/role-changes.ts';
 import { FINE_PRINT, fittedArea } from '../areas.ts';
 import { needsRaftText, requireRaft, requireServers } from '../checks.ts';
 import type { PictureDefinition } from '../definition.ts';
@@ -46,7 +46,7 @@ const onStagePainter = keptFor((session) => painter(session, false));
 function painter(session: SessionView, isSteered: boolean) {
   const scenario = session.scenario();
   const states = statesOf(scenario);
-  const moves = movesIn(session);
+  const moves = roleChangesIn(session);
   const hasOutside =
     isSteered ||
     (scenario.voters ?? scenario.servers) < scenario.servers ||

@@ -11,14 +11,14 @@ import { stateWithMessages } from '../../engine/cluster-state.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
-import { isLeftOut } from '../../history/choice.ts';
-import { messagesOfActions } from '../../history/excerpt.ts';
-import { tracked } from '../../history/latest.ts';
-import { lostWritesIn } from '../../history/lost-writes.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { hasPlayButton, NARROW, statedPictures } from '../../state/figure/outline.ts';
 import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import styles from '../../style/space-time.css?inline';
+import { isLeftOut } from '../../trace-queries/choice.ts';
+import { messagesOfActions } from '../../trace-queries/excerpt.ts';
+import { tracked } from '../../trace-queries/latest.ts';
+import { lostWritesIn } from '../../trace-queries/lost-writes.ts';
 import { filledArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 

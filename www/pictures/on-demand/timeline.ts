@@ -23,7 +23,6 @@ import { leaderWait } from '../../engine/settings.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { clientName, serverName } from '../../explain/format.ts';
 import type { Scenario, TimedCommand, TimelineLanes } from '../../generated/engine.ts';
-import { missingUs, timelineData, withLastState } from '../../history/timeline.ts';
 import { annotationsOf } from '../../scenario/annotations.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
 import { FIELDS } from '../../scene/fields.ts';
@@ -32,6 +31,7 @@ import { FieldError } from '../../state/figure/field-error.ts';
 import { hasInputs, hasPlayButton, isStoryboard, keepsMoment } from '../../state/figure/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, SizedDrawing } from '../../state/figure/painters.ts';
 import styles from '../../style/time-lanes.css?inline';
+import { missingUs, timelineData, withLastState } from '../../trace-queries/timeline.ts';
 import { FINE_PRINT, fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 

@@ -93,3 +93,6 @@ export function roughHeight(scene: Scene, width: number): number {
   const lines = scene.narration === 'own' ? 1 : automaticLines(scene, width);
   return Math.round(USUAL_HEIGHT + lines * 16 * LEADING + (hasControls(scene) ? HEIGHTS.controlRow : 0));
 }
+
+export const offersWhatIf = (scene: Scene): boolean =>
+  isFigure(scene) && scene.statedControls !== 'none' && !hasInputs(scene) && !scene.hide?.includes('what-if');

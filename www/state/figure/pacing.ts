@@ -3,7 +3,7 @@
 import { hasSteps } from '../../engine/scenario.ts';
 import { withAside } from '../../explain/caption.ts';
 import type { Scenario } from '../../generated/engine.ts';
-import { hasOwnStory, type Scene } from '../../scene/scene.ts';
+import { hasOwnNarration, type Scene } from '../../scene/scene.ts';
 import { speedAt } from '../../scene/speed.ts';
 import { type Pace, readingSeconds } from '../pace.ts';
 import type { Lockstep } from './lockstep.ts';
@@ -26,7 +26,7 @@ export function pacingOf(scenario: Scenario, lockstep: Lockstep | null): Pacing 
     const pace = [{ fromUs: 0, speed }];
     for (const stop of pauses.sort((a, b) => a.atUs - b.atUs)) {
       const { atUs, isSaid } = stop;
-      const isShown = isSaid ? scene.narration !== 'none' : !hasOwnStory(scene);
+      const isShown = isSaid ? scene.narration !== 'none' : !hasOwnNarration(scene);
       const seconds = isShown ? readingSeconds(withAside(stop)) : GLANCE_S;
       pace.push({ fromUs: atUs, speed: 1e-6 / seconds }, { fromUs: atUs + 1, speed });
     }

@@ -18,8 +18,9 @@ import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../gener
 import { withIsolationsAsPartitions } from '../../scenario/partition.ts';
 import type { SystemPreset } from '../../scenario/system-presets.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import { hasOwnStory, isFigure, type Scene } from '../../scene/scene.ts';
+import { hasOwnNarration, isFigure, type Scene } from '../../scene/scene.ts';
 import { layoutOf } from '../../scene/screen.ts';
+import { ADDED_PICTURES, sceneOfAdded } from './added-panels.ts';
 import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
 import { hasEntries, isAboutClients } from './default-pictures.ts';
@@ -50,7 +51,6 @@ import {
 import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
 import { maxStills, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
-import { ADDED_PICTURES, sceneOfAdded } from './what-if.ts';
 
 export interface FigurePlan extends Route {
   readonly form: FigureForm;
@@ -344,7 +344,7 @@ function shownResults(
     return stepSentences(one).filter(({ atUs }) => stops.some((stop) => stop.atUs === atUs));
   }
   const shown = (cases.length > 0 ? cases.flatMap(sentencesOfCase) : stepSentences(base)).filter(
-    ({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === 'stopped' || !hasOwnStory(scene)),
+    ({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === 'stopped' || !hasOwnNarration(scene)),
   );
   // What only one case says stands below that case.
   const said = cases.filter(hasSteps).map((one) => saidStops(one, { fromUs, toUs }));

@@ -7,7 +7,7 @@ import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { type Caption, withAside } from '../../explain/caption.ts';
 import { sayLines } from '../../explain/say-lines.ts';
 import { isReported, resultSentence } from '../../explain/steps/results.ts';
-import { StoryTeller } from '../../explain/steps.ts';
+import { Narrator } from '../../explain/steps.ts';
 import type { Frame, MessageFrame, Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 
@@ -99,7 +99,7 @@ export function* routeOf(session: SessionView, scenario: Scenario, request: Rout
 }
 
 function* automaticStops(session: SessionView, range: Ui['window']): Sliced<Stop[]> {
-  const teller = new StoryTeller(session);
+  const teller = new Narrator(session);
   for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events; ) {
     atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
     yield* simulate(session, atUs);

@@ -78,7 +78,7 @@ test('the answer to “What if…” moves no server', async ({ page }) => {
   const before = await edges(page);
   await page.keyboard.press('o');
   await button(page, 'What if nobody checked this?').first().click();
-  await expect(page.locator('.what-if')).toBeVisible();
+  await expect(page.locator('.without-rule')).toBeVisible();
   await expectUnmoved(page, before, 'What if');
 });
 

@@ -7,16 +7,16 @@ import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
-import type { StoryStep } from '../../explain/steps.ts';
+import type { NarrationStep } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
-import { longest } from '../../state/story.ts';
+import { longest } from '../../state/narration.ts';
 import { DEFEATS } from './defeats.ts';
 import { canDecide } from './votes.ts';
 
-type Removal = Extract<StoryStep['claims'][number], { type: 'removed' }>;
+type Removal = Extract<NarrationStep['claims'][number], { type: 'removed' }>;
 type Claim = (frame: Frame, ...words: string[]) => boolean;
 
 const names = (list = ''): string[] => list.split(/, | and /);
@@ -444,7 +444,7 @@ function checkRemoval(session: Session, atUs: number, { names, entries }: Remova
 }
 
 /** Checks the sentences of each step against the cluster at its time. */
-export function checkSteps(session: Session, steps: readonly StoryStep[]): void {
+export function checkSteps(session: Session, steps: readonly NarrationStep[]): void {
   for (const step of steps) {
     session.seek(step.atUs);
     const frame = session.frame(1, 1000);

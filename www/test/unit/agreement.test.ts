@@ -9,7 +9,7 @@ import { outcome } from '../../explain/outcome.ts';
 import { reachedBy, reachOf } from '../../explain/quorum.ts';
 import type { Frame, TimelineLanes } from '../../generated/engine.ts';
 import { startEngine } from '../engine.ts';
-import { sentence, storyOf } from '../stories.ts';
+import { narrationOf, sentence } from '../stories.ts';
 
 beforeAll(startEngine);
 
@@ -114,7 +114,7 @@ const RUNS = Array.from({ length: process.env.SWEEP ? 600 : 60 }, (_, i) => rand
 test.each(RUNS.map(({ text, hasAllRules }) => [text, hasAllRules] as const))(
   'all parts agree about %s',
   (text, hasAllRules) => {
-    const { story, session, endUs } = storyOf(text);
+    const { narration, session, endUs } = narrationOf(text);
     session.seek(endUs);
     const [report, frame, lanes] = [
       raftRun(text),
@@ -129,7 +129,7 @@ test.each(RUNS.map(({ text, hasAllRules }) => [text, hasAllRules] as const))(
     compareWhoCanWin(report, frame, hasAllRules);
 
     // The outage goes on until a majority follows the winner, so its length is not known yet.
-    for (const step of story.steps.filter(({ kind }) => kind === 'elected'))
+    for (const step of narration.steps.filter(({ kind }) => kind === 'elected'))
       expect(sentence(step)).not.toMatch(/\d m?s\b/);
     const terms = lanes.terms.map(({ term }) => term).filter((term) => term > 0);
     if (hasAllRules) expect(terms).toEqual(terms.toSorted((a, b) => a - b));
@@ -140,7 +140,7 @@ test.each(RUNS.map(({ text, hasAllRules }) => [text, hasAllRules] as const))(
 test('if a blocked disk deposes the leader, `raft run` also counts the time since it blocked', () => {
   const text =
     'raft 1;servers 3;set storage blocking;@0ms timeout S1;@300ms stall S1 1s;@300ms C1 put x=1 via S1;@2s end';
-  const { session, endUs } = storyOf(text);
+  const { session, endUs } = narrationOf(text);
   const [, outage] = session.timelineLanes(0, endUs, false).outages;
   const write = session
     .events(0, session.eventCount())

@@ -50,7 +50,7 @@ test('each read mode links to its answer, but only on the website', async () => 
 
 test('a check links to its rule, and keeps its text without a link', async () => {
   const page = await drawnPage(`${REFUSED_VOTE}/view=stage/at=0ms`);
-  const refusal = page.view().story?.steps.find(({ kind }) => kind === 'refused');
+  const refusal = page.view().narration?.steps.find(({ kind }) => kind === 'refused');
   page.dispatch({ type: 'scrubbed', atUs: (refusal?.atUs ?? 0) + 1 });
   expect(await slugsIn(page, '.stage-text')).toEqual(['up-to-date-vote']);
   page.dispatch({ type: 'scrubbed', atUs: 8_000 }); // the requests are in flight
@@ -67,7 +67,7 @@ test.each([
   ['minority-partition', 'log-repair'],
 ])('the turning point of %s links to %s', async (scenario, slug) => {
   const page = await drawnPage(`?scenario=${scenario}&view=stage`);
-  const step = page.view().story?.steps.find(({ explainedIn }) => explainedIn === slug);
+  const step = page.view().narration?.steps.find(({ explainedIn }) => explainedIn === slug);
   page.dispatch({ type: 'scrubbed', atUs: step?.atUs ?? 0 });
   expect(await slugsIn(page, '.stage-text')).toEqual([slug]);
 });

@@ -8,10 +8,10 @@ import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { mermaid } from '../../export/mermaid.ts';
-import { TraceExcerpt } from '../../history/excerpt.ts';
+import { TraceExcerpt } from '../../trace-queries/excerpt.ts';
 import { startEngine } from '../engine.ts';
 import { figure } from '../painted-figure.ts';
-import { storyOf, told } from '../stories.ts';
+import { narrationOf, told } from '../stories.ts';
 
 beforeAll(startEngine);
 
@@ -33,7 +33,7 @@ test.each(['logs', 'cluster', 'cluster disks', 'sequence', 'timeline', 'space-ti
 );
 
 test('the narration, the events and Mermaid quote the words', () => {
-  const { session, endUs } = storyOf(TIMED);
+  const { session, endUs } = narrationOf(TIMED);
   const trace = new TraceReader(session);
   const excerpt = TraceExcerpt.between(session, { fromUs: 0, toUs: endUs });
   Array.from(excerpt.read());
@@ -50,7 +50,7 @@ test('the narration, the events and Mermaid quote the words', () => {
 test('an edit and a command on the stage keep the words of other operations', () => {
   const { script } = parseScenario(TIMED);
   expect(editScenario(TIMED, { script: script.slice(1) })).toContain('as "<b>小安</b>; #1"');
-  const { session } = storyOf(TIMED);
+  const { session } = narrationOf(TIMED);
   session.seek(500_000);
   session.give([{ type: 'operation', client: 'C1', operation: { type: 'Del', key: 'lock' }, words: 'free' }]);
   expect(session.text().match(/ as "/g)).toHaveLength(3);

@@ -96,11 +96,11 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     await page.click('S2 to S1');
     await skipFailedCheck(page);
     expect(page.scene().playing).toBe(true);
-    expect(text(page, '.what-if')).toContain('No violation follows.');
+    expect(text(page, '.without-rule')).toContain('No violation follows.');
     page.dispatch({ type: 'scrubbed', atUs: 15_000 });
     expect(page.frame().servers[1]?.votedFor).toBe('S1');
     await page.click('Undo');
-    expect([page.text(), page.frame().atUs, text(page, '.what-if')]).toEqual([before, 18_000, '']);
+    expect([page.text(), page.frame().atUs, text(page, '.without-rule')]).toEqual([before, 18_000, '']);
     await page.click('S2 to S1');
     await skipFailedCheck(page);
     await page.click('See the rule’s counterexample');
@@ -164,7 +164,7 @@ test('in Figure 8, skipping the check of the term loses a committed entry', asyn
   const page = await drawnPage(`#${ENGINE.linkOf(scenario)}/view=stage/at=391ms/select=S1.2`);
   expect(text(page, '.conclusion')).toContain('Entry 2 of S1 is not committed.');
   await skipFailedCheck(page);
-  expect(text(page, '.what-if')).toContain('A committed entry is lost');
+  expect(text(page, '.without-rule')).toContain('A committed entry is lost');
   await page.click('Skip to it');
   expect(page.frame().violations.map(({ property }) => property)).toContain('LeaderCompleteness');
 });

@@ -11,7 +11,7 @@ import { finish } from '../../engine/sliced.ts';
 import { TraceReader } from '../../engine/trace-reader.ts';
 import { mermaid } from '../../export/mermaid.ts';
 import { KINDS } from '../../generated/engine.ts';
-import { TraceExcerpt } from '../../history/excerpt.ts';
+import { TraceExcerpt } from '../../trace-queries/excerpt.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aUi } from '../frames.ts';
 import { figure } from '../painted-figure.ts';

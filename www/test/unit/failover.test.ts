@@ -12,7 +12,7 @@ beforeAll(startEngine);
 const WRITE = '@200ms C1 put x=1 via S3\n';
 const after = (script: string) => {
   const page = stage(FRESH_RUN + script, 3_000_000);
-  while (page.view().story?.isReading);
+  while (page.view().narration?.isReading);
   return page;
 };
 const hasWrite = ({ log }: ServerFrame) => log.some(({ text }) => text === 'x=1');

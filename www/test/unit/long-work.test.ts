@@ -4,9 +4,9 @@
 
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
-import { MAX_ROWS } from '../../history/sequence/fold.ts';
-import { sequenceInSlices, sequenceOf } from '../../history/sequence/model.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
+import { MAX_ROWS } from '../../trace-queries/sequence/fold.ts';
+import { sequenceInSlices, sequenceOf } from '../../trace-queries/sequence/model.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';

@@ -4,7 +4,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Frame, LogCell, OpFrame, ServerFrame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
-import { lostWritesIn } from '../../history/lost-writes.ts';
+import { lostWritesIn } from '../../trace-queries/lost-writes.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { figure } from '../painted-figure.ts';
 import { picker } from '../sample.ts';

@@ -251,7 +251,7 @@ test('where there is nothing more to tell, an embedded stage stops, and Continue
 
 test('a command while the stage is paused replaces its sentence, also right after a step or a caption', () => {
   const { view, dispatch, give, sentence } = stage(FIRST, 0);
-  for (const { atUs } of view().story?.steps ?? []) {
+  for (const { atUs } of view().narration?.steps ?? []) {
     dispatch({ type: 'stepChosen', atUs, playing: false });
     give('crash S1');
     expect(sentence()).toMatch(/^S1 crashed\./);

@@ -15,7 +15,7 @@ import {
 } from '../../pages/write/selectors.ts';
 import { INITIAL_STATE, type WriteAction, type WriteState } from '../../pages/write/state.ts';
 import { update } from '../../pages/write/update.ts';
-import type { Panel } from '../../shell/storyboard.ts';
+import type { StoryboardPanel } from '../../shell/storyboard.ts';
 import { startEngine } from '../engine.ts';
 
 startEngine();
@@ -219,7 +219,14 @@ test('a picture leads to the call that caused it, even if another server was cal
     printed: [],
     error: null,
   });
-  const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
+  const panel = {
+    seq: 9,
+    frame: {},
+    text: '',
+    aside: null,
+    highlight: NO_HIGHLIGHT,
+    isHarm: true,
+  } as StoryboardPanel;
   const told = given(
     ran(typed(ran(begun, broken(1)), 'other'), broken(1)),
     { type: 'storyboardMade', board: { text, panels: [panel], events: [[9, 6, 4]], first: 0 } },
@@ -230,7 +237,14 @@ test('a picture leads to the call that caused it, even if another server was cal
 
 test('the line of a wrong step is known before the calls of its run have arrived', () => {
   const report = { ...broken(1), wrongStep: { seq: 9, server: 3, line: 7 } as WrongStep };
-  const panel = { seq: 9, frame: {}, text: '', aside: null, highlight: NO_HIGHLIGHT, isHarm: true } as Panel;
+  const panel = {
+    seq: 9,
+    frame: {},
+    text: '',
+    aside: null,
+    highlight: NO_HIGHLIGHT,
+    isHarm: true,
+  } as StoryboardPanel;
   const board = { text: report.run?.text ?? '', panels: [panel, panel], events: [[4], [9]], first: 1 };
   const told = given(ran(typed(ran(begun, report), 'other'), report), { type: 'storyboardMade', board });
   expect(shownWrongStep(told)?.line).toBe(7);

@@ -6,9 +6,9 @@ import { bodyOf } from '../../diagrams/transmission.ts';
 import { Machines } from '../../engine/quickjs.ts';
 import { finish } from '../../engine/sliced.ts';
 import type { Call, Course, StageReport } from '../../generated/own.ts';
-import { TraceExcerpt } from '../../history/excerpt.ts';
 import { type OwnTask, writeTask } from '../../pages/write/write-task.ts';
 import { initSync, linkOf, Run, readLink, runProgramsWith, Session } from '../../pkg/raft_wasm.js';
+import { TraceExcerpt } from '../../trace-queries/excerpt.ts';
 import { sample } from '../sample.ts';
 
 const compiled = (file: string) => new WebAssembly.Module(readFileSync(file));

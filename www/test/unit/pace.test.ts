@@ -4,7 +4,7 @@ import { wordCount } from '../../explain/word-count.ts';
 import { advance, type Pace, paceOf } from '../../state/pace.ts';
 import { startEngine } from '../engine.ts';
 import { scenarioTexts } from '../scenarios.ts';
-import { storyOf } from '../stories.ts';
+import { narrationOf } from '../stories.ts';
 
 beforeAll(startEngine);
 
@@ -18,8 +18,15 @@ function seconds(pace: Pace, fromUs: number, toUs: number): number {
 
 describe.each(scenarioTexts())('$name', ({ text }) => {
   const told = () => {
-    const { story, session, endUs } = storyOf(text);
-    return { ...story, steps: story.steps, flights: story.flights, session, endUs, pace: paceOf(story) };
+    const { narration, session, endUs } = narrationOf(text);
+    return {
+      ...narration,
+      steps: narration.steps,
+      flights: narration.flights,
+      session,
+      endUs,
+      pace: paceOf(narration),
+    };
   };
 
   test('every sentence stays for its reading time, at 200 words a minute', () => {
@@ -53,17 +60,17 @@ describe('the first story', () => {
   const text = readFileSync('scenarios/first-value.raft', 'utf8');
 
   test('shows an election and a committed write within a minute', () => {
-    const { story, session } = storyOf(text);
-    const pace = paceOf(story);
+    const { narration, session } = narrationOf(text);
+    const pace = paceOf(narration);
     const committed = session.events(0, session.eventCount()).find(({ event }) => event.type === 'Returned');
     expect(committed?.event).toMatchObject({ outcome: { type: 'Ok' } });
     expect(seconds(pace, 0, committed?.atUs ?? Number.POSITIVE_INFINITY)).toBeLessThan(60);
   });
 
-  /** Chosen by what the messages are, not by what the story says about them. */
+  /** Chosen by what the messages are, not by what the narration says about them. */
   test('shows every vote and every copy of the value on its way for 0.7 s', () => {
-    const { story, session } = storyOf(text);
-    const pace = paceOf(story);
+    const { narration, session } = narrationOf(text);
+    const pace = paceOf(narration);
     const events = session.events(0, session.eventCount());
     const matters = /"(RequestVote|RequestVoteReply|Request|Response)"|put x=10/;
     const sent = events.filter(

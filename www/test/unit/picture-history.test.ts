@@ -3,11 +3,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
 import type { Frame, Message, TraceEvent } from '../../generated/engine.ts';
-import { lostWritesIn } from '../../history/lost-writes.ts';
-import { movesIn } from '../../history/moves.ts';
-import { quorumsIn } from '../../history/quorums.ts';
-import { roundsIn } from '../../history/rounds.ts';
-import { sequenceOf } from '../../history/sequence/model.ts';
+import { lostWritesIn } from '../../trace-queries/lost-writes.ts';
+import { quorumsIn } from '../../trace-queries/quorums.ts';
+import { roleChangesIn } from '../../trace-queries/role-changes.ts';
+import { roundsIn } from '../../trace-queries/rounds.ts';
+import { sequenceOf } from '../../trace-queries/sequence/model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
@@ -80,7 +80,7 @@ function delivered(events: readonly TraceEvent[], { event, cause }: TraceEvent):
 
 test.each(SEEDS)('each server’s last move is the one in the trace, with seed %i', (seed) => {
   const { session, events } = finished(randomScenario(seed));
-  const moves = movesIn(session);
+  const moves = roleChangesIn(session);
   for (const frame of frames(session, seed)) {
     const roles = new Map<number, string>();
     const expected = new Map<string, object>();
@@ -111,7 +111,7 @@ test.each([
   ['set pre-vote on\n@200ms timeout S2', 'S2', 'finds a leader'],
 ])('after “%s”, %s %s', (lines, id, reason) => {
   const { session } = finished(`raft 1\nservers 3\nset latency 10ms\n${lines}\n@0ms timeout S1\n@1s end`);
-  const moves = movesIn(session);
+  const moves = roleChangesIn(session);
   const reasons = Array.from({ length: 160 }, (_, i) => {
     session.seek((200 + 5 * i) * 1000);
     return moves(session.frame(1, 0)).find(({ server }) => server === id)?.reason;

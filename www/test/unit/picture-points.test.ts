@@ -3,7 +3,7 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { patternOf } from '../../export/headless/selectors.ts';
-import { missingUs } from '../../history/timeline.ts';
+import { missingUs } from '../../trace-queries/timeline.ts';
 import { startEngine } from '../engine.ts';
 import { figure } from '../painted-figure.ts';
 import { picker, sample } from '../sample.ts';

@@ -7,17 +7,17 @@ import { TraceReader } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';
 import { hasMajority, reachedBy } from '../../explain/quorum.ts';
 import { ENGINE, startEngine } from '../engine.ts';
-import { storyOf } from '../stories.ts';
+import { narrationOf } from '../stories.ts';
 
 beforeAll(startEngine);
 
 /** The step in which S1 is refused, if the servers begin with these logs. */
 function refusalWith(logs: string, more = '') {
   const begins = logs.split('/').map((log, i) => `begin S${i + 1} log ${log}`);
-  const { story, session } = storyOf(
+  const { narration, session } = narrationOf(
     `raft 1;${begins.join(';')};set latency 10ms;${more}@1ms timeout S1;@60ms end`,
   );
-  const step = story.steps.find(({ kind }) => kind === 'refused');
+  const step = narration.steps.find(({ kind }) => kind === 'refused');
   const trace = new TraceReader(session);
   const event = trace.event(step?.seq ?? -1);
   return { stage: step?.aside, workbench: event && describeEvent(event, trace).why };
@@ -43,8 +43,8 @@ test.each([
   ['figure-8-e', 'x=1 is committed: an entry of the leader’s own term reached a majority.'],
   ['broken/own-term-commit', 'S1 commits x=1 without an entry of its own term.'],
 ])('%s tells how an entry of an earlier term is committed', (name, sentence) => {
-  const { story } = storyOf(readFileSync(`scenarios/${name}.raft`, 'utf8'));
-  expect(story.steps.map(({ text }) => text)).toContain(sentence);
+  const { narration } = narrationOf(readFileSync(`scenarios/${name}.raft`, 'utf8'));
+  expect(narration.steps.map(({ text }) => text)).toContain(sentence);
 });
 
 test.each([
@@ -109,10 +109,10 @@ test.each([
   ['voters 3;@399ms voters S1 S4 S5', 'S1 S2 S3 | S4 S5', 'One side has a majority.', [true, false]],
   ['voters 3;@399ms voters S1 S4 S5', 'S1 S2 | S3 S4 S5', 'Neither side has a majority.', [false, false]],
 ])('after "%s", the stage and the islands agree about %s', (changes, sides, aside, verdicts) => {
-  const { story, session } = storyOf(
+  const { narration, session } = narrationOf(
     `raft 1;servers 5;${changes};@0ms timeout S1;@400ms partition ${sides};@1s end`,
   );
-  expect(story.steps.find(({ text }) => text.includes('can no longer reach'))?.aside).toBe(aside);
+  expect(narration.steps.find(({ text }) => text.includes('can no longer reach'))?.aside).toBe(aside);
   session.seek(401_000);
   const frame = session.frame(1, 0);
   expect(frame.groups?.map((group) => !censusOf(group, frame).isMinority)).toEqual(verdicts);

@@ -8,7 +8,7 @@ import {
   windowAround,
   xOnAxis,
 } from '../../diagrams/timeline/run-axis.ts';
-import { causeUs } from '../../history/band-causes.ts';
+import { causeUs } from '../../trace-queries/band-causes.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 
 beforeAll(startEngine);

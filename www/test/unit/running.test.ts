@@ -102,8 +102,8 @@ test.each<Action>([
 test('Page Down and Page Up move through the steps', () => {
   const { dispatch, state, frame, view } = running(OPENING, FIRST_PICTURE_US);
   const press = (key: string) => {
-    dispatch(shortcut(key, state(), frame(), null, view().story) as Action);
-    return view().story?.at;
+    dispatch(shortcut(key, state(), frame(), null, view().narration) as Action);
+    return view().narration?.at;
   };
   expect(['PageDown', 'PageDown', 'PageUp'].map(press)).toEqual([1, 2, 1]);
 });

@@ -134,7 +134,7 @@ test('a scene chooses the pictures of the stage as a lesson does', async () => {
 test('a played answer about logs shows terms, not the writes that create its entries', async () => {
   const page = await drawnPage('?logs=1+1+2/1+1/1+3&origin');
   await page.click('Play the story');
-  const steps = page.view().story?.steps ?? [];
+  const steps = page.view().narration?.steps ?? [];
   expect(steps.length).toBeGreaterThan(5);
   for (const { atUs } of steps) {
     page.dispatch({ type: 'stepChosen', atUs, playing: false });

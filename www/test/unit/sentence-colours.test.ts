@@ -26,7 +26,7 @@ test('a crashed server is grey, and a removed entry keeps the colour of its own 
   page.dispatch({ type: 'scrubbed', atUs: 1_500_000 });
   await page.settle();
   await page.click('Restart');
-  const removal = page.view().story?.steps.find(({ text }) => text.includes('removes'));
+  const removal = page.view().narration?.steps.find(({ text }) => text.includes('removes'));
   page.dispatch({ type: 'scrubbed', atUs: removal?.atUs ?? 0 });
   await page.settle();
   expect(mentions(page.root)).toEqual(['S3: 3', 'x=5: 2']);

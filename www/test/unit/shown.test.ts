@@ -114,7 +114,7 @@ describe.each([
   });
 
   test('takes about a minute, and leaves time to read each step', () => {
-    const { steps = [], pace = [] } = stage(scenario, 0).view().story ?? {};
+    const { steps = [], pace = [] } = stage(scenario, 0).view().narration ?? {};
     let seconds = 0;
     for (const { atUs, text, aside } of steps) {
       expect(advance(pace, 0, seconds - 0.01)).toBeLessThanOrEqual(atUs);
@@ -173,8 +173,8 @@ test.each(sample(scenarioTexts(), 16))(
   ({ text }) => {
     const page = stage(text, 0);
     page.dispatch(LAPTOP);
-    while (page.view().story?.isReading);
-    for (const { atUs, untilUs, expiresUs = untilUs } of page.view().story?.steps ?? []) {
+    while (page.view().narration?.isReading);
+    for (const { atUs, untilUs, expiresUs = untilUs } of page.view().narration?.steps ?? []) {
       page.dispatch({ type: 'scrubbed', atUs: Math.max(atUs, Math.min(untilUs, expiresUs) - 1) });
       const viewModel = withoutGlides(page.view());
       const said = sentenceOf(viewModel);

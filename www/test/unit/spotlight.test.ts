@@ -274,7 +274,10 @@ test('the stage shows a removed entry that is far from the end of the logs', asy
     @200ms load C2 put every 60ms;@1700ms load C2 stop;@2500ms heal;@4s end`;
   const { dispatch, view } = stage(script, 2_500_000);
   const removes = ({ claims }: Statement) => claims?.some(({ type }) => type === 'removed');
-  const step = await vi.waitUntil(() => view().story?.steps.find(removes), { interval: 0, timeout: 60_000 });
+  const step = await vi.waitUntil(() => view().narration?.steps.find(removes), {
+    interval: 0,
+    timeout: 60_000,
+  });
   dispatch({ type: 'stepChosen', atUs: step.atUs, playing: false });
   const { frame } = view();
   expect(frame.servers[1]?.lastIndex).toBeGreaterThan(20);

@@ -13,7 +13,7 @@ import { finish } from '../../engine/sliced.ts';
 import type { TraceEvent } from '../../generated/engine.ts';
 import { editorCard } from '../../pages/editor/card.ts';
 import { pictureNames, readingOf, spanOfLine } from '../../pages/editor/reading.ts';
-import { offLine } from '../../pages/editor/what-if.ts';
+import { offLine } from '../../pages/editor/without-rule.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 
 beforeAll(loadPage);

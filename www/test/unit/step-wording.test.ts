@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { startEngine } from '../engine.ts';
-import { sentence, storyOf, told } from '../stories.ts';
+import { narrationOf, sentence, told } from '../stories.ts';
 
 beforeAll(startEngine);
 
@@ -16,12 +16,12 @@ test.each(['timeout S1', 'crash S1;@0ms timeout S1'])(
 );
 
 test('a removed server that still runs does not make the others a majority', () => {
-  const { story, session } = storyOf(
+  const { narration, session } = narrationOf(
     'raft 1;servers 3;@0ms timeout S1;@100ms cut S1->S3;@101ms remove S3;@200ms crash S2',
   );
   while (session.lookAhead(201_000, 1000) < 201_000) {}
-  story.readOn(201_000);
-  expect(story.steps.map(sentence)).toContain('S2 crashed. Only one of two is left: no majority.');
+  narration.readOn(201_000);
+  expect(narration.steps.map(sentence)).toContain('S2 crashed. Only one of two is left: no majority.');
 });
 
 test('a write that the picture no longer shows is not named', () => {

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { StoryTeller } from '../../explain/steps.ts';
+import { Narrator } from '../../explain/steps.ts';
 import { wordCount } from '../../explain/word-count.ts';
 import { runLike, systemPresets } from '../../scenario/system-presets.ts';
 import { ENGINE, linesOf, presetContext, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { scenarioTexts } from '../scenarios.ts';
-import { sentence, storyOf, told } from '../stories.ts';
+import { narrationOf, sentence, told } from '../stories.ts';
 import { randomCommand, randomOf, tryToGive } from '../truth/interventions.ts';
 import { checkSteps, uncaptioned } from '../truth/narration.ts';
 
@@ -46,14 +46,14 @@ test.each([
   ['figure-7', '(c) and (d) have the same', ['S4', 'S5']],
   ['figure-8', 'S5 has overwritten x=1', ['S2', 'S3']],
 ])('in %s, the caption "%s" shows the entries that have just gone', (name, words, servers) => {
-  const step = storyOf(scenario(name)).story.steps.find(({ text }) => text.startsWith(words));
+  const step = narrationOf(scenario(name)).narration.steps.find(({ text }) => text.startsWith(words));
   expect(step?.claims.flatMap(({ type, names }) => (type === 'removed' ? names : [])).sort()).toEqual(
     servers,
   );
 });
 
 test.each(scenarioTexts())('$name: the sentences are short, and each brings something new', ({ text }) => {
-  const { steps } = storyOf(uncaptioned(text)).story;
+  const { steps } = narrationOf(uncaptioned(text)).narration;
   expect(steps.length).toBeGreaterThan(2);
   for (const [i, step] of steps.entries()) {
     expect(wordCount(sentence(step)), sentence(step)).toBeLessThanOrEqual(16);
@@ -66,8 +66,8 @@ test.each(scenarioTexts())('$name: the sentences are short, and each brings some
 });
 
 test.each(scenarioTexts())('$name: what the steps say is true at their time', ({ text }) => {
-  const { story, session } = storyOf(uncaptioned(text));
-  checkSteps(session, story.steps);
+  const { narration, session } = narrationOf(uncaptioned(text));
+  checkSteps(session, narration.steps);
 });
 
 test('a distance between two groups and the settings of a system are told in one sentence each', () => {
@@ -78,10 +78,10 @@ test('a distance between two groups and the settings of a system are told in one
   const likeEtcd = systemPresets()[0]
     ?.settings.map((setting) => `@500ms ${linesOf([{ type: 'set', setting }])}\n`)
     .join('');
-  const { story, session } = storyOf(`raft 1\n@0ms timeout S1\n${likeEtcd}${far}@2s end\n`);
-  checkSteps(session, story.steps);
+  const { narration, session } = narrationOf(`raft 1\n@0ms timeout S1\n${likeEtcd}${far}@2s end\n`);
+  checkSteps(session, narration.steps);
   expect(
-    story.steps.filter(({ kind }) => kind === 'incident').map(({ text, aside }) => [text, aside]),
+    narration.steps.filter(({ kind }) => kind === 'incident').map(({ text, aside }) => [text, aside]),
   ).toEqual([
     ['14 settings changed.', 'Servers now wait 1 s to 1.9 s for a leader.'],
     ['S4 and S5 are now 80 ms from S1, S2 and S3.', 'Round trip: 160 ms.'],
@@ -91,7 +91,7 @@ test('a distance between two groups and the settings of a system are told in one
 test('a step with two sentences about nearly the same moment has the time of the second', () => {
   const run = 'raft 1\nservers 3\nset latency 10ms\n@100ms timeout S1\n@300ms C1 put x=1 via S1\n';
   const commit = (text: string) =>
-    storyOf(text).story.steps.find((step) => /x=1 is committed:/.test(`${step.text} ${step.aside}`));
+    narrationOf(text).narration.steps.find((step) => /x=1 is committed:/.test(`${step.text} ${step.aside}`));
   const atUs = commit(`${run}@1s end\n`)?.atUs ?? 0;
   expect(commit(`${run}@${atUs - 20}us clock-jump S3 -1s\n@1s end\n`)).toMatchObject({
     kind: 'incident',
@@ -104,7 +104,7 @@ const SWEEP = Number(process.env.SWEEP ?? 1);
 
 /** Tells a scenario to which a reader has given random commands. */
 function checkWithReader(text: string, seed: number): void {
-  const { session, endUs } = storyOf(uncaptioned(text));
+  const { session, endUs } = narrationOf(uncaptioned(text));
   const random = randomOf(seed);
   const given: string[] = [];
   for (const atUs of Array.from({ length: 3 }, () => random(endUs)).sort((a, b) => a - b)) {
@@ -112,11 +112,11 @@ function checkWithReader(text: string, seed: number): void {
     const line = tryToGive(session, randomCommand(session.frame(1, 0), random));
     if (line !== null) given.push(`@${atUs}us ${line}`);
   }
-  const story = new StoryTeller(session);
+  const narration = new Narrator(session);
   while (session.lookAhead(endUs, 1000) < endUs) {}
-  story.readOn(endUs);
+  narration.readOn(endUs);
   try {
-    checkSteps(session, story.steps);
+    checkSteps(session, narration.steps);
   } catch (error) {
     expect.fail(`${(error as Error).message}\n  after ${given.join('; ')}`);
   }
@@ -132,23 +132,24 @@ test.each(sample(scenarioTexts(), 5))(
 
 test('a story that begins in the middle of a run is true too', () => {
   for (const name of ['minority-partition', 'figure-8', 'two-phase-commit-blocks']) {
-    const { session, endUs } = storyOf(uncaptioned(scenario(name)));
+    const { session, endUs } = narrationOf(uncaptioned(scenario(name)));
     for (let part = 1; part < 8; part += 1) {
       session.seek(Math.round((endUs * part) / 8));
-      const story = new StoryTeller(session, session.frame(0, 4));
-      story.readOn(endUs);
-      checkSteps(session, story.steps.slice(1));
+      const narration = new Narrator(session, session.frame(0, 4));
+      narration.readOn(endUs);
+      checkSteps(session, narration.steps.slice(1));
     }
   }
 });
 
 test('a story that begins while a client waits does not name a later write, which its picture hides', () => {
-  const { session, endUs } = storyOf(`raft 1;set client-retry never;set client-window 2;set client-timeout 9s
+  const { session, endUs } =
+    narrationOf(`raft 1;set client-retry never;set client-window 2;set client-timeout 9s
 @0ms timeout S1;@100ms crash S5;@200ms C1 put x=1 via S5;@500ms C1 put x=2 via S2;@1s end`);
   session.seek(400_000);
-  const story = new StoryTeller(session, session.frame(0, 4));
-  story.readOn(endUs);
-  expect(story.steps.at(-1)?.text).toBe('C1 learns that its write has failed.');
+  const narration = new Narrator(session, session.frame(0, 4));
+  narration.readOn(endUs);
+  expect(narration.steps.at(-1)?.text).toBe('C1 learns that its write has failed.');
 });
 
 test('after a system is chosen, its writes are one step, until the reader does something', () => {
@@ -156,8 +157,8 @@ test('after a system is chosen, its writes are one step, until the reader does s
   while (session.playTo(500_000, 100) < 500_000) {}
   session.give(runLike('etcd', presetContext(session)));
   const told = (commands: string) =>
-    storyOf(`${session.text()}${commands}@9s end\n`)
-      .story.steps.filter(({ atUs }) => atUs > 500_000)
+    narrationOf(`${session.text()}${commands}@9s end\n`)
+      .narration.steps.filter(({ atUs }) => atUs > 500_000)
       .map(({ text }) => text);
   expect(told('')).toEqual(['C1 sends one request after another.']);
   for (const server of ['S1', 'S2']) {

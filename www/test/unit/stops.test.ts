@@ -118,7 +118,7 @@ describe('Next', () => {
     await page.playTo(page.scene().atUs / 1000 + 10);
     expect(shown(page)).toBe('3 of 3: put x=2 …');
     const saidUs = page.plan().stops[2]?.atUs ?? 0;
-    expect(advance(page.view().story?.pace ?? [], saidUs - 1, 0.01)).toBeGreaterThanOrEqual(saidUs);
+    expect(advance(page.view().narration?.pace ?? [], saidUs - 1, 0.01)).toBeGreaterThanOrEqual(saidUs);
   });
 
   test('skips at once with reduced motion', async () => {

@@ -11,7 +11,7 @@ beforeAll(loadPage);
 /** The stage at the story's first caption. */
 async function onStage(text: string, query = ''): Promise<DrawnPage> {
   const page = await drawnPage(`?view=stage${query}#${ENGINE.linkOf(text)}`);
-  await goTo(page, page.view().story?.steps.find(({ kind }) => kind === 'caption')?.atUs);
+  await goTo(page, page.view().narration?.steps.find(({ kind }) => kind === 'caption')?.atUs);
   return page;
 }
 
@@ -24,7 +24,7 @@ const sentence = ({ root }: DrawnPage) => root.querySelector('.stage-text')?.tex
 
 function toldAfter(page: DrawnPage, commands: string): string {
   page.dispatch(given(commands));
-  const { steps = [], at = 0 } = page.view().story ?? {};
+  const { steps = [], at = 0 } = page.view().narration ?? {};
   return steps
     .slice(at)
     .flatMap(({ text, aside }) => [text, aside ?? ''])
@@ -46,7 +46,7 @@ test('Undo brings back a command that another case has dropped', async () => {
 
 test('while a step runs, the last sentence stays', async () => {
   const page = await onStage(CASES);
-  await goTo(page, page.view().story?.steps.findLast(({ kind }) => kind === 'running')?.atUs);
+  await goTo(page, page.view().narration?.steps.findLast(({ kind }) => kind === 'running')?.atUs);
   expect(sentence(page)).toContain('B crashes.');
 });
 
@@ -62,7 +62,7 @@ test('its clients keep their names, also in the link, until another scenario ope
 test('a leader that has crashed does not retry', async () => {
   const page = await onStage('servers 3; leader S2; put x=1 to S1; elect S1; say "Elected"');
   page.dispatch(given('C1 put x=2'));
-  const refusal = page.view().story?.steps.find(({ aside }) => aside?.includes('S1 retries'));
+  const refusal = page.view().narration?.steps.find(({ aside }) => aside?.includes('S1 retries'));
   await goTo(page, (refusal?.atUs ?? 0) - 1000);
   const told = toldAfter(page, 'crash S1');
   expect(told).toContain('S3 refuses S1’s message');

@@ -3,21 +3,27 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
-import { StoryTeller } from '../../explain/steps.ts';
+import { Narrator } from '../../explain/steps.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
+import {
+  continueNarration,
+  isLatest,
+  NarrationBuilder,
+  type NarrationView,
+  rewindNarration,
+} from '../../state/narration.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
-import { continueStory, isLatest, rewindStory, StoryBuilder, type StoryView } from '../../state/story.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { withScene } from '../unrendered-page.ts';
 
 beforeAll(startEngine);
 
-const view = (builder: StoryBuilder, session: Session): StoryView =>
+const view = (builder: NarrationBuilder, session: Session): NarrationView =>
   builder.build(session, session.frame(0, 8), session.text());
 
 /** The story at the playhead, after the engine has looked far enough ahead. */
-function fullView(session: Session): StoryView {
-  const builder = new StoryBuilder(() => StoryTeller);
+function fullView(session: Session): NarrationView {
+  const builder = new NarrationBuilder(() => Narrator);
   const { scenarioEndUs, atUs } = session.frame(1, 0);
   while (session.lookAhead(scenarioEndUs ?? atUs, 1000) < (scenarioEndUs ?? atUs)) {}
   return view(builder, session);
@@ -27,11 +33,11 @@ test('the opening has the same sentences and pace before the narrator has loaded
   const session = ENGINE.open(loadedText(OPENING) ?? '');
   session.seek(400_000);
   fullView(session);
-  const build = (narrator: typeof StoryTeller | null) =>
-    new StoryBuilder(() => narrator).build(session, session.frame(0, 8), session.text(), {
+  const build = (narrator: typeof Narrator | null) =>
+    new NarrationBuilder(() => narrator).build(session, session.frame(0, 8), session.text(), {
       builtIn: OPENING,
     });
-  const { steps, at, pace } = build(StoryTeller);
+  const { steps, at, pace } = build(Narrator);
   expect(build(null)).toMatchObject({ steps, at, pace });
 });
 
@@ -39,8 +45,8 @@ test('Continue and Back visit every step of the first story in order', () => {
   const session = ENGINE.open(readFileSync('scenarios/first-value.raft', 'utf8'));
   const { steps } = fullView(session);
   const state: State = { ...INITIAL_STATE, prefersStill: true };
-  const goOn = () => continueStory(withScene({ atUs: session.atUs() }, state), fullView(session));
-  const goBack = () => rewindStory(withScene({ atUs: session.atUs() }, state), fullView(session));
+  const goOn = () => continueNarration(withScene({ atUs: session.atUs() }, state), fullView(session));
+  const goBack = () => rewindNarration(withScene({ atUs: session.atUs() }, state), fullView(session));
   for (const [i, step] of steps.entries()) {
     const now = fullView(session);
     expect(now.at).toBe(i);
@@ -61,19 +67,19 @@ test('Continue and Back visit every step of the first story in order', () => {
 test('Continue plays a paused run, and Back returns to the beginning of a step', () => {
   const session = ENGINE.open(readFileSync('scenarios/first-value.raft', 'utf8'));
   const story = fullView(session);
-  expect(continueStory(INITIAL_STATE, story)).toEqual({ type: 'playToggled' });
+  expect(continueNarration(INITIAL_STATE, story)).toEqual({ type: 'playToggled' });
   const [, step, next] = story.steps;
   if (!step || !next) return expect.fail('the story has too few steps');
   const atUs = step.atUs + (next.atUs - step.atUs) * 0.9;
   const playing = withScene({ playing: true, atUs });
   const at = { ...story, at: 1 };
-  expect(rewindStory(playing, at)).toEqual({ type: 'stepChosen', atUs: step.atUs, playing: true });
-  expect(continueStory(playing, at)).toEqual({ type: 'stepChosen', atUs: next.atUs, playing: true });
+  expect(rewindNarration(playing, at)).toEqual({ type: 'stepChosen', atUs: step.atUs, playing: true });
+  expect(continueNarration(playing, at)).toEqual({ type: 'stepChosen', atUs: next.atUs, playing: true });
 });
 
 test('the story goes on with a run that has no end, and follows a command to its new future', () => {
   const session = ENGINE.open('raft 1\nservers 3\nseed 8\n');
-  const builder = new StoryBuilder(() => StoryTeller);
+  const builder = new NarrationBuilder(() => Narrator);
   for (const toUs of [500_000, 1_000_000, 1_500_000]) {
     session.playTo(toUs, 1000);
     view(builder, session);
@@ -87,7 +93,7 @@ test('the story goes on with a run that has no end, and follows a command to its
 
 test('a story is read to its end, although a caption just after the playhead replaces its start', () => {
   const session = ENGINE.open('raft 1\n@1ms say "Five servers."\n@10s end');
-  const builder = new StoryBuilder(() => StoryTeller);
+  const builder = new NarrationBuilder(() => Narrator);
   for (let frame = 0; frame < 20; frame += 1) view(builder, session);
   expect(view(builder, session)).toMatchObject({ isReading: false, at: 0 });
 });

@@ -1,7 +1,7 @@
 // The stage tells each fault when it happens, and as what it is.
 
 import { beforeAll, expect, test } from 'vitest';
-import { storyOf } from '../../shell/storyboard.ts';
+import { narrationOf } from '../../shell/storyboard.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
@@ -10,7 +10,7 @@ beforeAll(startEngine);
 
 const ALL = [...scenarioTexts(), ...brokenScenarioTexts()];
 const told = (text: string): string =>
-  storyOf(ENGINE.open(text))
+  narrationOf(ENGINE.open(text))
     .map(({ text, aside }) => `${text} ${aside ?? ''}`)
     .join('\n');
 
@@ -22,13 +22,13 @@ test('a crash just after a caption is told before the election that follows', ()
 test.each(sample(ALL, 8))('$name: a sentence follows each fault within 5 ms', ({ text }) => {
   const session = ENGINE.open(text);
   const { script, steps } = session.scenario();
-  const story = storyOf(session);
+  const narration = narrationOf(session);
   // Steps are told by their results.
   const faults = script.filter(
     ({ command }) => steps.length === 0 && ['fault', 'partition', 'heal', 'cut'].includes(command.type),
   );
   const untold = faults.filter(
-    ({ atUs, latestUs }) => !story.some((step) => atUs <= step.atUs && step.atUs <= latestUs + 5_000),
+    ({ atUs, latestUs }) => !narration.some((step) => atUs <= step.atUs && step.atUs <= latestUs + 5_000),
   );
   expect(untold).toEqual([]);
   session.free();

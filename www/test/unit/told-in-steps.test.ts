@@ -47,7 +47,7 @@ describe('narration', () => {
     const page = await figure('', example(name));
     const scenario = page.session().scenario();
     const named = (text: string) => withNames({ names: serverNames(scenario) }, text);
-    const pace = page.view().story?.pace ?? [];
+    const pace = page.view().narration?.pace ?? [];
     for (const { text, result } of scenario.steps) {
       if (!result?.sentence) continue;
       const { fromUs, toUs } = result;
@@ -89,7 +89,7 @@ describe('narration', () => {
 
   test('automatic sentences come only within wait', async () => {
     const page = await stage(`${STORY}\nwait 1s\nrestart A`);
-    const kinds = page.view().story?.steps.map(({ kind }) => kind);
+    const kinds = page.view().narration?.steps.map(({ kind }) => kind);
     expect(kinds?.join(' ')).toMatch(/^start (running result ){2}result waiting .*elected.* result result$/);
   });
 

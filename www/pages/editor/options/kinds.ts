@@ -102,7 +102,7 @@ export async function asKind(draft: FigureDraft, survey: RunSurvey, kind: Kind):
 function automaticSentences({ text, clip, sentences }: FigureDraft): Promise<readonly OwnSentence[]> {
   return withFigure(text, { narration: 'auto', clip }, async (figure) => {
     await figure.simulateTo(clip.toUs);
-    const all = figure.momentAt(clip.toUs).story?.steps ?? [];
+    const all = figure.momentAt(clip.toUs).narration?.steps ?? [];
     const steps = all.filter(({ atUs, text }) => text !== '' && atUs >= clip.fromUs && atUs <= clip.toUs);
     const count = Math.min(FIRST_STILLS, steps.length);
     let result = sentences;

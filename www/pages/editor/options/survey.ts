@@ -7,7 +7,7 @@ import { time } from '../../../explain/format.ts';
 import { isRead } from '../../../explain/operation.ts';
 import type { MarkKind, OpFrame } from '../../../generated/engine.ts';
 import type { Scene } from '../../../scene/scene.ts';
-import { longest } from '../../../state/story.ts';
+import { longest } from '../../../state/narration.ts';
 
 export interface Landmark {
   readonly atUs: number;

@@ -3,7 +3,7 @@
 import type { Session } from '../../../engine/engine.ts';
 import { startUsOf } from '../../../engine/scenario.ts';
 import { type Sliced, seekInSlices } from '../../../engine/sliced.ts';
-import { hasOwnStory } from '../../../scene/scene.ts';
+import { hasOwnNarration } from '../../../scene/scene.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
 import { withinClip } from '../../../state/figure/plan.ts';
 import { neighbourUs, stopNumber } from '../../../state/figure/stops.ts';
@@ -91,7 +91,7 @@ export class FigurePlayhead {
     const { scene } = this.#store.state;
     if (isTimeless(scene)) return { atUs: session.atUs(), over: true };
     const stopsAt =
-      hasOwnStory(scene) || scene.loop || 'cases' in figure.plan.form || this.isAdvancing
+      hasOwnNarration(scene) || scene.loop || 'cases' in figure.plan.form || this.isAdvancing
         ? undefined
         : unseenFrom;
     const atUs = session.playTo(withinClip(figure.plan, Math.min(toUs, this.#pausesAtUs)), budgetMs, stopsAt);

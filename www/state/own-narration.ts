@@ -1,16 +1,16 @@
-// The story of a figure without automatic narration. Its steps are the author's sentences. Time passes evenly, so that timers can be
+// The narration of a figure without automatic narration. Its steps are the author's sentences. Time passes evenly, so that timers can be
 // watched, and slows down for important messages and for reading.
 
 import { hasSteps } from '../engine/scenario.ts';
 import { settingValue } from '../engine/settings.ts';
 import { NO_CAPTION } from '../explain/caption.ts';
 import { sayLines, shownCaption } from '../explain/say-lines.ts';
-import type { Flight, StoryStep } from '../explain/steps.ts';
+import type { Flight, NarrationStep } from '../explain/steps.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
-import { hasOwnStory, type Scene } from '../scene/scene.ts';
+import { hasOwnNarration, type Scene } from '../scene/scene.ts';
+import type { NarrationView } from './narration.ts';
 import { type Pace, paceOf, readingSeconds, type Stretch } from './pace.ts';
 import type { State } from './state.ts';
-import type { StoryView } from './story.ts';
 
 /** How many seconds it takes to watch the longest election timeout, and an important message. */
 const TIMEOUT_S = 4;
@@ -20,20 +20,25 @@ const CLIP_S = { least: 3, most: 40 };
 /** On a very fast network, full slow motion would look like a frozen picture. */
 const MOST_SLOWDOWN = 50;
 
-/** A paused figure that is silent or a storyboard needs nothing of the automatic story, which takes a third of the time of a rerun. */
-export const needsNoStory = ({ figure, scene }: State): boolean =>
+/** A paused figure that is silent or a storyboard needs nothing of the automatic narration, which takes a third of the time of a rerun. */
+export const needsNoNarration = ({ figure, scene }: State): boolean =>
   figure !== null && (scene.narration === 'none' || figure.plan.form.kind === 'stills') && !scene.playing;
 
-/** As much of the automatic story as the scene and Next leave. */
-export function shownStory(automatic: StoryView, state: State, frame: Frame, scenario: Scenario): StoryView {
+/** As much of the automatic narration as the scene and Next leave. */
+export function shownNarration(
+  automatic: NarrationView,
+  state: State,
+  frame: Frame,
+  scenario: Scenario,
+): NarrationView {
   const { scene } = state;
   if (!advancesToSentence(state))
-    return hasOwnStory(scene) ? ownStory(automatic, frame, scenario, scene) : automatic;
-  const keepsResults = scene.stops === 'all' && !hasOwnStory(scene);
-  const story = keepsResults
+    return hasOwnNarration(scene) ? ownNarration(automatic, frame, scenario, scene) : automatic;
+  const keepsResults = scene.stops === 'all' && !hasOwnNarration(scene);
+  const narration = keepsResults
     ? withoutReplacedResults(automatic)
-    : ownStory(automatic, frame, scenario, scene);
-  return hasSteps(scenario) ? betweenStops(story, scene) : story;
+    : ownNarration(automatic, frame, scenario, scene);
+  return hasSteps(scenario) ? betweenStops(narration, scene) : narration;
 }
 
 /** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
@@ -41,24 +46,24 @@ const advancesToSentence = ({ figure, scene }: State): boolean =>
   scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
 
 /** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
-function withoutReplacedResults(story: StoryView): StoryView {
-  const saidUs = new Set(story.steps.filter(({ kind }) => kind === 'caption').map(({ atUs }) => atUs));
-  const pace = story.pace.map((one) => (saidUs.has(one.fromUs + 1) ? { ...one, speed: Infinity } : one));
-  return { ...story, pace };
+function withoutReplacedResults(narration: NarrationView): NarrationView {
+  const saidUs = new Set(narration.steps.filter(({ kind }) => kind === 'caption').map(({ atUs }) => atUs));
+  const pace = narration.pace.map((one) => (saidUs.has(one.fromUs + 1) ? { ...one, speed: Infinity } : one));
+  return { ...narration, pace };
 }
 
 /** A `say` among steps is about the picture at its stop, so it goes when that moves. Only with `stops: all` do the steps speak on the way. */
-export function betweenStops(story: StoryView, { stops }: Scene): StoryView {
-  const step = story.steps[story.at];
-  if (!step || (stops === 'all' && step.kind !== 'caption')) return story;
+export function betweenStops(narration: NarrationView, { stops }: Scene): NarrationView {
+  const step = narration.steps[narration.at];
+  if (!step || (stops === 'all' && step.kind !== 'caption')) return narration;
   return {
-    ...story,
+    ...narration,
     isOwn: true,
-    steps: story.steps.with(story.at, { ...step, ...NO_CAPTION, claims: [] }),
+    steps: narration.steps.with(narration.at, { ...step, ...NO_CAPTION, claims: [] }),
   };
 }
 
-export const NO_STORY: StoryView = {
+export const NO_NARRATION: NarrationView = {
   steps: [],
   at: 0,
   pace: [],
@@ -66,8 +71,13 @@ export const NO_STORY: StoryView = {
   isReading: false,
 };
 
-/** Replaces the automatic story. Only its important messages and its claims about the author's sentences are kept. */
-export function ownStory(automatic: StoryView, frame: Frame, scenario: Scenario, scene: Scene): StoryView {
+/** Replaces the automatic narration. Only its important messages and its claims about the author's sentences are kept. */
+export function ownNarration(
+  automatic: NarrationView,
+  frame: Frame,
+  scenario: Scenario,
+  scene: Scene,
+): NarrationView {
   const isSilent = scene.narration === 'none';
   const { fromUs, toUs } = scene.clip ?? { fromUs: 0, toUs: frame.scenarioEndUs ?? Infinity };
   const sentences = new Map([[0, '']]);
@@ -79,7 +89,7 @@ export function ownStory(automatic: StoryView, frame: Frame, scenario: Scenario,
   const at = times.findLastIndex((atUs) => atUs <= frame.atUs);
   // Only the run knows whether the current sentence still holds.
   const current = isSilent || frame.saidHolds === false ? { text: '' } : shownCaption(scenario, frame);
-  const steps = [...sentences].map(([atUs, text], i): StoryStep => {
+  const steps = [...sentences].map(([atUs, text], i): NarrationStep => {
     if (atUs === stop?.atUs) return stop;
     const told =
       i === at && current.text !== ''
@@ -107,7 +117,7 @@ export function ownStory(automatic: StoryView, frame: Frame, scenario: Scenario,
 }
 
 /** Steps have no timers to watch. They keep their own pace, without the time to read what is not shown. */
-function paceWithoutResults({ steps, flights = [] }: StoryView, isSilent: boolean): Pace {
+function paceWithoutResults({ steps, flights = [] }: NarrationView, isSilent: boolean): Pace {
   const shown = steps.map((step) =>
     step.kind === 'caption' && !isSilent ? step : { ...step, ...NO_CAPTION },
   );

@@ -1,4 +1,4 @@
-// Keeps the story of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where an
+// Keeps the narration of the run up to date for the stage: its steps, the one at the playhead, the pace at which they are shown, and where an
 // embedded stage stops.
 
 import type { SessionView } from '../engine/engine.ts';
@@ -6,7 +6,7 @@ import { exceptions, settingValue } from '../engine/settings.ts';
 import { mentions } from '../explain/claims.ts';
 import { INVITATION, openingSteps, splitAtFirstPicture } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
-import type { Flight, StoryStep, StoryTeller } from '../explain/steps.ts';
+import type { Flight, NarrationStep, Narrator } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
 import type { Action } from './actions.ts';
@@ -15,14 +15,14 @@ import { runsOn } from './running.ts';
 import type { State } from './state.ts';
 
 /** What the stage needs to know about the run around the playhead. */
-export interface StoryView {
-  readonly steps: readonly StoryStep[];
+export interface NarrationView {
+  readonly steps: readonly NarrationStep[];
   /** The index of the step at the playhead. */
   readonly at: number;
   readonly pace: Pace;
   /** Where a stage that does not run on stops next. `null` before the end of a scenario, and while it is not known. */
   readonly restUs: number | null;
-  /** Whether the next frame of the page will know more of the story. */
+  /** Whether the next frame of the page will know more of the narration. */
   readonly isReading: boolean;
   /** The messages that the steps are about. */
   readonly flights?: readonly Flight[];
@@ -31,18 +31,18 @@ export interface StoryView {
 }
 
 /**
- * How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
+ * How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
  * a command has other work too.
  */
 const BUDGET_MS = 8;
 const BUDGET_EVENTS = { answering: 100, playing: 500, paused: 2_500 };
-/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
+/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
 const SLICE_US = 1_000_000;
-/** The story of a scenario with an end is read this many events ahead of the playhead. */
+/** The narration of a scenario with an end is read this many events ahead of the playhead. */
 const AHEAD_EVENTS = 20_000;
-/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
 const PAST_EVENTS = 1_000;
-/** How many entries at the end of the logs such a story knows. */
+/** How many entries at the end of the logs such a narration knows. */
 const PAST_ENTRIES = 16;
 /** The logs get this much time after the last step to become equal. */
 const SETTLING_US = [1_000, 1_000_000] as const;
@@ -56,10 +56,10 @@ const HEARTBEATS = 4;
 const HEARTBEAT_S = 3;
 /** Such a stage reads ahead by this many heartbeats at once. */
 const STRIDE = 10;
-/** An endless story starts afresh after this many events, so that its cost does not grow. */
+/** An endless narration starts afresh after this many events, so that its cost does not grow. */
 const LONGEST_EVENTS = 20_000;
 
-interface StoryOptions {
+interface NarrationOptions {
   readonly playing?: boolean;
   /** The name of the built-in scenario, as long as the user has not changed it. */
   readonly builtIn?: string | null;
@@ -70,23 +70,23 @@ interface StoryOptions {
   readonly omitsClients?: boolean;
 }
 
-export class StoryBuilder {
-  readonly #narrator: () => typeof StoryTeller | null;
+export class NarrationBuilder {
+  readonly #narrator: () => typeof Narrator | null;
   #branch = -1;
   #text = '';
-  #teller: StoryTeller | null = null;
+  #teller: Narrator | null = null;
   /** The steps that have been read, and the outcome if nothing follows them. */
-  #steps: readonly StoryStep[] = [];
+  #steps: readonly NarrationStep[] = [];
   #pace: Pace = [];
-  #options: StoryOptions = {};
+  #options: NarrationOptions = {};
 
   /** `narrator` returns `null` while that code is loading. */
-  constructor(narrator: () => typeof StoryTeller | null) {
+  constructor(narrator: () => typeof Narrator | null) {
     this.#narrator = narrator;
   }
 
-  /** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-  build(session: SessionView, frame: Frame, text: string, options: StoryOptions = {}): StoryView {
+  /** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+  build(session: SessionView, frame: Frame, text: string, options: NarrationOptions = {}): NarrationView {
     const { playing, builtIn, runsOn, omitsClients } = options;
     const before = this.#options;
     if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients)
@@ -119,7 +119,7 @@ export class StoryBuilder {
   }
 
   /** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-  #tellerFor(Teller: typeof StoryTeller, session: SessionView, frame: Frame, text: string): StoryTeller {
+  #tellerFor(Teller: typeof Narrator, session: SessionView, frame: Frame, text: string): Narrator {
     const { branch, seq, atUs } = frame;
     const teller = this.#teller;
     const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
@@ -133,13 +133,13 @@ export class StoryBuilder {
     return this.#teller;
   }
 
-  #arrange(teller: StoryTeller, frame: Frame): void {
+  #arrange(teller: Narrator, frame: Frame): void {
     const { steps, flights, changedUs, commandedUs, knownUs } = teller;
     const last = steps.at(-1);
     const endUs = frame.scenarioEndUs ?? -1;
     const idleSpeed = idleSpeedOf(frame, this.#options);
     const written = openingSteps(this.#options.builtIn ?? '', endUs);
-    // Past its end, a story keeps its last sentence as long as nothing changes.
+    // Past its end, a narration keeps its last sentence as long as nothing changes.
     if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
       this.#steps = written ?? steps.map((step) => ({ ...step, untilUs: Math.min(step.untilUs, endUs) }));
       this.#pace = paceOf(
@@ -164,11 +164,11 @@ export class StoryBuilder {
   }
 }
 
-const idleSpeedOf = (frame: Frame, { runsOn }: StoryOptions): number =>
+const idleSpeedOf = (frame: Frame, { runsOn }: NarrationOptions): number =>
   longest(frame, 'heartbeat') / 1e6 / (runsOn ? HEARTBEAT_S : 1);
 
-/** Until the narrator has loaded, a written story plays as usual. Any other run only says how things stand. */
-function withoutNarrator(frame: Frame, text: string, options: StoryOptions): StoryView {
+/** Until the narrator has loaded, a written narration plays as usual. Any other run only says how things stand. */
+function withoutNarrator(frame: Frame, text: string, options: NarrationOptions): NarrationView {
   const written = openingSteps(options.builtIn ?? '', frame.scenarioEndUs ?? -1);
   const steps = written ?? [
     { ...outcomeAfter(frame, 0, 0), ...outcome(frame), ...(text === FRESH_RUN && INVITATION) },
@@ -182,7 +182,7 @@ function withoutNarrator(frame: Frame, text: string, options: StoryOptions): Sto
   };
 }
 
-const outcomeAfter = ({ seq }: Pick<StoryStep, 'seq'>, atUs: number, untilUs: number): StoryStep => ({
+const outcomeAfter = ({ seq }: Pick<NarrationStep, 'seq'>, atUs: number, untilUs: number): NarrationStep => ({
   seq: seq + 1,
   atUs,
   untilUs,
@@ -193,7 +193,7 @@ const outcomeAfter = ({ seq }: Pick<StoryStep, 'seq'>, atUs: number, untilUs: nu
 });
 
 /** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
-function withLulls(steps: readonly StoryStep[], frame: Frame): StoryStep[] {
+function withLulls(steps: readonly NarrationStep[], frame: Frame): NarrationStep[] {
   const settlingUs = SETTLING_HEARTBEATS * longest(frame, 'heartbeat');
   return steps.flatMap((step, i) => {
     const settledUs = step.atUs + settlingUs;
@@ -203,7 +203,7 @@ function withLulls(steps: readonly StoryStep[], frame: Frame): StoryStep[] {
 }
 
 /** The step at the playhead, with a sentence that is true there. */
-function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): StoryStep {
+function asOfNow(step: NarrationStep, frame: Frame, { changedUs }: Narrator): NarrationStep {
   const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
   if (step.kind === 'outcome' && step.untilUs > step.atUs) return { ...step, ...outcome(frame) }; // a lull
   const asOutcome = () => ({ ...step, explainedIn: undefined, ...outcome(frame, changedUs <= frame.atUs) });
@@ -212,7 +212,7 @@ function asOfNow(step: StoryStep, frame: Frame, { changedUs }: StoryTeller): Sto
   // A link to this moment would not read back as far as the last sentence.
   const isLongAgo = step.kind !== 'opening' && frame.seq > step.seq + PAST_EVENTS;
   if (isLongAgo && frame.atUs > (frame.scenarioEndUs ?? 0)) return asOutcome();
-  // Nothing fades under the last sentence of a story.
+  // Nothing fades under the last sentence of a narration.
   return {
     ...step,
     claims: [...step.claims, mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id))],
@@ -232,7 +232,7 @@ function nextStride(atUs: number, frame: Frame): number {
 }
 
 /** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
-function readAhead(teller: StoryTeller, session: SessionView, frame: Frame, events: number): boolean {
+function readAhead(teller: Narrator, session: SessionView, frame: Frame, events: number): boolean {
   const { atUs, seq } = frame;
   const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
   const lastSeq = teller.seq + events;
@@ -268,12 +268,12 @@ export const longest = (
 const LONGEST_WAIT_US = 10_000_000;
 
 /** If nothing is to be told until this time, no election and no client's timeout is still to come. */
-function calmUs({ steps, commandedUs }: StoryTeller, frame: Frame): number {
+function calmUs({ steps, commandedUs }: Narrator, frame: Frame): number {
   const waitUs = Math.min(longest(frame, 'client-timeout'), LONGEST_WAIT_US);
   return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, 'election-timeout') + waitUs;
 }
 
-function nextRest(steps: readonly StoryStep[], commandedUs: number, frame: Frame): number | null {
+function nextRest(steps: readonly NarrationStep[], commandedUs: number, frame: Frame): number | null {
   const rests = steps
     .filter(({ atUs }) => atUs >= commandedUs)
     .filter(({ kind }, i) => kind === 'outcome' || (i + 1) % MOST_STEPS === 0);
@@ -284,7 +284,7 @@ function nextRest(steps: readonly StoryStep[], commandedUs: number, frame: Frame
   return frame.atUs + everyUs - ((frame.atUs - last.atUs) % everyUs);
 }
 
-/** The frame with which the story of a long run begins. */
+/** The frame with which the narration of a long run begins. */
 function earlierFrame(session: SessionView, { scenarioEndUs }: Frame): Frame | undefined {
   const [seq, atUs] = [session.seq(), session.atUs()];
   const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : undefined;
@@ -303,25 +303,26 @@ function earlierFrame(session: SessionView, { scenarioEndUs }: Frame): Frame | u
 }
 
 /** Whether there is nothing more to tell. */
-export const isTold = ({ steps, at }: StoryView): boolean => steps[at]?.kind === 'outcome';
+export const isTold = ({ steps, at }: NarrationView): boolean => steps[at]?.kind === 'outcome';
 
 /** Whether the last step has come: the outcome, or the end of a scenario. */
-export const isAtRest = (story: StoryView, { scenarioEndUs }: Frame): boolean =>
-  isTold(story) || (scenarioEndUs !== null && !story.isReading && story.at === story.steps.length - 1);
+export const isAtRest = (narration: NarrationView, { scenarioEndUs }: Frame): boolean =>
+  isTold(narration) ||
+  (scenarioEndUs !== null && !narration.isReading && narration.at === narration.steps.length - 1);
 
-/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
-export const isLatest = (seq: number, { steps, at }: StoryView): boolean =>
+/** Whether the narration has told nothing since this event, apart from the author's captions and the outcome. */
+export const isLatest = (seq: number, { steps, at }: NarrationView): boolean =>
   steps
     .slice(0, at + 1)
     .every((step) => step.seq <= seq || step.kind === 'caption' || step.kind === 'outcome');
 
 /** Skipping goes from result to result, because a step that has only just begun shows nothing new. */
-export const isStop = ({ kind }: StoryStep): boolean => kind !== 'running' && kind !== 'waiting';
+export const isStop = ({ kind }: NarrationStep): boolean => kind !== 'running' && kind !== 'waiting';
 
-const nextStop = (steps: readonly StoryStep[], at: number) => steps.slice(at + 1).find(isStop);
+const nextStop = (steps: readonly NarrationStep[], at: number) => steps.slice(at + 1).find(isStop);
 
 /** Goes on: plays if the run is paused, else skips to the next step. Readers who prefer reduced motion go from step to step. */
-export function continueStory(state: State, { steps, at, restUs }: StoryView): Action {
+export function continueNarration(state: State, { steps, at, restUs }: NarrationView): Action {
   const {
     prefersStill,
     scene: { playing },
@@ -340,22 +341,22 @@ export function continueStory(state: State, { steps, at, restUs }: StoryView): A
 }
 
 /** Skips to the next step, also while the run is paused. */
-export function nextStep(state: State, story: StoryView): Action {
-  const next = nextStop(story.steps, story.at);
+export function nextStep(state: State, narration: NarrationView): Action {
+  const next = nextStop(narration.steps, narration.at);
   return next && !state.scene.playing
     ? { type: 'stepChosen', atUs: next.atUs, playing: false }
-    : continueStory(state, story);
+    : continueNarration(state, narration);
 }
 
 /** For a presenter: like {@link nextStep}, but a stop that an author has prepared also pauses the run. */
-export function nextSlide(state: State, story: StoryView): Action {
-  const next = nextStop(story.steps, story.at);
+export function nextSlide(state: State, narration: NarrationView): Action {
+  const next = nextStop(narration.steps, narration.at);
   const isPrepared = next?.kind === 'caption' || next?.kind === 'result';
-  return isPrepared ? { type: 'stepChosen', atUs: next.atUs, playing: false } : nextStep(state, story);
+  return isPrepared ? { type: 'stepChosen', atUs: next.atUs, playing: false } : nextStep(state, narration);
 }
 
 /** Goes back to the beginning of the step, or to the previous one if the playhead has just reached this one. */
-export function rewindStory({ scene: { playing, atUs } }: State, { steps, at }: StoryView): Action {
+export function rewindNarration({ scene: { playing, atUs } }: State, { steps, at }: NarrationView): Action {
   const [step, before] = [steps[at], steps.slice(0, at).findLast(isStop)];
   const isNew =
     !step ||

@@ -1,11 +1,7 @@
-// What every figure knows of *What if…?*: whether it has the button, and how a reader's panels are drawn. The rest is in what-if/.
+// The pictures of the panels that a reader has added to a story, which follow `what-if-after`.
 
-import { isFigure, type Scene } from '../../scene/scene.ts';
-import { hasInputs } from './outline.ts';
+import type { Scene } from '../../scene/scene.ts';
 import { layersAfter } from './painters.ts';
-
-export const offersWhatIf = (scene: Scene): boolean =>
-  isFigure(scene) && scene.statedControls !== 'none' && !hasInputs(scene) && !scene.hide?.includes('what-if');
 
 export const ADDED_PICTURES = ['cluster', 'logs'] as const;
 

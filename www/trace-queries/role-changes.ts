@@ -1,6 +1,6 @@
 // Finds how each server got into its role.
 
-import type { Move, MoveReason } from '../diagrams/past.ts';
+import type { RoleChange, RoleChangeReason } from '../diagrams/past.ts';
 import { bodyOf } from '../diagrams/transmission.ts';
 import type { SessionView } from '../engine/engine.ts';
 import { serverNumber } from '../explain/format.ts';
@@ -9,9 +9,9 @@ import type { TraceExcerpt } from './excerpt.ts';
 import { eventsAt, lanesBackwards, type Moment, tracked } from './latest.ts';
 
 /** The last move of each server that has made one. */
-export function movesIn(session: SessionView): (now: Moment) => readonly Move[] {
-  return tracked<Move>((known, sinceUs, now) => {
-    const found = new Map<string, Move>();
+export function roleChangesIn(session: SessionView): (now: Moment) => readonly RoleChange[] {
+  return tracked<RoleChange>((known, sinceUs, now) => {
+    const found = new Map<string, RoleChange>();
     const instants = new Map<number, TraceExcerpt>();
     for (const lanes of lanesBackwards(session, sinceUs, now.atUs))
       for (const { server, fromUs } of possibleMoves(lanes)) {
@@ -41,7 +41,7 @@ function possibleMoves({ spans, marks }: Lanes): Pick<LaneSpan, 'server' | 'from
   return possible.sort((a, b) => b.fromUs - a.fromUs);
 }
 
-function lastMove(trace: TraceExcerpt, server: string, before: number): Move | null {
+function lastMove(trace: TraceExcerpt, server: string, before: number): RoleChange | null {
   const number = serverNumber(server);
   for (const traced of [...trace.events].reverse()) {
     const { seq, event } = traced;
@@ -64,7 +64,7 @@ function reasonFor(
   from: Role,
   to: Role,
   hasNewTerm: boolean,
-): MoveReason {
+): RoleChangeReason {
   const trigger = trace.triggerOf(became);
   const message = trigger && bodyOf(trigger)?.type;
   if (to === 'leader') return 'wins a majority';

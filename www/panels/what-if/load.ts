@@ -6,14 +6,14 @@ import { Lazy } from '../../engine/lazy.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { whatIfButton } from '../../figure/what-if-button.ts';
 import { casesOf, timeInCase } from '../../state/figure/forms.ts';
+import { offersWhatIf } from '../../state/figure/outline.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
 import { openTab } from '../../state/figure/state.ts';
-import { offersWhatIf } from '../../state/figure/what-if.ts';
-import type { ForkPoint } from '../../what-if/history.ts';
+import type { ForkPoint } from '../../what-if/attempts.ts';
 import type { PageProps } from '../card.ts';
 import { whileLoading } from './while-loading.ts';
 
-const WHAT_IF = new Lazy(() => import('../what-if/controller.ts'));
+const WHAT_IF = new Lazy(() => import('./controller.ts'));
 
 /** In the editor, which has its own buttons over the pictures, the author changes the text instead. */
 export const hasWhatIf = (props: PageProps): boolean =>

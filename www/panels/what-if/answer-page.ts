@@ -1,7 +1,7 @@
 // *What if…?* on an answer's page: hands a press to the element, and keeps the reader's variations in the URL.
 
-import { whileLoading } from '../panels/figure/while-loading.ts';
-import { escaped, unescaped } from '../scenario/link-escapes.ts';
+import { escaped, unescaped } from '../../scenario/link-escapes.ts';
+import { whileLoading } from './while-loading.ts';
 
 const VARIATIONS = '/figure=1/variations=';
 
