@@ -2,7 +2,6 @@
 // the results above it, and no mark for one whose expectation fails.
 
 import type { Frame, Scenario, ToldStepFrame } from '../generated/engine.ts';
-import type { Phrase } from '../translations/phrase.ts';
 import { type Caption, resultCaption } from './caption.ts';
 
 /** Its text is empty if it only ends the previous caption. It has phrases if the engine has worded it. */
@@ -24,7 +23,7 @@ export function sayLines(scenario: Scenario): readonly SayLine[] {
   if (lines) return lines;
   const worded = new Map<number, Caption>();
   for (const step of scenario.steps) {
-    const clauses = [...step.resultCaption, ...step.contradiction] as Phrase[];
+    const clauses = [...step.resultCaption, ...step.contradiction];
     if (step.result && clauses.length > 0)
       worded.set(step.result.toUs, resultCaption({ clauses, asides: [] }));
   }

@@ -6,6 +6,17 @@ import type { SettingValues } from './settings.ts';
 /** The servers of larger clusters are not shown one by one, but those of the same state together. */
 export const ONE_BY_ONE = 9;
 
+/** A text that is shown as it is, a label with a value for each `#`, or a typed value. */
+export type Phrase = string | readonly [label: string, values: readonly Phrase[]] | PhraseValue;
+
+/** See `Referent` in the engine. The words of a server or client are its id. */
+export type PhraseValue = Readonly<
+  | { type: 'server' | 'client' | 'command' | 'duration'; words: string }
+  | { type: 'term'; words: string; term: number }
+  | { type: 'entries' | 'indexes'; words: Phrase; first: number; last: number; term?: number }
+  | { type: 'printed' | 'log' | 'heartbeats'; words: Phrase }
+>;
+
 /** For each kind of message: whether it is a reply, the protocol if only one has it, and what its sender does. */
 export const MESSAGES: Readonly<Record<PacketKind, { isReply: boolean, protocol: Protocol | null, does: string }>> = {
 RequestVote: { isReply: false, protocol: "raft", does: "requests a vote" },
@@ -1523,8 +1534,8 @@ brief: string,
 asides: Array<string>,
 /** Equal for results that report the same. */
 digest: number,
-/** For the readers. Each clause is a `Phrase` of `translations/phrase.ts`. */
-phrases: [sentence: unknown[], asides: unknown[]], };
+/** For the readers. */
+phrases: [sentence: Phrase[], asides: Phrase[]], };
 
 /** A term: Raft's logical clock (§5.1). A server's term never decreases. */
 export type Term = number;
@@ -1599,9 +1610,9 @@ kind: 'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' 
 /** `null` after the step at which the run stops. */
 result: StepResultFrame | null,
 /** The clauses of a `say` without a text. Empty for other steps. */
-resultCaption: unknown[],
+resultCaption: Phrase[],
 /** What readers get in place of a caption whose expectation fails. Empty for other steps. */
-contradiction: unknown[], };
+contradiction: Phrase[], };
 
 /** One event of a run. */
 export type TraceEvent = {

@@ -1,15 +1,8 @@
 // Renders the phrases of a step's result, with a figure's labels and names. `raft-session/src/step_wording/phrase.rs` makes them.
 
-/** A text that is shown as it is, a label with a value for each `#`, or a typed value. */
-export type Phrase = string | readonly [label: string, values: readonly Phrase[]] | PhraseValue;
+import type { Phrase, PhraseValue } from '../generated/engine.ts';
 
-/** See `Referent` in the engine. The words of a server or client are its id. */
-export type PhraseValue = Readonly<
-  | { type: 'server' | 'client' | 'command' | 'duration'; words: string }
-  | { type: 'term'; words: string; term: number }
-  | { type: 'entries' | 'indexes'; words: Phrase; first: number; last: number; term?: number }
-  | { type: 'printed' | 'log' | 'heartbeats'; words: Phrase }
->;
+export type { Phrase, PhraseValue };
 
 export interface Vocabulary {
   /** Those that differ from the English ones. */

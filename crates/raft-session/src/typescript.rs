@@ -15,6 +15,20 @@ use raft_trace::typescript::Declarations;
 use raft_trace::{PacketKind, TraceEvent};
 use ts_rs::TypeVisitor;
 
+/// `Phrase` has a serialiser of its own, so its type cannot be derived.
+const PHRASE: &str = "
+/** A text that is shown as it is, a label with a value for each `#`, or a typed value. */
+export type Phrase = string | readonly [label: string, values: readonly Phrase[]] | PhraseValue;
+
+/** See `Referent` in the engine. The words of a server or client are its id. */
+export type PhraseValue = Readonly<
+  | { type: 'server' | 'client' | 'command' | 'duration'; words: string }
+  | { type: 'term'; words: string; term: number }
+  | { type: 'entries' | 'indexes'; words: Phrase; first: number; last: number; term?: number }
+  | { type: 'printed' | 'log' | 'heartbeats'; words: Phrase }
+>;
+";
+
 /// After a change of the Rust types, run this test and commit the file that it writes.
 #[test]
 fn the_committed_types_are_up_to_date() {
@@ -48,7 +62,7 @@ fn the_committed_types_are_up_to_date() {
     let constant = format!(
         "{imports}\n/** The servers of larger clusters are not shown one by one, but those of the same state together. */\nexport const ONE_BY_ONE = {ONE_BY_ONE};\n"
     );
-    types.assert_committed("engine.ts", "raft-session", &(constant + &messages()));
+    types.assert_committed("engine.ts", "raft-session", &(constant + PHRASE + &messages()));
 }
 
 /// The table of the kinds of messages. Diagrams receive a kind as its position in this table.

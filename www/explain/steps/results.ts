@@ -41,7 +41,7 @@ export function stepSentences({ steps, script }: Scenario): StepSentence[] {
 export function resultSentence(line: string, result: StepResultFrame): StepSentence {
   let sentence = known.get(result);
   if (sentence) return sentence;
-  const [clauses, [...asides]] = result.phrases as [Phrase[], Phrase[]];
+  const [clauses, [...asides]] = result.phrases;
   if (result.stopsRun) asides.push(['The run stops at “#”', [{ type: 'printed', words: line }]]);
   sentence = {
     ...resultCaption({ clauses, asides }),

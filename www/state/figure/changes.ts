@@ -20,7 +20,7 @@ import { isReported } from '../../explain/steps/results.ts';
 import type { Frame, Scenario, StepResultFrame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { withRemovedLogs } from '../../trace-queries/removed-logs.ts';
-import { type Phrase, valuesOf } from '../../translations/phrase.ts';
+import { valuesOf } from '../../translations/phrase.ts';
 import type { Fork } from './fork.ts';
 import { frameAt } from './frames.ts';
 import type { FigurePicture } from './outline.ts';
@@ -175,7 +175,7 @@ function mostImportant(
 function rankOf(mark: readonly FrameDifference[], results: readonly StepResultFrame[]): number {
   let rank = Number.MAX_SAFE_INTEGER;
   for (const [age, { phrases }] of results.toReversed().entries()) {
-    const values = (phrases as Phrase[][]).flat().flatMap(valuesOf);
+    const values = phrases.flat().flatMap(valuesOf);
     const place = values.findIndex((value) =>
       mark.some(({ id, index }) =>
         index ? 'first' in value && value.first <= index && index <= value.last : value.words === id,

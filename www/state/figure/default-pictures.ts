@@ -8,12 +8,11 @@ import { isRead } from '../../explain/operation.ts';
 import { type CaptionTopic, isAbout } from '../../explain/topics.ts';
 import type { Scenario, ToldStepFrame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
-import type { Phrase } from '../../translations/phrase.ts';
 import { frameAt } from './frames.ts';
 
 /** Whether a step's line or its result is about this. An aside is too incidental to add to the picture. */
 function mentions(topic: CaptionTopic, { text, result }: ToldStepFrame): boolean {
-  const clauses = (result?.phrases[0] ?? []) as Phrase[];
+  const clauses = result?.phrases[0] ?? [];
   return isAbout(topic, { text }) || isAbout(topic, { text, phrases: { clauses, asides: [] } });
 }
 

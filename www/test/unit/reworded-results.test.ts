@@ -42,7 +42,7 @@ function garbled(scenario: Scenario, nonsense: string): Scenario {
   const copy = structuredClone(scenario);
   for (const { result } of copy.steps) {
     if (!result) continue;
-    const phrases = (result.phrases as Phrase[][]).map((clauses) => clauses.map(garble));
+    const phrases = result.phrases.map((clauses) => clauses.map(garble));
     Object.assign(result, {
       phrases,
       sentence: nonsense,

@@ -117,7 +117,7 @@ impl fmt::Display for Phrase {
     }
 }
 
-/// As `Phrase` in `www/translations/phrase.ts`.
+/// As `PHRASE` in `typescript.rs` declares it.
 impl Serialize for Phrase {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (referent, words) = match self {

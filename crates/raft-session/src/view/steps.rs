@@ -20,10 +20,10 @@ pub(super) struct ToldStepFrame {
     /// `null` after the step at which the run stops.
     result: Option<StepResultFrame>,
     /// The clauses of a `say` without a text. Empty for other steps.
-    #[cfg_attr(test, ts(type = "unknown[]"))]
+    #[cfg_attr(test, ts(type = "Phrase[]"))]
     result_caption: Vec<Phrase>,
     /// What readers get in place of a caption whose expectation fails. Empty for other steps.
-    #[cfg_attr(test, ts(type = "unknown[]"))]
+    #[cfg_attr(test, ts(type = "Phrase[]"))]
     contradiction: Vec<Phrase>,
 }
 
@@ -46,8 +46,8 @@ pub(super) struct StepResultFrame {
     asides: Vec<String>,
     /// Equal for results that report the same.
     digest: u32,
-    /// For the readers. Each clause is a `Phrase` of `translations/phrase.ts`.
-    #[cfg_attr(test, ts(type = "[sentence: unknown[], asides: unknown[]]"))]
+    /// For the readers.
+    #[cfg_attr(test, ts(type = "[sentence: Phrase[], asides: Phrase[]]"))]
     phrases: (Vec<Phrase>, Vec<Phrase>),
 }
 
