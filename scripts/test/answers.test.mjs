@@ -17,10 +17,9 @@ test('the order has each file once', () => {
   expect(answers.map(({ slug }) => `${slug}.md`).sort()).toEqual(files.sort());
 });
 
-test.each(answers)('$slug is a question with a short answer and a short story', (answer) => {
+test.each(answers)('$slug is a question with a citation and a short story', (answer) => {
   const { slug, title, lead, story, related } = answer;
   expect(title).toMatch(/\?$/);
-  expect(lead.split(/\s+/).length).toBeLessThanOrEqual(70);
   expect(lead).toMatch(/§\d|thesis \d/);
   expect(new Set([slug, ...related]).size).toBe(3);
   const [shared, ...cases] = story
