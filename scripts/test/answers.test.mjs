@@ -31,13 +31,50 @@ test.each(answers)('$slug is a question with a citation and a short story', (ans
 const REAL_SYSTEM =
   /\b(etcd|Consul|Vault|Nomad|hashicorp|TiKV|raft-rs|openraft|braft|SOFAJRaft|CockroachDB|Zeebe|CCF|Copycat|NATS|RedisRaft|Kafka|ZooKeeper|Cassandra)\b/i;
 
-test('a paragraph, list item or table row that names a real system links to a source', () => {
-  const claims = answers
-    .map(({ slug }) => readFileSync(`questions/${slug}.md`, 'utf8'))
-    .flatMap((text) => text.replace(/^(#|(<!-- )?keywords:).*/gm, '').split(/\n(?=[\n*|])/))
-    .filter((block) => REAL_SYSTEM.test(block));
-  expect(claims).not.toEqual([]);
-  expect(claims.filter((claim) => !claim.includes('](https://'))).toEqual([]);
+const PINNED_CODE = /^https:\/\/github\.com\/[^/]+\/[^/]+\/blob\/(v?\d+\.\d+\.\d+|[\da-f]{40})\//;
+const VERSIONED_MANUAL = /^https:\/\/(?!github\.com\/)[^#?]+\/v?\d+\.\d+(\.(\d+|x))?\//;
+const BUG_REPORT = /^https:\/\/github\.com\/[^/]+\/[^/]+\/(issues|pull)\/\d+$/;
+/** Recovery guides and errata, where the reader needs the latest text. */
+const UNVERSIONED = [
+  'https://developer.hashicorp.com/validated-designs/consul/installation-guide/disaster-recovery-initial-setup',
+  'https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum',
+  'https://github.com/ongardie/dissertation#updates-and-errata',
+];
+const PAPER_NAMES =
+  /`(votedFor|currentTerm|commitIndex|matchIndex|nextIndex|lastApplied|prevLogIndex[^`]*)`/g;
+
+const isPinned = (url) => PINNED_CODE.test(url) || VERSIONED_MANUAL.test(url);
+
+/** How a paragraph, list item or table row breaks the rules under "Real systems" in questions/README.md, or null. */
+function sourceMistake(block) {
+  const urls = block.match(/https?:\/\/[^\s)]+/g) ?? [];
+  for (const url of urls) {
+    if (!isPinned(url) && !BUG_REPORT.test(url) && !UNVERSIONED.includes(url)) return 'a link has no version';
+  }
+  if (!REAL_SYSTEM.test(block)) return null;
+  if (urls.length === 0) return 'a system is named without a source';
+  const namesIdentifier = block.replace(PAPER_NAMES, '').includes('`');
+  if (namesIdentifier && !urls.some(isPinned)) return 'an identifier has no source at a version';
+  return null;
+}
+
+test('what the answers say about real systems links to a source at a version', () => {
+  for (const { slug } of answers) {
+    const text = readFileSync(`questions/${slug}.md`, 'utf8').replace(/^(#|(<!-- )?keywords:).*/gm, '');
+    for (const block of text.split(/\n(?=[\n*|])/))
+      expect.soft(sourceMistake(block), `${slug}.md: ${block}`).toBeNull();
+  }
+});
+
+test.each([
+  ['[Code](https://github.com/etcd-io/raft/blob/main/raft.go)', 'no version'],
+  ['[Code](https://github.com/etcd-io/website/blob/main/docs/v3.6/faq.md)', 'no version'],
+  ['[Notes](https://github.com/etcd-io/raft#implementation-notes)', 'no version'],
+  ['[Manual](https://docs.rs/raft/latest/raft/)', 'no version'],
+  ['Consul forwards writes.', 'without a source'],
+  ['etcd has [`Applied`](https://github.com/etcd-io/raft/issues/1).', 'an identifier'],
+])('the source of %j is not enough', (block, mistake) => {
+  expect(sourceMistake(block)).toContain(mistake);
 });
 
 test('the index lists each rule once', () => {
