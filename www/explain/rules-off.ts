@@ -3,6 +3,7 @@
 import type { EventLookup } from '../engine/causes.ts';
 import { hasCommand, timedSettings } from '../engine/scenario.ts';
 import type { Command, Frame, Scenario, Setting, TraceEvent } from '../generated/engine.ts';
+import { DISK_REPLACEMENTS } from '../generated/faults.ts';
 import type { RULES } from '../generated/rules.ts';
 
 export type RuleName = (typeof RULES)[number][0];
@@ -31,8 +32,7 @@ interface Breaches {
 const known = new WeakMap<Scenario, Breaches>();
 
 const losesData = (command: Command): boolean =>
-  command.type === 'recover' ||
-  (command.type === 'fault' && ['wipe', 'restore-backup'].includes(command.fault));
+  command.type === 'recover' || (command.type === 'fault' && DISK_REPLACEMENTS.includes(command.fault));
 
 function breachesOf(scenario: Scenario): Breaches {
   let breaches = known.get(scenario);

@@ -1607,6 +1607,8 @@ export type ToldStepFrame = {
 text: string,
 /** In a `wait` the cluster runs by itself, so one without elections is an `action`. `caption` is a `say` without a condition. */
 kind: 'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end',
+/** Whether it has an `until`, so that `continue` can finish it. */
+endsEarly: boolean,
 /** `null` after the step at which the run stops. */
 result: StepResultFrame | null,
 /** The clauses of a `say` without a text. Empty for other steps. */

@@ -15,3 +15,6 @@ export const FAULTS = [
 ] as const;
 
 export type FaultName = (typeof FAULTS)[number][0];
+
+/** The faults after which a server lacks data that it had synced. */
+export const DISK_REPLACEMENTS: readonly FaultName[] = ["wipe", "restore-backup"];

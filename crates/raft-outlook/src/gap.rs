@@ -2,7 +2,7 @@
 
 use crate::question::{LogEnd, LogsQuestion, common};
 use raft_core::{Configuration, Duration, Index, NodeId, Payload, Protects, Rule};
-use raft_scenario::{Command, DiskMode, Fault, LEADER, Scenario, Scope, Setting};
+use raft_scenario::{Command, DiskMode, LEADER, Scenario, Scope, Setting};
 use raft_trace::{ClusterState, Protocol, ServerState, WorldTime};
 use serde::Serialize;
 
@@ -94,7 +94,7 @@ impl Gap {
 
 fn of_command(command: &Command) -> Option<Gap> {
     match command {
-        Command::Fault(Fault::Wipe | Fault::RestoreBackup, servers) => Some(Gap {
+        Command::Fault(fault, servers) if fault.replaces_disk() => Some(Gap {
             server: servers.first().copied().filter(|server| *server != LEADER),
             ..Gap::new(GapCause::ReplacedDisk, Holding::Winners)
         }),

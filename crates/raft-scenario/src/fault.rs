@@ -3,7 +3,7 @@
 use raft_trace::Protocol;
 
 macro_rules! faults {
-    ($($fault:ident $word:literal $role:ident $group:ident [$($protocol:ident)?] $label:literal $does:literal;)*) => {
+    ($($fault:ident $word:literal $role:ident $disk:ident $group:ident [$($protocol:ident)?] $label:literal $does:literal;)*) => {
         /// What happens to a server, or ends what happened to it. `crash S1 S2` does so to several servers.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Fault {
@@ -26,6 +26,12 @@ macro_rules! faults {
                 match self { $(Fault::$fault => matches!(Role::$role, Role::Ends),)* }
             }
 
+            /// Whether the server starts again without data that it had synced.
+            #[must_use]
+            pub const fn replaces_disk(self) -> bool {
+                match self { $(Fault::$fault => matches!(Disk::$disk, Disk::Replaced),)* }
+            }
+
             /// The protocol that alone has it; `None` if all have it.
             #[must_use]
             pub fn protocol(self) -> Option<Protocol> {
@@ -45,27 +51,32 @@ enum Role {
     Ends,
 }
 
-// For each fault: its word, whether it begins or ends something, its group of controls, its protocol if only one has it, its label, and what
-// happens to the server.
+enum Disk {
+    Kept,
+    Replaced,
+}
+
+// For each fault: its word, whether it begins or ends something, what becomes of the disk, its group of controls, its protocol if only one
+// has it, its label, and what happens to the server.
 faults! {
-    Crash "crash" Begins faults [] "Crash"
+    Crash "crash" Begins Kept faults [] "Crash"
         "The process ends. What it has written survives, synced or not.";
-    Restart "restart" Ends faults [] "Restart"
+    Restart "restart" Ends Kept faults [] "Restart"
         "The server starts again. It first syncs what was written but not synced.";
-    PowerOff "power-off" Begins faults [] "Power off"
+    PowerOff "power-off" Begins Kept faults [] "Power off"
         "The machine loses power. Unsynced data is lost.";
-    PowerOn "power-on" Ends faults [] "Power on"
+    PowerOn "power-on" Ends Kept faults [] "Power on"
         "The machine starts again with what is on its disk.";
-    Wipe "wipe" Begins disk [Raft] "Wipe"
+    Wipe "wipe" Begins Replaced disk [Raft] "Wipe"
         "The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2).";
-    Pause "pause" Begins faults [] "Pause"
+    Pause "pause" Begins Kept faults [] "Pause"
         "The process stops running. Messages wait; the disk and the clock continue.";
-    Freeze "freeze" Begins faults [] "Freeze"
+    Freeze "freeze" Begins Kept faults [] "Freeze"
         "The machine and its clock stop, as during a VM migration. After resume its clock is behind.";
-    Resume "resume" Ends faults [] "Resume"
+    Resume "resume" Ends Kept faults [] "Resume"
         "The process continues. It first handles everything that is due.";
-    Backup "backup" Begins disk [Raft] "Back up"
+    Backup "backup" Begins Kept disk [Raft] "Back up"
         "Copies what the server’s disk has synced.";
-    RestoreBackup "restore-backup" Begins disk [Raft] "Restore backup"
+    RestoreBackup "restore-backup" Begins Replaced disk [Raft] "Restore backup"
         "The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2).";
 }

@@ -10,7 +10,7 @@ use crate::parse::parser::Keywords;
 use crate::parse::steps::{CLAUSES, STEPS, UNRESERVED};
 use crate::scope::Scopes;
 use crate::setting::rows;
-use crate::{Field, Measure, Value};
+use crate::{Fault, Field, Measure, Value};
 use raft_core::Rule;
 use raft_trace::Protocol;
 use raft_trace::generated::assert_generated;
@@ -163,7 +163,11 @@ fn faults() -> String {
         let (word, of) = (fault.word(), fault.protocol().map_or("", Protocol::name));
         text += &format!("  ['{word}', '{group}', '{of}', '{label}', '{does}'],\n");
     }
-    text + "] as const;\n\nexport type FaultName = (typeof FAULTS)[number][0];\n"
+    text += "] as const;\n\nexport type FaultName = (typeof FAULTS)[number][0];\n";
+    let replacing = Fault::ALL.iter().filter(|fault| fault.replaces_disk());
+    let words: Vec<&str> = replacing.map(|fault| fault.word()).collect();
+    text += "\n/** The faults after which a server lacks data that it had synced. */\n";
+    text + &format!("export const DISK_REPLACEMENTS: readonly FaultName[] = {words:?};\n")
 }
 
 fn rules() -> String {

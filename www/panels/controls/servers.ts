@@ -1,6 +1,7 @@
 // The controls for the disks, clocks and logs of servers, and for the members of the cluster.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { DISK_REPLACEMENTS } from '../../generated/faults.ts';
 import { fault } from '../../scenario/commands.ts';
 import { entered } from '../../scenario/entered.ts';
 import { idsOf, targetServers } from './faults.ts';
@@ -22,13 +23,12 @@ export function disk(panel: ControlsProps): TemplateResult {
     </div>
     ${
       panel.viewModel.frame.protocol === 'raft'
-        ? html`<div class="buttons">${commandControl('backup', [fault('backup', chosen)], panel)}${(
-            ['restore-backup', 'wipe'] as const
-          ).map((name) =>
-            commandControl(name, [fault(name, chosen)], panel, {
-              kind: 'danger',
-              disabled: panel.state.targets.length === 0,
-            }),
+        ? html`<div class="buttons">${commandControl('backup', [fault('backup', chosen)], panel)}${DISK_REPLACEMENTS.toReversed().map(
+            (name) =>
+              commandControl(name, [fault(name, chosen)], panel, {
+                kind: 'danger',
+                disabled: panel.state.targets.length === 0,
+              }),
           )}</div>`
         : nothing
     }`;

@@ -267,14 +267,7 @@ impl<'a> Prospects<'a> {
 
     /// Those of them that accept its log (§5.4.1).
     fn supporters(&self, candidate: &ServerState) -> ServerSet {
-        let rank = |ServerState { log, .. }: &ServerState| match self.player.enforces(Rule::TermBeforeIndex) {
-            true => (log.last_term().0, log.last_index().0),
-            false => (log.last_index().0, log.last_term().0),
-        };
-        self.voters(candidate)
-            & self.running(&|server| {
-                rank(server) <= rank(candidate) || !self.player.enforces(Rule::UpToDateVote)
-            })
+        self.voters(candidate) & self.quorums.accepting_log_of(candidate)
     }
 
     /// Those whose votes can arrive before a candidate times out again.

@@ -172,10 +172,7 @@ impl Player {
     fn fault(&mut self, fault: Fault, named: &[NodeId]) -> Played {
         // Only a steered server takes its messages with it.
         if self.world().steering().is_none()
-            && matches!(
-                fault,
-                Fault::Crash | Fault::PowerOff | Fault::Wipe | Fault::RestoreBackup
-            )
+            && (matches!(fault, Fault::Crash | Fault::PowerOff) || fault.replaces_disk())
         {
             self.steer(&self.steering_of_all())?;
         }
@@ -226,7 +223,7 @@ impl Player {
         for timed in self.script.iter().rev() {
             match &timed.command {
                 Command::Fault(fault, ids) if ids.contains(&id) => {
-                    return matches!(fault, Fault::Wipe | Fault::RestoreBackup);
+                    return fault.replaces_disk();
                 }
                 Command::Recover(ids) if ids.contains(&id) => return true,
                 _ => {}

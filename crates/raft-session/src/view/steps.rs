@@ -17,6 +17,8 @@ pub(super) struct ToldStepFrame {
         ts(type = "'action' | 'wait' | 'caption' | 'condition' | 'note' | 'expect' | 'start' | 'end'")
     )]
     kind: &'static str,
+    /// Whether it has an `until`, so that `continue` can finish it.
+    ends_early: bool,
     /// `null` after the step at which the run stops.
     result: Option<StepResultFrame>,
     /// The clauses of a `say` without a text. Empty for other steps.
@@ -76,6 +78,7 @@ pub(super) fn step_frame(scenario: &Scenario, position: usize) -> ToldStepFrame 
             (_, Some(Command::End)) => "end",
             _ => "action",
         },
+        ends_early: step.until.is_some(),
         result: step.result.as_deref().map(result),
         result_caption: step_wording::result_caption(scenario, position),
         contradiction: step_wording::contradiction(scenario, position),

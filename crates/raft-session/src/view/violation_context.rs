@@ -4,7 +4,7 @@
 use super::frame::{EntryFrame, ViolationContext};
 use super::source::View;
 use raft_core::{Body, Index, NodeId, Note, Payload, Role, Term, Write};
-use raft_scenario::{Command, Fault};
+use raft_scenario::Command;
 use raft_trace::linearizability::{Anomaly, Contradiction, Verdict};
 use raft_trace::{ClusterState, Event, Evidence, OpId, Packet, Request, Seq, TwoPhaseEvidence};
 
@@ -182,11 +182,9 @@ impl ContextBuilder {
             evidence,
             Evidence::LeaderLacks { .. } | Evidence::CommittedDiffers { .. }
         );
-        let loses = |command: &Command| {
-            matches!(
-                command,
-                Command::Fault(Fault::Wipe | Fault::RestoreBackup, _) | Command::Recover(_)
-            )
+        let loses = |command: &Command| match command {
+            Command::Fault(fault, _) => fault.replaces_disk(),
+            _ => matches!(command, Command::Recover(_)),
         };
         if is_missing && view.scenario.script.iter().any(|timed| loses(&timed.command)) {
             self.add_first(|event| {

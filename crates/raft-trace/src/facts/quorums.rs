@@ -100,6 +100,21 @@ impl<'a> Quorums<'a> {
         false
     }
 
+    /// The servers for which a candidate's log is up to date (§5.4.1), whether or not they run.
+    #[must_use]
+    pub fn accepting_log_of(self, candidate: &ServerState) -> ServerSet {
+        let rank = |server: &ServerState| {
+            let (term, index) = log_end(server);
+            match self.rules.enforces(Rule::TermBeforeIndex) {
+                true => (term.0, index.0),
+                false => (index.0, term.0),
+            }
+        };
+        servers_where(self.cluster, &|server| {
+            rank(server) <= rank(candidate) || !self.rules.enforces(Rule::UpToDateVote)
+        })
+    }
+
     /// The servers that refuse this one their vote and know a later configuration: it may not know that it was removed. A refusal
     /// within the same configuration does not count, because the server with the better log can win instead.
     fn opponents(self, server: &ServerState) -> ServerSet {

@@ -101,7 +101,9 @@ fn improvement(before: &[Property], after: &[Property]) -> Option<String> {
 fn data_losses(lines: &[ScenarioLine]) -> Vec<DataLoss<'_>> {
     let mut losses = Vec::new();
     for line in lines {
-        if let Some(Command::Fault(Fault::Wipe | Fault::RestoreBackup, ids)) = line.carried_out() {
+        if let Some(Command::Fault(fault, ids)) = line.carried_out()
+            && fault.replaces_disk()
+        {
             losses.push((line, ids));
         }
     }
