@@ -50,7 +50,7 @@ export function readAttempts(text: string): Attempts {
     } else if (attempts.length > 0 && Object.hasOwn(MOVES, word)) {
       const kind = word as Move[0];
       // A value must not bring a statement of its own.
-      attempts = withMove(attempts, [kind, ...take(MOVES[kind].line.length, /^[\w.=-]+$/)]);
+      attempts = withMove(attempts, [kind, ...take(MOVES[kind].values.length, /^[\w.=-]+$/)]);
     } else throw new Error(`This link is damaged: “${word.slice(0, 20)}” is not a move.`);
   }
   return attempts;

@@ -7,51 +7,75 @@ import type { WhatIfLabel } from '../translations/what-if.ts';
 export type Move = readonly [kind: MoveKind, ...values: string[]];
 export type MoveKind = keyof typeof MOVES;
 
+type MoveValue = 'server' | 'client' | 'key' | 'write' | 'message' | 'time';
+
 interface MoveDefinition {
   readonly label: WhatIfLabel;
+  /** What follows its key in a URL. */
+  readonly values: readonly MoveValue[];
   readonly line: (...values: string[]) => string;
   /** A fault or a repair takes no time, so its effects show only when the cluster runs on. */
   readonly isFault?: boolean;
 }
 
-const step = (label: WhatIfLabel, line: MoveDefinition['line']): MoveDefinition => ({ label, line });
-const fault = (label: WhatIfLabel, line: MoveDefinition['line']): MoveDefinition => ({
-  label,
-  line,
-  isFault: true,
-});
+function step(label: WhatIfLabel, values: MoveValue[], line: MoveDefinition['line']): MoveDefinition {
+  return { label, values, line };
+}
+const fault: typeof step = (label, values, line) => ({ label, values, line, isFault: true });
 const read = (label: WhatIfLabel, mode: string): MoveDefinition =>
-  step(label, (client, key, via) => `${client} ${getLine(key, mode, via)}`);
+  step(label, ['client', 'key', 'server'], (client, key, via) => `${client} ${getLine(key, mode, via)}`);
 
-/** URLs contain these keys and the order of the values, so neither can change. */
+/** URLs contain these keys and the order of the values, so neither can change. `test/released-moves.json` has a link for each. */
 export const MOVES = {
-  run: step('let it run', (time) => `wait ${time}`),
-  crash: fault('# crashes', (id) => `crash ${id}`),
-  powerOff: fault('# loses power', (id) => `power-off ${id}`),
-  wipe: fault('# loses its disk', (id) => `wipe ${id}`),
-  restart: fault('# restarts', (id) => `restart ${id}`),
-  pause: fault('# pauses', (id) => `pause ${id}`),
-  resume: fault('# resumes', (id) => `resume ${id}`),
-  isolate: fault('# is cut off', (id) => `isolate ${id}`),
-  isolateTwo: fault('# and # are cut off', (a, b) => `isolate ${a} ${b}`),
-  cut: fault('the link between # and # fails', (a, b) => `cut ${a}<->${b}`),
-  heal: fault('the network heals', () => 'heal'),
-  release: step('#’s messages reach # again', (from, to) => allMessagesLine('deliver', from, to)),
-  deliver: step('#’s delayed message reaches #', (from, to, kind) => `deliver ${kind} ${from}->${to}`),
-  continue: step('the messages in flight arrive', () => 'continue'),
-  elect: step('# runs for leader', (id) => `elect ${id}`),
-  transfer: step('# hands over to #', (from, to) => `transfer ${from}->${to}`),
-  replicate: step('# replicates its log', (via) => replicateLine(via)),
-  sendLog: step('#’s log reaches #', (via, to) => replicateLine(via) + clause('to', to)),
-  sendEntry: step('# reaches #', (_write, to, via) => replicateLine(via) + clause('to', to)),
-  snapshot: step('# takes a snapshot', (id) => `snapshot ${id}`),
-  add: step('# becomes a voter', (id) => `add ${id}`),
-  remove: step('# is removed', (id) => `remove ${id}`),
-  write: step('# writes #', (client, write) => `${client} ${putLine(write)}`),
-  writeTo: step('# sends # to #', (client, write, via) => `${client} ${putLine(write, via)}`),
-  append: step('#’s # reaches only #', (client, write, via) => `${client} ${putLine(write, via)} to nobody`),
-  retry: step('# retries', (client) => `${client} retry`),
-  read: step('# reads #', (client, key) => `${client} ${getLine(key)}`),
+  run: step('let it run', ['time'], (time) => `wait ${time}`),
+  crash: fault('# crashes', ['server'], (id) => `crash ${id}`),
+  powerOff: fault('# loses power', ['server'], (id) => `power-off ${id}`),
+  wipe: fault('# loses its disk', ['server'], (id) => `wipe ${id}`),
+  restart: fault('# restarts', ['server'], (id) => `restart ${id}`),
+  pause: fault('# pauses', ['server'], (id) => `pause ${id}`),
+  resume: fault('# resumes', ['server'], (id) => `resume ${id}`),
+  isolate: fault('# is cut off', ['server'], (id) => `isolate ${id}`),
+  isolateTwo: fault('# and # are cut off', ['server', 'server'], (a, b) => `isolate ${a} ${b}`),
+  cut: fault('the link between # and # fails', ['server', 'server'], (a, b) => `cut ${a}<->${b}`),
+  heal: fault('the network heals', [], () => 'heal'),
+  release: step('#’s messages reach # again', ['server', 'server'], (from, to) =>
+    allMessagesLine('deliver', from, to),
+  ),
+  deliver: step(
+    '#’s delayed message reaches #',
+    ['server', 'server', 'message'],
+    (from, to, kind) => `deliver ${kind} ${from}->${to}`,
+  ),
+  continue: step('the messages in flight arrive', [], () => 'continue'),
+  elect: step('# runs for leader', ['server'], (id) => `elect ${id}`),
+  transfer: step('# hands over to #', ['server', 'server'], (from, to) => `transfer ${from}->${to}`),
+  replicate: step('# replicates its log', ['server'], (via) => replicateLine(via)),
+  sendLog: step(
+    '#’s log reaches #',
+    ['server', 'server'],
+    (via, to) => replicateLine(via) + clause('to', to),
+  ),
+  sendEntry: step(
+    '# reaches #',
+    ['write', 'server', 'server'],
+    (_write, to, via) => replicateLine(via) + clause('to', to),
+  ),
+  snapshot: step('# takes a snapshot', ['server'], (id) => `snapshot ${id}`),
+  add: step('# becomes a voter', ['server'], (id) => `add ${id}`),
+  remove: step('# is removed', ['server'], (id) => `remove ${id}`),
+  write: step('# writes #', ['client', 'write'], (client, write) => `${client} ${putLine(write)}`),
+  writeTo: step(
+    '# sends # to #',
+    ['client', 'write', 'server'],
+    (client, write, via) => `${client} ${putLine(write, via)}`,
+  ),
+  append: step(
+    '#’s # reaches only #',
+    ['client', 'write', 'server'],
+    (client, write, via) => `${client} ${putLine(write, via)} to nobody`,
+  ),
+  retry: step('# retries', ['client'], (client) => `${client} retry`),
+  read: step('# reads #', ['client', 'key'], (client, key) => `${client} ${getLine(key)}`),
   readFrom: read('# reads # from #', ''),
   stale: read('# reads # from # alone', 'stale'),
   'leader-local': read('# reads # from # alone', 'leader-local'),
