@@ -28,6 +28,9 @@ export function reachedBy({ reach, servers }: Frame, name: string): readonly str
   return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
 }
 
+/** Whether the network is partitioned or a link is cut, so that it can heal. */
+export const isPartitioned = ({ groups, cuts }: Frame): boolean => groups !== null || cuts.length > 0;
+
 export const hasMajority = ({ reach }: Frame, server: string): boolean => reachOf(reach, server).canCommit;
 
 /** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */

@@ -1,12 +1,12 @@
-// What the reader can do with the cluster, a server, a client, a link or a message: the label, key, condition and effect of each action. The
+// What the reader can do with the cluster, a server, a client, a link or a message: the label, key and effect of each action. The
 // footer and the menus of the stage, the inspector, the controls for faults, the keys and the help read this file.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isPartitioned, sideOf } from '../diagrams/cluster/partition-sides.ts';
+import { sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
 import type { Name } from '../diagrams/types.ts';
-import { currentConfiguration, leaderOf, membership } from '../explain/quorum.ts';
+import { isPartitioned, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
 import type { Command, Frame, Handling, MessageFrame, Operation, ServerFrame } from '../generated/engine.ts';
@@ -15,6 +15,7 @@ import { ask, fault, HEAL } from '../scenario/commands.ts';
 import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/instructive.ts';
 import { join, retire } from '../scenario/members.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
+import { isOutsideCluster, possibleActions } from '../scenario/possible-actions.ts';
 import { FAULTS } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { findCommand, linesOf } from './controls/panel.ts';
@@ -94,10 +95,10 @@ export type MainAction = keyof ReturnType<typeof mainActions>;
 
 /** What can be done with a server. */
 export function serverActions(server: ServerFrame, frame: Frame) {
-  const { id, up, paused, role } = server;
+  const { id, up } = server;
   const [leader, entry] = [leaderOf(frame), uncommittedEntry(server)];
-  const place = membership(server, frame);
-  const isOutside = server.removed || place === 'not a member';
+  const possible = possibleActions(server, frame);
+  const isOutside = isOutsideCluster(server, frame);
   const hasOthers = frame.servers.length > 1;
   const item = (name: FaultName, can: boolean) => ({
     label: findCommand(name, FAULTS).label,
@@ -105,35 +106,32 @@ export function serverActions(server: ServerFrame, frame: Frame) {
     does: [fault(name, [id])],
   });
   return {
-    crash: { ...item('crash', up), key: 'C', kind: 'danger' },
-    restart: { ...item('restart', !up), key: 'C', kind: 'primary' },
-    'power-off': { ...item('power-off', !server.unpowered), kind: 'danger' },
-    'power-on': item('power-on', !up),
-    pause: item('pause', up && !paused),
-    freeze: item('freeze', up && !paused),
-    resume: { ...item('resume', up && paused), kind: 'primary' },
+    crash: { ...item('crash', possible.crash), key: 'C', kind: 'danger' },
+    restart: { ...item('restart', possible.restart), key: 'C', kind: 'primary' },
+    'power-off': { ...item('power-off', possible.powerOff), kind: 'danger' },
+    'power-on': item('power-on', possible.restart),
+    pause: item('pause', possible.pause),
+    freeze: item('freeze', possible.pause),
+    resume: { ...item('resume', possible.resume), kind: 'primary' },
     timeout: {
       label: 'Time out',
-      can: up && !paused && role !== 'leader' && server.twoPhase === null,
+      can: possible.timeout,
       does: [{ type: 'timeout', server: id }],
       key: 'T',
     },
     transfer: {
       label: 'Hand over to it',
-      can: up && role === 'follower' && !!leader && currentConfiguration(frame).voters.includes(id),
+      can: possible.transferTo,
       does: [{ type: 'transfer', from: leader?.id ?? 'leader', to: id }],
     },
     remove: {
       label: 'Remove',
-      can:
-        frame.protocol === 'raft' &&
-        !isOutside &&
-        currentConfiguration(frame).voters.some((voter) => voter !== id),
+      can: possible.remove,
       does: shows([retire(id)]),
     },
     join: {
       label: isOutside ? 'Add to the cluster' : 'Promote',
-      can: isOutside || (up && place === 'learner'),
+      can: possible.add && (up || isOutside), // *Promote* does not suggest a restart
       does: shows(up ? [join(id)] : [fault('restart', [id]), join(id)]),
     },
     splitOff: splitOff(id, frame),

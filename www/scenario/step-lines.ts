@@ -1,7 +1,5 @@
 // Writes the steps that clicks add: an author's in the editor, and a reader's under *What if…?*. An empty argument leaves its clause out.
 
-import type { Frame, ServerFrame } from '../generated/engine.ts';
-
 export const clause = (word: string, who: string): string => (who === '' ? '' : ` ${word} ${who}`);
 
 export const putLine = (write: string, via = ''): string => `put ${write}${clause('via', via)}`;
@@ -13,11 +11,6 @@ export const replicateLine = (via = ''): string => `replicate${clause('via', via
 
 export const allMessagesLine = (verb: string, from: string, to: string): string =>
   `${verb} all ${from}->${to}`;
-
-/** The server that a step without `via` goes to. */
-export function latestLeader({ servers }: Frame): ServerFrame | undefined {
-  return servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term)[0];
-}
 
 /** The first number that the text does not write yet. */
 export function freeValue(text: string): number {

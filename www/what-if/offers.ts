@@ -2,9 +2,10 @@
 
 import { valueText } from '../engine/engine.ts';
 import { settingValue } from '../engine/settings.ts';
-import { reachedBy } from '../explain/quorum.ts';
+import { isPartitioned, leaderOf, reachedBy } from '../explain/quorum.ts';
 import type { Command, Frame, ReadMode, Scenario, ServerFrame } from '../generated/engine.ts';
-import { freeValue, latestLeader } from '../scenario/step-lines.ts';
+import { possibleActions } from '../scenario/possible-actions.ts';
+import { freeValue } from '../scenario/step-lines.ts';
 import type { Move } from './moves.ts';
 
 export interface MoveOffer {
@@ -111,9 +112,8 @@ function addForCluster(
   const timeouts = frame.servers.map(({ id }) => settingValue(frame.settings, 'election-timeout', id).maxUs);
   add(RANK.run, 'run', valueText('time', TIMEOUTS_TO_RUN * Math.max(...timeouts)));
   const lastStep = scenario.steps.findLast(({ kind }) => kind === 'action' || kind === 'wait');
-  if (lastStep && !lastStep.result?.failed && / until \w+$/.test(lastStep.text))
-    add(RANK.pending, 'continue');
-  if (frame.groups || frame.cuts.length > 0) add(RANK.pending, 'heal');
+  if (lastStep?.endsEarly && !lastStep.result?.failed) add(RANK.pending, 'continue');
+  if (isPartitioned(frame)) add(RANK.pending, 'heal');
 
   const links = new Set<string>();
   for (const { from, to } of blockedLinks(scenario)) {
@@ -126,30 +126,27 @@ function addForCluster(
     links.add(`${from} ${to}`);
   }
 
-  const isServed = frame.protocol !== 'raft' || latestLeader(frame) !== undefined;
+  const isServed = frame.protocol !== 'raft' || leaderOf(frame) !== undefined;
   add(isServed ? RANK.usual : RANK.rare, 'write', writer, write);
   add(isServed ? RANK.possible : RANK.rare, 'read', reader, key);
   for (const { id, current, last } of frame.clients)
     if (current || last?.outcome === 'failed') add(isServed ? RANK.possible : RANK.rare, 'retry', id);
 }
 
-function addFaults(
-  add: Add,
-  { id, up, paused, unsynced }: ServerFrame,
-  frame: Frame,
-  isTouched: boolean,
-): void {
-  const leader = latestLeader(frame)?.id;
-  if (!up)
-    add(isTouched ? RANK.possible : RANK.likely, 'restart', id); // at once, it would only undo the crash
-  else add(id === leader ? RANK.pending : RANK.possible, 'crash', id);
-  if (up && paused) add(RANK.likely, 'resume', id);
-  if (up && !paused) add(RANK.rare, 'pause', id);
-  if (up && unsynced > 0) add(RANK.usual, 'powerOff', id);
-  if (frame.protocol === 'raft') add(RANK.rare, 'wipe', id);
+function addFaults(add: Add, server: ServerFrame, frame: Frame, isTouched: boolean): void {
+  const { id, up, unsynced } = server;
+  const can = possibleActions(server, frame);
+  const leader = leaderOf(frame)?.id;
+  if (can.restart) add(isTouched ? RANK.possible : RANK.likely, 'restart', id); // at once, it would only undo the crash
+  if (can.crash) add(id === leader ? RANK.pending : RANK.possible, 'crash', id);
+  if (can.resume) add(RANK.likely, 'resume', id);
+  if (can.pause) add(RANK.rare, 'pause', id);
+  if (can.powerOff && up && unsynced > 0) add(RANK.usual, 'powerOff', id);
+  if (can.wipe) add(RANK.rare, 'wipe', id);
 
   const peers = up ? reachedBy(frame, id).filter((other) => other !== id) : [];
-  if (peers.length > 0) add(id === leader && !frame.groups ? RANK.possible : RANK.rare, 'isolate', id);
+  if (can.isolate && peers.length > 0)
+    add(id === leader && !frame.groups ? RANK.possible : RANK.rare, 'isolate', id);
   if (!leader || !peers.includes(leader)) return;
   // With fewer peers, this is the same as cutting off one server.
   if (peers.length > 2) add(RANK.rare, 'isolateTwo', leader, id);
@@ -160,27 +157,31 @@ const isBehind = (server: ServerFrame, leader: ServerFrame): boolean =>
   server.lastIndex !== leader.lastIndex || server.lastTerm !== leader.lastTerm;
 
 function addRaftSteps(add: Add, server: ServerFrame, { frame, scenario }: Situation): void {
-  const { id, up, paused, role, lastApplied, snapshot } = server;
-  const leader = latestLeader(frame);
-  const isVoter = (leader ?? frame).configuration.voters.includes(id);
-  if (leader) add(RANK.rare, isVoter ? 'remove' : 'add', id);
+  const { id, up, paused } = server;
+  const can = possibleActions(server, frame);
+  const leader = leaderOf(frame);
+  if (leader && can.add) add(RANK.rare, 'add', id);
+  else if (leader && can.remove) add(RANK.rare, 'remove', id);
   if (!up || paused) return;
-  // With a rule off, a server can have lost entries that it has applied.
-  if (lastApplied <= server.lastIndex && lastApplied > (snapshot?.lastIndex ?? 0))
-    add(RANK.rare, 'snapshot', id);
-  if (role === 'leader')
-    add(server.commitIndex < server.lastIndex ? RANK.possible : RANK.rare, 'replicate', id);
-  else if (!isVoter) add(RANK.rare, 'elect', id);
-  else add(leader ? RANK.usual : RANK.likely, 'elect', id);
+  if (can.snapshot) add(RANK.rare, 'snapshot', id);
+  if (can.replicate) add(server.commitIndex < server.lastIndex ? RANK.possible : RANK.rare, 'replicate', id);
+  if (can.timeout) addElections(add, server, frame);
 
   if (!leader?.progress.some((one) => one.server === id) || !reachedBy(frame, id).includes(leader.id)) return;
-  if (isVoter && role !== 'leader') add(RANK.rare, 'transfer', leader.id, id);
+  if (can.transferTo) add(RANK.rare, 'transfer', leader.id, id);
   const isBlocked = blockedLinks(scenario).some(({ from, to }) => from === leader.id && to === id);
   if (isBlocked || !isBehind(server, leader) || leader.lastIndex === 0) return;
   const last = leader.log.at(-1)?.operation;
   if (last?.type === 'Put' && !last.words)
     add(RANK.likely, 'sendEntry', `${last.key}=${last.value}`, id, leader.id);
   else add(RANK.likely, 'sendLog', leader.id, id);
+}
+
+function addElections(add: Add, { id }: ServerFrame, frame: Frame): void {
+  const leader = leaderOf(frame);
+  const isVoter = (leader ?? frame).configuration.voters.includes(id);
+  if (!isVoter) add(RANK.rare, 'elect', id);
+  else add(leader ? RANK.usual : RANK.likely, 'elect', id);
 }
 
 function addRequests(
@@ -191,7 +192,7 @@ function addRequests(
 ): void {
   const { frame, readModes } = situation;
   const { id, role, lastIndex } = server;
-  const leader = latestLeader(frame);
+  const leader = leaderOf(frame);
   if (server === leader) add(RANK.rare, 'append', writer, write, id);
   else {
     add(RANK.rare, 'writeTo', writer, write, id);

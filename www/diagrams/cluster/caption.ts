@@ -2,6 +2,7 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
+import { isPartitioned } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { translated } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
@@ -11,7 +12,7 @@ import { newestTerm, termClass, type Ui } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
 import { glyph } from './message.ts';
 import { type DrawnFields, legendOf } from './message-shapes.ts';
-import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
+import { HEAL_BUTTON } from './partition-sides.ts';
 
 /** `hint` says what the gesture will do. Without a line of its own, it stands above the pointer. */
 export function caption(

@@ -1,6 +1,7 @@
 // Draws the marks on the cluster: cut links, the button that heals the network, and the line that the reader draws.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { isPartitioned } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { HEAL } from '../../scenario/commands.ts';
 import { type Box, overlap, type Path, pointOnPath, round, shorten } from '../geometry.ts';
@@ -12,7 +13,7 @@ import type { Dispatch, Gesture, Ui } from '../types.ts';
 import { type ClusterLayout, centreOf } from './layout.ts';
 import { hasLinkLayer, linkPath, wireOf } from './links.ts';
 import { type MessagePath, pathOf } from './message-paths.ts';
-import { HEAL_BUTTON, isPartitioned } from './partition-sides.ts';
+import { HEAL_BUTTON } from './partition-sides.ts';
 import { boxesOf } from './server-room.ts';
 
 export const cutMarks = ({ cuts }: Frame, layout: ClusterLayout, ui: Ui, texts: readonly Box[]) =>

@@ -19,5 +19,3 @@ export const sideOf = (name: Name, frame: Frame): number =>
 
 /** The size of the button that heals the network. */
 export const HEAL_BUTTON = { width: 52, height: 24 };
-/** Whether the network is partitioned or a link is cut. */
-export const isPartitioned = ({ groups, cuts }: Frame): boolean => groups !== null || cuts.length > 0;

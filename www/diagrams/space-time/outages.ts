@@ -1,9 +1,9 @@
 // Draws what lies under the arrows of the space-time diagram: outages of servers, and partitions of the network.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { isPartitioned } from '../../explain/quorum.ts';
 import type { Outage } from '../../generated/engine.ts';
 import { type Styled, translated } from '../appearance.ts';
-import { isPartitioned } from '../cluster/partition-sides.ts';
 import { round, type SpaceTimeLayout } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
 import { textWidth } from '../text-size.ts';

@@ -1,15 +1,15 @@
 // What the editor's buttons and a server's card ask, and the lines that the answers become.
 
 import { settingValue } from '../../engine/settings.ts';
-import { currentConfiguration } from '../../explain/quorum.ts';
+import { leaderOf } from '../../explain/quorum.ts';
 import { WAYS, WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { type PossibleActions, possibleActions } from '../../scenario/possible-actions.ts';
 import {
   allMessagesLine,
   clause,
   freeValue,
   getLine,
-  latestLeader,
   putLine,
   replicateLine,
 } from '../../scenario/step-lines.ts';
@@ -65,19 +65,21 @@ export class StepOffers {
   constructor(reading: Reading, frame: Frame) {
     this.#reading = reading;
     this.#frame = frame;
-    this.#leader = latestLeader(frame)?.id;
+    this.#leader = leaderOf(frame)?.id;
   }
 
   /** Those that the text cannot express are `null`. */
   buttons(): Offer[] {
     const isRaft = this.#frame.protocol === 'raft';
-    const running = this.#ids(({ up }) => up);
+    const running = this.#ableTo('crash');
     const stopOrStart = (id: string) => this.#line(running.includes(id) ? 'crash' : 'restart', id);
     const crashQuestion = running.length < this.#ids().length ? 'Who crashes or restarts?' : 'Who crashes?';
     return [
       [
         'Elect…',
-        isRaft ? oneOf('Who stands for election?', running, (id) => this.#election('elect', id)) : null,
+        isRaft
+          ? oneOf('Who stands for election?', this.#ableTo('elect'), (id) => this.#election('elect', id))
+          : null,
       ],
       ['Write…', this.#write()],
       ['Replicate…', this.#reading.isTimed ? null : this.#replicate()],
@@ -91,32 +93,28 @@ export class StepOffers {
     ];
   }
 
-  menu({ id, up, role }: ServerFrame): Offer[] {
+  menu(server: ServerFrame): Offer[] {
+    const { id } = server;
     const { isTimed } = this.#reading;
     const isRaft = this.#frame.protocol === 'raft';
+    const can = possibleActions(server, this.#frame);
     const offers: Offer[] = [];
-    if (up && isRaft && role === 'leader') {
+    if (isRaft && server.up && server.role === 'leader') {
       offers.push(['Write…', this.#write(id)]);
-      if (!isTimed) offers.push(['Replicate…', this.#replicate(id)]);
-    } else if (up && isRaft && isTimed) offers.push(['Time out', this.#election('timeout', id)]);
-    else if (up && isRaft)
+      if (can.replicate && !isTimed) offers.push(['Replicate…', this.#replicate(id)]);
+    } else if (can.timeout && isTimed) offers.push(['Time out', this.#election('timeout', id)]);
+    else if (can.timeout)
       offers.push(
         ['Make leader', this.#line('leader', id)],
         ['Elect…', this.#election('elect', id)],
         ['Time out…', this.#election('timeout', id)],
       );
-    offers.push(up ? ['Crash', this.#line('crash', id)] : ['Restart', this.#line('restart', id)]);
-    if (this.#ids().length > 1) offers.push(['Isolate', this.#partition([id])]);
+    offers.push(can.crash ? ['Crash', this.#line('crash', id)] : ['Restart', this.#line('restart', id)]);
+    if (can.isolate) offers.push(['Isolate', this.#partition([id])]);
     if (this.#ids().length > 1) offers.push(['Delay its messages…', this.#delayFrom(id)]);
-    if (up && isRaft) offers.push(['Take a snapshot', this.#line('snapshot', id)]);
-    if (isRaft) {
-      const isVoter = currentConfiguration(this.#frame).voters.includes(id);
-      offers.push(
-        isVoter
-          ? ['Remove from the cluster', this.#line('remove', id)]
-          : ['Add to the cluster', this.#line('add', id)],
-      );
-    }
+    if (can.snapshot) offers.push(['Take a snapshot', this.#line('snapshot', id)]);
+    if (can.add) offers.push(['Add to the cluster', this.#line('add', id)]);
+    else if (can.remove) offers.push(['Remove from the cluster', this.#line('remove', id)]);
     return [...offers, ['Note…', this.#note([id])]];
   }
 
@@ -259,6 +257,10 @@ export class StepOffers {
 
   #ids(isIt: (server: ServerFrame) => boolean = () => true): string[] {
     return this.#frame.servers.filter(isIt).map(({ id }) => id);
+  }
+
+  #ableTo(action: keyof PossibleActions): string[] {
+    return this.#ids((server) => possibleActions(server, this.#frame)[action]);
   }
 
   #names(ids: readonly string[]): string[] {

@@ -1,9 +1,9 @@
 // The controls for the network: partitions, cut links, settings of links, and the next message on a link.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
 import type { Link } from '../../engine/settings.ts';
+import { isPartitioned } from '../../explain/quorum.ts';
 import type { Command, Frame, Handling } from '../../generated/engine.ts';
 import { HEAL, partition } from '../../scenario/commands.ts';
 import { moveCommand } from '../../scenario/partition.ts';

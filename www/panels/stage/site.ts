@@ -2,11 +2,12 @@
 // distance that the reader enters.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { isBlocked, isPartitioned } from '../../diagrams/cluster/partition-sides.ts';
+import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import type { Name } from '../../diagrams/types.ts';
 import { parseValue } from '../../engine/engine.ts';
 import { isSameValue, type Settings, settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
+import { isPartitioned } from '../../explain/quorum.ts';
 import type { Command, Frame, TimeRange } from '../../generated/engine.ts';
 import { HEAL, partition, set } from '../../scenario/commands.ts';
 import { refusalOf } from '../../scenario/entered.ts';

@@ -1,6 +1,7 @@
 // What a click on a server means in a figure with `server-click`.
 
 import type { Command, Frame } from '../../generated/engine.ts';
+import { possibleActions } from '../../scenario/possible-actions.ts';
 import type { Scene } from '../../scene/scene.ts';
 
 type Click = NonNullable<Scene['serverClick']>;
@@ -9,9 +10,11 @@ const isServer = (name: string): boolean => name.startsWith('S');
 const serverCount = (group: readonly string[]): number => group.filter(isServer).length;
 
 /** Whether a click brings the server back. */
-export function isOut(click: Click, { servers, groups }: Frame, server: string): boolean {
-  if (click === 'crash') return servers.some(({ id, up }) => id === server && !up);
-  return groups?.some((group) => group.includes(server) && serverCount(group) === 1) ?? false;
+export function isOut(click: Click, frame: Frame, id: string): boolean {
+  const server = frame.servers.find((one) => one.id === id);
+  if (!server) return false;
+  const { restart, reconnect } = possibleActions(server, frame);
+  return click === 'crash' ? restart : reconnect;
 }
 
 export function clickCommand(click: Click, frame: Frame, server: string, bringsBack: boolean): Command {
