@@ -17,6 +17,8 @@ export const WHAT_IF_LABELS = {
   '#’s delayed message reaches #': '# 被延迟的消息到达 #',
   'the messages in flight arrive': '途中的消息到达',
   '# runs for leader': '# 发起选举',
+  '# misses the heartbeats and times out': '# 因收不到心跳而超时',
+  '# runs for leader while all of #’s heartbeats are lost': '# 在 # 的心跳全部丢失时发起选举',
   '# hands over to #': '# 把领导权移交给 #',
   '# replicates its log': '# 复制日志',
   '#’s log reaches #': '# 的日志到达 #',

@@ -17,6 +17,7 @@ import { saidStops } from '../state/figure/stops.ts';
 import { maxStills } from '../state/figure/storyboard.ts';
 import type { ToldMoment } from '../state/sentence.ts';
 import { type CutStory, withMoves } from './cut-story.ts';
+import { withoutHiddenLosses } from './hidden-losses.ts';
 import { inPanels, type Move } from './moves.ts';
 import { blockedLinks, type MoveOffer, offersFor } from './offers.ts';
 
@@ -77,7 +78,8 @@ export function continuationOf(
     const frame = stageFrame(session, null);
     const rules = disabledRulesText(disabledRules(scenario), (text) => translated(moment.ui, text));
     const warnings = [rules, ...networkWarnings(cut, scenario, frame)].filter(Boolean);
-    return { cut, moves, panels, warnings, offers: offersFor({ frame, scenario, readModes: cut.readModes }) };
+    const offers = offersFor({ frame, scenario, readModes: cut.readModes });
+    return { cut, moves, panels, warnings, offers: withoutHiddenLosses(offers, cut, moves, frame) };
   } finally {
     session.free();
   }

@@ -48,6 +48,12 @@ export const MOVES = {
   ),
   continue: step('the messages in flight arrive', [], () => 'continue'),
   elect: step('# runs for leader', ['server'], (id) => `elect ${id}`),
+  timeout: step('# misses the heartbeats and times out', ['server'], (id) => `timeout ${id}`),
+  forceElection: step(
+    '# runs for leader while all of #’s heartbeats are lost',
+    ['server', 'server'],
+    (id) => `elect ${id}`,
+  ),
   transfer: step('# hands over to #', ['server', 'server'], (from, to) => `transfer ${from}->${to}`),
   replicate: step('# replicates its log', ['server'], (via) => replicateLine(via)),
   sendLog: step(

@@ -180,8 +180,12 @@ function addRaftSteps(add: Add, server: ServerFrame, { frame, scenario }: Situat
 function addElections(add: Add, { id }: ServerFrame, frame: Frame): void {
   const leader = leaderOf(frame);
   const isVoter = (leader ?? frame).configuration.voters.includes(id);
-  if (!isVoter) add(RANK.rare, 'elect', id);
-  else add(leader ? RANK.usual : RANK.likely, 'elect', id);
+  if (leader && !leader.paused) {
+    // `elect` silences the leader until the others give up on it too, which defeats PreVote and stickiness.
+    add(isVoter ? RANK.usual : RANK.rare, 'timeout', id);
+    add(RANK.rare, 'forceElection', id, leader.id);
+  } else if (isVoter) add(leader ? RANK.usual : RANK.likely, 'elect', id);
+  else add(RANK.rare, 'elect', id);
 }
 
 function addRequests(

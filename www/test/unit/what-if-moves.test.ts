@@ -16,12 +16,14 @@ import { fieldWarnings } from '../../state/figure/field-warnings.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import { saidStops } from '../../state/figure/stops.ts';
 import { readAttempts, writeAttempts } from '../../what-if/attempts.ts';
-import { type CutStory, cutStory, variationText, withMoves } from '../../what-if/cut-story.ts';
+import { type CutStory, cutStory, runsOf, variationText, withMoves } from '../../what-if/cut-story.ts';
+import { withoutHiddenLosses } from '../../what-if/hidden-losses.ts';
 import { lineOf, type Move } from '../../what-if/moves.ts';
 import { offersFor, suggested } from '../../what-if/offers.ts';
 import { MoveWording } from '../../what-if/wording.ts';
 import { startEngine } from '../engine.ts';
 import { inTurn, sample } from '../sample.ts';
+import { addedFaults } from '../truth/added-faults.ts';
 
 beforeAll(async () => {
   startEngine();
@@ -33,7 +35,8 @@ const EXAMPLES = ['examples/steps', 'examples/figures'].flatMap((folder) =>
     .filter((name) => name.endsWith('.raft'))
     .map((slug) => ({ slug, text: readFileSync(`${folder}/${slug}`, 'utf8') })),
 );
-const STORIES = [...SUBJECTS.flatMap(({ stories }) => stories), ...EXAMPLES];
+const ANSWERS = SUBJECTS.flatMap(({ stories }) => stories);
+const STORIES = [...ANSWERS, ...EXAMPLES];
 
 /** The panels of a text as its story page has them. */
 function storyOf(text: string) {
@@ -59,13 +62,24 @@ function storyOf(text: string) {
 const cutAt = (text: string, panel: number): CutStory =>
   cutStory(text, storyOf(text).panels.at(panel)?.point ?? { caseIndex: 0, atUs: 0 });
 
-function offersAfter(cut: CutStory, moves: readonly Move[] = []) {
+function momentAfter(cut: CutStory, moves: readonly Move[] = []) {
   const session = openSession(withMoves(cut, moves));
   const scenario = session.scenario();
   session.seek(scenario.endUs);
-  const offers = offersFor({ frame: session.frame(0, 9), scenario, readModes: cut.readModes });
+  const frame = session.frame(0, 9);
   session.free();
-  return offers;
+  const offers = offersFor({ frame, scenario, readModes: cut.readModes });
+  return { frame, offers: withoutHiddenLosses(offers, cut, moves, frame) };
+}
+
+const offersAfter = (cut: CutStory, moves?: readonly Move[]) => momentAfter(cut, moves).offers;
+
+function faultsOf(cut: CutStory, move: Move, frame = momentAfter(cut).frame): string[] {
+  const session = openSession(withMoves(cut, [move]));
+  session.seek(session.scenario().endUs);
+  const faults = addedFaults(session, frame, move);
+  session.free();
+  return faults;
 }
 
 const stopsOf = (scenario: Scenario) =>
@@ -115,6 +129,55 @@ const HEAD = 'raft 1\nservers A B C\nleader A\nstart\n';
 const answer = (slug: string): string => answerStory(slug)?.text ?? '';
 const sentences = (cut: CutStory, moves?: Move[]) =>
   offersAfter(cut, moves).map(({ move }) => cut.wording.move(move));
+
+test.each(sample(ANSWERS, 30))(
+  'no suggested move at any panel of $slug adds a fault that its label hides',
+  ({ text }) => {
+    const found: string[] = [];
+    for (const [caseIndex, { scenario, stops }] of runsOf(
+      text,
+      withDefaults(figureSceneOf(text)),
+    ).entries()) {
+      if (!hasSteps(scenario)) continue;
+      for (const [i, { atUs }] of stops.entries()) {
+        const cut = cutStory(text, { caseIndex, atUs });
+        const { frame, offers } = momentAfter(cut);
+        for (const { move } of suggested(offers))
+          for (const fault of faultsOf(cut, move, frame))
+            found.push(`case ${caseIndex + 1}, panel ${i + 1}, ${lineOf(move)}: ${fault}`);
+      }
+    }
+    expect(found).toEqual([]);
+  },
+  300_000,
+);
+
+const suggestions = (cut: CutStory, moves?: Move[]) =>
+  suggested(offersAfter(cut, moves)).map(({ move }) => cut.wording.move(move));
+
+test('with PreVote, only a move that names its lost heartbeats deposes a healthy leader', () => {
+  const cut = cutAt('raft 1\nservers A B C\nset pre-vote on\nleader A\nput x=1\nsay "The start."', 0);
+  const rolesAfter = (move: Move) =>
+    momentAfter(cut, [move]).frame.servers.map(({ role, term }) => `${role} ${term}`);
+  expect(suggestions(cut)).toContain('B misses the heartbeats and times out');
+  expect(suggestions(cut).join()).not.toContain('runs for leader');
+  expect(rolesAfter(['timeout', 'S3']).slice(0, 2)).toEqual(['leader 1', 'follower 1']);
+  expect(faultsOf(cut, ['timeout', 'S3'])).toEqual([]);
+
+  expect(sentences(cut)).toContain('C runs for leader while all of A’s heartbeats are lost');
+  expect(rolesAfter(['forceElection', 'S3', 'S1'])[2]).toBe('leader 2');
+  expect(faultsOf(cut, ['elect', 'S3'])).toContain('S2 misses heartbeats, and votes for S3');
+  expect(sentences(cut)).not.toContain('C runs for leader');
+  expect(suggestions(cut, [['crash', 'S1']])).toContain('B runs for leader');
+});
+
+test('a move that would lose a message in flight is offered, but not suggested', () => {
+  const cut = cutAt(`${HEAD}put x=1 until AppendEntries\nsay "One."`, 0);
+  expect(faultsOf(cut, ['sendEntry', 'x=1', 'S2', 'S1'])).toEqual(['a message from S1 to S3 is lost']);
+  expect(sentences(cut)).toContain('x=1 reaches B');
+  expect(suggestions(cut).join()).not.toMatch(/reaches|times out/);
+  expect(suggestions(cut)).toContain('The messages in flight arrive');
+});
 
 test('a cut keeps the clients of its later lines, and names those without a name', () => {
   const cut = cutAt(`${HEAD}#| names: C2=Ann\ncrash C\nsay "One."\nC2 put x=1\nsay "Two."`, 0);
