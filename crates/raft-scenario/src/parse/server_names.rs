@@ -12,6 +12,19 @@ use crate::{ParseError, limits};
 const RESERVED: &str = "raft program and only everyone none at via from for among within about while entry term log empty voted-for \
     voter stale lease unlimited honest lies full message note when";
 
+const QUANTITIES: &str = "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen \
+    seventeen eighteen nineteen twenty thirty forty fifty sixty seventy eighty ninety hundred many several some few";
+
+/// A single word after `servers` may be a number in any language. So a name must look like `A`, `Oslo` or `node1`.
+fn is_clearly_name(word: &str) -> bool {
+    let stem = word.split('-').next().unwrap_or(word);
+    let is_numbered = word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());
+    (is_numbered || word.starts_with(|c: char| c.is_ascii_uppercase()))
+        && !QUANTITIES
+            .split(' ')
+            .any(|quantity| quantity.eq_ignore_ascii_case(stem))
+}
+
 /// Takes the words after `servers`, if they are names and not a number. It takes at most one more than a cluster can have.
 pub(super) fn name_tokens<'a>(line: &mut Cursor<'a>) -> Vec<Token<'a>> {
     let (mut ahead, mut tokens) = (line.clone(), Vec::new());
@@ -22,7 +35,12 @@ pub(super) fn name_tokens<'a>(line: &mut Cursor<'a>) -> Vec<Token<'a>> {
             tokens.push(token);
         }
     }
-    if tokens.len() < 2 || !tokens[0].text.starts_with(char::is_alphabetic) {
+    let are_names = match tokens[..] {
+        [] => false,
+        [only] => is_clearly_name(only.text),
+        [first, ..] => first.text.starts_with(char::is_alphabetic),
+    };
+    if !are_names {
         return Vec::new();
     }
     *line = ahead;
