@@ -115,22 +115,32 @@ impl ToldStep {
         self.result.as_ref()?.actual.as_ref()
     }
 
-    /// If these steps begin with a caption that the author has written: its first expectation that does not hold. A caption's expectations
-    /// are those before the next action or caption.
+    /// If these steps begin with a caption that the author has written: its first expectation that does not hold.
     #[must_use]
     pub fn failed_check(steps: &[ToldStep]) -> Option<&ToldStep> {
-        let (caption, below) = steps.split_first()?;
-        if !matches!(caption.action.command(), Some(Command::Say(text, ..)) if !text.is_empty()) {
-            return None;
-        }
+        ToldStep::below_caption(steps)
+            .iter()
+            .find(|step| step.actual().is_some())
+    }
+
+    /// If these steps begin with such a caption: the lines before the next action or caption. Their expectations check it.
+    #[must_use]
+    pub fn below_caption(steps: &[ToldStep]) -> &[ToldStep] {
+        let below = match steps {
+            [caption, below @ ..] if caption.is_written_caption() => below,
+            _ => return &[],
+        };
         let takes_no_time = |step: &&ToldStep| {
             matches!(step.action, StepAction::Expect(_) | StepAction::Start)
                 || matches!(step.action.command(), Some(Command::Annotate(..) | Command::End))
         };
-        below
-            .iter()
-            .take_while(takes_no_time)
-            .find(|step| step.actual().is_some())
+        &below[..below.iter().take_while(takes_no_time).count()]
+    }
+
+    /// Whether this is a `say` with a text.
+    #[must_use]
+    pub fn is_written_caption(&self) -> bool {
+        matches!(self.action.command(), Some(Command::Say(text, ..)) if !text.is_empty())
     }
 
     /// Whether the run stops at this step.

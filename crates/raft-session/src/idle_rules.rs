@@ -8,7 +8,9 @@ use raft_scenario::{Command, Outline, Scenario, Setting, Statement, StepAction, 
 /// Each costs a replay of its cases. A story switches off one or two rules, so more are a stress test.
 const MAX_LINES: usize = 8;
 
-/// A warning for each `off` line that changes no result in any case. `outline` is that of the scenario's text.
+const UNCHECKED: &str = "This line was not checked for its effect";
+
+/// A warning for each `off` line that changes no result in any case, or that could not be checked. `outline` is that of the scenario's text.
 #[must_use]
 pub fn idle_rules(scenario: &Scenario, outline: &Outline) -> Vec<TextWarning> {
     let mut search = IdleRuleSearch::new(scenario, outline, |mut case| {
@@ -43,11 +45,17 @@ impl IdleRuleSearch {
             .statements
             .iter()
             .filter(|statement| statement.keyword == "off");
-        for statement in lines.take(MAX_LINES) {
+        for (count, statement) in lines.enumerate() {
             let (line, mut message) = (statement.line, None);
             for (position, case) in scenario.each_case().enumerate() {
                 if case.steps.is_empty() || statement.case.is_some_and(|own| own != position) {
                     continue;
+                }
+                if count >= MAX_LINES {
+                    message = Some(format!(
+                        "{UNCHECKED}: only the first {MAX_LINES} “off” lines are."
+                    ));
+                    break;
                 }
                 let mut case = resolved(case);
                 let without_rule = case.steps.clone();
@@ -91,6 +99,13 @@ impl IdleRuleSearch {
             .all(|(a, b)| end_alike(a, b))
         {
             self.warnings.retain(|warning| warning.line != replay.line);
+        } else if with_rule.iter().any(|step| step.result.is_none())
+            && let Some(warning) = self
+                .warnings
+                .iter_mut()
+                .find(|warning| warning.line == replay.line)
+        {
+            warning.message = format!("{UNCHECKED}: the run stops early, with and without the rule.");
         }
         true
     }
@@ -115,10 +130,10 @@ fn switch_on(case: &mut Scenario, statement: &Statement) -> Option<Rule> {
     Some(rule)
 }
 
-/// Times do not count, because a rule about disks changes them even where it decides nothing. A step that is not reached may differ.
+/// Times do not count, because a rule about disks changes them even where it decides nothing.
 fn end_alike(a: &ToldStep, b: &ToldStep) -> bool {
     let (Some(one), Some(other)) = (&a.result, &b.result) else {
-        return false;
+        return a.result.is_none() && b.result.is_none();
     };
     matches!(a.action.command(), Some(Command::Set(Setting::Rule(..))))
         || one.actual.is_some() == other.actual.is_some()

@@ -8,7 +8,7 @@ use crate::run::Run;
 use crate::step_wording::{self, Audience};
 use crate::steps::resolve_steps;
 pub use crate::view::line_warning::LineWarning;
-use raft_scenario::{Expect, Outline, Scenario};
+use raft_scenario::{Expect, Expected, ExpectedOfLogs, Outline, Scenario, StepAction, ToldStep};
 use raft_sim::script_order;
 use raft_trace::{Seq, WorldTime};
 
@@ -116,6 +116,7 @@ impl WarningSearch {
     #[must_use]
     pub fn warnings(&self) -> Vec<LineWarning> {
         let mut warnings = self.of_expectations.clone();
+        self.add_unmarked_captions(&mut warnings);
         for warning in self.outline.warnings.iter().chain(&self.doubts.found) {
             insert(&mut warnings, warning.into());
         }
@@ -142,6 +143,36 @@ impl WarningSearch {
             insert(&mut warnings, LineWarning::new(line, message, brief));
         }
         warnings
+    }
+
+    /// An author may rely on an `expect` to warn the readers of a false caption. `warnings` are those of the expectations.
+    fn add_unmarked_captions(&self, warnings: &mut Vec<LineWarning>) {
+        const NEEDS_SEARCH: &str = "This cannot mark the caption above it, because only the command line checks whether logs can arise. Move it above the “say”.";
+        const IS_APART: &str = " Readers see no mark, because this line does not directly follow a caption.";
+        let steps = &self.scenario.steps;
+        if !steps.iter().any(ToldStep::is_written_caption) {
+            return;
+        }
+        let mut checks_end = 0;
+        for statement in &self.outline.statements {
+            let Some(place) = statement.step else { continue };
+            if steps[place].is_written_caption() {
+                checks_end = place + 1 + ToldStep::below_caption(&steps[place..]).len();
+            }
+            if place < checks_end {
+                if let StepAction::Expect(Expected::Logs(ExpectedOfLogs::CanArise(_))) = steps[place].action {
+                    insert(
+                        warnings,
+                        LineWarning::new(statement.line, NEEDS_SEARCH.into(), NEEDS_SEARCH.into()),
+                    );
+                }
+            } else if steps[place].actual().is_some()
+                && let Some(warning) = warnings.iter_mut().find(|warning| warning.line == statement.line)
+            {
+                warning.message += IS_APART;
+                warning.brief += IS_APART;
+            }
+        }
     }
 
     fn position_in_run(&self, refused: &RefusedOrder) -> usize {

@@ -33,11 +33,29 @@ export function* resultsOf(reading: Reading): Sliced<LineResults> {
   return results;
 }
 
-/** Adds the warnings about rules that are off in vain; `null` if there are none. That takes a replay, so the other results do not wait. */
-export function* withIdleRules({ text, scene }: Reading, results: LineResults): Sliced<LineResults | null> {
-  // The steps of a button or of the field `cases` may need the rule.
-  if (scene.cases || hasInputs(withDefaults(scene))) return null;
-  if (!outlineOf(text).statements.some(({ keyword }) => keyword === 'off')) return null;
+/** Why a replay cannot show whether a disabled rule matters. */
+function whyUnchecked({ scene, scenario }: Reading): string | null {
+  if (!hasSteps(scenario)) return 'that needs a scenario with steps';
+  if (scene.cases) return 'the field “cases” may need it';
+  return hasInputs(withDefaults(scene)) ? 'a reader’s input may need it' : null;
+}
+
+/** Marks the `off` lines that change nothing or were not checked; `null` if there are none. That takes a replay, so the other results do not wait. */
+export function* withIdleRules(reading: Reading, results: LineResults): Sliced<LineResults | null> {
+  const { text } = reading;
+  const lines = outlineOf(text).statements.filter(({ keyword }) => keyword === 'off');
+  if (lines.length === 0) return null;
+  const why = whyUnchecked(reading);
+  if (why) {
+    const all = new Map(results);
+    for (const { line } of lines) {
+      const own = results.get(line);
+      if (own && own.look !== 'plain') continue;
+      const text = [own?.text.replace(/\.$/, ''), `effect not checked: ${why}`].filter(Boolean).join('; ');
+      all.set(line, { ...own, text, look: 'plain' });
+    }
+    return all;
+  }
   const search = searchIdleRules(text);
   try {
     while (search.playNext()) yield 0;

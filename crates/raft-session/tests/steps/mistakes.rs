@@ -53,7 +53,7 @@ elect A by B; off durable-vote; crash B; restart B; timeout C to B ==> must be o
 off durable-vote; elect A by B; crash B; restart B; timeout C to B
 off one-vote; leader A; put x=1 ==> the steps have the same results
 off up-to-date-vote; leader A; put x=1 to B; case 'a'; elect B; case 'b'; elect C
-off up-to-date-vote; leader A; put x=1 to B; resume A; elect C
+off up-to-date-vote; leader A; put x=1 to B; resume A; elect C ==> not checked for its effect: the run stops early
 off one-vote; @1s crash A";
 
 #[test]
@@ -63,6 +63,49 @@ fn a_rule_that_decides_nothing_gets_a_warning() {
         let found = idle(&format!("servers A B C; {steps}"));
         assert_eq!(found.len(), usize::from(!part.is_empty()), "{row}: {found:?}");
         assert!(found.concat().contains(part), "{row}: {found:?}");
+    }
+}
+
+#[test]
+fn a_line_beyond_the_limit_says_that_it_was_not_checked() {
+    let found = idle(&format!("leader S1\n{}", "off one-vote\non one-vote\n".repeat(9)));
+    assert!(
+        found[7].contains("changes nothing") && found[8].contains("was not checked"),
+        "{found:?}"
+    );
+}
+
+#[test]
+fn an_expectation_that_cannot_mark_a_caption_says_so() {
+    for (steps, wanted) in [
+        ("say 'a'; expect can-arise", true),
+        ("expect can-arise; say 'a'", false),
+        ("expect term 7; say 'a'", true),
+        ("say 'a'; crash S2; expect term 7", true),
+        ("say 'a'; note S1 'b'; expect term 7", false),
+        ("expect term 7", false),
+    ] {
+        let text = format!("leader S1; {steps}");
+        let found = warnings_of(resolved(&text), Outline::of(&text));
+        assert_eq!(
+            found.iter().any(|warning| warning.message.contains(" mark")),
+            wanted,
+            "{steps}: {found:?}"
+        );
+    }
+}
+
+#[test]
+fn a_single_server_can_have_a_name_that_is_no_number() {
+    for name in ["A", "Oslo", "node1"] {
+        let text = format!("servers {name}; leader {name}; put x=1; expect state x=1 on {name}");
+        assert_plays(&text);
+        let scenario = Scenario::parse(&text).unwrap();
+        assert_eq!(scenario.names, [name]);
+        assert_eq!(Scenario::parse(&scenario.to_string()), Ok(scenario));
+    }
+    for word in ["three", "Three", "TEN", "Twenty-one", "many", "drei", "三", "S3"] {
+        assert!(Scenario::parse(&format!("servers {word}")).is_err(), "{word}");
     }
 }
 
