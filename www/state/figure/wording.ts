@@ -4,10 +4,11 @@ import type { StepWording } from '../../diagrams/appearance/build.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { FORMER_RESULT_LABELS } from '../../translations/former-results.ts';
 import { isLabel, labelsFor } from '../../translations/labels.ts';
 import { isChinese } from '../../translations/language.ts';
 import { type Phrase, plainText, rendered } from '../../translations/phrase.ts';
-import { FORMER_RESULT_LABELS, RESULT_LABELS } from '../../translations/results.ts';
+import { RESULT_LABELS } from '../../translations/results.ts';
 
 const CHINESE: Readonly<Record<string, string>> = Object.assign({}, ...Object.values(RESULT_LABELS));
 const OPENING = '# servers start without a leader';

@@ -27,6 +27,6 @@ test('the page of its link marks it', async ({ page }) => {
   await openEditor(page);
   await write(page, `${TEXT}\ncrash A\nelect B\nsay`);
   await page.goto(await copied(page, 'link'));
-  await expect(page.getByText(/This does not hold here.*its write succeeded/).first()).toBeVisible();
+  await expect(page.getByText(/This does not hold here.*’s write succeeds/).first()).toBeVisible();
   await expect(page.getByText(/A crashes\. B wins term 2/).first()).toBeVisible();
 });

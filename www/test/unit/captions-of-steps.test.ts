@@ -31,7 +31,7 @@ beforeAll(loadPage);
 const BARE = 'servers A B C\nleader A\nstart\ncrash B\ncrash C\nsay\n';
 const FALSE =
   'servers A B C D E\nleader A\nput x=1 to B C\nsay "The client waits."\nexpect leader A\nexpect C1 open\n';
-const MARK = '⚠ This does not hold here: “The client waits”. In fact, C1 is told that its write succeeded.';
+const MARK = '⚠ This does not hold here: “The client waits”. In fact, C1’s write succeeds.';
 
 /** Pictures break lines anywhere. */
 const squeezed = (text: string | null) => (text ?? '').replace(/\s/g, '');
@@ -41,7 +41,7 @@ const firstSayUs = (text: string) =>
 
 describe.each([
   ['a bare say', BARE, 'B crashes. C crashes.', '乙 宕机。C 宕机。'],
-  ['a false caption', FALSE, MARK, '⚠ 这句话在此不成立：“The client waits”。实际上，安 被告知写入成功。'],
+  ['a false caption', FALSE, MARK, '⚠ 这句话在此不成立：“The client waits”。实际上，安 的写入成功。'],
 ])('%s', (_, text, english, chinese) => {
   test.each([
     '',
@@ -111,6 +111,16 @@ test('the editor warns of a rule that is off in vain, and a reader’s figure do
   expect(finish(withIdleRules(readingOf(text), new Map()))?.get(2)?.text).toMatch(/no step follows/);
   expect(finish(warningsOf(text))).toEqual([]);
 });
+
+test.each(['off one-vote\n@1s crash S1', 'off one-vote\n#| buttons: Crash: crash S1\nleader S1'])(
+  'the editor says that it has not checked the rule in %j',
+  (text) => {
+    expect(finish(withIdleRules(readingOf(text), new Map()))?.get(1)).toEqual({
+      text: expect.stringMatching(/^effect not checked/),
+      look: 'plain',
+    });
+  },
+);
 
 /** Replaces one action by another. */
 function changed(text: string, seed: number): string {

@@ -3,7 +3,7 @@
 use super::{Account, Advice, EntryRange, MessageSummary, Reason, ServerChange, Standing, Victory};
 use raft_core::{Duration, Index, NodeId, Role, Term};
 use raft_trace::{
-    ClientId, Endpoint, Handling, OpId, Outcome, Plan, Violation, WordedOperation, WordedPayload,
+    ClientId, Endpoint, Fate, Handling, OpId, Outcome, Plan, Violation, WordedOperation, WordedPayload,
 };
 
 /// Something that happened during a step, and that its line does not say.
@@ -26,12 +26,16 @@ pub enum Aside {
     },
     /// Another candidate of the step has lost.
     Rival(Box<Account>),
+    /// What a server makes of a delivered message, after something else has happened.
+    Reaction(Box<Account>),
     /// These servers differ after the step, and nothing else in the result says so.
     Changes(Vec<NodeId>, ServerChange),
     /// These candidates or pre-candidates have become followers.
     Withdraws(Vec<NodeId>, Role, Withdrawal),
     /// A server that the step is not about has won.
     Wins(Victory),
+    /// This server has won this term during a `wait`, because it got no heartbeats from a leader that could commit.
+    WinsAfterSilence(NodeId, Term),
     /// This leader has learned of this later term.
     Deposed(NodeId, Term),
     /// No majority has answered this leader (CheckQuorum).
@@ -44,6 +48,8 @@ pub enum Aside {
     AbortsTransfer(NodeId, NodeId),
     /// This leader reaches no follower.
     ReachesNobody(NodeId),
+    /// This leader has sent this follower nothing, because an earlier message has no reply.
+    SendsNothing(NodeId, NodeId),
     /// This leader's lease has run out.
     LeaseRunsOut(NodeId),
     /// A change of a setting or a rule has ended this leader's lease, and whether it can renew it.
@@ -130,6 +136,8 @@ pub enum Aside {
     AwaitsOwnTerm(NodeId, EntryRange),
     /// With other timeouts, one of these servers would have won during the `wait`.
     CouldHaveWon(Vec<NodeId>),
+    /// The same, and this entry would then have had this other fate.
+    OtherFate(Vec<NodeId>, EntryRange, Fate),
     /// These servers could not have won, because of their logs.
     TooFarBehind(Vec<NodeId>),
     /// Clients go on repeating their requests, and the step has ended all the same.
@@ -138,6 +146,8 @@ pub enum Aside {
     TakesEffectOnce,
     /// This server has stopped, because its disk is full.
     DiskFull(NodeId),
+    /// The first servers have lost this write with their disks. The second ones still have it.
+    LosesCopy(Vec<NodeId>, EntryRange, Vec<NodeId>),
     /// This client's write was acknowledged. Now no server has it, or a leader goes on without it.
     WriteLost(ClientId, WordedOperation),
     /// This server has served this client, while another one leads the same term.
@@ -148,7 +158,9 @@ pub enum Aside {
         violation: Box<Violation>,
         /// The command that a new leader lacks.
         payload: Option<WordedPayload>,
-        /// Whether the `expect` lines name other properties, but not this one.
+        /// Whether a server that votes twice has forgotten its first vote. Otherwise the rule against that is off.
+        has_forgotten: bool,
+        /// Whether the story is not about this property, so that readers do not need its name.
         is_incidental: bool,
     },
     /// Further asides are left out.

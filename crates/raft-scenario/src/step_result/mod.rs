@@ -31,8 +31,10 @@ pub struct StepResult {
     /// The same in detail. Most steps have one account, `timeout S1 S2` can have one for each candidate, and `say`, `note`, `expect`,
     /// `start` and `end` have none.
     pub accounts: Vec<Account>,
-    /// What happened besides, in that order. What the step has changed stands together, before its consequences. Harm comes last.
+    /// What happened besides, in that order. Those that describe the end of the step come last.
     pub asides: Vec<Aside>,
+    /// How many of the asides happened before what the first account tells.
+    pub earlier_asides: usize,
     /// Only an `expect` that does not hold has one. `can-arise` and `cannot-arise` need a search, and never have one.
     pub actual: Option<Actual>,
     /// All acknowledged writes that are lost at its end, in ascending order.

@@ -48,8 +48,8 @@ pub enum Reason {
     Unsynced(Vec<NodeId>),
     /// These followers have synced it already.
     Synced(Vec<NodeId>),
-    /// The entry has this configuration.
-    Members(Arc<Configuration>),
+    /// The entry has this configuration. If it is not committed and the servers disagree: those that use it.
+    Members(Arc<Configuration>, Option<Vec<NodeId>>),
     /// These voters do not use that configuration yet.
     NotInForce(Vec<NodeId>),
     /// The entry has not reached these servers.
@@ -60,6 +60,8 @@ pub enum Reason {
     AwaitsAcknowledgements(NodeId),
     /// Only this leader knows that the entry is committed.
     OnlyLeaderKnows(NodeId),
+    /// This leader has committed the entry, and has stepped down before it told anyone.
+    CommitUnannounced(NodeId),
     /// These old voters have granted their votes, but only the new voters count.
     VotesIgnored(Vec<NodeId>),
     /// This follower has refused an AppendEntries.
@@ -74,6 +76,8 @@ pub enum Reason {
     FeatureOff(&'static str),
     /// So many of so many voters are needed.
     Needs(u32, u32, VoterList),
+    /// The network is split so that no group has a running majority, and none is the main one.
+    NoMajoritySide,
     /// This `hold all` or `drop all` is in force.
     Blocked(Plan),
     /// This leader cannot commit, but its followers do not time out.

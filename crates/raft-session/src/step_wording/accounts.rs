@@ -12,7 +12,12 @@ pub(super) fn clauses(accounts: &[Account], audience: Audience) -> Vec<Phrase> {
         clauses.push(headlines::headline(&account.headline, audience));
         if audience == Audience::Author {
             clauses.extend(account.reasons.iter().map(author::reason));
-            clauses.extend(account.advice.map(author::advice));
+            clauses.extend(
+                account
+                    .advice
+                    .filter(|advice| !author::is_afterword(*advice))
+                    .map(author::advice),
+            );
             continue;
         }
         clauses.extend(causes(&account.reasons));
@@ -56,6 +61,7 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::NotCaughtUp(..)
         | Reason::TimeoutNowLost(_)
         | Reason::Needs(..)
+        | Reason::NoMajoritySide
         | Reason::Blocked(_)
         | Reason::PreventsElection(_)
         | Reason::EndlessTransfer(_)
@@ -73,7 +79,8 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::JointCopies(_)
         | Reason::Unsynced(_)
         | Reason::Synced(_)
-        | Reason::Members(_)
+        | Reason::Members(..)
+        | Reason::CommitUnannounced(_)
         | Reason::NotInForce(_)
         | Reason::DoesNotReach(_)
         | Reason::AwaitsReply(..)

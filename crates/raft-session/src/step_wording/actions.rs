@@ -3,8 +3,41 @@
 use super::phrase::{Phrase, ToPhrase, say};
 use super::phrases::{list, operation_name};
 use raft_core::{Change, NodeId};
-use raft_scenario::{Command, LEADER, StepAction, StepOutcome, ToldStep};
+use raft_scenario::{Command, Headline, LEADER, Objection, StepAction, StepOutcome, StepResult, ToldStep};
 use raft_trace::{Operation, WordedOperation};
+
+/// The request and its result in one, if there is no leader to send it to.
+pub(super) fn without_leader(step: &ToldStep, result: &StepResult) -> Option<Phrase> {
+    if !matches!(
+        result.accounts[0].headline,
+        Headline::Objection(Objection::NoLeader)
+    ) {
+        return None;
+    }
+    Some(match step.action.command()? {
+        Command::Client {
+            client, operation, ..
+        } if operation.reads() => say!(
+            "# finds no leader to ask for #",
+            *client,
+            operation.key().to_string()
+        ),
+        Command::Client {
+            client,
+            operation,
+            words,
+            ..
+        } => {
+            let write = WordedOperation {
+                operation: operation.clone(),
+                words: words.clone(),
+            };
+            say!("# finds no leader for #", *client, operation_name(&write, true))
+        }
+        Command::Change { .. } => say!("there is no leader to change the membership"),
+        _ => return None,
+    })
+}
 
 /// `None` if the result says it.
 pub(super) fn action(step: &ToldStep, outcome: &StepOutcome) -> Option<Phrase> {

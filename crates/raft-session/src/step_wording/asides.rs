@@ -5,8 +5,8 @@ use super::changes::{change, named};
 use super::harm::{harm, property};
 use super::phrase::{Phrase, Referent, say};
 use super::phrases::{
-    Audience, agreeing, all_planned, any_of, entries, entries_at, entry_name, handled, list, manner, number,
-    operation_name, reads, rounded, taken, wins,
+    Audience, agreeing, all_planned, any_of, content_or_index, entries, entries_at, entry_name, handled,
+    list, manner, number, operation_name, reads, rounded, taken, wins,
 };
 use super::waited;
 use raft_core::{NodeId, Role};
@@ -42,10 +42,15 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
                 None => attempt,
             }
         }
-        Aside::Rival(account) => return clauses(slice::from_ref(account), audience),
+        Aside::Rival(account) | Aside::Reaction(account) => {
+            return clauses(slice::from_ref(account), audience);
+        }
         Aside::Changes(ids, how) => return change(ids, how),
         Aside::Withdraws(ids, role, because) => withdraws(ids, *role, *because),
         Aside::Wins(victory) => manner(wins(victory), victory),
+        Aside::WinsAfterSilence(id, term) => {
+            say!("# hears no heartbeats, times out and wins term #", *id, *term).about(Referent::Heartbeats)
+        }
         Aside::Deposed(id, term) => say!("# learns of term # and steps down", *id, *term),
         Aside::LosesQuorum(id) => say!(
             "# steps down, because no majority has answered it (CheckQuorum)",
@@ -55,6 +60,11 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::StillLeads(id, term) => say!("# still acts as the leader of term #", *id, *term),
         Aside::AbortsTransfer(from, to) => say!("# gives up the transfer to #", *from, *to),
         Aside::ReachesNobody(id) => say!("# reaches no follower", *id),
+        Aside::SendsNothing(leader, id) => say!(
+            "# sends nothing to #, because an earlier message is still unanswered",
+            *leader,
+            *id
+        ),
         Aside::LeaseRunsOut(id) => say!("#’s lease runs out", *id),
         Aside::LeaseEnds(id, _) => say!("this ends #’s lease", *id),
         Aside::NoLease(id, lack) => {
@@ -190,7 +200,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
                 None => ending,
             }
         }
-        Aside::SucceedsEarly(client) => say!("# is told that its write succeeded", *client),
+        Aside::SucceedsEarly(client) => say!("#’s write succeeds", *client),
         Aside::GivesUp(client) => say!("# gives up", *client),
         Aside::Unanswered(client) => say!("# has no answer yet", *client),
         Aside::StillOpen(client, operation) => {
@@ -204,6 +214,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             named(range)
         ),
         Aside::CouldHaveWon(ids) => say!("# could also have won", any_of(ids)),
+        Aside::OtherFate(ids, entry, fate) => waited::other_fate(ids, entry, *fate),
         Aside::TooFarBehind(ids) => agreeing(
             ids,
             "# could not win, because its log was behind",
@@ -215,12 +226,26 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             say!("the log has this write more than once, but it takes effect only once")
         }
         Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
+        Aside::LosesCopy(ids, entry, others) => {
+            let loses = say!(
+                number(ids, "# loses its copy of #", "# lose their copies of #"),
+                list(ids),
+                content_or_index(entry)
+            );
+            match others[..] {
+                [] => say!("#, which no other server has", loses),
+                _ => say!("#, which survives on #", loses, list(others)),
+            }
+        }
         Aside::WriteLost(client, operation) => {
             say!("#’s write # is lost", *client, operation_name(operation, true))
         }
         Aside::ServedBy(id, client) => say!("# is the leader that serves #", *id, *client),
         Aside::Violates {
-            violation, payload, ..
+            violation,
+            payload,
+            has_forgotten,
+            ..
         } => match audience {
             Audience::Author => {
                 Phrase::value(Referent::Printed, &violation.to_string().trim_end_matches('.'))
@@ -228,7 +253,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             Audience::Reader => say!(
                 "# is violated: #",
                 property(violation),
-                harm(violation, payload.as_ref())
+                harm(violation, payload.as_ref(), *has_forgotten)
             ),
         },
         Aside::More => say!("more happens than is listed here"),

@@ -47,6 +47,14 @@ fn logs_end(ids: &[NodeId]) -> Phrase {
     agreeing(ids, "#’s log ends", "the logs of # end")
 }
 
+/// Whether the advice is about what the asides tell, and so follows them.
+pub(super) fn is_afterword(advice: Advice) -> bool {
+    matches!(
+        advice,
+        Advice::DeliverOnly(..) | Advice::StayJoint | Advice::SlowSync(_)
+    )
+}
+
 pub(super) fn advice(advice: Advice) -> Phrase {
     match advice {
         Advice::ActVia(id) => say!("To let # act as the leader, write “via #”", id, id),

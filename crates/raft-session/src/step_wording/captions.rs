@@ -1,16 +1,16 @@
 //! What the engine writes into captions: the results for a `say` without a text, and the mark of a caption that does not hold.
 
 use super::accounts::paragraph;
-use super::actions::action;
+use super::actions::{action, without_leader};
 use super::harm::property_name;
 use super::phrase::{Phrase, Referent, ToPhrase, say};
 use super::phrases::{entries_at, list, reads, series};
-use super::summary::Summary;
+use super::summary::{Summary, Telling};
 use raft_core::{NodeId, Role};
-use raft_scenario::{Actual, Aside, Command, Ending, Fact, Scenario, StepAction, ToldStep};
+use raft_scenario::{Actual, Aside, Command, Ending, Fact, Scenario, StepAction, StepResult, ToldStep};
 use raft_trace::Fate;
 
-/// A caption must fit below its picture. So it has only the headlines of this many steps, the details of the last, and any harm.
+/// A caption must fit below its picture. So it has only the headlines of this many steps, the details of the last, and any harm or luck.
 const MAX_HEADLINES: usize = 5;
 
 /// More terms would not fit on a line.
@@ -48,18 +48,7 @@ pub(crate) fn result_caption(scenario: &Scenario, position: usize) -> Vec<Phrase
         let Some(result) = step.result.as_ref().filter(|result| !result.accounts.is_empty()) else {
             continue;
         };
-        let is_harm = |aside: &Aside| matches!(aside, Aside::WriteLost(..) | Aside::Violates { .. });
-        let Summary { mut clauses, asides } = Summary::of(result);
-        if count == 0 || result.asides.iter().any(is_harm) {
-            clauses.append(&mut asides.concat());
-        } else {
-            clauses.truncate(usize::from(count < MAX_HEADLINES));
-        }
-        if count == 0
-            && let Some(action) = action(step, &result.outcome)
-        {
-            clauses.insert(0, action);
-        }
+        let mut clauses = clauses_of_step(step, result, count);
         clauses.append(&mut caption);
         (caption, count) = (clauses, count + 1);
     }
@@ -67,6 +56,29 @@ pub(crate) fn result_caption(scenario: &Scenario, position: usize) -> Vec<Phrase
         caption.push(say!("# servers start without a leader", scenario.servers));
     }
     caption
+}
+
+/// What a caption says about a step that so many others follow, in the order of events.
+fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Phrase> {
+    let is_vital = |aside: &Aside| {
+        matches!(
+            aside,
+            Aside::WriteLost(..) | Aside::Violates { .. } | Aside::LosesCopy(..) | Aside::OtherFate(..)
+        )
+    };
+    let Summary { mut clauses, asides } = Summary::of(result, Telling::InOrder);
+    let mut told = Vec::new();
+    if let Some(request) = without_leader(step, result) {
+        clauses[0] = request;
+    } else if later == 0 {
+        told.extend(action(step, &result.outcome));
+    }
+    if later > 0 && !result.asides.iter().any(is_vital) {
+        clauses.truncate(usize::from(later < MAX_HEADLINES));
+        return clauses;
+    }
+    let (before, after) = asides.split_at(result.earlier_asides);
+    [told, before.concat(), clauses, after.concat()].concat()
 }
 
 /// The clauses that readers get in place of a caption that does not hold. They quote it. Empty for other steps.
@@ -92,7 +104,7 @@ fn found(actual: &Actual) -> Option<Phrase> {
         Actual::Leader(None) => say!("there is no leader"),
         Actual::Client(id, ref ending) => match ending {
             None => say!("# has sent no request", id),
-            Some(Ending::Ok) => say!("# is told that its write succeeded", id),
+            Some(Ending::Ok) => say!("#’s write succeeds", id),
             Some(Ending::Failed) => say!("#’s request fails", id),
             Some(Ending::Unknown) => say!("#’s request has an unknown outcome", id),
             Some(Ending::Open) => say!("# has no answer yet", id),

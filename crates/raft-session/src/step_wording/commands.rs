@@ -46,7 +46,7 @@ pub(super) fn carried_out(commands: &[Command]) -> Phrase {
         Command::Stall(..) => ("# has a stalled disk", "# have stalled disks"),
         Command::ClockJump(..) => ("# has its clock changed", "# have their clocks changed"),
         Command::Load { .. } => ("# starts a load", "# start a load"),
-        Command::LoadStop(_) => ("# stops its load", "# stop their loads"),
+        Command::LoadStop(_) => ("# stops sending requests", "# stop sending requests"),
         Command::Cut(_) => return say!("Messages # are lost from now on", who),
         Command::Mend(_) => return say!("The cut # ends", who),
         Command::Heal => return say!("The network heals"),

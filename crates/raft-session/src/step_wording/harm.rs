@@ -1,7 +1,8 @@
 //! A violation in a few plain words, for the readers of a figure. Its author gets the checker's evidence.
 
-use super::phrase::{Phrase, say};
-use super::phrases::{entries, entry_content, rounded};
+use super::phrase::{Phrase, ToPhrase, say};
+use super::phrases::{content_or_index, rounded};
+use raft_core::NodeId;
 use raft_scenario::EntryRange;
 use raft_trace::{Evidence, Property, Violation, WordedPayload};
 
@@ -21,7 +22,7 @@ pub(super) fn property_name(property: Property) -> Phrase {
     say!(&name)
 }
 
-pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Phrase {
+pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>, has_forgotten: bool) -> Phrase {
     match violation.evidence {
         Evidence::TwoLeaders { term, first, second } => {
             say!("# and # have both won term #", first, second, term)
@@ -38,7 +39,7 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Ph
             say!(
                 "# leads without the committed #",
                 leader,
-                entry_content(&entry).unwrap_or(entries(&entry))
+                content_or_index(&entry)
             )
         }
         Evidence::CommittedDiffers { index, .. } => {
@@ -52,7 +53,7 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Ph
         } => say!("# forgets term #", server, term),
         Evidence::VoteForgotten {
             server, candidate, ..
-        } => say!("# forgets its vote for #", server, candidate),
+        } => say!("# forgets its vote for #", server, choice(server, candidate)),
         Evidence::EntryForgotten { server, .. } => say!("# loses an entry that it has acknowledged", server),
         Evidence::ReadStale { server, .. } => say!("# answers from an old state", server),
         Evidence::NoProgress { since, leader, .. } => match leader {
@@ -65,8 +66,14 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Ph
             server,
             first,
             second,
-            ..
-        } => say!("# votes for both # and #", server, first, second),
+            term,
+        } => {
+            let label = match has_forgotten {
+                true => "# has forgotten its vote for #, so it also votes for # in term #",
+                false => "# votes for both # and # in term #",
+            };
+            say!(label, server, choice(server, first), choice(server, second), term)
+        }
         Evidence::CommitWentBack { server, to, .. } => say!("the commit index of # falls to #", server, to.0),
         Evidence::CommittedRemoved { server, .. } => say!("# removes a committed entry", server),
         Evidence::NotOnDisks { index, .. } | Evidence::LostFromDisk { index, .. } => {
@@ -78,5 +85,13 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>) -> Ph
         Evidence::NotLinearizable { .. } | Evidence::TwoPhase { .. } => {
             say!("no single copy could give these answers")
         }
+    }
+}
+
+fn choice(voter: NodeId, candidate: NodeId) -> Phrase {
+    if candidate == voter {
+        say!("itself")
+    } else {
+        candidate.to_phrase()
     }
 }

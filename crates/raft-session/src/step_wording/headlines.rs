@@ -103,7 +103,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
                 _ => clause,
             }
         }
-        Headline::Succeeds(client) => say!("# is told that its write succeeded", *client),
+        Headline::Succeeds(client) => say!("#’s write succeeds", *client),
         Headline::Unanswered(client, obstacle) => {
             why("#: #", say!("# has no answer yet", *client), obstacle.as_ref())
         }

@@ -31,14 +31,14 @@ pub use phrases::Audience;
 use accounts::{clauses, paragraph};
 use raft_scenario::{Aside, Headline, Scenario, StepOutcome, StepResult, ToldStep};
 
-use summary::Summary;
+use summary::{Summary, Telling};
 
 /// What a step did, or why it could not. Empty if it has no account.
 #[must_use]
 pub fn sentence(result: &StepResult, audience: Audience, scenario: &Scenario) -> String {
     match audience {
         Audience::Author => paragraph(&clauses(&result.accounts, audience), scenario),
-        Audience::Reader => paragraph(&Summary::of(result).clauses, scenario),
+        Audience::Reader => paragraph(&Summary::of(result, Telling::HeadlineFirst).clauses, scenario),
     }
 }
 
@@ -46,7 +46,7 @@ pub fn sentence(result: &StepResult, audience: Audience, scenario: &Scenario) ->
 #[must_use]
 pub fn asides(result: &StepResult, audience: Audience, scenario: &Scenario) -> Vec<String> {
     if audience == Audience::Reader {
-        let told = Summary::of(result)
+        let told = Summary::of(result, Telling::HeadlineFirst)
             .asides
             .into_iter()
             .filter(|clauses| !clauses.is_empty());
@@ -59,12 +59,17 @@ pub fn asides(result: &StepResult, audience: Audience, scenario: &Scenario) -> V
             texts.push(paragraph(&[author::advice(advice)], scenario));
         }
     }
+    for advice in result.accounts.iter().filter_map(|account| account.advice) {
+        if author::is_afterword(advice) {
+            texts.push(paragraph(&[author::advice(advice)], scenario));
+        }
+    }
     texts
 }
 
 /// The clauses of the readers' sentence, and those of their asides. The first clause is the headline.
 pub(crate) fn phrases(result: &StepResult) -> (Vec<Phrase>, Vec<Phrase>) {
-    let Summary { clauses, asides } = Summary::of(result);
+    let Summary { clauses, asides } = Summary::of(result, Telling::HeadlineFirst);
     (clauses, asides.concat())
 }
 
@@ -82,7 +87,7 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult, scenario: &Scenario) -
         (_, Some(Headline::Wins(victory) | Headline::HandsOver(_, victory))) => vec![phrases::wins(victory)],
         (_, first) => Vec::from_iter(first.map(|first| headlines::headline(first, Audience::Author))),
     };
-    let (summary, plain) = (Summary::of(result), parts.len());
+    let (summary, plain) = (Summary::of(result, Telling::HeadlineFirst), parts.len());
     if !result.outcome.is_failure() {
         parts.extend(clauses(&result.accounts, Audience::Reader).split_off(summary.clauses.len()));
         let advice = result.accounts.iter().filter_map(|account| account.advice);
@@ -92,7 +97,7 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult, scenario: &Scenario) -
     for (aside, told) in result.asides.iter().zip(&summary.asides) {
         if let Aside::Violates { violation, .. } = aside {
             violated.push(harm::property(violation));
-        } else if told.is_empty() || aside.advice().is_some() {
+        } else if told.is_empty() && !matches!(aside, Aside::HeartbeatsLost(..)) || aside.advice().is_some() {
             parts.extend(asides::aside(aside, Audience::Author));
             parts.extend(aside.advice().map(author::advice));
         }

@@ -28,15 +28,20 @@ pub(super) fn objection(objection: &Objection) -> Phrase {
         Objection::NotMember(id, of) => say!("# is not a member in #’s configuration", id, of),
         Objection::AlreadyVoter(id) => say!("# is already a voter", id),
         Objection::NoSuchEntry(id, index) => say!("The log of # has no entry #", id, index),
-        Objection::ChangeRefused(id, because) => why_change_refused(id, because),
-        Objection::TransferRefused(id, because) => why_transfer_refused(id, because),
+        Objection::ChangeRefused(id, because) => {
+            say!("# refuses, because #", id, say!(change_refusal(because).0))
+        }
+        Objection::TransferRefused(id, because) => {
+            say!("# refuses, because #", id, say!(transfer_refusal(because).0))
+        }
+        Objection::OrderLost(OrderLostBecause::NoBackup { server }) => say!("# has no backup", server),
         Objection::OrderLost(because) => why_lost(because).1,
         Objection::NoEffect(ref command, reason) => {
             say!("This had no effect: #", why_ignored(command, reason))
         }
         Objection::LocalRead => say!("This read involves no other server"),
         Objection::WindowFull(client) => say!(
-            "# only queues this operation, because its client-window is full",
+            "# only queues this operation, because the client-window is full",
             client
         ),
         Objection::NoOpenOperation(client) => say!("# has no open operation", client),
@@ -70,22 +75,40 @@ pub(crate) fn why_lost(because: OrderLostBecause) -> (NodeId, Phrase) {
 }
 
 pub(crate) fn why_change_refused(server: NodeId, because: ChangeRefusal) -> Phrase {
-    let because = match because {
-        ChangeRefusal::NotLeader => "it was not the leader",
-        ChangeRefusal::HandingOver => "it was handing over to another leader",
-        ChangeRefusal::ChangeUnderWay => "the previous membership change was not complete",
-        ChangeRefusal::NothingCommitted => "it had not yet committed an entry of its term",
-        ChangeRefusal::NoVoters => "no voter would have been left",
-        ChangeRefusal::NothingToChange => "there was nothing to change",
-        ChangeRefusal::NotCaughtUp => "the learner had not caught up",
-    };
-    say!("# refused, because #", server, say!(because))
+    say!("# refused, because #", server, say!(change_refusal(because).1))
 }
 
 pub(crate) fn why_transfer_refused(server: NodeId, because: TransferRefusal) -> Phrase {
-    let because = match because {
-        TransferRefusal::NotLeader => "it was not the leader",
-        TransferRefusal::NotAnotherVoter => "only another voter can take over",
-    };
-    say!("# refused, because #", server, say!(because))
+    say!("# refused, because #", server, say!(transfer_refusal(because).1))
+}
+
+/// The present tense for the result of a step, and the past tense for the report of a finished run.
+type Tenses = (&'static str, &'static str);
+
+fn change_refusal(because: ChangeRefusal) -> Tenses {
+    match because {
+        ChangeRefusal::NotLeader => ("it is not the leader", "it was not the leader"),
+        ChangeRefusal::HandingOver => ("it is handing over", "it was handing over to another leader"),
+        ChangeRefusal::ChangeUnderWay => (
+            "the previous membership change is not complete",
+            "the previous membership change was not complete",
+        ),
+        ChangeRefusal::NothingCommitted => (
+            "it has not yet committed an entry of its term",
+            "it had not yet committed an entry of its term",
+        ),
+        ChangeRefusal::NoVoters => ("no voter would be left", "no voter would have been left"),
+        ChangeRefusal::NothingToChange => ("there is nothing to change", "there was nothing to change"),
+        ChangeRefusal::NotCaughtUp => ("the learner has not caught up", "the learner had not caught up"),
+    }
+}
+
+fn transfer_refusal(because: TransferRefusal) -> Tenses {
+    match because {
+        TransferRefusal::NotLeader => change_refusal(ChangeRefusal::NotLeader),
+        TransferRefusal::NotAnotherVoter => (
+            "only another voter can take over",
+            "only another voter can take over",
+        ),
+    }
 }

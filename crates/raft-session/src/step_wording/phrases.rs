@@ -205,6 +205,11 @@ pub(super) fn entry_name(entry: &EntryRange) -> Phrase {
     }
 }
 
+/// `x=1`, or else `entry 2`
+pub(super) fn content_or_index(entry: &EntryRange) -> Phrase {
+    entry_content(entry).unwrap_or_else(|| entries(entry))
+}
+
 pub(super) fn entry_content(entry: &EntryRange) -> Option<Phrase> {
     let WordedPayload { payload, words } = entry.payload.clone()?;
     let content = match payload {

@@ -41,7 +41,10 @@ pub(super) fn reason(reason: &Reason) -> Phrase {
             "# has already synced the entry",
             "# have already synced the entry",
         ),
-        Reason::Members(configuration) => members(configuration),
+        Reason::Members(configuration, None) => members(configuration),
+        Reason::Members(configuration, Some(users)) => disputed_members(configuration, users),
+        Reason::CommitUnannounced(id) => say!("only # knows that the change is committed", *id),
+        Reason::NoMajoritySide => say!("no side of the partition has a majority"),
         Reason::NotInForce(ids) => say!("the change is not yet in force on #", list(ids)),
         Reason::DoesNotReach(ids) => say!("the entry does not reach #", list(ids)),
         Reason::AwaitsReply(leader, ids) => say!(
@@ -94,7 +97,23 @@ pub(super) fn reason(reason: &Reason) -> Phrase {
 }
 
 pub(super) fn members(configuration: &Configuration) -> Phrase {
-    let mut phrase = say!("Voters: #", list(&configuration.voters));
+    with_other_members(say!("Voters: #", list(&configuration.voters)), configuration)
+}
+
+fn disputed_members(configuration: &Configuration, users: &[NodeId]) -> Phrase {
+    let who = match users {
+        [] => say!("no server uses the new configuration"),
+        _ => agreeing(
+            users,
+            "only # uses the new configuration",
+            "only # use the new configuration",
+        ),
+    };
+    let voters = agreeing(&configuration.voters, "the only voter is #", "the voters are #");
+    with_other_members(say!("#, in which #", who, voters), configuration)
+}
+
+fn with_other_members(mut phrase: Phrase, configuration: &Configuration) -> Phrase {
     if configuration.is_joint() {
         phrase = say!("#, jointly with #", phrase, list(&configuration.outgoing));
     }

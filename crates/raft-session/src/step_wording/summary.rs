@@ -2,11 +2,11 @@
 
 use super::accounts::clauses;
 use super::asides;
-use super::harm::{harm, property};
+use super::harm::harm;
 use super::phrase::{Phrase, say};
-use super::phrases::Audience;
+use super::phrases::{Audience, operation_name};
 use raft_scenario::{Aside, Availability, Headline, ServerChange, Standing, StepOutcome, StepResult};
-use raft_trace::Outcome;
+use raft_trace::{Evidence, Outcome};
 
 /// About three lines below a picture on a phone.
 const MAX_WORDS: usize = 33;
@@ -14,9 +14,22 @@ const MAX_WORDS: usize = 33;
 /// The result of a `wait` sums up a whole story, and its verdict alone takes ten words.
 const MAX_WORDS_OF_WAIT: usize = 45;
 
+/// A caption has no line of its own for the headline, which leaves room for these.
+const EXTRA_WORDS_OF_CAPTION: usize = 7;
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Telling {
+    /// The headline is a heading, and the details stand below it.
+    HeadlineFirst,
+    /// One paragraph, in which the headline has its place among the events.
+    InOrder,
+}
+
 /// Clauses get their words in this order.
 #[derive(Clone, Copy, PartialEq)]
 enum Weight {
+    /// Without this, readers would take a lucky outcome for a guarantee. It is never left out.
+    Luck,
     Harm,
     /// The reasons of the headline follow these.
     Answer,
@@ -48,7 +61,7 @@ impl Budget {
 }
 
 impl Summary {
-    pub(crate) fn of(result: &StepResult) -> Summary {
+    pub(crate) fn of(result: &StepResult, telling: Telling) -> Summary {
         let mut told = clauses(&result.accounts, Audience::Reader);
         let verdict = match result.accounts.first().map(|account| &account.headline) {
             Some(Headline::Waited(.., verdict)) => Some(*verdict),
@@ -59,12 +72,15 @@ impl Summary {
             Some(_) => (Budget(MAX_WORDS_OF_WAIT), told.len()),
             None => (Budget(MAX_WORDS), told.len().min(1)),
         };
+        if telling == Telling::InOrder {
+            budget.0 += EXTRA_WORDS_OF_CAPTION;
+        }
         if !budget.spend(&told[..kept]) {
             budget.0 = 0;
         }
         let named = named_violation(&result.asides);
         let mut besides = vec![Vec::new(); result.asides.len()];
-        let mut weights = vec![Weight::Harm, Weight::Answer];
+        let mut weights = vec![Weight::Luck, Weight::Harm, Weight::Answer];
         let has_loss = result
             .asides
             .iter()
@@ -76,16 +92,19 @@ impl Summary {
         }
         for weight in weights {
             for (place, aside) in result.asides.iter().enumerate() {
+                let precedes = telling == Telling::InOrder && place < result.earlier_asides;
                 if weight_of(aside) != weight
-                    || is_undone(result, place)
+                    || is_undone(result, place, precedes)
+                    // Below the headline, this cause would read as a consequence.
+                    || matches!(aside, Aside::HeartbeatsLost(..)) && !precedes
                     || verdict.is_some_and(|verdict| is_summed_up(aside, verdict, result))
                     || matches!(aside, Aside::Violates { .. }) && named != Some(place)
                 {
                     continue;
                 }
-                besides[place] = wordings(aside, &result.asides, has_loss)
+                besides[place] = wordings(aside, &result.asides, has_loss, precedes)
                     .into_iter()
-                    .find(|one| budget.spend(one))
+                    .find(|one| budget.spend(one) || weight == Weight::Luck)
                     .unwrap_or_default();
             }
             while weight == Weight::Answer && kept < told.len() && budget.spend(&told[kept..=kept]) {
@@ -100,25 +119,55 @@ impl Summary {
     }
 }
 
-/// The longest first.
-fn wordings(aside: &Aside, all: &[Aside], has_loss: bool) -> Vec<Vec<Phrase>> {
+/// The longest first. `precedes`: whether the aside is told before the headline.
+fn wordings(aside: &Aside, all: &[Aside], has_loss: bool, precedes: bool) -> Vec<Vec<Phrase>> {
     let whole = asides::aside(aside, Audience::Reader);
+    let has = |is_it: &dyn Fn(&Aside) -> bool| all.iter().any(is_it);
     match aside {
         Aside::Violates {
             is_incidental: true, ..
-        } if has_loss => Vec::new(),
+        }
+        | Aside::LosesCopy(..)
+            if has_loss =>
+        {
+            Vec::new()
+        }
         Aside::Violates {
-            is_incidental: true,
+            is_incidental,
             violation,
             payload,
-        } => vec![vec![harm(violation, payload.as_ref())]],
-        Aside::Violates { violation, .. } => vec![whole, vec![say!("# is violated", property(violation))]],
+            has_forgotten,
+        } => {
+            let what_happened = vec![harm(violation, payload.as_ref(), *has_forgotten)];
+            let is_told = matches!(violation.evidence, Evidence::EntryForgotten { .. })
+                && has(&|other| matches!(other, Aside::LosesCopy(..)));
+            match (is_incidental, is_told) {
+                (true, true) => Vec::new(),
+                (true, false) => vec![what_happened],
+                (false, _) => vec![whole, what_happened],
+            }
+        }
         Aside::StillOpen(client, open)
-            if all
-                .iter()
-                .any(|other| matches!(other, Aside::Write(_, write, _) if write == open)) =>
+            if has(&|other| matches!(other, Aside::Write(_, write, _) if write == open)) =>
         {
-            vec![vec![say!("# still has no answer", *client)]]
+            vec![vec![say!(
+                "# still has no answer for #",
+                *client,
+                operation_name(open, true)
+            )]]
+        }
+        // The sentence about the snapshot gives the reason.
+        Aside::Retires(id)
+            if has(&|other| matches!(other, Aside::TakesSnapshot(ids, true) if ids.contains(id))) =>
+        {
+            vec![vec![say!("# steps down", *id)]]
+        }
+        Aside::Committed { entries, .. } if precedes => {
+            let alone = Aside::Committed {
+                entries: entries.clone(),
+                with_own: false,
+            };
+            vec![asides::aside(&alone, Audience::Reader)]
         }
         _ => vec![whole],
     }
@@ -134,10 +183,10 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
         }
         Aside::Changes(_, C::Becomes(..)) => verdict != Availability::NoLeaderYet,
         Aside::Wins(_) => verdict != Availability::Stuck,
-        Aside::Deposed(id, _) => {
-            matches!(result.accounts[0].headline, Headline::Waited(_, Some((leader, _)), _) if leader == *id)
-                || has(&|other| matches!(other, Aside::Wins(_) | Aside::Write(.., Standing::Replaces(..))))
+        Aside::Deposed(..) => {
+            has(&|other| matches!(other, Aside::Wins(_) | Aside::Write(.., Standing::Replaces(..))))
         }
+        Aside::CouldHaveWon(_) => has(&|other| matches!(other, Aside::OtherFate(..))),
         Aside::Committed { .. }
         | Aside::Replaced(..)
         | Aside::Changes(
@@ -159,7 +208,7 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
 }
 
 /// Whether the same step has reversed this change of a leader, so that the picture contradicts it.
-fn is_undone(result: &StepResult, place: usize) -> bool {
+fn is_undone(result: &StepResult, place: usize, precedes_headline: bool) -> bool {
     let subject = |aside: &Aside| match *aside {
         Aside::Wins(ref victory) => Some(victory.server),
         Aside::Deposed(id, _) | Aside::LosesQuorum(id) | Aside::Retires(id) => Some(id),
@@ -168,7 +217,11 @@ fn is_undone(result: &StepResult, place: usize) -> bool {
     let Some(id) = subject(&result.asides[place]) else {
         return false;
     };
-    matches!(result.outcome, StepOutcome::Won(winner, _) if winner == id)
+    let leads = matches!(result.outcome, StepOutcome::Won(winner, _) if winner == id)
+        || result.accounts.iter().any(
+            |account| matches!(account.headline, Headline::Waited(_, Some((leader, _)), _) if leader == id),
+        );
+    leads && !precedes_headline
         || result.asides[place + 1..]
             .iter()
             .filter_map(subject)
@@ -194,6 +247,7 @@ fn named_violation(asides: &[Aside]) -> Option<usize> {
 fn weight_of(aside: &Aside) -> Weight {
     use Aside as A;
     match aside {
+        A::OtherFate(..) => Weight::Luck,
         A::WriteLost(..) | A::ServedBy(..) | A::Violates { .. } | A::Answered { is_stale: true, .. } => {
             Weight::Harm
         }
@@ -202,6 +256,12 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::GivesUp(_)
         | A::Unanswered(_)
         | A::Wins(_)
+        | A::WinsAfterSilence(..)
+        | A::Reaction(_)
+        | A::LosesCopy(..)
+        | A::SendsNothing(..)
+        | A::Retires(_)
+        | A::TakesSnapshot(_, true)
         | A::Write(..)
         | A::MembershipChange(..)
         | A::AwaitsOwnTerm(..)
@@ -229,14 +289,12 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::Rival(_)
         | A::Deposed(..)
         | A::LosesQuorum(_)
-        | A::Retires(_)
         | A::StillLeads(..)
         | A::AbortsTransfer(..)
         | A::ReachesNobody(_)
         | A::LeaseRunsOut(_)
         | A::LeaseEnds(..)
         | A::Resent(..)
-        | A::TakesSnapshot(_, true)
         | A::FalseAcknowledgement(..)
         | A::Taken(..)
         | A::Repeated(..)

@@ -1,10 +1,10 @@
 //! How things stand after a `wait`.
 
 use super::phrase::{Phrase, Referent, say};
-use super::phrases::{agreeing, entries, entry_content, list, operation_name, rounded};
-use raft_core::{Duration, NodeId, Term};
-use raft_scenario::{Availability, Field, Standing, Value};
-use raft_trace::{ClientId, WordedOperation};
+use super::phrases::{agreeing, any_of, content_or_index, list, operation_name, rounded};
+use raft_core::{Duration, NodeId, Payload, Term};
+use raft_scenario::{Availability, EntryRange, Field, Standing, Value};
+use raft_trace::{ClientId, Fate, WordedOperation};
 
 pub(super) fn verdict(time: Duration, leader: Option<(NodeId, Term)>, availability: Availability) -> Phrase {
     // `1.5s` reads better than `1500ms`, but nothing may be rounded away.
@@ -52,6 +52,19 @@ pub(super) fn membership_change(voters: &[NodeId], standing: &Standing) -> Phras
     }
 }
 
+pub(super) fn other_fate(rivals: &[NodeId], entry: &EntryRange, fate: Fate) -> Phrase {
+    let name = match entry.payload.as_ref().map(|worded| &worded.payload) {
+        Some(Payload::Configuration(_)) => say!("the membership change"),
+        _ => content_or_index(entry),
+    };
+    let label = match fate {
+        Fate::Safe => "#, and # would then survive",
+        Fate::CanBeLost => "#, and # could then be lost",
+        Fate::WillBeLost => "#, and # would then be lost",
+    };
+    say!(label, say!("# could also have won", any_of(rivals)), name)
+}
+
 fn how_it_stands(name: &Phrase, standing: &Standing) -> Phrase {
     match standing {
         Standing::Committed => say!("# is committed", *name),
@@ -59,7 +72,7 @@ fn how_it_stands(name: &Phrase, standing: &Standing) -> Phrase {
         Standing::Replaces(old, ids) => say!(
             "# survives, and replaces # on #",
             *name,
-            entry_content(old).unwrap_or(entries(old)),
+            content_or_index(old),
             list(ids)
         ),
         Standing::Pending => say!("# is not committed", *name),

@@ -2,30 +2,36 @@
 
 use super::player::Player;
 use super::report::Report;
-use raft_core::{NodeId, Payload};
+use super::witness::timeline::END;
+use raft_core::{NodeId, Payload, Rule};
 use raft_scenario::{Aside, StepOutcome};
 use raft_trace::Evidence;
 
 impl Player {
-    pub(super) fn finish_asides(&mut self, report: &mut Report) -> Vec<Aside> {
+    /// Returns the asides in order, and how many of them precede the headline.
+    pub(super) fn finish_asides(&mut self, report: &mut Report) -> (Vec<Aside>, usize) {
         let outcome = &report.outcome.clone();
         if let StepOutcome::Won(winner, _) = *outcome {
             self.mention_other_leaders(winner);
         }
         self.witness.pass_time(self.now);
-        let mut asides = self.witness.asides.take();
-        asides.retain_mut(|aside| self.complete(aside, outcome));
-        let mut harm = self.lost_writes(report, &mut asides);
-        harm.extend(asides.extract_if(.., |aside| matches!(aside, Aside::Violates { .. })));
+        let mut noted = self.witness.asides.take();
+        noted.retain_mut(|(_, aside)| self.complete(aside, outcome));
+        let lost = self.lost_writes(report, &mut noted);
+        let (implied, after) = (self.take_implied(&report.accounts, &noted), self.summary());
+        for aside in self.changes(&after, &implied, outcome).into_iter().chain(lost) {
+            noted.push((END, aside));
+        }
+        let (mut asides, earlier) =
+            self.in_order(noted, report.accounts.first().map(|account| &account.headline));
+        // A reaction belongs to the delivery's own sentence, unless something else has happened in between.
+        while let Some(Aside::Reaction(account)) = asides.get(earlier) {
+            report.accounts.push((**account).clone());
+            asides.remove(earlier);
+        }
         self.own_op = None;
-        let implied = self.take_implied(&report.accounts, &asides);
-        let mut consequences =
-            asides.split_off(asides.iter().position(is_consequence).unwrap_or(asides.len()));
-        asides.extend(consequences.extract_if(.., |aside| matches!(aside, Aside::Replaced(..))));
-        asides.append(&mut self.take_changes(&implied, outcome));
-        asides.append(&mut consequences);
-        asides.append(&mut harm);
-        asides
+        self.before = after;
+        (asides, earlier)
     }
 
     pub(super) fn mention_other_leaders(&mut self, leader: NodeId) {
@@ -53,8 +59,12 @@ impl Player {
             }
             Aside::Answered { op, .. } => Some(*op) != self.own_op,
             Aside::Violates {
-                violation, payload, ..
+                violation,
+                payload,
+                has_forgotten,
+                ..
             } => {
+                *has_forgotten = self.enforces(Rule::OneVote);
                 if let Evidence::LeaderLacks {
                     index, entry_term, ..
                 } = violation.evidence
@@ -71,30 +81,10 @@ impl Player {
 
     /// Tells how the step's own operation has ended, at the place where that happened.
     pub(super) fn mention_own_answer(&mut self, answer: Aside) {
-        let is_own =
-            |aside: &&mut Aside| matches!(aside, Aside::Answered { op, .. } if Some(*op) == self.own_op);
+        let is_own = |(_, aside): &&mut (_, Aside)| matches!(aside, Aside::Answered { op, .. } if Some(*op) == self.own_op);
         match self.witness.asides.list.iter_mut().find(is_own) {
-            Some(aside) => *aside = answer,
+            Some((_, aside)) => *aside = answer,
             None => self.mention(answer),
         }
     }
-}
-
-/// Whether this follows from the changes of logs and commit indexes, and so is told after them.
-pub(super) fn is_consequence(aside: &Aside) -> bool {
-    matches!(
-        aside,
-        Aside::Answered { .. }
-            | Aside::Unanswered(_)
-            | Aside::StillOpen(..)
-            | Aside::TakesEffectOnce
-            | Aside::Write(..)
-            | Aside::MembershipChange(..)
-            | Aside::AwaitsOwnTerm(..)
-            | Aside::CouldHaveWon(_)
-            | Aside::TooFarBehind(_)
-            | Aside::TakesSnapshot(..)
-            | Aside::Retires(_)
-            | Aside::More
-    )
 }

@@ -179,6 +179,14 @@ impl<'a> Prospects<'a> {
                 (true, true) => VoterList::New,
                 (true, false) => VoterList::Old,
             };
+            // Without a main side, it would be arbitrary which servers count as cut off.
+            if (voters & self.side_of(main)).count_ones() < needed(voters)
+                && let Some(cut_off) = reasons
+                    .iter_mut()
+                    .find(|reason| matches!(reason, Reason::Absent(_, Absence::CutOff)))
+            {
+                *cut_off = Reason::NoMajoritySide;
+            }
             reasons.push(Reason::Needs(needed(voters), voters.count_ones(), list));
             return reasons;
         }
@@ -204,6 +212,18 @@ impl<'a> Prospects<'a> {
             None => Reason::NobodyCanWin,
         });
         reasons
+    }
+
+    /// These servers, and the stopped ones that they would reach.
+    fn side_of(&self, group: ServerSet) -> ServerSet {
+        let (topology, ids) = (&self.player.topology, self.ids(group));
+        group
+            | servers_where(self.quorums.cluster, &|server| {
+                !topology.runs(server.id)
+                    && ids
+                        .iter()
+                        .any(|id| topology.passes(Endpoint::Server(*id), Endpoint::Server(server.id)))
+            })
     }
 
     /// The first `hold all` and `drop all` between these servers.

@@ -52,8 +52,12 @@ impl Player {
     }
 
     /// The changes since the previous step. Servers that have changed alike share an aside.
-    pub(super) fn take_changes(&mut self, implied: &Implied, outcome: &StepOutcome) -> Vec<Aside> {
-        let after = self.summary();
+    pub(super) fn changes(
+        &self,
+        after: &ClusterSummary,
+        implied: &Implied,
+        outcome: &StepOutcome,
+    ) -> Vec<Aside> {
         let mut found = Vec::new();
         for (old, new) in self.before.servers.iter().zip(&after.servers) {
             if !implied.reset.contains(&new.id) {
@@ -69,7 +73,7 @@ impl Player {
         let mut asides = Vec::new();
         for aspect in 0..ASPECTS {
             if aspect == BEFORE_COMMIT {
-                asides.extend(self.newly_committed(&after, implied, outcome));
+                asides.extend(self.newly_committed(after, implied, outcome));
             }
             for (id, changes) in &mut found {
                 if let Some(change) = changes[aspect].take() {
@@ -77,7 +81,6 @@ impl Player {
                 }
             }
         }
-        self.before = after;
         asides
     }
 

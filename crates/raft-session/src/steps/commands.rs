@@ -207,6 +207,11 @@ impl Player {
             .iter()
             .find(|id| fault == Fault::PowerOff && self.has_acknowledged_early(**id))
             .map(|id| Advice::SlowSync(*id));
+        if fault == Fault::Wipe
+            && let Some(loss) = self.copy_on(&affected)
+        {
+            self.mention(loss);
+        }
         let commands = vec![Command::Fault(fault, affected)];
         self.give_with_effect(&commands)?;
         // The story is about what the server answers before it hears from the others.

@@ -1,6 +1,7 @@
 //! The changes that each kind of step implies, and those that its result already tells. `changes.rs` tells all others.
 
 use super::player::Player;
+use super::witness::timeline::MomentNumber;
 use raft_core::{Configuration, Index, NodeId, Payload, Role, Term};
 use raft_scenario::{Account, Aside, Command, Fault, Headline, MessageContent, Reason, Withdrawal};
 use raft_trace::Endpoint;
@@ -32,7 +33,7 @@ pub(super) struct Implied {
 
 impl Player {
     /// Adds what a result tells to what its step has declared while it ran.
-    pub(super) fn take_implied(&mut self, accounts: &[Account], asides: &[Aside]) -> Implied {
+    pub(super) fn take_implied(&mut self, accounts: &[Account], asides: &[(MomentNumber, Aside)]) -> Implied {
         let mut implied = std::mem::take(&mut self.implied);
         for &(id, role, term) in self.witness.roles.candidacies() {
             implied.roles.push((id, role));
@@ -41,12 +42,12 @@ impl Player {
         for account in accounts {
             self.add_headline(&mut implied, &account.headline);
             for reason in &account.reasons {
-                if let Reason::Members(configuration) = reason {
+                if let Reason::Members(configuration, _) = reason {
                     implied.configuration = Some((**configuration).clone());
                 }
             }
         }
-        for aside in asides {
+        for (_, aside) in asides {
             self.add_aside(&mut implied, aside);
         }
         implied

@@ -3,7 +3,8 @@
 
 use super::player::{Created, Player};
 use super::report::Report;
-use raft_core::{Index, Role, Term};
+use super::witness::timeline::MomentNumber;
+use raft_core::{Index, NodeId, Role, Term};
 use raft_scenario::{Aside, Headline};
 use raft_trace::server_set::{ServerSet, contains, only};
 use raft_trace::{ClientId, ClusterState, Event, OpId, Outcome, ServerState, WordedOperation};
@@ -131,6 +132,29 @@ impl Player {
         })
     }
 
+    /// The latest write that these servers lose if their disks are wiped now.
+    pub(super) fn copy_on(&self, wiped: &[NodeId]) -> Option<Aside> {
+        let cluster = self.run.state();
+        for entry in self.created.iter().rev() {
+            let has_it = |id| {
+                cluster
+                    .server(id)
+                    .is_some_and(|server| self.has_created_entry(server, entry))
+            };
+            let losers = self.servers_where(&|id| wiped.contains(&id) && has_it(id));
+            if !losers.is_empty()
+                && entry
+                    .op
+                    .and_then(|op| self.operation(op))
+                    .is_some_and(|operation| !operation.reads())
+            {
+                let others = self.servers_where(&|id| !wiped.contains(&id) && has_it(id));
+                return Some(Aside::LosesCopy(losers, self.range_of(entry), others));
+            }
+        }
+        None
+    }
+
     /// All writes that are lost after the last step, in ascending order.
     pub(super) fn lost_so_far(&self) -> Vec<OpId> {
         let mut lost = Vec::new();
@@ -141,7 +165,11 @@ impl Player {
     }
 
     /// The writes that this step has lost, or whose loss one of its reads has shown. Such a read is no longer called stale.
-    pub(super) fn lost_writes(&mut self, report: &mut Report, asides: &mut [Aside]) -> Vec<Aside> {
+    pub(super) fn lost_writes(
+        &mut self,
+        report: &mut Report,
+        asides: &mut [(MomentNumber, Aside)],
+    ) -> Vec<Aside> {
         let (cluster, mut told) = (self.run.state(), Vec::new());
         for (place, write) in self.writes.iter_mut().enumerate() {
             let was_lost = write.is_lost;
@@ -167,7 +195,7 @@ impl Player {
                 explain(op, is_stale);
             }
         }
-        for aside in asides {
+        for (_, aside) in asides {
             if let Aside::Answered { op, is_stale, .. } = aside {
                 explain(*op, is_stale);
             }

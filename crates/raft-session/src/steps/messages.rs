@@ -11,7 +11,7 @@ use raft_scenario::{
     StepOutcome, ToldStep,
 };
 use raft_sim::{Transit, World};
-use raft_trace::{ClusterState, Endpoint, Handling, PacketKind, Plan};
+use raft_trace::{ClusterState, Endpoint, Event, Handling, PacketKind, Plan};
 
 /// The messages that a command is about, held ones first and then the oldest. Only `deliver all` can have more than one.
 fn messages_for<'w>(world: &'w World, command: &Command) -> Vec<Transit<'w>> {
@@ -160,7 +160,7 @@ impl Player {
         }
         let (since, before) = (self.events.len(), self.run.state());
         self.give_with_effect(&deliveries)?;
-        accounts.extend(self.reactions(since, has_many));
+        self.mention_reactions(has_many);
         if has_votes && step.until.is_none() {
             self.count_late_votes(replication.steering, since)?;
         } else {
@@ -231,14 +231,17 @@ impl Player {
     }
 
     /// What the receivers make of the delivered messages, unless the asides say it. The same reaction to several is told once.
-    fn reactions(&self, since: usize, has_many: bool) -> Vec<Account> {
-        let (mut accounts, mut told) = (Vec::new(), Vec::new());
-        for (server, note) in self.notes(since) {
+    fn mention_reactions(&mut self, has_many: bool) {
+        let mut told = Vec::new();
+        for (moment, event) in &self.witness.timeline.events {
+            let Event::Noted { server, ref note } = *event else {
+                continue;
+            };
             let reaction = (server, std::mem::discriminant(note));
             if has_many && told.contains(&reaction) {
                 continue;
             }
-            accounts.push(match *note {
+            let account = match *note {
                 Note::VoteRefused {
                     candidate: sender,
                     because,
@@ -265,10 +268,13 @@ impl Player {
                     (false, true) => continue,
                 },
                 _ => continue,
-            });
+            };
+            self.witness
+                .asides
+                .list
+                .push((*moment, Aside::Reaction(Box::new(account))));
             told.push(reaction);
         }
-        accounts
     }
 }
 

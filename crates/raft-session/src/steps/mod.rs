@@ -3,7 +3,7 @@
 //! A step only fires timers, chooses which messages arrive, and gives commands. `player.rs` has these means, and `settle.rs` finds out when
 //! a step is over. `election.rs`, `replication.rs`, `operations.rs`, `messages.rs`, `wait.rs` and `commands.rs` play the kinds of steps.
 //! `changes.rs` compares the cluster before and after a step, and `witness/` notes what no comparison shows, such as causes and waits.
-//! The results are data, which `step_wording` puts into words.
+//! `order.rs` sorts all that by time. The results are data, which `step_wording` puts into words.
 
 mod activity;
 mod asides;
@@ -13,8 +13,10 @@ mod commands;
 mod election;
 mod implied;
 mod lost_writes;
+mod luck;
 mod messages;
 mod operations;
+mod order;
 mod player;
 mod queries;
 mod replication;
@@ -34,7 +36,7 @@ use raft_scenario::{
     Actual, Aside, Command, Expect, Expected, LEADER, Objection, Scenario, StepAction, StepOutcome,
     StepResult, Timed, ToldStep, Until,
 };
-use raft_trace::WorldTime;
+use raft_trace::{Property, WorldTime};
 use report::{Played, Report};
 pub use single::StepPlayer;
 use std::fmt;
@@ -109,7 +111,13 @@ impl StepResolver {
                     .steps
                     .iter()
                     .any(|step| matches!(step.action, StepAction::Expect(Expected::Violation(_))));
-                *is_incidental = expects_any && self.steps.iter().all(|step| step.action != line);
+                // These two are about the memory of one server, but readers would take their names for a failure of the cluster.
+                let misleads = matches!(
+                    violation.property(),
+                    Property::Durability | Property::MonotonicTerm
+                );
+                *is_incidental =
+                    (expects_any || misleads) && self.steps.iter().all(|step| step.action != line);
             }
         }
         let step = &mut self.steps[self.next];
@@ -160,13 +168,14 @@ impl Player {
         {
             report = limit;
         }
-        let asides = self.finish_asides(&mut report);
+        let (asides, earlier_asides) = self.finish_asides(&mut report);
         StepResult {
             from: from.min(self.now),
             to: self.now,
             outcome: report.outcome,
             accounts: report.accounts,
             asides,
+            earlier_asides,
             actual: self.check(&step.action),
             lost_writes: self.lost_so_far(),
         }

@@ -294,6 +294,7 @@ impl Player {
             self.witness.asides.add(Aside::Violates {
                 violation: Box::new(violation.clone()),
                 payload: None,
+                has_forgotten: false,
                 is_incidental: false,
             });
             self.violations += 1;

@@ -8,7 +8,7 @@ use raft_scenario::{
     Advice, Aside, Command, Headline, Objection, Procedure, Steering, StepOutcome, Storage, ToldStep, Until,
 };
 use raft_sim::Transit;
-use raft_trace::{Handling, Operation, PacketKind};
+use raft_trace::{Endpoint, Handling, Operation, PacketKind};
 
 /// How many acknowledgements an impatient `until stored` drops while it waits for a follower. A wiped one may never catch up.
 const MAX_DROPS: usize = 100;
@@ -226,7 +226,7 @@ impl Player {
         }
         self.imply_replication(&replication);
         self.offer_early_end(&replication, until);
-        self.mention_obstructions(&replication);
+        self.mention_obstructions(&replication, until);
         let Some(until) = until else {
             return self.report_on(&replication);
         };
@@ -271,25 +271,42 @@ impl Player {
     }
 
     /// A follower can lack the entry because of messages that were held or lost in an earlier step.
-    fn mention_obstructions(&mut self, replication: &Replication) {
+    fn mention_obstructions(&mut self, replication: &Replication, until: Option<Until>) {
         let Some((index, term)) = self.entry_of(replication) else {
             return;
         };
+        let leader = replication.actor;
         for &id in &replication.steering.to {
-            if let Some(plan) = self.obstruction(replication.actor, id)
-                && !self.has_received(id, index, term)
-            {
+            let Some(plan) = self.obstruction(leader, id) else {
+                continue;
+            };
+            if self.has_received(id, index, term) {
+                continue;
+            }
+            let is_idle = until.is_none()
+                && plan.from == Endpoint::Server(leader)
+                && self.led_term(leader).is_some()
+                && self.topology.configuration(leader).is_member(id)
+                && !self.witness.timeline.has_sent(leader, id);
+            let holds_any = self
+                .world()
+                .transits()
+                .any(|transit| transit.is_held && plan.matches(transit.packet));
+            if !is_idle || holds_any || plan.handling == Handling::Drop {
                 self.mention(Aside::TakesAll {
                     plan,
                     is_awaited: true,
                 });
+            }
+            if is_idle {
+                self.mention(Aside::SendsNothing(leader, id));
             }
         }
     }
 
     /// Notes if `until received` would have ended the step before it waited for a follower's disk.
     fn offer_early_end(&mut self, replication: &Replication, until: Option<Until>) {
-        let waited = |aside: &Aside| matches!(aside, Aside::WaitsForDisks { .. });
+        let waited = |(_, aside): &(_, Aside)| matches!(aside, Aside::WaitsForDisks { .. });
         if until != Some(Until::Received)
             && let Some(place) = self.witness.asides.list.iter().position(waited)
             && let Some((index, _)) = self.entry_of(replication)
@@ -298,7 +315,7 @@ impl Player {
                 .followers_in(replication)
                 .iter()
                 .any(|id| self.witness.disks.was_slow(*id, index))
-            && let Aside::WaitsForDisks { can_end_early, .. } = &mut self.witness.asides.list[place]
+            && let Aside::WaitsForDisks { can_end_early, .. } = &mut self.witness.asides.list[place].1
         {
             *can_end_early = true;
         }

@@ -1,14 +1,15 @@
 //! The result of a step that replicates: how far its entry has spread.
 
 use super::activity::{Replication, Subject};
-use super::player::Player;
+use super::player::{Created, Player};
 use super::report::{Played, Report};
 use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, ProgressState, Rule, Term};
 use raft_scenario::{
-    Advice, Aside, EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until,
+    Advice, Aside, EntryRange, EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until,
 };
 use raft_sim::Transit;
-use raft_trace::{ClusterState, Event, PacketKind, WordedPayload, needed_for, voter_lists};
+use raft_trace::{ClusterState, Event, PacketKind, ServerState, WordedPayload, needed_for, voter_lists};
+use std::sync::Arc;
 
 impl Player {
     pub(super) fn is_committed(&self, index: Index, term: Term) -> bool {
@@ -17,6 +18,19 @@ impl Player {
 
     pub(super) fn has_entry(&self, log: &Log, index: Index, term: Term) -> bool {
         log.term_at(index) == Some(term) || index < log.base().0 && self.is_committed(index, term)
+    }
+
+    /// After a wipe, two entries can have the same index and term.
+    pub(super) fn has_created_entry(&self, server: &ServerState, entry: &Created) -> bool {
+        self.has_entry(&server.log, entry.index, entry.term)
+            && server
+                .log
+                .get(entry.index)
+                .is_none_or(|own| own.payload == entry.payload)
+    }
+
+    pub(super) fn range_of(&self, entry: &Created) -> EntryRange {
+        EntryRange::single(entry.index, entry.term, Some(self.worded(entry)))
     }
 
     pub(super) fn report_on(&mut self, replication: &Replication) -> Played {
@@ -128,7 +142,7 @@ impl Player {
                 .asides
                 .list
                 .iter()
-                .any(|aside| matches!(*aside, Aside::Deposed(id, _) if id == actor))
+                .any(|(_, aside)| matches!(*aside, Aside::Deposed(id, _) if id == actor))
         {
             return None;
         }
@@ -196,6 +210,9 @@ impl Player {
                 account.reasons.push(Reason::AwaitsAcknowledgements(actor));
             }
             Until::Committed if !followers.is_empty() && self.servers_where(&knows) == [actor] => {
+                account
+                    .reasons
+                    .retain(|reason| !matches!(reason, Reason::CommitUnannounced(_)));
                 account.reasons.push(Reason::OnlyLeaderKnows(actor));
             }
             _ => {}
@@ -257,13 +274,40 @@ impl Player {
         if let (Subject::Change(_), Some(Payload::Configuration(configuration))) =
             (replication.subject, payload.map(|worded| worded.payload))
         {
-            let unaware = self.unaware_of(&configuration, replication.actor);
-            reasons.push(Reason::Members(configuration));
-            if is_committed && !unaware.is_empty() {
-                reasons.push(Reason::NotInForce(unaware));
-            }
+            reasons.extend(self.who_knows(configuration, replication, &spread));
         }
         report
+    }
+
+    /// The configuration of a membership change, and the servers that see it differently.
+    fn who_knows(
+        &self,
+        new: Arc<Configuration>,
+        replication: &Replication,
+        entry: &EntrySpread,
+    ) -> Vec<Reason> {
+        let leader = replication.actor;
+        if !entry.is_committed {
+            let users = self.servers_where(&|id| *self.topology.configuration(id) == *new);
+            let is_disputed = new
+                .all_voters()
+                .chain(replication.members.all_voters())
+                .any(|id| !users.contains(&id));
+            return vec![Reason::Members(new, is_disputed.then_some(users))];
+        }
+        let unaware = self.unaware_of(&new, leader);
+        let knows = |id| {
+            self.world()
+                .raft(id)
+                .is_some_and(|raft| raft.commit_index() >= entry.index)
+        };
+        let mut reasons = vec![Reason::Members(new, None)];
+        if !unaware.is_empty() {
+            reasons.push(Reason::NotInForce(unaware));
+        } else if self.led_term(leader).is_none() && self.servers_where(&knows) == [leader] {
+            reasons.push(Reason::CommitUnannounced(leader));
+        }
+        reasons
     }
 
     /// The voters of a leader's new configuration that do not use it.
@@ -363,9 +407,13 @@ impl Player {
             .created
             .iter()
             .rfind(|entry| (entry.index, entry.term) == (index, term))?;
-        Some(WordedPayload {
-            payload: found.payload.clone(),
-            words: found.op.and_then(|op| self.world().words().get(op)),
-        })
+        Some(self.worded(found))
+    }
+
+    fn worded(&self, entry: &Created) -> WordedPayload {
+        WordedPayload {
+            payload: entry.payload.clone(),
+            words: entry.op.and_then(|op| self.world().words().get(op)),
+        }
     }
 }

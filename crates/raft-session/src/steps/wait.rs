@@ -1,11 +1,12 @@
 //! `wait`, and what has become of the story's writes and its membership change by then.
 
-use super::asides::is_consequence;
 use super::availability::Prospects;
+use super::luck::Luck;
 use super::player::{Created, Player, TICK};
 use super::report::{Played, Report};
-use raft_core::{Duration, NodeId, Note, Payload, Role, Rule};
-use raft_scenario::{Aside, Availability, Command, EntryRange, Headline, Standing, Steering};
+use super::witness::timeline::{END, MomentNumber};
+use raft_core::{Duration, Note, Payload, Role, Rule};
+use raft_scenario::{Aside, Availability, Command, Headline, Standing, Steering};
 use raft_trace::server_set::servers_where;
 use raft_trace::{ClusterState, Event, ServerState};
 
@@ -20,6 +21,7 @@ impl Player {
             self.give(&[Command::Steer(steering.map(Into::into))])?;
         }
         let oldest = self.witness.open.first().cloned();
+        let at_election = self.run_to_election(end)?;
         self.run_to(end)?;
         if let Some((client, op, operation)) = oldest
             && self.witness.open.iter().any(|(_, open, _)| *open == op)
@@ -27,46 +29,48 @@ impl Player {
             self.mention(Aside::StillOpen(client, operation));
         }
         let after = self.run.state();
-        let is_win = |(_, note): &(NodeId, &Note)| {
-            matches!(
-                note,
-                Note::Became {
-                    role: Role::Leader,
-                    ..
-                }
-            )
-        };
-        let wins = self.notes(since).filter(is_win).count();
+        let mut winners = Vec::new();
+        for (id, note) in self.notes(since) {
+            if let Note::Became {
+                role: Role::Leader, ..
+            } = note
+            {
+                winners.push(id);
+            }
+        }
         let prospects = Prospects::new(self, &after);
-        let (availability, reasons) = prospects.verdict(wins);
+        let (availability, reasons) = prospects.verdict(winners.len());
         let working = prospects.working_leader();
         let named = match availability {
             Availability::Commits | Availability::CommitsForNow => working.map(|leader| leader.id),
             Availability::NoLeaderYet => self.world().leader(),
             Availability::LeadersChange | Availability::Stuck => None,
         };
-        let review = Review {
+        let mut review = Review {
             player: self,
             before: &before,
             after: &after,
             leader: working,
+            entries: Vec::new(),
         };
         let mut asides = review.writes(since);
         asides.extend(review.membership_change());
-        let mut rivals = Vec::new();
         if let Some(leader) = working.filter(|_| named.is_some()) {
-            asides.extend(review.old_entries(leader));
-            // A second election starts from other logs.
-            if wins == 1 {
-                rivals = review.other_candidates(leader.id);
-            }
+            asides.extend(review.old_entries(leader).map(|aside| (END, aside)));
         }
-        // What became of a write comes before what its client is told.
-        let list = &mut self.witness.asides.list;
-        let mut answers = list.split_off(list.iter().position(is_consequence).unwrap_or(list.len()));
-        for more in [&mut asides, &mut answers, &mut rivals] {
-            list.append(more);
+        if let Some(at_election) = &at_election
+            && let Some(last) = winners.last().and_then(|id| after.server(*id))
+        {
+            let luck = Luck {
+                player: self,
+                before: &before,
+                at_election,
+                winners: &winners,
+                last,
+            };
+            asides.extend(luck.asides(&review.entries).into_iter().map(|aside| (END, aside)));
         }
+        self.witness.asides.list.append(&mut asides);
         self.told_win = named.map(|id| (id, self.term(id)));
         if let Some(leader) = named {
             self.mention_other_leaders(leader);
@@ -84,11 +88,13 @@ struct Review<'a> {
     after: &'a ClusterState,
     /// The one that can commit.
     leader: Option<&'a ServerState>,
+    /// The entries that have been reviewed, the latest write first.
+    entries: Vec<&'a Created>,
 }
 
 impl Review<'_> {
     /// The latest writes that began before this position of the events, oldest first.
-    fn writes(&self, since: usize) -> Vec<Aside> {
+    fn writes(&mut self, since: usize) -> Vec<(MomentNumber, Aside)> {
         let (player, mut asides, mut keys) = (self.player, Vec::new(), Vec::new());
         for event in player.events[..since].iter().rev() {
             let Event::Invoked {
@@ -108,12 +114,20 @@ impl Review<'_> {
                 .clone()
                 .find(|entry| player.is_committed(entry.index, entry.term))
                 .or(copies.next_back());
+            self.entries.extend(entry);
             // That a value survives matters little if a later write has changed it.
-            if let Some(standing) = entry.and_then(|entry| self.standing(entry))
+            if let Some(entry) = entry
+                && let Some(standing) = self.standing(entry)
                 && !(standing == Standing::Survives && keys.contains(&operation.key()) && !asides.is_empty())
             {
                 let operation = player.world().words().worded(op, operation.clone());
-                asides.insert(0, Aside::Write(client, operation, standing));
+                asides.insert(
+                    0,
+                    (
+                        self.moment_of(entry, &standing),
+                        Aside::Write(client, operation, standing),
+                    ),
+                );
             }
             keys.push(operation.key());
             if keys.len() == MAX_WRITES {
@@ -123,7 +137,7 @@ impl Review<'_> {
         asides
     }
 
-    fn membership_change(&self) -> Option<Aside> {
+    fn membership_change(&mut self) -> Option<(MomentNumber, Aside)> {
         let player = self.player;
         let (entry, goal) = player
             .created
@@ -139,7 +153,43 @@ impl Review<'_> {
             false if self.was_committed(entry) => return None,
             false => self.standing(entry)?,
         };
-        Some(Aside::MembershipChange(goal.voters.to_vec(), standing))
+        if !self
+            .before
+            .servers
+            .iter()
+            .any(|server| server.configuration.is_joint())
+            || goal.is_joint()
+        {
+            self.entries.push(entry);
+        }
+        Some((
+            self.moment_of(entry, &standing),
+            Aside::MembershipChange(goal.voters.to_vec(), standing),
+        ))
+    }
+
+    /// When an entry's standing was decided.
+    fn moment_of(&self, entry: &Created, standing: &Standing) -> MomentNumber {
+        let timeline = &self.player.witness.timeline;
+        let moment = match standing {
+            Standing::Committed => timeline.committed(entry.index),
+            Standing::Survives => self
+                .leader
+                .and_then(|leader| timeline.became(&[leader.id], Role::Leader, leader.term)),
+            Standing::Replaces(_, ids) => timeline.written(ids, entry.index),
+            Standing::Discarded => timeline.first(&|event| match *event {
+                Event::Committed { through, .. } => {
+                    through >= entry.index && entry.index > self.player.before.committed
+                }
+                Event::Noted {
+                    note: Note::Truncated { from, through },
+                    ..
+                } => (from..=through).contains(&entry.index),
+                _ => false,
+            }),
+            Standing::Pending | Standing::MissingOn(_) => None,
+        };
+        moment.unwrap_or(END)
     }
 
     /// `None` if there is no news, or if a committed entry is lost, which counts as harm.
@@ -187,11 +237,7 @@ impl Review<'_> {
         let ids = self
             .player
             .servers_where(&|id| has(self.before, id, rival) && has(self.after, id, entry));
-        let replaced = EntryRange::single(
-            rival.index,
-            rival.term,
-            self.player.payload(rival.index, rival.term),
-        );
+        let replaced = self.player.range_of(rival);
         (!ids.is_empty()).then_some(Standing::Replaces(replaced, ids))
     }
 
@@ -214,18 +260,6 @@ impl Review<'_> {
         })
     }
 
-    fn other_candidates(&self, winner: NodeId) -> Vec<Aside> {
-        let (mut able, behind) = Prospects::new(self.player, self.before).contenders();
-        let mut asides = Vec::new();
-        // Otherwise the logs have changed before the election.
-        if able.contains(&winner) {
-            able.retain(|id| *id != winner);
-            asides.extend((!able.is_empty()).then_some(Aside::CouldHaveWon(able)));
-            asides.extend((!behind.is_empty()).then_some(Aside::TooFarBehind(behind)));
-        }
-        asides
-    }
-
     fn was_committed(&self, entry: &Created) -> bool {
         entry.index <= self.player.before.committed && self.player.is_committed(entry.index, entry.term)
             || self.is_committed_in(self.before, entry)
@@ -238,12 +272,7 @@ impl Review<'_> {
         }) != 0
     }
 
-    /// After a wipe, two entries can have the same index and term.
     fn has(&self, server: &ServerState, entry: &Created) -> bool {
-        self.player.has_entry(&server.log, entry.index, entry.term)
-            && server
-                .log
-                .get(entry.index)
-                .is_none_or(|own| own.payload == entry.payload)
+        self.player.has_created_entry(server, entry)
     }
 }

@@ -30,6 +30,27 @@ fn a_bare_say_has_the_results_since_the_previous_stop() {
 }
 
 #[test]
+fn a_caption_tells_causes_luck_and_whose_view_it_gives() {
+    let mut wrong = Vec::new();
+    for (steps, wanted) in include_str!("captions.txt")
+        .lines()
+        .filter_map(|row| row.split_once(" ==> "))
+    {
+        let header = if steps.starts_with("servers") {
+            ""
+        } else {
+            "servers A B C; "
+        };
+        let scenario = resolved(&format!("{header}{steps}; say"));
+        let caption = step_wording::caption(&scenario, scenario.steps.len() - 1);
+        if caption != wanted {
+            wrong.push(format!("{steps} ==> {caption}"));
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
 fn a_bare_say_puts_no_words_into_the_trace() {
     let text = "say\nset pre-vote on\nleader S1\nsay\nput x=1\nsay";
     let (bare, empty) = (resolved(text), resolved(&text.replace("say", "say \"\"")));
@@ -39,7 +60,7 @@ fn a_bare_say_puts_no_words_into_the_trace() {
 
 /// Steps after `leader A`, an expectation that then fails, and what is so.
 const FINDINGS: &str = "\
-put x=1 | C1 open | C1 is told that its write succeeded
+put x=1 | C1 open | C1’s write succeeds
 put x=1; put x=2 to nobody | C1 ok | C1 has no answer yet
 put x=1; get x | C1 read 2 | C1 reads 1
 crash A | leader A | there is no leader

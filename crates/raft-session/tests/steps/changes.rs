@@ -235,8 +235,9 @@ impl Observed<'_> {
             }
             Difference::Configuration => {
                 let mut reasons = self.result.accounts.iter().flat_map(|account| &account.reasons);
-                reasons
-                    .any(|reason| matches!(reason, Reason::Members(told) if **told == server.configuration))
+                reasons.any(
+                    |reason| matches!(reason, Reason::Members(told, _) if **told == server.configuration),
+                )
             }
             Difference::Lost(_) | Difference::CommitFell => false,
         }

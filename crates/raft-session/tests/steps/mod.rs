@@ -7,6 +7,7 @@ mod cases;
 mod changes;
 mod mistakes;
 mod model;
+mod order;
 mod random;
 mod results;
 mod sessions;

@@ -52,7 +52,7 @@ fn readers_get_neither_the_tally_nor_advice() {
         ),
         (
             "elect A by B; elect C by B",
-            "C wins term 2 with the vote of B, at its second attempt. A’s heartbeats to C are lost. A still acts as the leader of term 1.",
+            "C wins term 2 with the vote of B, at its second attempt. C’s attempt in term 1 fails: B has voted for A. A still acts as the leader of term 1.",
         ),
         (
             "leader A; stall B 5s; put x=1 to B",
@@ -88,7 +88,7 @@ fn readers_get_the_harm_in_plain_words_and_one_property() {
         (
             LOSS,
             "get x",
-            "C1’s write x=1 is lost. State Machine Safety is violated",
+            "State Machine Safety is violated: two different entries are committed at index 2. C1’s write x=1 is lost.",
         ),
         (
             LOSS,
@@ -98,7 +98,7 @@ fn readers_get_the_harm_in_plain_words_and_one_property() {
         (
             LOSS,
             "replicate; get x",
-            "C1 finds no value for x. C1’s write x=1 is lost.",
+            "C1 finds no value for x. Linearizability is violated: no single copy could give these answers. C1’s write x=1 is lost.",
         ),
         (
             "leader A; put x=1 to B",
@@ -123,12 +123,12 @@ fn readers_get_the_harm_in_plain_words_and_one_property() {
         (
             "leader A; isolate A; put x=1",
             "wait 2s without elections",
-            "C1’s write x=1 is not committed. C1 still has no answer.",
+            "C1’s write x=1 is not committed. C1 still has no answer for x=1.",
         ),
         (
             "set no-op off; leader A; elect B by C",
             "elect A",
-            "votes of B and C. B’s heartbeats",
+            "votes of B and C. B learns of term 3",
         ),
         (
             RIVALS,

@@ -153,6 +153,9 @@ impl Trial<'_> {
                 _ => topology.runs(id) && topology.ids().any(|other| !topology.connected(id, other)),
             }),
             Reason::Needs(needed, of, _) => *needed == of / 2 + 1,
+            Reason::NoMajoritySide => {
+                future.committers.is_empty() && topology.ids().any(|id| !topology.connected(NodeId(1), id))
+            }
             Reason::Blocked(plan) => {
                 let again = ToldStep::of(StepAction::Commands(vec![Command::PlanAll(*plan)]));
                 self.after.clone().play(&again).outcome.is_failure()
@@ -192,6 +195,11 @@ impl Trial<'_> {
     fn aside_holds(&self, aside: &Aside) -> Option<bool> {
         Some(match aside {
             Aside::CouldHaveWon(ids) => ids.iter().all(|id| is_electable(self.before, *id) != Some(false)),
+            Aside::OtherFate(ids, entry, fate) => ids.iter().all(|&id| {
+                let cluster = self.before.run().state();
+                let has_it = cluster.server(id).unwrap().log.term_at(entry.first) == entry.term;
+                is_electable(self.before, id) != Some(false) && has_it == (*fate == raft_trace::Fate::Safe)
+            }),
             Aside::TooFarBehind(ids) => ids.iter().all(|id| is_electable(self.before, *id) != Some(true)),
             Aside::AwaitsOwnTerm(id, raft_scenario::EntryRange { first, last, .. }) => {
                 let is_committed_later = self.future.end.server(*id)?.commit_index > *last;
@@ -333,7 +341,8 @@ fn the_verdict_of_a_wait_and_its_reasons_are_true() {
     println!("{counts:?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     for kind in
-        "Commits NoLeaderYet LeadersChange Stuck Write AwaitsOwnTerm CouldHaveWon TooFarBehind".split(' ')
+        "Commits NoLeaderYet LeadersChange Stuck Write AwaitsOwnTerm CouldHaveWon OtherFate TooFarBehind"
+            .split(' ')
     {
         assert!(counts.contains_key(kind), "{kind} in {counts:?}");
     }

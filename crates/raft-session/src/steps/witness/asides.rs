@@ -1,5 +1,6 @@
 //! The asides of one step, in the order in which they happened. Those that are alike become one, in the place of the first.
 
+use super::timeline::{END, MomentNumber};
 use raft_core::NodeId;
 use raft_scenario::Aside;
 use std::mem;
@@ -9,32 +10,33 @@ const MAX_ASIDES: usize = 8;
 
 #[derive(Clone, Default)]
 pub(crate) struct Asides {
-    pub(crate) list: Vec<Aside>,
+    pub(crate) list: Vec<(MomentNumber, Aside)>,
+    pub(super) now: MomentNumber,
     is_incomplete: bool,
 }
 
 impl Asides {
     pub(crate) fn add(&mut self, aside: Aside) {
-        if self.list.iter_mut().any(|known| merge(known, &aside)) {
+        if self.list.iter_mut().any(|(_, known)| merge(known, &aside)) {
             return;
         }
-        let is_alike = |known: &Aside| mem::discriminant(known) == mem::discriminant(&aside);
+        let is_alike = |(_, known): &(_, Aside)| mem::discriminant(known) == mem::discriminant(&aside);
         let is_needless = self.list.len() >= MAX_ASIDES && self.list.iter().any(is_alike);
         if is_needless && !matches!(aside, Aside::Violates { .. }) {
             self.is_incomplete = true;
         } else {
-            self.list.push(aside);
+            self.list.push((self.now, aside));
         }
     }
 
     /// Takes back those that the step reports in another way.
     pub(crate) fn retract(&mut self, is_told: &mut dyn FnMut(&mut Aside) -> bool) {
-        self.list.retain_mut(|aside| !is_told(aside));
+        self.list.retain_mut(|(_, aside)| !is_told(aside));
     }
 
-    pub(crate) fn take(&mut self) -> Vec<Aside> {
+    pub(crate) fn take(&mut self) -> Vec<(MomentNumber, Aside)> {
         if mem::take(&mut self.is_incomplete) {
-            self.list.push(Aside::More);
+            self.list.push((END, Aside::More));
         }
         mem::take(&mut self.list)
     }

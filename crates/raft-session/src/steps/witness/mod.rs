@@ -6,6 +6,7 @@ mod leases;
 mod messages;
 mod moment;
 mod roles;
+pub(super) mod timeline;
 
 pub(super) use moment::Moment;
 
@@ -20,6 +21,7 @@ use raft_trace::{
     ClientId, Endpoint, Event, MessageId, OpId, Order, PacketKind, TraceEvent, WordedOperation, WorldTime,
 };
 use roles::Roles;
+use timeline::{START, StepTimeline};
 
 /// One false acknowledgement may be a late one, and two may come from different followers.
 const CIRCLES: usize = 3;
@@ -28,6 +30,7 @@ const CIRCLES: usize = 3;
 pub(super) struct Witness {
     /// Those of the current step.
     pub(super) asides: Asides,
+    pub(super) timeline: StepTimeline,
     pub(super) roles: Roles,
     pub(super) disks: Disks,
     pub(super) messages: Messages,
@@ -53,6 +56,8 @@ impl Witness {
         from: WorldTime,
         world: &World,
     ) {
+        self.asides.now = START;
+        self.timeline.events.clear();
         self.earlier_answers.clear();
         for transit in world.transits() {
             if transit.packet.kind() == PacketKind::Response && !transit.is_held && !action.is_wait() {
@@ -80,7 +85,9 @@ impl Witness {
     pub(super) fn observe(&mut self, moment: &Moment<'_>) {
         let is_wait = self.acts_since.is_none();
         self.pass_time(moment.world.now());
+        self.asides.now += 1;
         for traced @ TraceEvent { event, at, .. } in moment.events {
+            self.timeline.observe(self.asides.now, event, is_wait);
             match event {
                 Event::Noted { server, note } => self.roles.note(*server, note, moment, &mut self.asides),
                 Event::Crashed { server } | Event::PoweredOff { server, .. } => self.roles.stop(*server),
