@@ -47,6 +47,7 @@ export function entryConclusion(
   { entry, copies, leader, committedUs, checks }: EntryInspection,
   commit: CommitFacts | null,
   owner: ServerFrame,
+  hasForgotten: boolean,
 ): Statement {
   const { index } = entry;
   const claims: Claim[] = [
@@ -57,12 +58,15 @@ export function entryConclusion(
   const knows = index <= owner.commitIndex;
   if (committedUs === null && !knows && copies.informed.length === 0)
     return { text: `${name} of ${owner.id} is not committed.`, aside: moral(checks), claims };
+  const ignorance = hasForgotten
+    ? `forgot its commit index ${owner.removed ? 'when it stopped' : 'in the crash'}`
+    : 'does not know that';
   const isUsual = commit?.reason === 'majority' || commit?.reason === 'laterEntry';
   return {
     text: commit
       ? committedSentence(commit.reason, leader ?? '', [isUsual ? name : `entry ${index}`], commit.onDisk)
       : `${name} is committed.`,
-    aside: knows ? null : `${owner.id} does not know that.`,
+    aside: knows ? null : `${owner.id} ${ignorance}.`,
     claims,
   };
 }

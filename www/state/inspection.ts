@@ -38,6 +38,8 @@ export interface InspectedEntry {
   readonly facts: EntryInspection | null;
   /** For each server, the event by which it learned that the entry is committed. */
   readonly commits: ReadonlyMap<string, number>;
+  /** Whether the owner knew that the entry is committed before it went down, and has not learned it again. */
+  readonly hasForgotten: boolean;
   readonly fate: EntryFate | null;
   readonly uncommitted: Uncommitted | null;
 }
@@ -119,6 +121,7 @@ export class Inspector {
       const seq = session.committed(serverNumber(id), index);
       if (seq !== undefined) this.#commits.set(id, seq);
     }
+    const hasForgotten = owner.commitIndex < index && session.committed(server, index) !== undefined;
     return {
       type: 'entry',
       frame,
@@ -126,10 +129,16 @@ export class Inspector {
       cell,
       facts,
       commits: this.#commits,
+      hasForgotten,
       fate: session.entryFate(server, index),
       uncommitted: session.whyUncommitted(server, index),
       conclusion: facts
-        ? entryConclusion(facts, committer === null ? null : this.#commitBy(committer, cell), owner)
+        ? entryConclusion(
+            facts,
+            committer === null ? null : this.#commitBy(committer, cell),
+            owner,
+            hasForgotten,
+          )
         : { text: `${owner.id} has logged “${cell.text}”.` },
     };
   }

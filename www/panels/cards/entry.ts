@@ -37,9 +37,12 @@ export function entryCard(entry: InspectedEntry, conclusion: TemplateResult, pro
   const leader = facts.leader ?? '';
   const isCounted = !isCommitted && checks.some(({ question }) => question.type === 'copies');
   const isForgotten = isCommitted && frame.servers.every(({ commitIndex }) => commitIndex < index);
-  const why = isForgotten
-    ? 'Every server that knew has since stopped, and commitIndex is not kept on disk (Figure 2).'
-    : whyNotCommitted(uncommitted, frame, owner, cell);
+  let why = whyNotCommitted(uncommitted, frame, owner, cell);
+  if (isForgotten)
+    why = 'Every server that knew has since stopped, and commitIndex is not kept on disk (Figure 2).';
+  else if (isCommitted && entry.hasForgotten)
+    why =
+      'It knew, but commitIndex is not kept on disk (Figure 2). A restarted server learns it again from the leader.';
   const column: Column | null = isCommitted
     ? ['knows of the commit', (s) => knowsSince(s, entry, props)]
     : isCounted

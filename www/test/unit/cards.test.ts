@@ -211,7 +211,9 @@ test('an entry stays committed after all servers have restarted', async () => {
   const page = await drawnPage(
     `${REFUSED_VOTE}/300ms+crash+${all}/310ms+restart+${all}/view=stage/at=320ms/select=S2.5`,
   );
-  expect(text(page, '.conclusion')).toMatch(/^Entry 5 is committed.* S2 does not know that\.$/);
+  expect(text(page, '.conclusion')).toMatch(
+    /^Entry 5 is committed.* S2 forgot its commit index in the crash\.$/,
+  );
   expect(text(page, '.inspect-answer')).toContain('commitIndex is not kept on disk');
 });
 
@@ -258,3 +260,18 @@ test.each([
   expect(text(page, '.inspect-body')).toContain('needs a new leader: S1’s term is over.');
   expect(text(page, '.inspect-body')).not.toContain('S1, the leader');
 });
+
+test.each([
+  ['400ms+crash+S3', 'S3', 'S3 forgot its commit index in the crash.', 'not kept on disk'],
+  ['400ms+crash+S3/401ms+restart+S3', 'S3', 'S3 forgot its commit index in the crash.', 'not kept on disk'],
+  ['228ms+crash+S1', 'S1', 'S1 does not know that.', 'does not know this yet'],
+])(
+  'after %s, the card tells a forgotten commit from one that %s never knew',
+  async (faults, id, aside, why) => {
+    const page = await drawnPage(
+      `#raft+1/set+latency+10ms/0ms+timeout+S3/200ms+C1+put+x=1+via+S3/${faults}/view=stage/at=402ms/select=${id}.2`,
+    );
+    expect(text(page, '.conclusion')).toContain(aside);
+    expect(text(page, '.inspect-answer')).toContain(why);
+  },
+);
