@@ -18,12 +18,3 @@ export const ANSWER_SLUGS = [
 ] as const;
 
 export type AnswerSlug = (typeof ANSWER_SLUGS)[number];
-
-/** What the link *Why?* says once the narrator has moved on from its sentence. */
-export const LATE_QUESTIONS: Readonly<Partial<Record<AnswerSlug, string>>> = {
-  'leader-stickiness': 'Why the refused vote?',
-  'log-repair': 'Why the removed entry?',
-  'one-vote': 'Why the refused vote?',
-  terms: 'Why the refused vote?',
-  'up-to-date-vote': 'Why the refused vote?',
-};

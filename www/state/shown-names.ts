@@ -26,9 +26,9 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
     return { names, appearance };
   }
   if (layout !== 'stage' || state.scene.pictures) return {};
-  // The stage keeps its own layout, which has room only for short names.
-  const short = new Map(clients.filter(([, name]) => textWidth(name) <= textWidth('Carol')));
+  // The stage keeps its own layout, which has room for any client name, but only for short server names.
+  const shown = new Map(clients);
   if (scenario.names.every((name) => textWidth(name) <= textWidth('S10')))
-    for (const [id, name] of serverNames(scenario)) short.set(id, name);
-  return short.size > 0 ? { names: short } : {};
+    for (const [id, name] of serverNames(scenario)) shown.set(id, name);
+  return shown.size > 0 ? { names: shown } : {};
 }

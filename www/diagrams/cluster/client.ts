@@ -19,6 +19,13 @@ const ONE_LINE = 24;
 /** The width of the name, with the space after it. */
 const nameWidth = ({ id }: ClientFrame, ui: Styled): number => textWidth(nameOf(ui, id), 11, true) + 3;
 
+/** A client's usual room is enough for a name of about five letters. */
+const USUAL_NAME_WIDTH = 36;
+
+/** How much wider than usual the clients must be for the longest of their names. */
+export const extraForNames = (clients: readonly ClientFrame[], ui: Styled): number =>
+  Math.max(0, ...clients.map((one) => Math.ceil(nameWidth(one, ui)) - USUAL_NAME_WIDTH));
+
 const isLost = ({ op }: OpFrame, { spotlight }: Styled): boolean =>
   spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 

@@ -13,7 +13,7 @@ import { moving } from '../motion.ts';
 import { classes, dispatching } from '../selectable.ts';
 import type { Dispatch, Name, Ui } from '../types.ts';
 import { caption } from './caption.ts';
-import { client } from './client.ts';
+import { client, extraForNames } from './client.ts';
 import { effectOf, gestureListeners, type Scene } from './gestures.ts';
 import { bridges, islands } from './islands.ts';
 import {
@@ -48,6 +48,7 @@ export const layoutOf = (whole: Frame, ui: Ui): ClusterLayout =>
     ui.isEnlarged,
     (r) => noteCount(ui, r),
     ui.isSteady,
+    extraForNames(whole.clients, ui),
   );
 
 function sceneOf(whole: Frame, wholeUi: Ui, dispatch: Scene['dispatch']): Scene {

@@ -48,9 +48,10 @@ export function layOutCluster(
   isEnlarged = false,
   notesAt: (r: number) => number = () => 0,
   isSteady = false,
+  clientExtra = 0,
 ): ClusterLayout {
   const arrangement = arrangementOf(zones);
-  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
+  const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${clientExtra} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
   const known = cache.get(key);
   if (known) return known;
   if (cache.size >= MOST_CACHED) cache.clear();
@@ -60,7 +61,11 @@ export function layOutCluster(
     notes: notesAt(look.r),
   }));
   const sizes = isSteady ? [...STEADY_SIZES, ...usual.filter(({ lines }) => lines === 0)] : usual;
-  const looks = sizes.map((look) => ({ ...look, clientGap: isEnlarged && look.lines > 0 ? CLIENT_GAP : 0 }));
+  const looks = sizes.map((look) => ({
+    ...look,
+    clientExtra,
+    clientGap: isEnlarged && look.lines > 0 ? CLIENT_GAP : 0,
+  }));
   const layout = { ...search(zones, size, hasCaption, looks), arrangement, hasCaption };
   cache.set(key, layout);
   return layout;

@@ -2,8 +2,7 @@
 
 import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { hasSteps, isWithoutEffect } from '../../engine/scenario.ts';
-import { LATE_QUESTIONS } from '../../explain/answer-slugs.ts';
+import { hasSteps } from '../../engine/scenario.ts';
 import { addServer } from '../../scenario/members.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
@@ -128,19 +127,8 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   return stageText(said, replay ?? (help === nothing ? hint : help));
 }
 
-function whyLink({ explainedIn }: Sentence, { viewModel, state }: PageProps): TemplateResult | null {
-  const slug = explainedIn ?? (stagePanelOf(state) === null ? lastExplained(viewModel) : undefined);
-  if (slug === undefined) return null;
-  const label = explainedIn ? (slug === 'no-op' ? 'Why a no-op?' : 'Why?') : LATE_QUESTIONS[slug];
-  const link = label ? answerLink(state, slug, label) : nothing;
+function whyLink({ explainedIn }: Sentence, { state }: PageProps): TemplateResult | null {
+  if (explainedIn === undefined) return null;
+  const link = answerLink(state, explainedIn, explainedIn === 'no-op' ? 'Why a no-op?' : 'Why?');
   return link === nothing ? null : html` ${link}`;
-}
-
-/** The answer to the latest turning point since the last command. Its sentence passes in a few seconds. */
-function lastExplained({ narration, scenario, frame }: ViewModel): Sentence['explainedIn'] {
-  const given = scenario.script.findLast(
-    ({ atUs, command }) => atUs <= frame.atUs && !isWithoutEffect(command),
-  );
-  const step = narration?.steps.findLast(({ atUs, explainedIn }) => explainedIn && atUs <= frame.atUs);
-  return given && step && step.atUs >= given.atUs ? step.explainedIn : undefined;
 }

@@ -76,13 +76,26 @@ test('during joint consensus, a count says which voters it is about', async () =
   );
 });
 
-test('the link to a turning point’s answer stays until the next command', async () => {
+test('the link to a turning point’s answer goes with its sentence', async () => {
   const page = await onStage('servers A B C; leader A; isolate A; put x=1 via A; leader B; say "Split"');
   page.store.apply({ type: 'hostChanged', host: { home: 'start/' } });
   await page.click('Heal');
+  await goTo(
+    page,
+    page.view().narration?.steps.find(({ explainedIn }) => explainedIn === 'log-repair')?.atUs,
+  );
+  expect(sentence(page)).toMatch(/A removes x=1.*Why\?/s);
   await goTo(page, page.scene().atUs + 3_000_000);
-  expect(sentence(page)).toContain('Why the removed entry?');
-  await page.click('Crash');
-  await goTo(page, page.scene().atUs + 1000);
-  expect(sentence(page)).not.toContain('Why the removed entry?');
+  expect(sentence(page)).not.toContain('Why');
 });
+
+test.each(['Charlie', 'Maximiliane Wolf'])(
+  'a client called %s has room for its name and its write',
+  async (name) => {
+    const page = await onStage(
+      'servers 5; clients 5; leader S1; put x=1; say "Done"',
+      `&client-names=C1=${name}`,
+    );
+    expect(page.root.querySelector('.client')?.textContent).toMatch(new RegExp(`${name}.*x=1`, 's'));
+  },
+);
