@@ -45,6 +45,10 @@ export type Thing = 'clients' | 'timers' | 'heartbeats' | 'terms' | 'commits';
 export interface Statement extends Caption {
   /** The one server or client with which `text` begins, and the same sentence with a pronoun in its place. */
   readonly subject?: { readonly name: string; readonly withPronoun: string } | undefined;
+  /** Who acts or waits in `text`. The stage shows the sentence only while none of them is down or paused. */
+  readonly actors?: Names;
+  /** The same for `aside`. */
+  readonly asideActors?: Names;
   /** Without claims, the sentences are about the whole picture. */
   readonly claims?: readonly Claim[];
   /** The subjects that an author has named with `say … about`. They replace those of the claims. */
@@ -54,8 +58,14 @@ export interface Statement extends Caption {
   readonly explainedIn?: AnswerSlug | undefined;
 }
 
-/** A sentence that begins with these servers or clients. */
-export function sentence(names: Names, predicate: string): Statement {
+/** A sentence in which these servers or clients act or wait. */
+export const sentence = (names: Names, predicate: string): Statement => ({
+  ...stateSentence(names, predicate),
+  actors: names,
+});
+
+/** A sentence about the state of these servers, which can be true while they are down or paused. */
+export function stateSentence(names: Names, predicate: string): Statement {
   const name = list(names);
   const text = `${name} ${predicate}`;
   return names.length === 1 ? { text, subject: { name, withPronoun: `It ${predicate}` } } : { text };

@@ -102,14 +102,19 @@ const standingIn = ({ spans, walls }: Lanes): Standing => ({
 
 const STALE_ANSWERS = { behind: 'stale-read', replaced: 'read-round', lease: 'lease-drift' } as const;
 
-/** What a stale read answered, and in a second sentence why. */
-export function staleSentence(answer: StaleAnswer): Statement & { readonly aside: string } {
+/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
+export function staleSentence(
+  answer: StaleAnswer,
+  hasStopped = false,
+): Statement & { readonly aside: string } {
   const { server, key, value, current, cause } = answer;
-  const answers = value === null ? `finds no ${key}` : `answers ${value}`;
+  const [finds, returns] = hasStopped ? ['found', 'answered'] : ['finds', 'answers'];
+  const answers = value === null ? `${finds} no ${key}` : `${returns} ${value}`;
   const truth = `${key} ${cause === null ? 'should be' : 'is already'} ${current ?? 'deleted'}`;
   return {
     text: `${server} ${answers}, but ${truth}.`,
-    aside: causeSentence(answer),
+    aside: causeSentence(hasStopped ? { ...answer, cause: null } : answer),
+    actors: hasStopped ? [] : [server],
     claims: readClaims(key, cause?.kind === 'lease'),
     explainedIn: STALE_ANSWERS[cause?.kind ?? 'behind'],
   };

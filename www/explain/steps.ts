@@ -113,6 +113,7 @@ export class Narrator implements Narration {
     const { cluster } = this.#narration;
     cluster.knowsAll = false;
     cluster.groups = frame.groups ?? [];
+    for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
     this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
     this.#narration.isNew('heartbeats');
     this.#narration.tell({ seq: frame.seq - 1, atUs: frame.atUs }, 'start', [], () => outcome(frame));
@@ -148,6 +149,7 @@ export class Narrator implements Narration {
     this.#narration.tell(event, 'start', [], () => ({
       text: `${capitalized(names)} start${servers.length === 1 ? 's' : ''}${isRaft ? ' without a leader' : ''}.`,
       aside: script.isSteered(0) ? null : aside,
+      asideActors: isRaft ? servers.map(({ name }) => name) : ['S1'],
     }));
   }
 }

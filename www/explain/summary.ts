@@ -2,7 +2,7 @@
 
 import type { Frame, PartitionSide, ServerFrame } from '../generated/engine.ts';
 import { list } from './format.ts';
-import { isDeposed, leaderOf, leadersOf } from './quorum.ts';
+import { isDeposed, isMajority, leaderOf, leadersOf, majorities, reachedBy } from './quorum.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { waitsForDisk } from './server-health.ts';
 
@@ -30,7 +30,7 @@ export function summary(frame: Frame): string {
   ];
   const all =
     protocol === 'raft'
-      ? [...leaders(frame), ...stopped, ...minorities(frame)]
+      ? [...leaders(frame), ...stopped, ...minorities(frame), ...unansweredLeaders(frame)]
       : ['S1 is the coordinator.', ...stopped];
   return all.filter((one) => one !== '').join(' ');
 }
@@ -53,7 +53,7 @@ function leaders(frame: Frame): string[] {
   return [
     term === undefined ? noLeader(frame) : leading(current, term),
     ...others
-      .filter((server) => server.term !== term)
+      .filter((server) => server.term !== term && !server.paused)
       .map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
     sentence(
       powerless,
@@ -69,9 +69,28 @@ const leading = (ids: readonly string[], term: number): string =>
     : `${list(ids)} are all leaders in term ${term}.`;
 
 function noLeader({ servers }: Frame): string {
-  const candidates = servers.filter(({ up, role }) => up && role === 'candidate');
+  const candidates = servers.filter(({ up, paused, role }) => up && !paused && role === 'candidate');
   const [newest] = candidates.sort((a, b) => b.term - a.term);
   return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ''}.`;
+}
+
+/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
+function unansweredLeaders(frame: Frame): string[] {
+  const sentences: string[] = [];
+  for (const leader of leadersOf(frame)) {
+    const { id, paused, configuration } = leader;
+    const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
+    // Other sentences already cover these cases.
+    if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
+    // Without this rule, a leader can count a copy that `majorities` leaves out.
+    if (rulesOffIn(frame).has('removed-does-not-count')) continue;
+    const reached = reachedBy(frame, id);
+    if (isMajority(majorities(configuration, reached, 'commit'))) continue;
+    sentences.push(
+      `${id} gets ${reached.length > 1 ? 'too few' : 'no'} replies, so it cannot commit new entries.`,
+    );
+  }
+  return sentences;
 }
 
 /** A sentence for each group of servers that can reach each other and have no majority. */

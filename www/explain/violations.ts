@@ -27,8 +27,14 @@ export interface ShownViolation extends ViolatingEvent {
 }
 
 /** A violation as the stage tells it. A stale read has its reason in the second sentence. */
-export const violationSentence = ({ text, stale }: ShownViolation): Statement =>
-  stale === null ? { text } : staleSentence(stale);
+export function violationSentence(
+  { text, stale }: ShownViolation,
+  servers: Frame['servers'] = [],
+): Statement {
+  if (stale === null) return { text };
+  const hasStopped = servers.some(({ id, up, paused }) => id === stale.server && (!up || paused));
+  return staleSentence(stale, hasStopped);
+}
 
 /** Everything that is involved in a violation. All diagrams highlight it. */
 export interface Highlight {

@@ -90,7 +90,11 @@ function chooseSentence({ narration, violation, frame, ui }: ToldMoment): Senten
   }
   const isCaption = step?.kind === 'caption';
   if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration)))
-    return { ...violationSentence(violation), ...(isCaption && { aside: step.text }), isBad: true };
+    return {
+      ...violationSentence(violation, frame.servers),
+      ...(isCaption && { aside: step.text }),
+      isBad: true,
+    };
   // A command may have ended the caption, and its condition may not hold here.
   if (isCaption && (frame.said === '' || frame.saidHolds === false)) return outcome(frame);
   return step ?? { text: '' };

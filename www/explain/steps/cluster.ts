@@ -11,7 +11,7 @@ import type {
   TraceEvent,
 } from '../../generated/engine.ts';
 import type { PlacedEntry } from '../claims.ts';
-import { serverNumber } from '../format.ts';
+import { isServer, serverName, serverNumber } from '../format.ts';
 import { isInitialEntry } from '../operation.ts';
 import { reachOf } from '../quorum.ts';
 
@@ -53,6 +53,8 @@ export class Cluster {
   previous: ServerRole | null = null;
   /** If the event truncates a log: the entries that it removes. */
   removed: readonly PlacedEntry[] = [];
+  /** The servers whose process is paused. */
+  readonly paused = new Set<string>();
   readonly #session: SessionView;
   /** The event after the one that is being read. */
   #seq = 0;
@@ -76,6 +78,11 @@ export class Cluster {
     if (server === null) throw new Error(`There is no server ${id}.`);
     this.#servers[id - 1] = server;
     return server;
+  }
+
+  /** Whether this is a server that is down or paused. */
+  isStopped(name: string): boolean {
+    return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
   }
 
   /** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
@@ -126,6 +133,8 @@ export class Cluster {
   apply({ seq, event }: TraceEvent): void {
     this.#seq = seq;
     this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+    if (event.type === 'Paused') this.paused.add(serverName(event.server));
+    if (event.type === 'Resumed' || event.type === 'Restarted') this.paused.delete(serverName(event.server));
     switch (event.type) {
       case 'Partitioned':
       case 'Healed':

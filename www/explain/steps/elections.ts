@@ -3,7 +3,7 @@
 
 import type { Body, Event, Note, Refusal, ServerRole, TraceEvent } from '../../generated/engine.ts';
 import type { AnswerSlug } from '../answer-slugs.ts';
-import { type Claim, hasRole, mentions, type Statement, sentence } from '../claims.ts';
+import { type Claim, hasRole, mentions, type Statement, sentence, stateSentence } from '../claims.ts';
 import { capitalized, inWords, list, serverName, verb } from '../format.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import { type BriefRefusal, briefRefusal, sharedRefusal } from '../refusals.ts';
@@ -150,10 +150,9 @@ export class Elections {
     const stops = next.some(({ type }) => type === 'Crashed');
     const takesSnapshot = next.some((event) => event.type === 'Written' && event.write.snapshot);
     const say = (): Statement => ({
-      ...sentence(
-        names,
-        stops ? 'was removed, so it steps down and stops.' : 'is no longer a voter, so it steps down.',
-      ),
+      ...(stops
+        ? stateSentence(names, 'was removed, so it steps down and stops.')
+        : sentence(names, 'is no longer a voter, so it steps down.')),
       aside: takesSnapshot ? 'Its snapshot records the change.' : null,
       claims: stops ? [{ type: 'process', names, is: 'down' }] : hasRole(names, 'follower'),
     });
@@ -224,7 +223,7 @@ export class Elections {
       traceEvent,
       'timeout',
       [name],
-      (names) => ({ ...words(names), claims: hasRole(names, 'candidate', term) }),
+      (names) => ({ ...words(names), actors: names, claims: hasRole(names, 'candidate', term) }),
       { topic: `timeout ${term}`, ...narration.oneRound },
     );
   }

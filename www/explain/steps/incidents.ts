@@ -1,7 +1,7 @@
 // Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
 import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
-import { type Claim, hasRole, mentions, sentence } from '../claims.ts';
+import { type Claim, hasRole, mentions, type Statement, sentence } from '../claims.ts';
 import { entries, isServer, list, serverName, verb } from '../format.ts';
 import {
   type Delivery,
@@ -199,7 +199,7 @@ export class Incidents {
       case 'TransferRefused':
       case 'TransferAborted': {
         const text = orderNoteText(server.name, note);
-        this.#tell(traceEvent, [], () => ({ text }), text);
+        this.#tell(traceEvent, [], () => ({ text, actors: [server.name] }), text);
         break;
       }
     }
@@ -276,6 +276,7 @@ export class Incidents {
         `${verb(names, 'refuses', 'refuse')} ${sender.name}’s message: ${appendRefusal(because, names)}.`,
       ),
       aside: retries ? `${sender.name} retries from an earlier entry.` : null,
+      asideActors: [sender.name],
       claims: [
         ...(retries ? hasRole([sender.name], 'leader') : []),
         because.type === 'LogTooShort'
@@ -311,13 +312,21 @@ export class Incidents {
       );
       return;
     }
-    const text =
-      learners.length > 0 && change?.type !== 'addVoter'
-        ? `${named(learners)} ${learners.length > 1 ? 'receive' : 'receives'} the log, but cannot vote.`
-        : outgoing.length > 0
-          ? `The change to ${named(voters)} begins: both groups of voters must agree.`
-          : `The voters are now ${named(voters)}.`;
-    this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
+    let said: Statement = { text: `The voters are now ${named(voters)}.` };
+    if (learners.length > 0 && change?.type !== 'addVoter')
+      said = this.#aboutLearners(learners.map(serverName));
+    else if (outgoing.length > 0)
+      said = { text: `The change to ${named(voters)} begins: both groups of voters must agree.` };
+    this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
+  }
+
+  #aboutLearners(names: readonly string[]): Statement {
+    if (names.some((name) => this.#narration.cluster.isStopped(name)))
+      return { text: `${list(names)} ${verb(names, 'is a learner', 'are learners')}, and cannot vote.` };
+    return {
+      text: `${list(names)} ${verb(names, 'receives', 'receive')} the log, but cannot vote.`,
+      actors: names,
+    };
   }
 }
 

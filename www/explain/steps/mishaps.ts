@@ -1,7 +1,7 @@
 // Tells what befalls servers: they crash, pause, lose their disks, and come back.
 
 import type { Event, ServerRole, TraceEvent } from '../../generated/engine.ts';
-import { mentions, type Statement, sentence } from '../claims.ts';
+import { mentions, type Statement, stateSentence } from '../claims.ts';
 import { capitalized, list, serverName, verb } from '../format.ts';
 import { isMajority, shareOf } from '../quorum.ts';
 import type { NarrationWriter, Say } from './narration.ts';
@@ -92,7 +92,7 @@ export class Mishaps {
     const { cluster, script } = this.#narration;
     if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
     const say: Say = (names) => ({
-      ...sentence(names, 'stops, because its removal is committed.'),
+      ...stateSentence(names, 'stops, because its removal is committed.'),
       claims: [{ type: 'process', names, is: 'down' }],
     });
     // A leader's stop has been told together with its stepping down.
@@ -130,7 +130,7 @@ export class Mishaps {
 }
 
 function mishapSentence(names: readonly string[], predicate: Predicate): Statement {
-  if (typeof predicate === 'string') return sentence(names, `${predicate}.`);
+  if (typeof predicate === 'string') return stateSentence(names, `${predicate}.`);
   const name = list(names);
   return { text: `${name}’s ${predicate.its}.`, subject: { name, withPronoun: `Its ${predicate.its}.` } };
 }

@@ -57,7 +57,7 @@ export interface NarrationStep extends Statement {
   readonly atUs: number;
   /** When the next step begins. For the last step: until when the run is known. */
   readonly untilUs: number;
-  /** When one of its claims ends. From then until the next step, the stage only says how things stand. */
+  /** When one of its claims ends, or one of its actors stops. From then until the next step, the stage only says how things stand. */
   readonly expiresUs?: number;
   readonly kind: StepKind;
   /** Whether it is part of a scenario's steps, outside `wait`. Then time stands still while it is read. */
@@ -196,8 +196,10 @@ export class NarrationWriter {
     if (kind === 'incident') this.incidentUs = atUs;
     if (kind !== 'start' && this.script.isSteered(atUs)) return;
     const previous = this.steps.at(-1);
-    // A command of the reader begins a step of its own, however soon it follows the one before.
-    const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? undefined : previous;
+    // A command of the reader begins a step of its own, however soon it follows the one before. So does an event that interrupts a step.
+    const isSeparate =
+      previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous));
+    const last = isSeparate ? undefined : previous;
     if (last?.kind === 'caption') {
       // A caption cannot have told a fault that comes after it.
       const isFault = kind === 'incident' && this.lookup.event(seq)?.cause === null;
@@ -212,8 +214,18 @@ export class NarrationWriter {
       !names.some((name) => last.names.includes(name));
     if (once !== undefined && !this.isNew(once) && !joins) return;
     const all = joins ? [...last.names, ...names].sort(byName) : names;
-    const { text, subject, aside: more = null, claims = [], explainedIn } = say(all);
-    const aside = more !== null && fits(text, more) ? more : null;
+    const {
+      text,
+      subject,
+      aside: more = null,
+      claims = [],
+      explainedIn,
+      actors = [],
+      asideActors = [],
+    } = say(all);
+    // A server's disk and messages can still cause events after it has stopped.
+    if (this.#isAnyStopped(actors)) return;
+    const aside = more !== null && fits(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
     const beganUs = joins ? last.beganUs : atUs;
     const step: OpenStep = {
       seq,
@@ -224,6 +236,8 @@ export class NarrationWriter {
       subject,
       aside,
       claims,
+      actors,
+      asideActors: aside === null ? [] : asideActors,
       names: all,
       topic,
       beganUs,
@@ -308,12 +322,15 @@ export class NarrationWriter {
   apply(traceEvent: TraceEvent): void {
     this.cluster.apply(traceEvent);
     const { event, atUs } = traceEvent;
+    const isStop = event.type === 'Crashed' || event.type === 'PoweredOff' || event.type === 'Paused';
+    if (isStop) this.#withdrawActions(atUs);
     // The last step can still move to a later time, which leaves the one before it standing.
     for (const step of this.steps.slice(-2))
       if (
         step.expiresUs === undefined &&
         step.atUs < atUs &&
-        step.claims.some((claim) => endsClaim(event, claim, this.cluster))
+        ((isStop && this.#isInterrupted(step)) ||
+          step.claims.some((claim) => endsClaim(event, claim, this.cluster)))
       )
         step.expiresUs = atUs;
     if (event.type === 'Sent' && this.script.isSteered(atUs)) this.watch(atUs, event);
@@ -328,6 +345,26 @@ export class NarrationWriter {
     if (flight) flight.arrivesUs = atUs; // a message can be lost, held or delivered before its time
     this.#inFlight.delete(event.message);
   }
+
+  #isAnyStopped(names: readonly string[] = []): boolean {
+    return names.some((name) => this.cluster.isStopped(name));
+  }
+
+  #isInterrupted({ actors, asideActors }: Statement): boolean {
+    return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
+  }
+
+  /** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
+  #withdrawActions(atUs: number): void {
+    const step = this.steps.at(-1);
+    if (step?.atUs !== atUs) return;
+    if (this.#isAnyStopped(step.actors)) this.steps.pop();
+    else if (this.#isAnyStopped(step.asideActors)) {
+      step.aside = null;
+      step.asideActors = [];
+      step.claims = [mentions(...subjectsOf(step.claims))]; // the aside may have had claims of its own
+    }
+  }
 }
 
 /** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
@@ -340,7 +377,14 @@ function asOneStep(last: OpenStep, next: OpenStep): OpenStep {
     const later = atUs > last.atUs && { seq, atUs, untilUs: atUs }; // before that, the aside is not true yet
     const claims = [...overtaken(last.claims, next.claims), ...next.claims];
     const { expiresUs: _, ...earlier } = last;
-    return { ...earlier, ...later, aside, claims, kind: isViolation ? 'violating' : last.kind };
+    return {
+      ...earlier,
+      ...later,
+      aside,
+      claims,
+      asideActors: next.actors ?? [],
+      kind: isViolation ? 'violating' : last.kind,
+    };
   }
   return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
 }

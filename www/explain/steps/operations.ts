@@ -3,7 +3,7 @@
 
 import { settingValue } from '../../engine/settings.ts';
 import type { Event, Frame, Outcome, TraceEvent, WordedOperation } from '../../generated/engine.ts';
-import { type Claim, mentions, type Statement, sentence } from '../claims.ts';
+import { type Claim, mentions, type Statement, sentence, stateSentence } from '../claims.ts';
 import { committedSentence } from '../commit-reasons.ts';
 import { allServers, clientName, inWords, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, queuedOperation, wanted, writtenValue } from '../operation.ts';
@@ -311,8 +311,9 @@ export class Operations {
     const isStored = isMajority(cluster.count(onDisk));
     if (others.length === 0 || !isStored || !this.#narration.isNew('written')) return;
     this.#narration.tell(traceEvent, 'written', others, () => ({
-      ...sentence(others, `${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`),
+      ...stateSentence(others, `${verb(others, 'has', 'have')} ${operationLabel(request.operation)} too.`),
       aside: `${leader} waits until a majority has answered.`,
+      asideActors: [leader],
       claims: [{ type: 'entry', names: holders, index, is: 'present' }, mentions(leader)],
     }));
   }
@@ -354,6 +355,7 @@ export class Operations {
       aside = cluster.failureOfDisk ?? (cluster.knowsAll ? 'A rule is off.' : null);
     const say = (all: readonly string[]): Statement => ({
       text: committedSentence(reason, server.name, all, copies),
+      actors: reason === 'earlierTermCounted' || reason === 'tooFewCopies' ? [server.name] : [],
       aside,
       claims: [...(all.length > names.length ? before : []), ...claims, mentions(...answers)],
     });
@@ -406,6 +408,7 @@ export class Operations {
     const subject = isEven ? verb(labels, 'It is', 'They are') : `${first} is`;
     this.#narration.tell(traceEvent, 'written', labels, () => ({
       text: `${name} cannot commit ${isListed ? list(labels) : `${first} and ${inWords(later.length)} more`}.`,
+      actors: [name],
       aside: isMajority(sets)
         ? 'It has not heard from a majority.'
         : `${subject} on only ${shareOf(sets, 'disks')}.`,
@@ -499,7 +502,10 @@ export class Operations {
     if (confirmed && current !== value) {
       const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
       return {
-        ...staleSentence({ client, server, key, value, current, cause }),
+        ...staleSentence(
+          { client, server, key, value, current, cause },
+          this.#narration.cluster.isStopped(server),
+        ),
         claims: [...claims, knowers],
       };
     }

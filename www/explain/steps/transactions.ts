@@ -63,6 +63,7 @@ export class Transactions {
         if (serverName(note.from) === server)
           narration.tell(traceEvent, 'committed', [server], () => ({
             text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
+            actors: [server],
           }));
         break;
       case 'Blocked':

@@ -192,7 +192,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     (frame, id, value) => client(frame, id)?.last?.value === (value ?? null),
   ],
   [
-    /^S\d (?:answers (\S+)|finds no \S+), but /,
+    /^S\d (?:answer(?:s|ed) (\S+)|(?:finds|found) no \S+), but /,
     ({ clients }, value) => clients.some(({ last }) => last?.stale && last.value === (value ?? null)),
   ],
   [/^(C\d) stops waiting for \w+ answers?\./, (frame, id) => client(frame, id)?.last?.outcome === 'unknown'],

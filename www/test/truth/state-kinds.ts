@@ -45,6 +45,19 @@ function reachedBy(ids: readonly string[], frame: Frame): string[] {
   return idsOf(frame, ({ id, up }) => up && ids.some((other) => isTogether(id, other)));
 }
 
+/** The servers that get this leader's messages and whose replies arrive, and the leader itself. */
+function answering(leader: ServerFrame, frame: Frame): string[] {
+  const passes = (from: string, to: string) =>
+    from === to ||
+    (!frame.cuts.some((cut) => cut.from === from && cut.to === to) &&
+      settingValue(frame.settings, 'loss', { from, to }) < 1_000_000);
+  const side = reachedBy([leader.id], frame);
+  return idsOf(
+    frame,
+    ({ id, paused }) => side.includes(id) && !paused && passes(id, leader.id) && passes(leader.id, id),
+  );
+}
+
 /** Whether these servers are everybody that one of them can reach, and none of them gets the votes of a majority. */
 function isMinority(ids: readonly string[], moment: Moment, slack: number): boolean {
   const members = ids.map((id) => serverIn(moment, id));
@@ -84,7 +97,7 @@ export const SUMMARY_KINDS: Kinds = {
       idsOf(frame, (server) => isLeader(server) && server.term === Number(term)),
     ),
   'There is no leader.': (_, { frame }) =>
-    !hasLeader(frame) && frame.servers.every(({ up, role }) => !up || role !== 'candidate'),
+    !hasLeader(frame) && frame.servers.every(({ up, paused, role }) => !up || paused || role !== 'candidate'),
   'There is no leader: {S} is requesting votes in term {n}.': ([id, term], moment) => {
     const { up, role, term: own } = serverIn(moment, id);
     return !hasLeader(moment.frame) && up && role === 'candidate' && own === Number(term);
@@ -95,6 +108,14 @@ export const SUMMARY_KINDS: Kinds = {
   },
   '{names} believes it is the leader, but cannot commit new entries.': areLeftBehind,
   '{names} believe they are the leader, but cannot commit new entries.': areLeftBehind,
+  '{S} gets no replies, so it cannot commit new entries.': ([id], moment) => {
+    const leader = serverIn(moment, id);
+    return isLeader(leader) && sameNames(answering(leader, moment.frame), [leader.id]);
+  },
+  '{S} gets too few replies, so it cannot commit new entries.': ([id], moment) => {
+    const leader = serverIn(moment, id);
+    return isLeader(leader) && !isMajorityOf(leader.configuration, answering(leader, moment.frame));
+  },
   '{names} is down.': areDown,
   '{names} are down.': areDown,
   '{names} is paused.': arePaused,

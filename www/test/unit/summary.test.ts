@@ -49,3 +49,20 @@ test('the summary names a server that waits for its disk, but not for a usual wr
   );
   expect(told('@400ms set fsync S1 10ms', 520)).toBe('S1 is the leader in term 1.');
 });
+
+test.each([
+  [
+    ['cut S1->S3', 'cut S2->S3', 'cut S4->S3', 'cut S5->S3'],
+    ' S3 gets no replies, so it cannot commit new entries.',
+  ],
+  [
+    ['cut S1->S3', 'cut S3->S2', 'pause S4'],
+    ' S4 is paused. S3 gets too few replies, so it cannot commit new entries.',
+  ],
+  [['cut S1->S3', 'cut S2->S3'], ''],
+])('after %j, the summary says whether the leader can commit', (faults, expected) => {
+  const session = Session.open('raft 1; @0ms timeout S3');
+  session.playTo(200_000, 1e6);
+  for (const fault of faults) session.command(fault);
+  expect(summary(session.frame(1, 10))).toBe(`S3 is the leader in term 1.${expected}`);
+});
