@@ -1,6 +1,6 @@
 // What a story says besides its captions: its footnotes, and its alt text.
 
-import { settingValue } from '../engine/settings.ts';
+import { isOn, type Settings, settingValue } from '../engine/settings.ts';
 import type { AnswerSlug } from '../explain/answer-slugs.ts';
 import { isRead } from '../explain/operation.ts';
 import type { SettingValues } from '../generated/settings.ts';
@@ -24,6 +24,18 @@ const SETTING_NOTES: readonly (readonly [name: keyof SettingValues, value: strin
   ['reads', 'stale', 'Reads use #.', 'any server’s state, unchecked', 'stale-read'],
 ];
 
+/** Each of these settings has no effect while its rule is off. */
+const RULE_OF_SETTING: Partial<Record<keyof SettingValues, string>> = {
+  'pre-vote': 'pre-vote',
+  'check-quorum': 'check-quorum',
+  stickiness: 'leader-stickiness',
+};
+
+function isInEffect(settings: Settings, name: keyof SettingValues, value: string): boolean {
+  const rule = RULE_OF_SETTING[name];
+  return settingValue(settings, name) === value && (rule === undefined || isOn(settings, rule));
+}
+
 /** The longest alt text that sentences are added to, as in `raft markdown`. */
 const LONGEST_ALT = 400;
 
@@ -41,7 +53,7 @@ export function footnotesOf(plan: FigurePlan, scene: Scene, pictures: readonly P
     notes.push(['Yellow marks what has changed, or where the cases first differ.']);
   else if (marks.length > 0) notes.push(['Yellow marks what has changed.']);
   for (const [name, value, ...note] of SETTING_NOTES)
-    if (panels.every(({ frame }) => settingValue(frame.settings, name) === value)) notes.push(note);
+    if (panels.every(({ frame }) => isInEffect(frame.settings, name, value))) notes.push(note);
   const entries = panels.flatMap(({ frame }) => frame.servers).flatMap(({ log }) => log);
   if (plan.pictures.includes('cluster') && entries.some(({ operation }) => operation && isRead(operation)))
     notes.push(['A “get” entry is a read: here, reads #.', 'go through the log', 'how-reads-work']);

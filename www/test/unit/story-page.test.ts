@@ -212,3 +212,18 @@ test('a prerendered story has all its panels', async () => {
   const markup = await firstPicture({ text: `${FORKED}\n#| story: true` });
   expect(markup.match(/class="story-panel"/g)).toHaveLength(5);
 });
+
+test.each([
+  ['pre-vote', 'pre-vote'],
+  ['check-quorum', 'check-quorum'],
+  ['stickiness', 'leader-stickiness'],
+])('no footnote says that %s is on while its rule is off', async (setting, rule) => {
+  async function footnote(state: string) {
+    const { root } = await embedded(
+      `raft 1\n#| story: true\nservers 3; set ${setting} on; leader S1; ${state} ${rule}; crash S2; say "One."`,
+    );
+    return texts(root, '.story-footnote').join();
+  }
+  expect(await footnote('on')).toContain('is on.');
+  expect(await footnote('off')).not.toContain('is on.');
+});
