@@ -170,3 +170,20 @@ test('a message that arrived before the clip is not drawn as still on its way', 
   const [first] = finish(sequenceInSlices(session, { follow: null, range })).arrows;
   expect(first).toMatchObject({ from: 'S3', to: 'S5', message: { end: { event: { type: 'Delivered' } } } });
 });
+
+test.each([5, 9])('a fold keeps all candidates of each term that it shows, with %i servers', (servers) => {
+  const text = `raft 1; servers ${servers}; seed 1; set storage write-first; @0ms timeout S3
+    @218ms set election-timeout 150ms..152ms; @300ms crash S3; @1500ms end`;
+  const { spoken } = diagram(text);
+  const shown = Array.from(spoken.matchAll(/(S\d): candidate in term (\d+)/g), ([, id, term]) => ({
+    id,
+    term: Number(term),
+  }));
+  const session = ENGINE.open(text);
+  session.seek(1_500_000);
+  const candidates = session.lanes(0, 1_500_000).spans.filter(({ role }) => role === 'candidate');
+  expect(shown.length).toBeLessThan(candidates.length);
+  for (const { server: id, term } of candidates)
+    if (shown.some((one) => one.term === term)) expect(shown).toContainEqual({ id, term });
+  if (servers === 5) expect(spoken).toContain('5 more elections'); // terms 3 to 7
+});

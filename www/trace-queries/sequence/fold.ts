@@ -46,6 +46,23 @@ const ROUTINE = new Set<SequenceNote['kind']>([
 /** Nothing is folded across a fault, a new leader, a change of members, or the author's words. */
 export const isLandmark = ({ kind }: SequenceNote): boolean => !ROUTINE.has(kind);
 
+const isCandidacy = (note: SequenceNote): note is Extract<SequenceNote, { term: number }> =>
+  note.kind === 'starts-election';
+
+/** Extends a choice of notes to all candidates of each term that it shows. Otherwise a contested election would look uncontested. */
+function withWholeTerms(
+  notes: readonly SequenceNote[],
+  isKept: (note: SequenceNote) => boolean,
+): SequenceNote[] {
+  const terms = new Set(
+    notes
+      .filter(isCandidacy)
+      .filter(isKept)
+      .map(({ term }) => term),
+  );
+  return notes.filter((note) => isKept(note) || (isCandidacy(note) && terms.has(note.term)));
+}
+
 const resultsIn = (arrows: readonly SequenceArrow[]) =>
   arrows.filter(({ isResult }) => isResult).map(({ message }) => message.sent);
 
@@ -132,19 +149,26 @@ function withoutRepeatedRounds(all: Rows): Rows {
   );
   const starts = {
     operations: [...requests.values()].sort(bySeq),
-    elections: all.notes.filter(({ kind }) => kind === 'starts-election'),
+    candidacies: all.notes.filter(isCandidacy),
   };
   const landmarks = [...all.notes.filter(isLandmark), ...resultsIn(all.arrows)].sort(bySeq);
   const bounds = [-1, ...landmarks.map(({ seq }) => seq)];
   let rows = all;
   for (const [i, bound] of bounds.entries()) {
     const isInside = ({ seq }: { seq: number }) => seq > bound && seq < (bounds[i + 1] ?? Infinity);
-    const [operations, elections] = [starts.operations.filter(isInside), starts.elections.filter(isInside)];
+    const [operations, candidacies] = [
+      starts.operations.filter(isInside),
+      starts.candidacies.filter(isInside),
+    ];
+    // All candidates of a term are in one election, which begins with the first of them.
+    const firstOfTerm = new Map(candidacies.toReversed().map((note) => [note.term, note]));
+    const elections = [...firstOfTerm.values()].sort(bySeq);
     const what = operations.length > elections.length ? 'operations' : 'elections';
     const rounds = what === 'operations' ? operations : elections;
     // The winner of an election need not be the last to stand.
     const winner = all.notes.find(({ kind, seq }) => kind === 'elected' && seq === bounds[i + 1])?.on;
-    const winningSeq = elections.findLast(({ on }) => on === winner)?.seq ?? Infinity;
+    const winningTerm = candidacies.findLast(({ on }) => on === winner)?.term;
+    const winningSeq = elections.find(({ term }) => term === winningTerm)?.seq ?? Infinity;
     const toSeq = Math.min(rounds.at(-1)?.seq ?? 0, winningSeq);
     const skipped = rounds.slice(1).filter(({ seq }) => seq < toSeq);
     const [first] = skipped;
@@ -224,7 +248,10 @@ export function withoutMiddle({ arrows, notes }: Rows): Rows {
     const changes = landmarks.filter(({ kind, on }) => on === null || CHANGES_ROLE.has(kind));
     landmarks = [...new Map(changes.map((note) => [note.on, note])).values()];
   }
-  const kept = notes.filter((note) => !isInMiddle(note) || isAuthors(note) || landmarks.includes(note));
+  const kept = withWholeTerms(
+    notes,
+    (note) => !isInMiddle(note) || isAuthors(note) || landmarks.includes(note),
+  );
   const staying = [...kept, ...resultsIn(arrows)].sort(bySeq);
   const gaps = new Map<number, SequenceNote>();
   for (const row of all.filter((one) => isInMiddle(one) && !staying.includes(one))) {
