@@ -721,6 +721,8 @@ text: string,
 operation?: WordedOperation,
 /** The members, if the entry is a configuration. */
 configuration?: ConfigurationFrame,
+/** True for a configuration in a server's log whose learners were all learners before it. Otherwise missing. */
+inheritsLearners?: boolean,
 /** The kind of record, in two-phase commit. */
 record?: 'prepared' | 'committed' | 'aborted' | 'ended', };
 

@@ -83,7 +83,7 @@ export function storageOf(index: number, s: ServerFrame): EntryStorage {
 /** The text for which a column should have room. Of a configuration, that is the number of learners or voters, and in a figure the voters. */
 export function entryText(cell: LogCell, ui: Styled): string {
   if (cell.record) return translated(ui, recordText(cell));
-  if (cell.configuration) return configurationTexts(cell.configuration, ui)[0];
+  if (cell.configuration) return configurationTexts(cell.configuration, ui, cell.inheritsLearners)[0];
   return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
 }
 
@@ -91,12 +91,13 @@ export function entryText(cell: LogCell, ui: Styled): string {
 export function configurationTexts(
   { voters, outgoing, learners }: ConfigurationFrame,
   ui: Styled,
+  inheritsLearners = false,
 ): [string, ...string[]] {
   const isJoint = outgoing.length > 0;
-  if (!isJoint && learners.length === 1 && ui.appearance && !ui.appearance.labels.has('1 learner'))
+  const addsLearner = !isJoint && learners.length > 0 && !inheritsLearners;
+  if (addsLearner && learners.length === 1 && ui.appearance && !ui.appearance.labels.has('1 learner'))
     return [`${labelOf(ui, 'learner')} ${nameOf(ui, learners[0] ?? '')}`, labelOf(ui, '1 learner')];
-  if (!isJoint && learners.length > 0)
-    return [labelOf(ui, learners.length === 1 ? '1 learner' : '# learners', learners.length)];
+  if (addsLearner) return [labelOf(ui, learners.length === 1 ? '1 learner' : '# learners', learners.length)];
   if (!isJoint && voters.length === 1) return [labelOf(ui, '1 voter')];
   const brief = isJoint ? labelOf(ui, 'joint') : labelOf(ui, '# voters', voters.length);
   if (!(ui.appearance || ui.names) || voters.length > ONE_BY_ONE) return [brief];
@@ -108,7 +109,7 @@ export const hasWords = ({ operation }: LogCell): boolean => operation?.words !=
 
 export function entryTexts(cell: LogCell, ui: Styled): string[] {
   if (!cell.configuration) return [entryText(cell, ui)];
-  const texts = configurationTexts(cell.configuration, ui);
+  const texts = configurationTexts(cell.configuration, ui, cell.inheritsLearners);
   if (cell.configuration.outgoing.length === 0) texts.push(labelOf(ui, 'config'));
   return ui.appearance || ui.names ? texts : [cell.text, ...texts];
 }

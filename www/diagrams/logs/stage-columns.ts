@@ -169,7 +169,7 @@ function widthsOf({ servers }: Frame, demands: Demands, widestText: number, wide
       cellWidth(isStacked && lines < cellLines ? undefined : term, content, FONT_SIZE, lines) + GAP;
     const plain = cellWidth(undefined, text, FONT_SIZE);
     if (cell.configuration) {
-      const [full = 0, brief = full] = configurationTexts(cell.configuration, ui).map(
+      const [full = 0, brief = full] = configurationTexts(cell.configuration, ui, cell.inheritsLearners).map(
         (one) => widthIn(1, { text: one, isProse: false }) + GAP,
       );
       if (brief < full && full <= Math.min(widestText, WIDEST_CONFIGURATION)) long.push([cell.index, full]);

@@ -13,8 +13,31 @@ pub(super) fn cells(
     words: &OperationWords,
 ) -> Vec<LogCell> {
     entries(server, log_from, log_count)
-        .map(|entry| cell(entry, words))
+        .map(|entry| LogCell {
+            inherits_learners: inherits_learners(server, entry).then_some(true),
+            ..cell(entry, words)
+        })
         .collect()
+}
+
+/// Whether an entry is a configuration that has learners, but adds none.
+fn inherits_learners(server: &ServerState, (index, entry): (Index, &Entry)) -> bool {
+    let Some(Configuration { learners, .. }) = contents::members(entry) else {
+        return false;
+    };
+    !learners.is_empty()
+        && configuration_before(server, index)
+            .is_some_and(|before| learners.iter().all(|id| before.learners.contains(id)))
+}
+
+/// `None` if that is the configuration with which the cluster began.
+fn configuration_before(server: &ServerState, index: Index) -> Option<&Configuration> {
+    for earlier in (server.log.base().0.next().0..index.0).rev() {
+        if let Some(configuration) = server.log.get(Index(earlier)).and_then(contents::members) {
+            return Some(configuration);
+        }
+    }
+    Some(&server.snapshot.as_ref()?.configuration)
 }
 
 pub(super) fn entries(
@@ -43,6 +66,7 @@ pub(crate) fn cell((index, entry): (Index, &Entry), words: &OperationWords) -> L
         },
         operation,
         configuration: contents::members(entry).map(configuration),
+        inherits_learners: None,
         record,
     }
 }

@@ -172,6 +172,7 @@ pub struct PairFrame {
 /// One entry of a log. It is committed up to the server's `commitIndex` and durable up to its `syncedIndex`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(TS))]
+#[serde(rename_all = "camelCase")]
 pub struct LogCell {
     /// The index.
     pub index: Index,
@@ -189,6 +190,10 @@ pub struct LogCell {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub configuration: Option<ConfigurationFrame>,
+    /// True for a configuration in a server's log whose learners were all learners before it. Otherwise missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub inherits_learners: Option<bool>,
     /// The kind of record, in two-phase commit.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional, type = "'prepared' | 'committed' | 'aborted' | 'ended'"))]
