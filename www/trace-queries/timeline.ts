@@ -53,9 +53,12 @@ function withSuspensions({ timers, lanes }: TimelineLanes, session: SessionView)
     if (fired || waits.length === 0 || waits.some((wait) => wait.fromUs < toUs && toUs < wait.toUs))
       return timer;
     const span = lanes.spans.findLast((one) => one.server === server && one.fromUs <= toUs);
-    const nextUs =
-      timers.find((one) => one !== timer && one.server === server && one.fromUs >= toUs)?.fromUs ?? Infinity;
-    return { ...timer, suspendedUntilUs: Math.min(nextUs, span?.toUs ?? toUs) };
+    let suspendedUntilUs = span?.toUs ?? toUs;
+    // The engine does not list the timers in the order of time.
+    for (const next of timers)
+      if (next !== timer && next.server === server && next.fromUs >= toUs)
+        suspendedUntilUs = Math.min(suspendedUntilUs, next.fromUs);
+    return { ...timer, suspendedUntilUs };
   });
 }
 
@@ -94,39 +97,62 @@ function asCounted(session: SessionView, history: MemberHistory): MemberHistory 
   return { ...history, changes };
 }
 
-/** How much longer the latest change must show to last `leastUs`. Any more would contradict the next still. */
-export function missingUs({ lanes }: TimelineLanes, endUs: number, leastUs: number): number {
+/** How much longer the latest change must show to last `leastUs`. A configuration has a length only in the layer `members`. */
+export function missingUs(
+  { lanes }: TimelineLanes,
+  endUs: number,
+  leastUs: number,
+  hasMembers = false,
+): number {
   let changedUs = 0;
   for (const { fromUs } of [...lanes.spans, ...lanes.walls]) changedUs = Math.max(changedUs, fromUs);
   for (const { kind, atUs } of lanes.marks)
-    if (kind === 'configuration') changedUs = Math.max(changedUs, atUs);
+    if (hasMembers && kind === 'configuration') changedUs = Math.max(changedUs, atUs);
   return Math.max(0, changedUs + leastUs - endUs);
 }
 
-/** Lets the state at `endUs` last longer. Periods that are shown with their length stay as they are. */
-export function withLastState(data: TimelineLanes, endUs: number, extraUs: number): TimelineLanes {
+/**
+ * Lets the state at `endUs` last longer. Periods that are shown with their length stay as they are.
+ * `sequels` are the timelines of later stills. No period outlasts its end in one of them, because the stills would contradict each other.
+ */
+export function withLastState(
+  data: TimelineLanes,
+  endUs: number,
+  extraUs: number,
+  sequels: readonly TimelineLanes[] = [],
+): TimelineLanes {
   if (extraUs === 0) return data;
-  const toUs = endUs + extraUs;
-  const prolonged = <T extends Window>(
-    periods: readonly T[],
+  function prolonged<T extends Window>(
+    periodsOf: (timeline: TimelineLanes) => readonly T[],
     laneOf: (period: T) => string = () => '',
-  ): T[] => {
-    const last = new Map(periods.map((period) => [laneOf(period), period]));
-    return periods.map((one) =>
-      one.toUs >= endUs && last.get(laneOf(one)) === one ? { ...one, toUs } : one,
-    );
-  };
+  ): T[] {
+    const last = new Map(periodsOf(data).map((period) => [laneOf(period), period]));
+    return periodsOf(data).map((period) => {
+      if (period.toUs < endUs || last.get(laneOf(period)) !== period) return period;
+      let toUs = endUs + extraUs;
+      for (const sequel of sequels) {
+        const whole = periodsOf(sequel).findLast(
+          (one) => laneOf(one) === laneOf(period) && one.fromUs === period.fromUs,
+        );
+        if (whole && whole.toUs < sequel.knownUs) toUs = Math.min(toUs, whole.toUs);
+      }
+      return { ...period, toUs };
+    });
+  }
   const { lanes } = data;
   const hasHealed = lanes.marks.some(({ kind, atUs }) => kind === 'healed' && atUs === endUs);
   return {
     ...data,
     lanes: {
       ...lanes,
-      spans: prolonged(lanes.spans, ({ server }) => server),
-      walls: hasHealed ? lanes.walls : prolonged(lanes.walls),
+      spans: prolonged(
+        (one) => one.lanes.spans,
+        ({ server }) => server,
+      ),
+      walls: hasHealed ? lanes.walls : prolonged((one) => one.lanes.walls),
     },
-    terms: prolonged(data.terms),
-    isolations: hasHealed ? data.isolations : prolonged(data.isolations),
-    knownUs: toUs,
+    terms: prolonged((one) => one.terms),
+    isolations: hasHealed ? data.isolations : prolonged((one) => one.isolations),
+    knownUs: endUs + extraUs,
   };
 }

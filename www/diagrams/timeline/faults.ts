@@ -10,6 +10,8 @@ export interface Note {
   readonly atUs: number;
   readonly look: 'warn' | 'plain';
   readonly texts: readonly string[];
+  /** How many cut links it stands for. If links are cut one after another, the note about all of them gets the room. */
+  readonly cutCount?: number;
 }
 
 function isolationTexts(ui: Styled, servers: readonly string[]): string[] {
@@ -84,7 +86,8 @@ export function notesOf(ui: Styled, data: TimelineLanes, window: Window, changes
     const { kind, atUs } = mark;
     if (kind === 'cut' || kind === 'healed') {
       const wall = walls.findLast(({ fromUs, toUs }) => fromUs === atUs && toUs > atUs);
-      if (wall) add(atUs, 'warn', wallTexts(ui, wall));
+      if (wall)
+        notes.set(atUs, { atUs, look: 'warn', texts: wallTexts(ui, wall), cutCount: wall.cuts.length });
       else add(atUs, kind === 'cut' ? 'warn' : 'plain', [labelOf(ui, kind)]);
     } else if (kind === 'configuration') {
       // Each server adopts a configuration at its own time. Only the first is of interest.
@@ -132,11 +135,15 @@ export function drawNoteLines(sheet: Sheet, notes: readonly Note[], lanes: Row):
   }
 }
 
+/** Notes of a higher rank are placed first. An isolation, like any other fault, says more than a count of links. */
+const rankOf = ({ look, cutCount }: Note): number =>
+  look === 'warn' ? cutCount || Number.MAX_SAFE_INTEGER : 0;
+
 /** A note that does not fit into `row` goes into one of those above it. Returns whether each has got its full text. */
 export function drawNoteTexts(sheet: Sheet, notes: readonly Note[], row: Row, rowCount = 1): boolean {
   if (notes.length > MOST_LINES) return true;
   let isComplete = true;
-  for (const note of notes.toSorted((a, b) => Number(b.look === 'warn') - Number(a.look === 'warn'))) {
+  for (const note of notes.toSorted((a, b) => rankOf(b) - rankOf(a))) {
     const written = note.texts.findIndex((text) => writeNote(sheet, note, text, row, rowCount));
     isComplete &&= written === 0;
   }

@@ -13,7 +13,7 @@ import { hasSteps } from '../../engine/scenario.ts';
 import { finish, type Sliced, simulate } from '../../engine/sliced.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { hasPlayButton, NARROW, statedPictures } from '../../state/figure/outline.ts';
-import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
+import { authorsRange, type Painting, type PaintRequest } from '../../state/figure/painters.ts';
 import styles from '../../style/space-time.css?inline';
 import { isLeftOut } from '../../trace-queries/choice.ts';
 import { messagesOfActions } from '../../trace-queries/excerpt.ts';
@@ -35,8 +35,9 @@ export default {
 /** Above this height, the lanes of many servers move closer together. */
 const HIGHEST = 440;
 
-function* paint(session: SessionView, scene: Scene, { range, appearance }: PaintRequest): Sliced<Painting> {
-  const start = appearance.shownPart(stateWithMessages(session));
+function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
+  const range = authorsRange(scene, request);
+  const start = request.appearance.shownPart(stateWithMessages(session));
   const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, NARROW, start.settings);
   const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
   if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));

@@ -29,7 +29,13 @@ import { FIELDS } from '../../scene/fields.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import { hasInputs, hasPlayButton, isStoryboard, keepsMoment } from '../../state/figure/outline.ts';
-import type { FigureRoom, Painting, PaintRequest, SizedDrawing } from '../../state/figure/painters.ts';
+import {
+  authorsRange,
+  type FigureRoom,
+  type Painting,
+  type PaintRequest,
+  type SizedDrawing,
+} from '../../state/figure/painters.ts';
 import styles from '../../style/time-lanes.css?inline';
 import { missingUs, timelineData, withLastState } from '../../trace-queries/timeline.ts';
 import { FINE_PRINT, fittedArea } from '../areas.ts';
@@ -86,7 +92,8 @@ const LAST_STATE_SHARE = 0.15;
 const SLIVER = 0.025;
 
 function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
-  const { range, layers, caseLabel, caseLabels, isFirstCase = true } = request;
+  const { layers, caseLabel, caseLabels, isFirstCase = true } = request;
+  const range = authorsRange(scene, request);
   const scenario = session.scenario();
   const reason = objection(scenario, scene, request);
   if (reason) throw new FieldError(FIELDS.common.pictures, reason);
@@ -106,7 +113,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     caseLabel,
     caseLabels,
   };
-  const common = { atUs: range.toUs, describesItself: true, labelsItsCase: true };
+  const common = { atUs: request.range.toUs, describesItself: true, labelsItsCase: true };
   if (runsOn) {
     const lengthUs = RECENT_TIMEOUTS * leaderWait(scenario.settings).maxUs;
     return {
@@ -130,20 +137,37 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
   let last: { key: string; appearance: Ui['appearance']; drawn: DrawnTimeline } | undefined;
   return {
     ...common,
-    span: range,
+    span: request.range,
     draw(ui, width, frame, room) {
       // Without the spotlight, which would change the rows from moment to moment.
       const { appearance } = ui;
       const roomy = withRoom(choice, room);
       // If the user can change the run, the height must not depend on it.
       const fitted = () => (hasInputs(scene) ? roomy : fittedTo({ appearance }, roomy, data, width));
-      if (isStoryboard(scene)) return drawPast(session, ui, fitted(), width, frame.atUs, extraUs);
+      if (isStoryboard(scene)) {
+        const sequels = sequelsOf(frame.atUs, session, request, range);
+        return drawPast(session, ui, fitted(), width, frame.atUs, { extraUs, sequels });
+      }
       const key = `${width} ${roomy.mostServers}`;
       if (last?.key !== key || last.appearance !== appearance)
         last = { key, appearance, drawn: drawTimeline({ appearance }, fitted(), data, width) };
       return last.drawn(ui.isStill || !hasPlayButton(scene) || ui.atUs >= range.toUs ? null : ui.atUs);
     },
   };
+}
+
+/** The whole timeline of each run that goes on from a still. All cases go on from a still that they share. */
+function sequelsOf(
+  atUs: number,
+  session: SessionView,
+  { fork }: PaintRequest,
+  range: Window,
+): TimelineLanes[] {
+  const isShared = fork && atUs <= (fork.cases[0]?.stops[fork.shared - 1]?.atUs ?? -1);
+  return (isShared ? fork.cases.map((one) => one.session) : [session]).map((run) => {
+    const toUs = Math.min(range.toUs, run.scenario().endUs);
+    return pastOf(run.timelineLanes(range.fromUs, toUs, false), toUs);
+  });
 }
 
 function withRoom(choice: TimelineChoice, room: FigureRoom): TimelineChoice {
@@ -259,12 +283,13 @@ function drawPast(
   choice: TimelineChoice,
   width: number,
   atUs: number,
-  extraUs = 0,
+  lastState?: { extraUs: number; sequels: readonly TimelineLanes[] },
 ): SizedDrawing {
   const { fromUs, toUs } = choice.window;
   const known = session.timelineLanes(fromUs, clamp(atUs, fromUs, toUs), hasLayer(choice, 'timers'));
   const past = pastOf(known, atUs);
-  const lanes = withLastState(past, atUs, missingUs(past, atUs, extraUs));
+  const addedUs = missingUs(past, atUs, lastState?.extraUs ?? 0, hasLayer(choice, 'members'));
+  const lanes = withLastState(past, atUs, addedUs, lastState?.sequels);
   const data = timelineData(session, ui, choice, lanes, atUs);
   return drawTimeline({ appearance: ui.appearance, names: ui.names }, choice, data, width)(null);
 }

@@ -11,6 +11,7 @@ import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
+import type { Fork } from './fork.ts';
 import type { FigurePicture } from './outline.ts';
 import type * as Wording from './wording.ts';
 
@@ -107,8 +108,16 @@ export interface PaintRequest extends PictureChoice {
   readonly allStills?: readonly Frame[];
   /** The last one that all cases share, if another painting draws that. */
   readonly stillBefore?: Frame | undefined;
+  /** The cases, if they have steps. */
+  readonly fork?: Fork | null;
   /** What to mark in a frame, if that is at a stop of a figure with steps. */
   readonly changesAt?: (frame: Frame) => StopChanges | undefined;
+}
+
+/** The time axis of the author's panels. A reader's panels have no such axis, so their moves must not stretch it. */
+export function authorsRange({ whatIfAfter, clip }: Scene, { range, stills }: PaintRequest): Ui['window'] {
+  const last = whatIfAfter === null || clip ? undefined : stills?.[whatIfAfter - 1];
+  return last && last.atUs > range.fromUs ? { ...range, toUs: last.atUs } : range;
 }
 
 /** Reads from the run what a picture needs for a range of time. Throws a `FieldError` if the scene does not fit the run. */

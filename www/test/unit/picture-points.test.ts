@@ -182,3 +182,67 @@ test.each(['[class*="term-"]', '[class*=term-]'])(
     expect('/g.server.term-1./svg.').toMatch(patternOf(selector));
   },
 );
+
+test.each([
+  ['remove C', 'voters A,B'],
+  ['snapshot A; remove C', 'voters A,B'],
+  ['learner E; promote D', 'voters A,B,C,D'],
+  ['learner E', '2 learners'],
+])('while D is a learner, the entry of “%s” reads “%s”', (steps, expected) => {
+  const [drawn] = atStops(`servers A B C D E; voters 3; leader A; learner D; ${steps}; say "Done"`, 1100, {
+    show: 'logs',
+  });
+  expect(drawn?.texts('.log-row.leader .entry .content').at(-1)).toBe(expected);
+});
+
+describe('a timeline', () => {
+  const panelsOf = (text: string, show: string, fields = {}) => [
+    ...figure(text, { show, storyboard: 'true', ...fields })
+      .draw(0, 390)
+      .root.querySelectorAll('svg.time-lanes'),
+  ];
+
+  test('lets a timer run down when the next wait begins', () => {
+    const text = `servers A B C; set heartbeat 100ms; set election-timeout 350ms..400ms; set election-timeout C 300ms
+      leader A; wait 220ms; crash A; wait 450ms; say "Elected"`;
+    const path = panelsOf(text, 'timeline timers')[0]?.querySelector('.time-left')?.getAttribute('d') ?? '';
+    const flatWidths = Array.from(
+      path.matchAll(/L([\d.]+) [\d.]+H([\d.]+)/g),
+      ([, from, to]) => Number(to) - Number(from),
+    );
+    expect(Math.max(...flatWidths)).toBeCloseTo(0, 0);
+  });
+
+  test.each([
+    'remove A until stored; say "One"; continue; wait 400ms; say "Two"',
+    'crash D; say "One"; crash A; wait 1s; say "Two"',
+    'crash D; say "One"; case "Stays"; wait 1s; say "Two"; case "Goes"; crash A; wait 1s; say "Three"',
+  ])('shows no leader for longer than a later panel does: %s', (steps) => {
+    const widths = panelsOf(`servers A B C D; leader A; ${steps}`, 'timeline').flatMap((panel) =>
+      numbersIn(panel.querySelector('.band.leader rect'), 'width'),
+    );
+    expect(widths.length).toBeGreaterThan(1);
+    expect(widths[0]).toBe(Math.min(...widths));
+  });
+
+  test('keeps its axis when a reader adds long waits', () => {
+    const story =
+      'servers A B C; set stickiness on; set election-timeout 1s..2s; leader A; isolate A; elect B; say "Split"';
+    const [own] = panelsOf(story, 'timeline leases');
+    const [shared] = panelsOf(`${story}; say ""; heal; wait 10s; say`, 'timeline leases', {
+      'what-if-after': '1',
+    });
+    expect(textsIn(own, 'text')).toContain('lease');
+    expect(textsIn(shared, 'text')).toEqual(textsIn(own, 'text'));
+  });
+
+  test('says what several cuts in a row add up to', () => {
+    const cuts = [1, 2, 4, 5].map((from, i) => `@${300 + i * 5}ms cut S${from}->S3`).join('; ');
+    // With a control, the notes have a single row, as they do below the stage.
+    const { draw } = figure(`raft 1; @0ms timeout S3; ${cuts}; @1s end`, {
+      show: 'timeline',
+      'server-click': 'crash',
+    });
+    expect(draw(1000, 700).texts('.words.warn')).toContain('S3 is cut off');
+  });
+});
