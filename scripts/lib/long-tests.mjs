@@ -37,6 +37,7 @@ export const LONG_RUST_TESTS = [
   'numbers::',
   'remedies::the_remedies_for_planted_',
   'tests::built_in::',
+  'steps::order::',
   'steps::verdicts::',
   // Many or long runs
   'a_branch_with_too_many_events_',

@@ -179,13 +179,8 @@ impl<'a> Prospects<'a> {
                 (true, true) => VoterList::New,
                 (true, false) => VoterList::Old,
             };
-            // Without a main side, it would be arbitrary which servers count as cut off.
-            if (voters & self.side_of(main)).count_ones() < needed(voters)
-                && let Some(cut_off) = reasons
-                    .iter_mut()
-                    .find(|reason| matches!(reason, Reason::Absent(_, Absence::CutOff)))
-            {
-                *cut_off = Reason::NoMajoritySide;
+            if (voters & self.side_of(main)).count_ones() < needed(voters) {
+                blame_no_side(&mut reasons);
             }
             reasons.push(Reason::Needs(needed(voters), voters.count_ones(), list));
             return reasons;
@@ -407,5 +402,14 @@ impl<'a> Prospects<'a> {
 
     fn ids(&self, set: ServerSet) -> Vec<NodeId> {
         self.player.servers_where(&|id| contains(set, id))
+    }
+}
+
+/// If no side of a partition has a majority, it would be arbitrary which servers count as cut off.
+fn blame_no_side(reasons: &mut [Reason]) {
+    for reason in reasons {
+        if matches!(reason, Reason::Absent(_, Absence::CutOff)) {
+            *reason = Reason::NoMajoritySide;
+        }
     }
 }

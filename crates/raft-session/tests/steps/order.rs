@@ -48,11 +48,11 @@ impl Oracle {
                 }
                 Note::Became { .. } => add("timeout", server, "heartbeats to".into()),
                 Note::VoteGranted { candidate } => {
-                    add("vote", server, format!("{server} votes for {candidate}"))
+                    add("vote", server, format!("{server} votes for {candidate}"));
                 }
                 Note::Truncated { .. } => add("replaced", server, "replaced on".into()),
                 Note::ConfigurationChanged { .. } => {
-                    add("members", server, "changes its configuration".into())
+                    add("members", server, "changes its configuration".into());
                 }
                 _ => {}
             },
