@@ -9,23 +9,12 @@ const FONTS = {
 };
 
 /** What collides with a text, with either font. */
-export async function collisions(page: Page, selector = 'raft-playground'): Promise<string[]> {
-  const found: string[] = [];
-  const host = await page.evaluateHandle((one) => document.querySelector(one) as HTMLElement, selector);
-  for (const [name, font] of Object.entries(FONTS))
-    found.push(...(await host.evaluate(measure, font)).map((one) => `${one} (${name} font)`));
-  return found;
-}
+export const collisions = (page: Page, selector = 'raft-playground'): Promise<string[]> =>
+  page.evaluate(`(${withEachFont})(${measure}, ${JSON.stringify(selector)}, ${JSON.stringify(FONTS)})`);
 
-/** The box of the letters of one line, in pixels of the window. */
-interface Line {
-  readonly element: Element;
-  readonly name: string;
-  readonly box: DOMRect;
-}
-
-/** Runs in the page, so it contains all that it needs. */
-async function measure(host: HTMLElement, font: string): Promise<string[]> {
+/** Runs in the page. Each change of the font lays out all texts again, so the page's own font returns only at the end. */
+async function withEachFont(check: typeof measure, selector: string, fonts: typeof FONTS): Promise<string[]> {
+  const host = document.querySelector(selector) as HTMLElement;
   // Diagrams follow the size of their areas two frames later. A frame with another font is slow, so this waits for one only if it must.
   const settled = () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   const areas = () =>
@@ -33,19 +22,42 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
       .map((area) => [area.clientWidth, area.clientHeight])
       .join();
   await settled();
-  const before = areas();
-  host.style.setProperty('--font', font);
-  if (areas() !== before) await settled();
+  const found: string[] = [];
+  for (const [name, font] of Object.entries(fonts)) {
+    const before = areas();
+    host.style.setProperty('--font', font);
+    if (areas() !== before) await settled();
+    found.push(...check(host).map((one) => `${one} (${name} font)`));
+  }
+  host.style.removeProperty('--font');
+  return found;
+}
+
+/** Each box is compared with all others, and a plain object is much quicker to read than a `DOMRect`. */
+type Box = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
+
+/** The box of the letters of one line, in pixels of the window. */
+interface Line {
+  readonly element: Element;
+  readonly name: string;
+  readonly box: Box;
+}
+
+/** Runs in the page, so it contains all that it needs. */
+function measure(host: HTMLElement): string[] {
   const all = [...(host.shadowRoot?.querySelectorAll('*') ?? [])].filter(
     (element) =>
       element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
       // The line through a removed entry is meant to cross its text.
       !element.closest('.visually-hidden, .removed > .strike'),
   );
-  const ruler = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
+  const ruler = new OffscreenCanvas(800, 40).getContext('2d', {
+    willReadFrequently: true,
+  }) as OffscreenCanvasRenderingContext2D;
   /** Boxes may overlap by this much, because letters do not fill their corners. */
   const SLACK = 0.75;
 
+  const plain = ({ left, top, right, bottom }: DOMRect): Box => ({ left, top, right, bottom });
   const inDiagram = (element: SVGTextElement): DOMRect[] => {
     const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);
     ruler.font = `${fontWeight} ${fontSize} ${fontFamily}`;
@@ -73,13 +85,13 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
     const boxes =
       element instanceof SVGTextElement ? inDiagram(element) : texts.flatMap((node) => inFlow(node, element));
     const name = `“${element.textContent.trim().slice(0, 30)}”`;
-    return boxes.filter(({ width }) => width > 1).map((box) => ({ element, name, box }));
+    return boxes.filter(({ width }) => width > 1).map((box) => ({ element, name, box: plain(box) }));
   });
 
-  const overlap = (a: DOMRect, b: DOMRect, least: number): boolean =>
+  const overlap = (a: Box, b: Box, least: number): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > least &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > least;
-  const isWithin = (a: DOMRect, b: DOMRect): boolean =>
+  const isWithin = (a: Box, b: Box): boolean =>
     a.left > b.left - SLACK &&
     a.right < b.right + SLACK &&
     a.top > b.top - SLACK &&
@@ -88,10 +100,20 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
     `${element.localName}.${element.getAttribute('class') ?? element.parentElement?.getAttribute('class')}`;
   const found: string[] = [];
 
+  type Clipping = Pick<CSSStyleDeclaration, 'overflow' | 'overflowY' | 'clipPath'>;
+  /** Most lines have the same ancestors. */
+  const clippings = new Map<Element, Clipping>();
+  const clippingOf = (element: Element): Clipping => {
+    const { overflow, overflowY, clipPath } = clippings.get(element) ?? getComputedStyle(element);
+    const clipping = { overflow, overflowY, clipPath };
+    clippings.set(element, clipping);
+    return clipping;
+  };
+
   /** Whether a box is in the window through which a diagram shows this element, if it has one. */
-  const isInWindow = (element: Element, box: DOMRect): boolean => {
+  const isInWindow = (element: Element, box: Box): boolean => {
     for (let area = element.parentElement; area; area = area.parentElement)
-      if (getComputedStyle(area).overflowY === 'auto' && !overlap(area.getBoundingClientRect(), box, 0))
+      if (clippingOf(area).overflowY === 'auto' && !overlap(area.getBoundingClientRect(), box, 0))
         return false;
     const group = element.closest<SVGGElement>('[clip-path]');
     const id = group?.getAttribute('clip-path')?.slice('url('.length, -1);
@@ -105,7 +127,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   /** Whether a line is whole. One that the reader can scroll to, or that ends with an ellipsis, is no fault. */
   const isInSight = ({ element, name, box }: Line): boolean => {
     for (let around: Element | null = element; around; around = around.parentElement) {
-      const { overflow, textOverflow, webkitLineClamp, clipPath } = getComputedStyle(around);
+      const { overflow, clipPath } = clippingOf(around);
       if (clipPath === 'inset(50%)') return false; // only screen readers get it
       if (
         overflow === 'visible' ||
@@ -113,6 +135,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
         isWithin(box, around.getBoundingClientRect())
       )
         continue;
+      const { textOverflow, webkitLineClamp } = getComputedStyle(around);
       if (!/auto|scroll/.test(overflow) && textOverflow !== 'ellipsis' && webkitLineClamp === 'none')
         found.push(`${nameOf(around)} cuts off ${name}`);
       return false;
@@ -121,24 +144,59 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
     return true;
   };
 
+  /** `null` for other shapes, and for a filled path that is open: its fill has an edge that no stroke follows. */
+  const outlineOf = (shape: SVGGeometryElement, hasFill: boolean): Path2D | null => {
+    if (getComputedStyle(shape).vectorEffect !== 'none') return null;
+    if (shape instanceof SVGLineElement) {
+      const ends = [shape.x1, shape.y1, shape.x2, shape.y2].map(({ baseVal }) => baseVal.value);
+      return new Path2D(`M${ends.join(' ')}`);
+    }
+    if (shape instanceof SVGCircleElement) {
+      const { x, y, width } = shape.getBBox();
+      const circle = new Path2D();
+      circle.arc(x + width / 2, y + width / 2, width / 2, 0, 2 * Math.PI);
+      return circle;
+    }
+    const d = shape.getAttribute('d');
+    if (d === null || (hasFill && d.split(/m/i).length !== d.split(/z/i).length)) return null;
+    return new Path2D(d);
+  };
+
+  /** Whether a shape's outline may touch a box. Drawing it once, a little wider, is much quicker than asking about each point. */
+  const mayTouch = (shape: SVGGeometryElement, hasFill: boolean, box: Box): boolean => {
+    const outline = outlineOf(shape, hasFill);
+    const [width, height] = [Math.ceil(box.right - box.left), Math.ceil(box.bottom - box.top)];
+    if (outline === null || height < 2 || height > ruler.canvas.height || width > ruler.canvas.width)
+      return true;
+    const { a, b, c, d, e, f } = shape.getScreenCTM() as DOMMatrix;
+    ruler.resetTransform();
+    ruler.clearRect(0, 0, width, height);
+    ruler.setTransform(a, b, c, d, e - box.left, f - box.top);
+    ruler.lineWidth = Number.parseFloat(getComputedStyle(shape).strokeWidth) + 1 / Math.hypot(a, b);
+    ruler.lineCap = 'square';
+    ruler.stroke(outline);
+    return new Uint32Array(ruler.getImageData(0, 0, width, height).data.buffer).some((pixel) => pixel !== 0);
+  };
+
   /** How much of a box a shape paints. */
-  const paints = (shape: SVGGeometryElement, box: DOMRect): 'nothing' | 'some' | 'all' => {
+  const paints = (shape: SVGGeometryElement, box: Box): 'nothing' | 'some' | 'all' => {
     const style = getComputedStyle(shape);
-    const [hasFill, hasStroke] = [style.fill, style.stroke].map(
+    const [hasFill = false, hasStroke] = [style.fill, style.stroke].map(
       (paint) => !/^(none|rgba\(.*, 0\))$/.test(paint),
     );
     if (!hasFill && !hasStroke) return 'nothing';
-    const matrix = (shape.getScreenCTM() as DOMMatrix).inverse();
-    const inShape = (x: number, y: number) => new DOMPoint(x, y).matrixTransform(matrix);
+    const { a, b, c, d, e, f } = (shape.getScreenCTM() as DOMMatrix).inverse();
+    const inShape = (x: number, y: number) => ({ x: a * x + c * y + e, y: b * x + d * y + f });
     // Most texts stand well inside a circle or a rectangle. Then four points are enough.
-    const reach =
-      (hasStroke ? Number.parseFloat(style.strokeWidth) / 2 / Math.hypot(matrix.a, matrix.b) : 0) - SLACK;
+    const reach = (hasStroke ? Number.parseFloat(style.strokeWidth) / 2 / Math.hypot(a, b) : 0) - SLACK;
     const corners = [box.left - reach, box.right + reach].flatMap((x) => [
       inShape(x, box.top - reach),
       inShape(x, box.bottom + reach),
     ]);
     if (shape.matches('circle, rect') && corners.every((corner) => shape.isPointInFill(corner)))
       return hasFill ? 'all' : 'nothing';
+    if (!mayTouch(shape, hasFill, box))
+      return hasFill && shape.isPointInFill(inShape(box.left + SLACK, box.top + SLACK)) ? 'all' : 'nothing';
     let [points, filled] = [0, 0];
     for (let x = box.left + SLACK; x <= box.right - SLACK; x += 1.5)
       for (let y = box.top + SLACK; y <= box.bottom - SLACK; y += 1.5) {
@@ -151,7 +209,7 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
   };
   const shapes = all
     .filter((element) => element instanceof SVGGeometryElement)
-    .map((shape) => ({ shape, box: shape.getBoundingClientRect() }));
+    .map((shape) => ({ shape, box: plain(shape.getBoundingClientRect()) }));
 
   /** A shape behind a text is its ground if it is behind all of it. An opaque ground hides what is behind it. */
   const shapesAt = ({ element, name, box }: Line): string[] => {
@@ -175,6 +233,5 @@ async function measure(host: HTMLElement, font: string): Promise<string[]> {
       .filter(({ element, box }) => element !== line.element && overlap(box, line.box, SLACK));
     found.push(...others.map(({ name }) => `${name} covers ${line.name}`), ...shapesAt(line));
   }
-  host.style.removeProperty('--font');
   return found;
 }

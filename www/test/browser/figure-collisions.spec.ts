@@ -34,7 +34,7 @@ async function expectClear(page: Page, what: string): Promise<void> {
     [390, 22],
   ] as const) {
     await page.evaluate((size) => document.body.style.setProperty('font-size', `${size}px`), textSize);
-    await page.setViewportSize({ width, height: 2000 });
+    if (page.viewportSize()?.width !== width) await page.setViewportSize({ width, height: 2000 });
     await rendered(page);
     const found = [
       ...(await collisions(page)),
