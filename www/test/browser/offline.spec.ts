@@ -6,7 +6,7 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
-import { siteIsStored, stageIsStored } from './stored-site.ts';
+import { ignoreServiceWorkerRequests, siteIsStored, stageIsStored } from './stored-site.ts';
 
 const SIDE_PAGES = ['?break', '?experiments', '?own', '?run'];
 
@@ -14,6 +14,7 @@ const cluster = (page: Page) => page.getByRole('button', { name: /^S1, / });
 
 test.describe('after one visit', () => {
   test.use({ serviceWorkers: 'allow' });
+  ignoreServiceWorkerRequests();
 
   /** Visits a server of its own, stops it, and returns its URL. */
   async function visitOnce(page: Page): Promise<string> {
@@ -26,6 +27,26 @@ test.describe('after one visit', () => {
       server.close();
     }
   }
+
+  // Storing the website takes longer than these steps, so they share a visit. Without a server, none can store a file for the next.
+  test('parts that load on use work offline', async ({ page }) => {
+    const site = await visitOnce(page);
+    await test.step('the search loads on use, and works offline by keyboard', async () => {
+      const requested: string[] = [];
+      page.on('request', (request) => requested.push(request.url()));
+      await page.goto(`${site}docs/decisions/`);
+      expect(requested.join()).not.toMatch(/search\/.*json|combobox/);
+      await page.getByRole('combobox').fill('keyboard shortcuts');
+      await expect(page.getByRole('search').getByRole('status')).toHaveText(/^Best matches/);
+      await page.keyboard.press('Enter');
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Keyboard shortcuts');
+    });
+    await test.step('an answer plays offline', async () => {
+      await page.goto(`${site}questions/up-to-date-vote.html`);
+      await page.getByRole('button', { name: 'Play' }).click();
+      await expect(page.getByRole('button', { name: 'Next' })).toBeVisible();
+    });
+  });
 
   test('all pages work offline', async ({ page }) => {
     const site = await visitOnce(page);
@@ -112,52 +133,33 @@ test.describe('after one visit', () => {
       expectProblems(page);
     });
 
-  test('an answer plays offline', async ({ page }) => {
-    await page.goto(`${await visitOnce(page)}questions/up-to-date-vote.html`);
-    await page.getByRole('button', { name: 'Play' }).click();
-    await expect(page.getByRole('button', { name: 'Next' })).toBeVisible();
-  });
-
-  test('the search loads on use, and works offline by keyboard', async ({ page }) => {
+  test('failed requests leave no page blank', async ({ page }) => {
     const site = await visitOnce(page);
-    const requested: string[] = [];
-    page.on('request', (request) => requested.push(request.url()));
-    await page.goto(`${site}docs/decisions/`);
-    expect(requested.join()).not.toMatch(/search\/.*json|combobox/);
-    await page.getByRole('combobox').fill('keyboard shortcuts');
-    await expect(page.getByRole('search').getByRole('status')).toHaveText(/^Best matches/);
-    await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Keyboard shortcuts');
-  });
-
-  test('the front page shows a picture offline, and a page that is not stored says so', async ({ page }) => {
-    const site = await visitOnce(page);
-    await page.goto(`${site}start/`);
-    await expect(page.locator('#fig-1').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
-    await page.goto(`${site}start/zh/`);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft 是如何工作的');
-    await page.goto(`${site}start/scenarios/figure-8.html`);
-    await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
-    expectProblems(page);
-  });
-
-  test('the stored page opens if the server hangs or fails', async ({ page }) => {
-    const site = await visitOnce(page);
-    const faults: RequestListener[] = [
-      () => {},
-      (_, response) => response.writeHead(200, { 'Content-Type': 'text/html' }).write('<!doctype html>'),
-      (_, response) => response.writeHead(502).end(),
-    ];
-    for (const fault of faults) {
-      const server = createServer(fault).listen(Number(new URL(site).port), '127.0.0.1');
-      try {
-        await page.goto(site);
-        await expect(cluster(page)).toBeVisible();
-      } finally {
-        server.close();
-        server.closeAllConnections();
+    await test.step('the stored page opens if the server hangs or fails', async () => {
+      const faults: RequestListener[] = [
+        () => {},
+        (_, response) => response.writeHead(200, { 'Content-Type': 'text/html' }).write('<!doctype html>'),
+        (_, response) => response.writeHead(502).end(),
+      ];
+      for (const fault of faults) {
+        const server = createServer(fault).listen(Number(new URL(site).port), '127.0.0.1');
+        try {
+          await page.goto(site);
+          await expect(cluster(page)).toBeVisible();
+        } finally {
+          server.close();
+          server.closeAllConnections();
+        }
       }
-    }
+    });
+    await test.step('the front page shows a picture offline, and a page that is not stored says so', async () => {
+      await page.goto(`${site}start/`);
+      await expect(page.locator('#fig-1').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
+      await page.goto(`${site}start/zh/`);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft 是如何工作的');
+      await page.goto(`${site}start/scenarios/figure-8.html`);
+      await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
+    });
     expectProblems(page);
   });
 });

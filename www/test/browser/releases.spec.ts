@@ -8,9 +8,10 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
-import { siteIsStored } from './stored-site.ts';
+import { ignoreServiceWorkerRequests, siteIsStored } from './stored-site.ts';
 
 test.use({ serviceWorkers: 'allow' });
+ignoreServiceWorkerRequests();
 
 let folder: string;
 let server: Awaited<ReturnType<typeof serve>>;
