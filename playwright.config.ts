@@ -26,6 +26,8 @@ export default defineConfig({
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
+  // Some tests import this bundle of several megabytes, which Babel need not transform.
+  build: { external: ['**/embed/first-picture.js'] },
   outputDir: 'test-results',
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,
@@ -47,6 +49,8 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // A test's page lives for a few seconds, so optimising any but its hottest functions costs more than it saves.
+        '--js-flags=--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=60000 --no-flush-bytecode --single-threaded-gc',
       ],
     },
   },

@@ -5,12 +5,17 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
+import { kept } from './caching.mjs';
 
 const EXAMPLES = 'www/test/embeds';
 
+/** This server lasts as long as the worker, because the browser could not use its cache for another port. */
+let builtFiles: ReturnType<typeof serve> | undefined;
+
 /** Returns the addresses of the example page and of an empty page that only loads the script, under a strict policy. */
 export async function hosts(): Promise<{ blog: string; empty: string; close: () => void }> {
-  const own = await serve(SITE, '0', { 'Access-Control-Allow-Origin': '*' });
+  builtFiles ??= serve(SITE, '0', (path) => ({ 'Access-Control-Allow-Origin': '*', ...kept(path) }));
+  const own = await builtFiles;
   const folder = mkdtempSync(join(tmpdir(), 'embed-'));
   for (const file of [
     ...readdirSync(EXAMPLES).map((name) => join(EXAMPLES, name)),
@@ -30,9 +35,6 @@ export async function hosts(): Promise<{ blog: string; empty: string; close: () 
   return {
     blog: `${other.address}blog.html`,
     empty: `${other.address}empty.html`,
-    close: () => {
-      own.close();
-      other.close();
-    },
+    close: other.close,
   };
 }
