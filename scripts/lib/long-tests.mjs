@@ -153,6 +153,7 @@ export const LONG_UNIT_TESTS = [
     'server-names',
     'shown',
     'spotlight',
+    'stage-flows',
     'step-arrows',
     'step-rows',
     'steps',
@@ -168,6 +169,7 @@ export const LONG_UNIT_TESTS = [
     'what-if-page',
     'why',
     'worded-results',
+    'workbench-flows',
     'your-run',
   ].map((name) => `www/test/unit/${name}.test.ts`),
 ];

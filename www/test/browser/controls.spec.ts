@@ -225,21 +225,6 @@ test('the settings of a real system are applied together, at the start or later 
   await expect(page.getByLabel('Heartbeat', { exact: true })).toHaveValue('50ms');
 });
 
-test('the panel warns about timing settings that do not fit together', async ({ page }) => {
-  await open(page);
-  await chooseControls(page, 'Timing');
-  const heartbeat = page.getByLabel('Heartbeat', { exact: true });
-  await heartbeat.fill('400ms');
-  await heartbeat.press('Enter');
-  await expect(
-    page.getByText('Followers will start elections even though the leader is healthy'),
-  ).toBeVisible();
-  await chooseControls(page, 'Faults');
-  await expect(page.getByRole('tab', { name: /^Timing ?!/ })).toBeVisible();
-  await page.keyboard.press('z');
-  await expect(page.getByRole('tab', { name: /^Timing ?!/ })).toHaveCount(0);
-});
-
 test('the search finds controls in all groups', async ({ page }) => {
   await open(page);
   const find = page.getByLabel('Find a control');

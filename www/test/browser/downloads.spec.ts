@@ -5,7 +5,7 @@ import { extname } from 'node:path';
 import type { Page } from '@playwright/test';
 import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
 import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/lib/size.mjs';
-import { expect, hold, freshTest as test } from './page.ts';
+import { expect, fileTest, hold, freshTest as test } from './page.ts';
 
 const ENGINE = /\/assets\/(engine-|raft_wasm_bg)/;
 /** What the manual asks for. */
@@ -58,7 +58,7 @@ async function expectFigureWithin(budget: Budget, page: Page, address: string): 
   await expect(picture).toBeVisible();
 }
 
-test('a first visit stays within its budget', () => {
+fileTest('a first visit stays within its budget', () => {
   expectWithin(
     BUDGETS.firstVisit,
     firstVisit(SITE).map(({ name }) => name),
@@ -105,7 +105,7 @@ for (const address of ['./start/', './docs/steps.html'])
     await expect(page.locator('[data-raft-block]')).toHaveCount(0);
   });
 
-test('the element names no Node module that a bundler would try to resolve', () => {
+fileTest('the element names no Node module that a bundler would try to resolve', () => {
   const folder = `${SITE}/embed`;
   const scripts = readdirSync(`${folder}/assets`).map((name) => `assets/${name}`);
   for (const name of [...scripts, 'raft-playground.whole.js'])

@@ -8,6 +8,7 @@ import {
   leader,
   open,
   openEditor,
+  openText,
   playUntil,
   runText,
   server,
@@ -15,8 +16,6 @@ import {
   timeMs,
   write,
 } from './page.ts';
-
-const LEADER_CRASH = 'The leader crashes';
 
 /** All lines of the text, including those outside the visible area. */
 const textOf = (page: Page): Promise<string> =>
@@ -37,7 +36,7 @@ async function runs(page: Page): Promise<void> {
 test('the editor loads when it is opened, and shows the text as its author wrote it', async ({ page }) => {
   const later: string[] = [];
   page.on('request', (request) => request.url().includes('/assets/editor') && later.push(request.url()));
-  await open(page, LEADER_CRASH);
+  await open(page, 'leader-crash');
   await page.keyboard.press('n');
   expect(later).toEqual([]);
   await page.keyboard.press('e');
@@ -53,8 +52,7 @@ test('the editor loads when it is opened, and shows the text as its author wrote
 test('an error is underlined and explained while the last valid text keeps running; the corrected text runs at the same time @main', async ({
   page,
 }) => {
-  await open(page);
-  await runText(page, 'raft 1\nservers 3\n@100ms timeout S1\n');
+  await openText(page, 'raft 1\nservers 3\n@100ms timeout S1\n');
   await playUntil(page, leader(page));
   const before = await timeMs(page);
   const editor = await openEditor(page);
@@ -204,7 +202,7 @@ test('undo in the editor removes edits, and undo on the page removes commands', 
 test('a click or a key on the time of a line moves the playhead there, and past lines are marked', async ({
   page,
 }) => {
-  await open(page, LEADER_CRASH);
+  await open(page, 'leader-crash');
   const editor = await openEditor(page);
   const dots = region(page).locator('.ed-passing .cm-gutterElement:is(.ed-passed, .ed-coming)');
   await expect(editor.locator('.cm-line.ed-last')).toHaveCount(0);
@@ -234,8 +232,7 @@ test('the controls and the text show the same values @slow', async ({ page }) =>
 });
 
 test('the controls are below the text and add commands to it', async ({ page }) => {
-  await open(page);
-  await runText(page, 'raft 1\nservers 3\n@100ms timeout S1\n');
+  await openText(page, 'raft 1\nservers 3\n@100ms timeout S1\n');
   await playUntil(page, leader(page));
   const editor = await openEditor(page);
   await page.getByRole('tab', { name: 'Controls', exact: true }).click();
@@ -263,7 +260,7 @@ test('if the editor cannot be loaded, a plain text field replaces it', async ({ 
 });
 
 test('the lines of a figure are completed and checked', async ({ page }) => {
-  await open(page, LEADER_CRASH);
+  await open(page, 'leader-crash');
   const editor = await openEditor(page);
   await write(editor, 'raft 1\n');
   await page.keyboard.type('#| narr');

@@ -20,6 +20,14 @@ async function runSmall(page: Page): Promise<void> {
   await expect(status(page)).toHaveText('80 runs');
 }
 
+/** Opens the same experiment by its link, so that the 5,000 runs of the page's first experiment do not start. */
+async function openSmall(page: Page): Promise<void> {
+  const first = readFileSync('scenarios/experiments/election-timeouts.raft', 'utf8');
+  const text = first.replace(/^#.*\n/gm, '').replace(/^vary .*\nruns .*\nmeasure .*/m, SMALL);
+  await page.goto(`./?experiments#${encodeURIComponent(text)}`);
+  await expect(status(page)).toHaveText('80 runs');
+}
+
 const contentOf = async (download: Download): Promise<string> => readFileSync(await download.path(), 'utf8');
 
 test('a reader chooses a question, changes one thing and opens the worst run @main', async ({ page }) => {
@@ -62,8 +70,7 @@ test('a mistake is shown at its line, and can be corrected', async ({ page }) =>
 });
 
 test('the chart can be explored and opened with the keyboard', async ({ page }) => {
-  await page.goto('./?experiments');
-  await runSmall(page);
+  await openSmall(page);
   await page.getByRole('button', { name: 'All runs' }).focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
@@ -80,8 +87,7 @@ test('the chart can be explored and opened with the keyboard', async ({ page }) 
 });
 
 test('results can be saved', async ({ page }) => {
-  await page.goto('./?experiments');
-  await runSmall(page);
+  await openSmall(page);
   const save = async (name: string) => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),
@@ -100,8 +106,7 @@ test('results can be saved', async ({ page }) => {
 for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   test(`the page is accessible, also on a phone (${colorScheme})`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    await page.goto('./?experiments');
-    await runSmall(page);
+    await openSmall(page);
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(page.getByRole('combobox', { name: 'Experiment' })).toBeVisible();

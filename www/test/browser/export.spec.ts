@@ -99,7 +99,7 @@ test('every diagram can be saved as SVG, which works without scripts on light an
   page,
   browser,
 }) => {
-  await open(page, 'The leader crashes');
+  await open(page, 'leader-crash');
   await page.keyboard.press('End');
   await openDialog(page);
   const svgs: string[] = [];
@@ -148,7 +148,7 @@ test('a picture can have fixed light or dark colours @slow', async ({ page, brow
 });
 
 test('the pictures of the workbench have the names of the servers', async ({ page }) => {
-  await open(page, 'The leader crashes');
+  await open(page, 'leader-crash');
   await runText(page, 'servers Athens Byzantium Cy\n@0ms timeout Athens\n@90ms C1 put x=1\n@200ms end');
   await page.keyboard.press('End');
   await openDialog(page);
@@ -164,7 +164,7 @@ test('the animated cluster moves without scripts, but not if the viewer prefers 
   page,
   browser,
 }) => {
-  await open(page, 'The leader crashes');
+  await open(page, 'leader-crash');
   await page.keyboard.press('End');
   const before = await timeMs(page);
   await openDialog(page);
@@ -213,7 +213,7 @@ test.describe('without a policy that would hide that a script could run', () => 
 });
 
 test('the trace and the history can be saved as JSON Lines with the keyboard', async ({ page }) => {
-  await open(page, 'The leader crashes');
+  await open(page, 'leader-crash');
   await page.keyboard.press('End');
   await page.keyboard.press('x');
   await expect(dialog(page)).toBeVisible();

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { hosts } from './hosts.ts';
-import { accessibilityProblems, expect, hold, freshTest as test } from './page.ts';
+import { accessibilityProblems, expect, fileTest, hold, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 
 const RUN =
@@ -134,7 +134,7 @@ test('Back and Next take keys only with the focus, and have methods', async ({ p
   expect(await accessibilityProblems(page, '.figure')).toEqual([]);
 });
 
-test('cases and a storyboard can be prerendered', async () => {
+fileTest('cases and a storyboard can be prerendered', async () => {
   const ahead: typeof import('../../embed/types/first-picture.d.ts') = await import(
     pathToFileURL(`${SITE}/embed/first-picture.js`).href
   );

@@ -221,7 +221,7 @@ test('the toolbar has room for all buttons at every width, and none moves when a
 test('nine servers and nine clients fit as well', async ({ page }) => {
   for (const [width, height] of inTurn(SIZES, 1)) {
     await page.setViewportSize({ width, height });
-    await open(page, 'Nine servers tolerate four failures');
+    await open(page, 'nine-servers');
     await page.keyboard.press('End');
     for (const clients of [1, 9]) {
       if (clients === 9) await runText(page, 'raft 1\nservers 9\nclients 9\n@0ms timeout S1\n@200ms end\n');

@@ -133,3 +133,6 @@ export const test = base.extend<Fixtures, { sharedTab: SharedTab }>({
 
 /** A test in a browser that has never seen the page: for tests of loading, and for those that add scripts to the page. */
 export const freshTest = test.extend({ sharesTab: false });
+
+/** A test that only reads the built website, and opens no tab. */
+export const fileTest = base;

@@ -1,21 +1,7 @@
 // Gestures with mouse and fingers in the diagrams, and the page on a phone.
 
 import type { Locator, Page } from '@playwright/test';
-import {
-  chooseControls,
-  chooseMore,
-  expect,
-  leader,
-  open,
-  playUntil,
-  runText,
-  server,
-  test,
-  timeMs,
-} from './page.ts';
-
-/** Two servers become candidates at the same time, so each refuses the other its vote. */
-const TWO_CANDIDATES = 'raft 1\nservers 3\n@100ms timeout S1\n@100ms timeout S2\n@1s end\n';
+import { chooseControls, expect, leader, open, playUntil, server, test, timeMs } from './page.ts';
 
 const box = async (part: Locator) => {
   const found = await part.boundingBox();
@@ -128,25 +114,6 @@ test('a finger cuts a link, drags a server into the water, and drags it back', a
   await touch(page, [await centre('S2')], [between], [await centre('S4')]);
   await expect(page.locator('.island')).toHaveCount(0);
   await expect(page.locator('.cut-mark')).toHaveCount(1);
-});
-
-test('the inspector explains why a vote was refused and why an entry is not committed', async ({ page }) => {
-  await open(page);
-  await runText(page, TWO_CANDIDATES);
-  const refusal = server(page, /^S2 to S1, .*, no$/);
-  await playUntil(page, refusal, 'ArrowRight');
-  await refusal.press('Enter');
-  await expect(page.locator('#inspector .stops').first()).toContainText('It voted for itself');
-  const answer = page.locator('#inspector .inspect-answer');
-  await expect(answer).toHaveText(/^\s*Why was this refused\?.*vote/s);
-  await playUntil(page, leader(page));
-  for (const key of ['2', 'i']) await page.keyboard.press(key);
-  await chooseMore(page, 'Write x=1 here');
-  const entry = page.getByRole('button', { name: /^S2 entry 2: x=1, .*not known to be committed, on disk/ });
-  await playUntil(page, entry);
-  await entry.click();
-  await expect(page.locator('#inspector').getByText('1 of 3 servers; 2 are needed').first()).toBeVisible();
-  await expect(answer).toHaveText([/^\s*Why is it not committed\?/, /^\s*What happens to it\?/]);
 });
 
 test('the focus stays on an action of the inspector, and in the inspector when the action is gone', async ({

@@ -1,17 +1,7 @@
 // What a course asks its students to do, by clicking on the stage.
 
-import type { Locator, Page } from '@playwright/test';
-import {
-  chooseControls,
-  chooseMore,
-  expect,
-  galleryButton,
-  leader,
-  playUntil,
-  scenarioTitle,
-  server,
-  test,
-} from './page.ts';
+import type { Page } from '@playwright/test';
+import { chooseMore, expect, galleryButton, leader, playUntil, scenarioTitle, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -90,51 +80,4 @@ test('a scenario from the gallery plays, and so does a write in it', async ({ pa
   await control(page, /^Write /).click();
   // On a busy machine, the click comes after the scenario's own write of x=10.
   await expect(entries(page, /^S\d entry (2, term \d+: x=1|3, term \d+: x=11?),/)).toHaveCount(5);
-});
-
-test('the paper’s Figure 8 can be built by clicking: an entry on a majority is overwritten', async ({
-  page,
-}) => {
-  await skipOpening(page);
-  const old = entries(page, /^S\d entry 2, term 1: x=1, not known to be committed/);
-  const card = page.getByRole('region', { name: 'Inspector' });
-  const waitFor = (wanted: Locator) => playUntil(page, wanted, 'ArrowRight');
-  const nameOf = async (one: Locator) => (await one.getAttribute('aria-label')) ?? '';
-  const termOf = async (one: Locator) => Number(/term (\d+)/.exec(await nameOf(one))?.[1]);
-
-  // As in the figure, leaders add no no-op. It would commit the old entry.
-  await button(page, /^Workbench$/).click();
-  await chooseControls(page, 'Log');
-  await page.getByRole('switch', { name: /no-op/ }).click();
-  await button(page, /^Stage$/).click();
-
-  // (a) Two servers have the entry.
-  await control(page, /^Split$/).click();
-  await control(page, /^Write x=1$/).click();
-  const next = server(page, /^S[145], .*leader/);
-  await waitFor(next);
-  await expect(old).toHaveCount(2);
-
-  // (b) The next leader has another entry at that index.
-  const id = (await nameOf(next)).slice(0, 2);
-  const rival = server(page, new RegExp(`^${id}, `));
-  await rival.click();
-  await chooseMore(page, 'Write x=2 here');
-  await control(page, new RegExp(`^Crash ${id}$`)).click();
-
-  // (c) A third leader brings the old entry to a majority, but cannot commit it.
-  await control(page, /^Heal$/).click();
-  await waitFor(old.nth(2));
-  const term = await termOf(leader(page));
-
-  // (d) The rival times out until its term is the highest, wins, and overwrites the entry.
-  await control(page, /^Crash S\d$/).click();
-  await control(page, /^Restart S\d, S\d$/).click();
-  await expect(server(page, /crashed/)).toHaveCount(0);
-  await rival.click();
-  for (let reached = await termOf(rival); reached <= term; reached += 1)
-    await card.getByRole('button', { name: 'Time out' }).click();
-  await page.keyboard.press('Escape');
-  await waitFor(entries(page, /^S\d entry 2, term \d+: x=2,/).nth(4));
-  await expect(old).toHaveCount(0);
 });

@@ -29,9 +29,9 @@ async function figureFiles(page: Page, texts: readonly string[]): Promise<string
   return files;
 }
 
-async function workbenchFiles(page: Page, title: string): Promise<string[]> {
+async function workbenchFiles(page: Page, scenario: string): Promise<string[]> {
   const files: string[] = [];
-  await open(page, title);
+  await open(page, scenario);
   await page.keyboard.press('End');
   await press(page, 'Pictures and data');
   for (const name of ['Cluster: Animated SVG', 'Space-time diagram: SVG']) {
@@ -77,7 +77,7 @@ const looks = (pictures: Locator): Promise<string[]> =>
 
 test('inlined files keep their look, and leave the page as it is', async ({ page }) => {
   const files = [
-    ...(await workbenchFiles(page, 'The leader crashes')),
+    ...(await workbenchFiles(page, 'leader-crash')),
     ...(await figureFiles(page, [
       `#| show: space-time\n${STEPS}`,
       `#| show: logs\n#| storyboard: true\n${STEPS}`,

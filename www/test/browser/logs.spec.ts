@@ -1,7 +1,7 @@
 // Long logs, the inspector for log entries, and the faults that the cluster and the inspector show.
 
 import type { Locator, Page } from '@playwright/test';
-import { expect, open, rendered, runText, server, test, timeMs } from './page.ts';
+import { expect, openText, rendered, test, timeMs } from './page.ts';
 
 const LONG = 'raft 1\nservers 3\n@0ms timeout S1\n@200ms load C1 put every 20ms\n@3s end\n';
 
@@ -13,10 +13,7 @@ const entry = (page: Page, name: RegExp | string): Locator =>
   page.getByRole('group', { name: 'Logs' }).getByRole('button', { name });
 
 const openLong = async (page: Page): Promise<void> => {
-  await open(page);
-  await runText(page, LONG);
-  await page.keyboard.press('Escape');
-  await page.locator('body').click({ position: { x: 2, y: 2 } });
+  await openText(page, LONG);
   await page.keyboard.press('End');
   await expect(overview(page)).toBeVisible();
 };
@@ -143,46 +140,13 @@ test('the inspector shows which servers have an entry and since when it is commi
 });
 
 test('the inspector names the majorities that an uncommitted entry needs @slow', async ({ page }) => {
-  await open(page);
-  await runText(
+  await openText(
     page,
     'raft 1\nservers 6\nvoters 3\n@0ms timeout S1\n@100ms C1 put x=1\n@190ms crash S3\n@200ms voters S1 S4 S5\n@201ms end\n',
   );
-  await page.locator('body').click({ position: { x: 2, y: 2 } });
   await page.keyboard.press('End');
   await entry(page, /^S1 entry 3: voters S1 S2 S3 → S1 S4 S5/).click();
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText(
     'It is on 1 of 3 new voters and 1 of 3 old voters; 2 and 2 are needed',
   );
-});
-
-test('faults of servers are drawn, labelled and explained', async ({ page }) => {
-  await open(page);
-  await runText(
-    page,
-    'raft 1\nservers 7\nvoters 5\n@0ms timeout S1\n@100ms C1 put x=1\n@200ms pause S2\n@210ms power-off S3\n@220ms set disk S4 lies\n' +
-      '@230ms set drift S5 20000ppm\n@235ms clock-jump S1 -500ms\n@240ms learner S6\n@250ms stall S5 10s\n@260ms C1 put y=2\n@400ms end\n',
-  );
-  await page.locator('body').click({ position: { x: 2, y: 2 } });
-  await page.keyboard.press('End');
-  for (const name of [
-    /^S2, .*paused/,
-    /^S3, .*no power/,
-    /^S4, .*disk lies, 2 not on disk/,
-    /^S5, .*disk stalls, .*clock \+2\s%/,
-    /^S1, .*clock −500 ms/,
-    /^S6, .*learner/,
-    /^S7, .*not a member/,
-  ])
-    await expect(server(page, name)).toBeVisible();
-  const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
-  await server(page, /^S4, /).click();
-  await expect(inspector).toContainText('Its disk reports writes as synced before they are.');
-  await server(page, /^S1, /).click();
-  await expect(inspector).toContainText('−500 ms off');
-  await expect(inspector).toContainText('voters S1, S2, S3, S4 and S5; learners S6');
-  for (const name of [/^nextIndex 5$/, /^matchIndex 4$/, /^S6 replicate 0/])
-    await expect(inspector.getByRole('row', { name })).toBeVisible();
-  await server(page, /^S7, /).click();
-  await expect(inspector).toContainText('not a member; voters');
 });

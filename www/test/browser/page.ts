@@ -1,19 +1,26 @@
 // Helpers for the browser tests.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { GROUPS } from '../../scenario/vocabulary.ts';
+import { expect } from './expect.ts';
 
 export { inTurn, sample } from '../sample.ts';
-export { expectProblems, freshTest, test, usedWorkbench } from './fixtures.ts';
+export { expectProblems, fileTest, freshTest, test, usedWorkbench } from './fixtures.ts';
 export { expect };
 
-/** Opens the page with a scenario, ready and paused. */
-export async function open(page: Page, title?: string): Promise<void> {
-  await page.goto('./');
+async function openAt(page: Page, url: string): Promise<void> {
+  await page.goto(url);
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-  if (title !== undefined) await chooseScenario(page, title);
 }
+
+/** Opens the page, ready and paused. `scenario` is the name of a built-in one. */
+export const open = (page: Page, scenario?: string): Promise<void> =>
+  openAt(page, scenario === undefined ? './' : `./?scenario=${scenario}`);
+
+/** Opens the page with this scenario, ready and paused at its start. */
+export const openText = (page: Page, text: string): Promise<void> =>
+  openAt(page, `./#${encodeURIComponent(text)}`);
 
 export const scenarioTitle = (within: Page | Locator): Locator => within.locator('.scenario-title .title');
 
@@ -178,7 +185,12 @@ export async function mismatchedNames(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
   return page.evaluate(async () => {
     const { axe } = window as unknown as { axe: typeof import('axe-core') };
-    const { violations } = await axe.run({ runOnly: ['label-content-name-mismatch'] });
+    const { violations } = await axe.run({
+      runOnly: ['label-content-name-mismatch'],
+      resultTypes: ['violations'],
+      selectors: false,
+      preload: false,
+    });
     return violations.flatMap(({ nodes }) => nodes.map(({ html }) => html));
   });
 }

@@ -6,7 +6,7 @@ import sharp from 'sharp';
 import { readAnswers } from '../../../scripts/lib/answers.mjs';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { button, expectText } from './editor-page.ts';
-import { accessibilityProblems, expect, expectProblems, freshTest, sample, test } from './page.ts';
+import { accessibilityProblems, expect, expectProblems, fileTest, freshTest, sample, test } from './page.ts';
 
 const ANSWERS = readAnswers();
 const URL_OF_ONE = './questions/up-to-date-vote.html';
@@ -113,26 +113,33 @@ freshTest('the largest answer loads at most 35 kB', async ({ page }) => {
   expect(bytes).toBeLessThanOrEqual(35_000);
 });
 
-test('each answer has a preview, and fits a phone with its captions and without scripts', async ({
-  browser,
-  baseURL,
-}) => {
+test('each answer fits a phone with its captions and without scripts', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
   for (const { slug, story } of ANSWERS) {
     await page.goto(`${baseURL}questions/${slug}.html`);
-    const captions = await page.locator('figcaption > :last-child').allTextContents();
+    // A locator would first load Playwright's selector engine into each of these pages.
+    const { captions, pictures, width } = await page.evaluate(() => ({
+      captions: Array.from(document.querySelectorAll('figcaption > :last-child'), (one) => one.textContent),
+      pictures: [...document.querySelectorAll('.story-panel .story-drawing > svg')].filter(
+        (svg) => svg.checkVisibility({ visibilityProperty: true }) && svg.clientWidth * svg.clientHeight > 0,
+      ).length,
+      width: document.documentElement.scrollWidth,
+    }));
     expect(new Set(captions), slug).toEqual(new Set(story.match(/(?<=\bsay ").*(?=")/g)));
-    expect(await page.locator('.story-panel .story-drawing > svg:visible').count(), slug).toBe(
-      captions.length,
-    );
-    expect(await page.evaluate(() => document.documentElement.scrollWidth), slug).toBe(390);
+    expect(pictures, slug).toBe(captions.length);
+    expect(width, slug).toBe(390);
+  }
+  await page.close();
+});
+
+fileTest('each answer has a readable image and a preview', async () => {
+  for (const { slug } of ANSWERS) {
     const image = readFileSync(`${SITE}/questions/pictures/${slug}.svg`, 'utf8');
     expect(image, slug).toMatch(/^<svg[^>]* width="650"/);
     expect(image.match(/font-size="\d(\.\d+)?"/g), `labels below 10 px in ${slug}`).toBeNull();
     const preview = await sharp(`${SITE}/questions/previews/${slug}.png`).metadata();
     expect(preview).toMatchObject({ width: 1200, height: 630 });
   }
-  await page.close();
 });
 
 for (const colorScheme of ['light', 'dark'] as const)

@@ -5,7 +5,7 @@ import { expect, freshTest, leader, open, playUntil, scenarioTitle, test, timeMs
 test.use({ viewport: { width: 1440, height: 900 } });
 
 test('all read modes are compared, and a click on a stale read opens its run', async ({ page }) => {
-  await open(page, 'Five ways to read');
+  await open(page, 'four-ways-to-read');
   const table = page.getByRole('table', { name: 'Comparison of read modes' });
   await expect(
     table.getByRole('row', { name: /^ReadIndex 95\.7 % 76\.7 313 11\.1 linearizable/ }),
@@ -36,7 +36,7 @@ test('all read modes are compared, and a click on a stale read opens its run', a
 test('the axis shows the share of reads that were answered within a time, with the pointer and with the arrow keys', async ({
   page,
 }) => {
-  await open(page, 'Five ways to read');
+  await open(page, 'four-ways-to-read');
   await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
   const axis = page.getByRole('slider', { name: 'Answered within' });
   await axis.focus();
@@ -80,7 +80,7 @@ freshTest('nothing runs after the comparison is complete', async ({ page }) => {
       return ask.apply(window, given);
     };
   });
-  await open(page, 'Five ways to read');
+  await open(page, 'four-ways-to-read');
   await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
   const asked = () => page.evaluate(() => (window as never as { counts: { idle: number } }).counts.idle);
   const before = await asked();

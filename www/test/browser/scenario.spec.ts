@@ -10,9 +10,9 @@ import {
   freshTest,
   leader,
   open,
+  openText,
   playUntil,
   rendered,
-  runText,
   sample,
   scenarioTitle,
   server,
@@ -31,8 +31,7 @@ test('a refused command is explained', async ({ page }) => {
 });
 
 test('changing the number of servers or the seed restarts the scenario', async ({ page }) => {
-  await open(page);
-  await runText(page, 'raft 1\n');
+  await openText(page, 'raft 1\n');
   await chooseControls(page, 'Start');
   await page
     .getByRole('group', { name: 'Number of servers' })
@@ -81,7 +80,7 @@ freshTest('the page reports a failure of the engine and restarts the scenario', 
       return { instance: { exports }, module };
     };
   });
-  await open(page, 'A split vote, resolved in the next term');
+  await open(page, 'split-vote');
   await page.evaluate(() => {
     (window as { breakEngine?: boolean }).breakEngine = true;
   });

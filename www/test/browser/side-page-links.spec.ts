@@ -67,7 +67,8 @@ test('Write Raft restores the picture, the moment of a run, and the solution of 
 }) => {
   test.slow();
   const solution = readFileSync('crates/raft-own/src/course/solution.js', 'utf8');
-  const buffer = Buffer.from(solution.replace(/^ *(?:if \(request\.lastLogTerm|\/\/).*\n/gm, ''));
+  // Each of the seven loads judges the program up to its mistake. Voting twice already fails the third stage.
+  const buffer = Buffer.from(solution.replace(/^ *(?:if \(me\.votedFor !== null|\/\/).*\n/gm, ''));
   await page.goto('./?own');
   await expect(page.getByRole('textbox', { name: 'Your program' })).toBeFocused();
   await button(page, 'Versions').click();

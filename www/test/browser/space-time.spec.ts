@@ -1,6 +1,6 @@
 // The space-time diagram in a browser: signs and labels for servers, disks and the network, and the legend that explains them.
 
-import { expect, open, runText, test, timeMs } from './page.ts';
+import { expect, open, openText, test, timeMs } from './page.ts';
 
 const FAULTS = `raft 1
 servers 5
@@ -24,8 +24,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
   page,
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await open(page);
-  await runText(page, FAULTS);
+  await openText(page, FAULTS);
   await page.keyboard.press('End');
   await page.keyboard.press('0');
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
@@ -57,7 +56,7 @@ test('faults, configurations and partitions are marked, can be selected, and are
 });
 
 test('a server that waits for a decision is hatched until the decision arrives @slow', async ({ page }) => {
-  await open(page, 'Two-phase commit blocks');
+  await open(page, 'two-phase-commit-blocks');
   await page.keyboard.press('End');
   await page.keyboard.press('0');
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
@@ -71,7 +70,7 @@ test('a server that waits for a decision is hatched until the decision arrives @
 });
 
 test('disk writes are visible after zooming in', async ({ page }) => {
-  await open(page, 'All servers apply commands in the same order');
+  await open(page, 'three-commands');
   await page.keyboard.press('End');
   const synced = page.getByRole('group', { name: 'Space-time diagram' }).locator('.synced');
   await page.keyboard.press('0');
@@ -85,7 +84,7 @@ test('disk writes are visible after zooming in', async ({ page }) => {
 test('a shortcut applies to the state after the last action, even before it is rendered', async ({
   page,
 }) => {
-  await open(page, 'Two-phase commit blocks');
+  await open(page, 'two-phase-commit-blocks');
   await page.evaluate(() => {
     for (const key of ['End', '0'])
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, composed: true }));

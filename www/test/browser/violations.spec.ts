@@ -54,21 +54,8 @@ test('playback pauses at a violation, highlights it in every view, and continues
   await expect.poll(() => timeMs(page)).toBeGreaterThan(violationMs + 1);
 });
 
-test('the dialog with the properties shows the figures of the run so far', async ({ page }) => {
-  await open(page, 'A stale read from a follower');
-  const button = page.getByRole('button', { name: /properties hold/ });
-  await button.click();
-  const dialog = page.getByRole('dialog', { name: 'Properties of Raft' });
-  await expect(dialog).toContainText('Elections0, 0 won');
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('End');
-  await button.click();
-  await expect(dialog).toContainText(/Elections[1-9]\d*, 1 won/);
-  await expect(dialog).toContainText('Stale reads1');
-});
-
 test('a stale read is marked, and pausing at violations can be turned off and on', async ({ page }) => {
-  await open(page, 'A stale read from a follower');
+  await open(page, 'stale-read');
   await page.keyboard.press('f');
   await playFast(page);
   await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();

@@ -36,23 +36,34 @@ const QUESTIONS: [slug: string, panel: number, moves: string[], answer: RegExp][
   ['joint-consensus', 2, ['C crashes', 'Let it run'], /change/],
 ];
 
-for (const viewport of [
+const WINDOWS = [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
-])
-  for (const [slug, panel, moves, answer] of QUESTIONS)
-    test(`suggested moves answer a question about ${slug} at ${viewport.width} px`, async ({ page }) => {
+];
+
+for (const [n, [slug, panel, moves, answer]] of QUESTIONS.entries())
+  test(`suggested moves answer a question about ${slug}, on a laptop and on a phone`, async ({ page }) => {
+    await page.goto(`./questions/${slug}.html`);
+    const place = () =>
+      whatIf(page, panel).evaluate((one) => Math.round(one.getBoundingClientRect().top + scrollY));
+    const before = [];
+    for (const viewport of n % 2 === 0 ? WINDOWS : WINDOWS.toReversed()) {
       await page.setViewportSize(viewport);
-      await page.goto(`./questions/${slug}.html`);
-      const place = () =>
-        whatIf(page, panel).evaluate((one) => Math.round(one.getBoundingClientRect().top + scrollY));
-      const before = await place();
-      await whatIf(page, panel).click();
-      for (const move of moves) await button(page, move).click();
+      before.unshift({ viewport, top: await place() });
+    }
+    await whatIf(page, panel).click();
+    for (const move of moves.slice(0, -1)) await button(page, move).click();
+    // The last move decides where the page scrolls to, so it is made in each window.
+    for (const [i, { viewport, top }] of before.entries()) {
+      if (i > 0) await button(page, 'Undo').click();
+      await page.setViewportSize(viewport);
+      await expect.poll(place).toBe(top);
+      await button(page, moves.at(-1) ?? '').click();
       await expect(captions(page).last()).toHaveText(answer);
       await expect(captions(page).last()).toBeInViewport();
-      expect(await place()).toBe(before);
-    });
+      expect(await place()).toBe(top);
+    }
+  });
 
 test('the keyboard reaches a server’s moves, and the original ending keeps the variation', async ({
   page,
