@@ -1,6 +1,6 @@
 // Keeps the keys of `labels` working when the result of a step is reworded.
 
-/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. */
+/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. Later rows build on earlier ones. */
 export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
   'After #, there is no leader yet': 'After #, there is no leader',
   '# is on # of # # and is committed': '# is on # of #, committed',
@@ -36,4 +36,16 @@ export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
   '# finds no leader for #': 'There is no running leader',
   '# finds no leader to ask for #': 'There is no running leader',
   'there is no leader to change the membership': 'There is no running leader',
+  '# can commit # only together with a new entry of its own term':
+    '# cannot commit # until it has an entry of its own term',
+  '# takes a snapshot to record that its removal is committed': '# takes a snapshot to remember its removal',
+  '# take snapshots to record that their removal is committed': '# take snapshots to remember their removal',
+  '# still acts as the leader and refuses': '# still acts as the leader',
+  '# forgets its vote for # in term #': '# forgets its vote for #',
+  '# is on # of # # and was already committed': '# is on # of # # and is committed',
+  '#’s vote is lost on the way back': '# is unreachable',
+  'the votes of # are lost on the way back': '# are unreachable',
+  '# refuses, and its reply is lost': '# is unreachable',
+  '# refuse, and their replies are lost': '# are unreachable',
+  '# tries to replicate, but reaches no follower': '# reaches no follower',
 };

@@ -36,6 +36,10 @@ pub enum Aside {
     Wins(Victory),
     /// This server has won this term during a `wait`, because it got no heartbeats from a leader that could commit.
     WinsAfterSilence(NodeId, Term),
+    /// This server has begun a series of elections up to this term, of which none has a winner.
+    ElectionsFail(NodeId, Term),
+    /// These candidates can time out before their own votes are synced.
+    SlowVotes(Vec<NodeId>),
     /// This leader has learned of this later term.
     Deposed(NodeId, Term),
     /// No majority has answered this leader (CheckQuorum).
@@ -94,6 +98,8 @@ pub enum Aside {
     LinkFull(Endpoint, Endpoint),
     /// These servers have taken snapshots that the step has not asked for, and whether that is because they have lost their vote.
     TakesSnapshot(Vec<NodeId>, bool),
+    /// This server has lost power before its snapshot was synced.
+    LosesSnapshot(NodeId),
     /// These servers have installed a snapshot through this index.
     InstallsSnapshot(Vec<NodeId>, Index),
     /// These servers have replaced these entries.

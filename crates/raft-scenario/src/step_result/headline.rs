@@ -39,6 +39,8 @@ pub enum Headline {
         payload: Option<raft_trace::WordedPayload>,
         /// Why it is not committed, unless it simply has too few copies.
         obstacle: Option<Obstacle>,
+        /// Whether `replicate` found it committed already.
+        was_committed: bool,
         /// Whether every server is one of the counted voters.
         counts_all: bool,
     },

@@ -51,6 +51,12 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::WinsAfterSilence(id, term) => {
             say!("# hears no heartbeats, times out and wins term #", *id, *term).about(Referent::Heartbeats)
         }
+        Aside::ElectionsFail(id, term) => say!(
+            "# times out, and elections continue up to term # without a winner",
+            *id,
+            *term
+        ),
+        Aside::SlowVotes(ids) => say!("syncing a vote on # can outlast the election timeout", list(ids)),
         Aside::Deposed(id, term) => say!("# learns of term # and steps down", *id, *term),
         Aside::LosesQuorum(id) => say!(
             "# steps down, because no majority has answered it (CheckQuorum)",
@@ -134,14 +140,15 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         ),
         Aside::TakesSnapshot(ids, true) => agreeing(
             ids,
-            "# takes a snapshot to remember its removal",
-            "# take snapshots to remember their removal",
+            "# takes a snapshot to record that its removal is committed",
+            "# take snapshots to record that their removal is committed",
         ),
         Aside::TakesSnapshot(ids, false) => agreeing(
             ids,
             "# compacts its log into a snapshot",
             "# compact their logs into snapshots",
         ),
+        Aside::LosesSnapshot(id) => say!("# had not synced its snapshot, so its old log remains", *id),
         Aside::InstallsSnapshot(ids, through) => {
             let label = number(
                 ids,
@@ -209,7 +216,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::Write(client, operation, standing) => waited::write(*client, operation, standing),
         Aside::MembershipChange(voters, standing) => waited::membership_change(voters, standing),
         Aside::AwaitsOwnTerm(leader, range) => say!(
-            "# cannot commit # until it has an entry of its own term",
+            "# can commit # only together with a new entry of its own term",
             *leader,
             named(range)
         ),
@@ -228,7 +235,11 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
         Aside::LosesCopy(ids, entry, others) => {
             let loses = say!(
-                number(ids, "# loses its copy of #", "# lose their copies of #"),
+                number(
+                    ids,
+                    "# loses its log, including its copy of #",
+                    "# lose their logs, including their copies of #"
+                ),
                 list(ids),
                 content_or_index(entry)
             );

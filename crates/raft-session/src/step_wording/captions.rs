@@ -7,7 +7,9 @@ use super::phrase::{Phrase, Referent, ToPhrase, say};
 use super::phrases::{entries_at, list, reads, series};
 use super::summary::{Summary, Telling};
 use raft_core::{NodeId, Role};
-use raft_scenario::{Actual, Aside, Command, Ending, Fact, Scenario, StepAction, StepResult, ToldStep};
+use raft_scenario::{
+    Actual, Aside, Command, Ending, Fact, Headline, Objection, Scenario, StepAction, StepResult, ToldStep,
+};
 use raft_trace::Fate;
 
 /// A caption must fit below its picture. So it has only the headlines of this many steps, the details of the last, and any harm or luck.
@@ -66,7 +68,10 @@ fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Ph
             Aside::WriteLost(..) | Aside::Violates { .. } | Aside::LosesCopy(..) | Aside::OtherFate(..)
         )
     };
-    let Summary { mut clauses, asides } = Summary::of(result, Telling::InOrder);
+    let Summary {
+        mut clauses,
+        mut asides,
+    } = Summary::of(result, Telling::InOrder);
     let mut told = Vec::new();
     if let Some(request) = without_leader(step, result) {
         clauses[0] = request;
@@ -77,7 +82,17 @@ fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Ph
         clauses.truncate(usize::from(later < MAX_HEADLINES));
         return clauses;
     }
+    for (aside, words) in result.asides.iter().zip(&mut asides) {
+        if let (Aside::ReachesNobody(id), StepAction::Replicate) = (aside, &step.action) {
+            told = vec![say!("# tries to replicate, but reaches no follower", *id)];
+            words.clear();
+        }
+    }
     let (before, after) = asides.split_at(result.earlier_asides);
+    // A membership change first lets the leader replicate, and is refused as soon as it is asked for.
+    if let Headline::Objection(Objection::ChangeRefused(..)) = result.accounts[0].headline {
+        return [before.concat(), told, clauses, after.concat()].concat();
+    }
     [told, before.concat(), clauses, after.concat()].concat()
 }
 

@@ -52,8 +52,15 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>, has_f
             server, before: term, ..
         } => say!("# forgets term #", server, term),
         Evidence::VoteForgotten {
-            server, candidate, ..
-        } => say!("# forgets its vote for #", server, choice(server, candidate)),
+            server,
+            candidate,
+            term,
+        } => say!(
+            "# forgets its vote for # in term #",
+            server,
+            choice(server, candidate),
+            term
+        ),
         Evidence::EntryForgotten { server, .. } => say!("# loses an entry that it has acknowledged", server),
         Evidence::ReadStale { server, .. } => say!("# answers from an old state", server),
         Evidence::NoProgress { since, leader, .. } => match leader {

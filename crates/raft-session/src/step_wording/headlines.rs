@@ -48,6 +48,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
             spread,
             payload,
             obstacle,
+            was_committed,
             counts_all,
         } => {
             let name = entry_name(&EntryRange::single(spread.index, spread.term, payload.clone()));
@@ -61,6 +62,13 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
             let clause = match (audience, spread.is_committed) {
                 (Audience::Author, true) => say!("# is on # of #, committed", name, copies, voters),
                 (Audience::Author, false) => say!("# is on # of #, not committed", name, copies, voters),
+                (Audience::Reader, true) if *was_committed => say!(
+                    "# is on # of # # and was already committed",
+                    name,
+                    copies,
+                    voters,
+                    among
+                ),
                 (Audience::Reader, true) => {
                     say!("# is on # of # # and is committed", name, copies, voters, among)
                 }

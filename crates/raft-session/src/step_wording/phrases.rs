@@ -66,6 +66,16 @@ pub(super) fn absent(ids: &[NodeId], absence: Absence) -> Phrase {
         Absence::Down => agreeing(ids, "# is down", "# are down"),
         Absence::Paused => agreeing(ids, "# is paused", "# are paused"),
         Absence::Unreachable => agreeing(ids, "# is unreachable", "# are unreachable"),
+        Absence::VoteLost => agreeing(
+            ids,
+            "#’s vote is lost on the way back",
+            "the votes of # are lost on the way back",
+        ),
+        Absence::RefusalLost => agreeing(
+            ids,
+            "# refuses, and its reply is lost",
+            "# refuse, and their replies are lost",
+        ),
         Absence::CutOff => agreeing(ids, "# is cut off", "# are cut off"),
         Absence::Stalled => agreeing(ids, "# has a stalled disk", "# have stalled disks"),
         Absence::NotAsked => agreeing(ids, "# is not asked", "# are not asked"),

@@ -143,7 +143,7 @@ fn refusal(because: Refusal, ids: &[NodeId]) -> Phrase {
         ),
         Refusal::NoVote => agreeing(ids, "# has no vote", "# have no vote"),
         Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
-            say!("# still acts as the leader", who)
+            say!("# still acts as the leader and refuses", who)
         }
         Refusal::HearsLeader { leader: Some(leader) } => say!(
             number(

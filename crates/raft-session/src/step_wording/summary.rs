@@ -5,7 +5,9 @@ use super::asides;
 use super::harm::harm;
 use super::phrase::{Phrase, say};
 use super::phrases::{Audience, operation_name};
-use raft_scenario::{Aside, Availability, Headline, ServerChange, Standing, StepOutcome, StepResult};
+use raft_scenario::{
+    Aside, Availability, Command, Fault, Headline, ServerChange, Standing, StepOutcome, StepResult,
+};
 use raft_trace::{Evidence, Outcome};
 
 /// About three lines below a picture on a phone.
@@ -102,7 +104,7 @@ impl Summary {
                 {
                     continue;
                 }
-                besides[place] = wordings(aside, &result.asides, has_loss, precedes)
+                besides[place] = wordings(aside, result, has_loss, precedes)
                     .into_iter()
                     .find(|one| budget.spend(one) || weight == Weight::Luck)
                     .unwrap_or_default();
@@ -120,9 +122,11 @@ impl Summary {
 }
 
 /// The longest first. `precedes`: whether the aside is told before the headline.
-fn wordings(aside: &Aside, all: &[Aside], has_loss: bool, precedes: bool) -> Vec<Vec<Phrase>> {
+fn wordings(aside: &Aside, result: &StepResult, has_loss: bool, precedes: bool) -> Vec<Vec<Phrase>> {
     let whole = asides::aside(aside, Audience::Reader);
-    let has = |is_it: &dyn Fn(&Aside) -> bool| all.iter().any(is_it);
+    let has = |is_it: &dyn Fn(&Aside) -> bool| result.asides.iter().any(is_it);
+    let headline = result.accounts.first().map(|account| &account.headline);
+    let is_wipe = matches!(headline, Some(Headline::CarriedOut(commands)) if matches!(commands[0], Command::Fault(Fault::Wipe, _)));
     match aside {
         Aside::Violates {
             is_incidental: true, ..
@@ -138,7 +142,13 @@ fn wordings(aside: &Aside, all: &[Aside], has_loss: bool, precedes: bool) -> Vec
             payload,
             has_forgotten,
         } => {
-            let what_happened = vec![harm(violation, payload.as_ref(), *has_forgotten)];
+            let what_happened = vec![match violation.evidence {
+                // The checker names the last vote that the server sent, but its disk may have had a later one for itself.
+                Evidence::VoteForgotten { server, .. } if is_wipe => {
+                    say!("# forgets its term and its vote", server)
+                }
+                _ => harm(violation, payload.as_ref(), *has_forgotten),
+            }];
             let is_told = matches!(violation.evidence, Evidence::EntryForgotten { .. })
                 && has(&|other| matches!(other, Aside::LosesCopy(..)));
             match (is_incidental, is_told) {
@@ -162,6 +172,17 @@ fn wordings(aside: &Aside, all: &[Aside], has_loss: bool, precedes: bool) -> Vec
         {
             vec![vec![say!("# steps down", *id)]]
         }
+        // Before the headline, these would seem to be its cause.
+        Aside::LeaseRunsOut(_)
+            if precedes
+                && matches!(
+                    headline,
+                    Some(Headline::CannotWin(_) | Headline::LosesRound { .. })
+                ) =>
+        {
+            Vec::new()
+        }
+        Aside::Withdraws(..) if precedes && matches!(headline, Some(Headline::Wins(_))) => Vec::new(),
         Aside::Committed { entries, .. } if precedes => {
             let alone = Aside::Committed {
                 entries: entries.clone(),
@@ -181,7 +202,9 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
         Aside::More | Aside::LostOnTheWay(..) | Aside::Changes(_, C::TermRises(_) | C::MarksCommitted(_)) => {
             true
         }
-        Aside::Changes(_, C::Becomes(..)) => verdict != Availability::NoLeaderYet,
+        Aside::Changes(_, C::Becomes(..)) => {
+            verdict != Availability::NoLeaderYet || has(&|other| matches!(other, Aside::ElectionsFail(..)))
+        }
         Aside::Wins(_) => verdict != Availability::Stuck,
         Aside::Deposed(..) => {
             has(&|other| matches!(other, Aside::Wins(_) | Aside::Write(.., Standing::Replaces(..))))
@@ -255,6 +278,7 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::SucceedsEarly(_)
         | A::GivesUp(_)
         | A::Unanswered(_)
+        | A::StillOpen(..)
         | A::Wins(_)
         | A::WinsAfterSilence(..)
         | A::Reaction(_)
@@ -287,6 +311,9 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::More => Weight::Circumstance,
         A::Changes(..)
         | A::Rival(_)
+        | A::ElectionsFail(..)
+        | A::SlowVotes(_)
+        | A::LosesSnapshot(_)
         | A::Deposed(..)
         | A::LosesQuorum(_)
         | A::StillLeads(..)
@@ -301,7 +328,6 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::InstallsSnapshot(..)
         | A::Replaced(..)
         | A::Committed { .. }
-        | A::StillOpen(..)
         | A::TakesEffectOnce
         | A::DiskFull(_) => Weight::Change,
     }

@@ -81,6 +81,11 @@ impl Player {
                 }
             }
         }
+        for (old, new) in self.before.servers.iter().zip(&after.servers) {
+            if old.has_power && !new.has_power && new.log.base().0 < old.log.base().0 {
+                asides.push(Aside::LosesSnapshot(new.id));
+            }
+        }
         asides
     }
 
@@ -332,7 +337,7 @@ impl Comparison<'_> {
             .before
             .servers
             .iter()
-            .any(|server| precedes(&server.configuration));
+            .any(|server| (server.is_up || server.id == self.new.id) && precedes(&server.configuration));
         Some(match was_joint || told.is_some_and(precedes) {
             true => ServerChange::LeavesJoint(new.clone()),
             false => ServerChange::Reconfigures(new.clone()),

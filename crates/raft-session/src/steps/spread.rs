@@ -258,6 +258,10 @@ impl Player {
             spread,
             payload: payload.clone(),
             obstacle,
+            was_committed: is_committed
+                && index <= self.before.committed
+                && self.is_committed(index, term)
+                && matches!(replication.subject, Subject::Log(..)),
             counts_all: spread.voters as usize == cluster.servers.len(),
         };
         let mut report = Report::new(StepOutcome::Entry(spread), headline);

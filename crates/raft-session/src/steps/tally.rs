@@ -116,10 +116,13 @@ impl Player {
                 false => Report::impossible(Objection::CannotStand(candidate)),
             });
         }
+        let is_unheard = |id| !self.topology.connected(candidate, id) && self.reaches(candidate, id);
         let ballot = |id: NodeId| match ballots[id.0 as usize] {
             Ballot::Granted => Ballot::Granted,
             _ if !self.topology.is_up(id) => Ballot::Absent(Absence::Down),
             _ if !self.topology.runs(id) => Ballot::Absent(Absence::Paused),
+            Ballot::Refused(_) if is_unheard(id) => Ballot::Absent(Absence::RefusalLost),
+            _ if granted.contains(&id) && is_unheard(id) => Ballot::Absent(Absence::VoteLost),
             _ if !self.topology.connected(candidate, id) => Ballot::Absent(Absence::Unreachable),
             // A server that has won or given up no longer counts the votes that arrive.
             _ if !counts && granted.contains(&id) => Ballot::Granted,

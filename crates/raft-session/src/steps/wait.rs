@@ -70,6 +70,9 @@ impl Player {
             };
             asides.extend(luck.asides(&review.entries).into_iter().map(|aside| (END, aside)));
         }
+        if working.is_none() {
+            asides.append(&mut self.failed_elections());
+        }
         self.witness.asides.list.append(&mut asides);
         self.told_win = named.map(|id| (id, self.term(id)));
         if let Some(leader) = named {
@@ -78,6 +81,43 @@ impl Player {
         let mut report = Report::done(Headline::Waited(time, self.told_win, availability));
         report.account().reasons = reasons;
         Ok(report)
+    }
+
+    /// The elections since the last win, if there were several. They explain why the terms have risen.
+    fn failed_elections(&self) -> Vec<(MomentNumber, Aside)> {
+        let mut attempts = Vec::new();
+        for (moment, event) in &self.witness.timeline.events {
+            if let Event::Noted {
+                server,
+                note: Note::Became { role, term },
+            } = *event
+            {
+                match role {
+                    Role::Candidate => attempts.push((*moment, server, term)),
+                    Role::Leader => attempts.clear(),
+                    Role::Follower | Role::PreCandidate => {}
+                }
+            }
+        }
+        let Some(&(moment, first, first_term)) = attempts.first() else {
+            return Vec::new();
+        };
+        let highest = attempts
+            .iter()
+            .fold(first_term, |highest, (.., term)| highest.max(*term));
+        if highest == first_term {
+            return Vec::new();
+        }
+        let settings = self.world().settings();
+        let slow = self.servers_where(&|id| {
+            settings.fsync.of(id).usual.min >= settings.election_timeout.of(id).min
+                && attempts.iter().any(|(_, candidate, _)| *candidate == id)
+        });
+        let mut asides = vec![(moment, Aside::ElectionsFail(first, highest))];
+        if !slow.is_empty() {
+            asides.push((moment, Aside::SlowVotes(slow)));
+        }
+        asides
     }
 }
 

@@ -160,7 +160,7 @@ fn the_last_result_answers_a_readers_question() {
         (
             PARTITION,
             "",
-            "nothing can be committed. B is down, A is cut off, and 2 of 3 voters are needed. C1’s write x=1 still has no answer.",
+            "nothing can be committed. B is down, A is cut off, and 2 of 3 voters are needed. C times out, and elections continue up to term 8 without a winner. C1’s write x=1 still has no answer.",
         ),
         (
             PARTITION,
