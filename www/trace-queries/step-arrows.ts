@@ -124,13 +124,27 @@ function messagesAt(
     const fits = (one: Transmission, kept: readonly Transmission[]) =>
       shown.includes(one) && !isImplied(one) && !kept.some((other) => goesAlong(one, other));
     const oneEachWay = chooseMessages(own, scenario, { isWanted: () => true, fits });
-    const told = withoutImplied(oneEachWay, isNoted, isApart);
+    const told = withoutImplied(withOwnReplies(oneEachWay, shown, isNoted), isNoted, isApart);
     const isOutdated = told.some((one) => later.some((next) => goesAlong(one, next) || isReverse(one, next)));
     if (isOutdated || (chosen.length > 0 && chosen.length + told.length > MOST)) break;
     chosen = [...told, ...chosen];
     later.push(...told, ...subject);
   }
   return chosen;
+}
+
+/** An earlier refusal beside the append that repairs the log would look like its reply. So the real reply replaces it. */
+function withOwnReplies(
+  chosen: readonly Transmission[],
+  shown: readonly Transmission[],
+  isNoted: (link: Link) => boolean,
+): Transmission[] {
+  return chosen.map((one) => {
+    if (!isRefusal(one) || isNoted(one)) return one;
+    const append = chosen.find((other) => isReverse(one, other) && hasType(other, 'AppendEntries'));
+    if (!append || append.sent.seq < one.sent.seq) return one;
+    return shown.find(({ request }) => request === append) ?? one;
+  });
 }
 
 /** Whether these messages are those of a successful read through the log. */

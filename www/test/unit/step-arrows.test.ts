@@ -151,3 +151,9 @@ note B->C "votes after a crash"`;
     expect(ends.some(([px, py]) => px > x - 6 && px < x + w + 6 && py > y - 6 && py < y + h + 6)).toBe(true);
   }
 });
+
+test('an append that repairs a log is not drawn with the refusal before it', () => {
+  const drawn = arrows(`servers A B C; set heartbeat 120ms; set inflight 4; set no-op off; leader A; put x=1
+    crash C; drop AppendEntries A->B; put x=2 until Request; wait 20ms; restart C; C2 get x`);
+  expect(drawn.filter((one) => /^[BC] to A/.test(one))).toEqual(['B to A: ok', 'C to A: ok']);
+});
