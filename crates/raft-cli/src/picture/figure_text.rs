@@ -1,11 +1,11 @@
 //! The `#|` lines of a scenario, or the fields of a link to a figure. The page's own parser reads them (`www/export/headless/read-figure.ts`), so
 //! a new field needs no code here.
 
-use super::{SCRIPT, SceneText, Theme, View};
+use super::{SceneText, Theme, View, script};
 use raft_lab::view::scenario::ScenarioFrame;
 use raft_scenario::{Permalink, Scenario, limits};
 use raft_trace::WorldTime;
-use rquickjs::{CatchResultExt, Context, Function, Object, Runtime};
+use rquickjs::{CatchResultExt, Function, Object};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -209,19 +209,8 @@ impl Figure {
     }
 }
 
-thread_local! {
-    /// Loading the script takes much longer than reading a figure, and a post can have many.
-    static READER: Result<Context, String> = load_script().map_err(|error| error.to_string());
-}
-
-fn load_script() -> rquickjs::Result<Context> {
-    let context = Context::full(&Runtime::new()?)?;
-    context.with(|context| context.eval::<(), _>(SCRIPT))?;
-    Ok(context)
-}
-
 fn ask_script<T: DeserializeOwned>(function: &str, request: &Value) -> Result<T, String> {
-    let answer = READER.with(Clone::clone)?.with(|context| {
+    let answer = script::loaded()?.with(|context| {
         let ask = || -> rquickjs::Result<String> {
             let pictures: Object = context.globals().get("pictures")?;
             pictures

@@ -20,6 +20,20 @@ use std::rc::Rc;
 /// `scripts/test/picture-script.test.mjs` writes this file.
 pub(crate) const SCRIPT: &str = include_str!("../../../../www/generated/pictures.js");
 
+/// The context in which the script has been evaluated. Evaluating takes longer than drawing most pictures, so all calls share one context.
+pub(super) fn loaded() -> Result<Context, String> {
+    thread_local! {
+        static CONTEXT: Result<Context, String> = load().map_err(|error| error.to_string());
+    }
+    CONTEXT.with(Clone::clone)
+}
+
+fn load() -> rquickjs::Result<Context> {
+    let context = Context::full(&Runtime::new()?)?;
+    context.with(|context| context.eval::<(), _>(SCRIPT))?;
+    Ok(context)
+}
+
 /// Draws the moment at which the session is, unless a figure chooses another. Returns the picture and its moment.
 pub(super) fn draw(
     session: Session,
@@ -41,23 +55,20 @@ pub(super) fn draw(
         };
         answer.map_err(|error| Exception::throw_message(&context, &error.to_string()))
     };
-    let drawn = Runtime::new()
-        .and_then(|runtime| Context::full(&runtime))
-        .map_err(|error| error.to_string())?
-        .with(|context| {
-            let draw = |context: &Ctx<'_>| {
-                context.eval::<(), _>(SCRIPT)?;
-                let pictures: Object = context.globals().get("pictures")?;
-                let draw: Function = pictures.get("draw")?;
-                draw.call((Function::new(context.clone(), MutFn::new(ask)), request))
-            };
-            draw(&context).catch(&context).map_err(|error| match error {
-                CaughtError::Exception(exception) => exception.message().unwrap_or_default(),
-                other => other.to_string(),
-            })
-        });
+    let drawn = loaded()?.with(|context| {
+        let draw = |context: &Ctx<'_>| {
+            let pictures: Object = context.globals().get("pictures")?;
+            let draw: Function = pictures.get("draw")?;
+            draw.call((Function::new(context.clone(), MutFn::new(ask)), request))
+        };
+        draw(&context).catch(&context).map_err(|error| match error {
+            CaughtError::Exception(exception) => exception.message().unwrap_or_default(),
+            other => other.to_string(),
+        })
+    });
     let svg = drawn.map_err(|error| format!("the picture cannot be drawn: {error}"))?;
-    let at = sessions.borrow()[0].as_ref().map(Session::at);
+    // The script keeps `ask` until the next picture, so take the sessions out to free them now.
+    let at = sessions.take()[0].as_ref().map(Session::at);
     Ok((svg, at.expect("the script frees only its own sessions")))
 }
 
