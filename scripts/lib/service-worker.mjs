@@ -1,6 +1,7 @@
 // @ts-check
 // Bundles www/shell/service-worker.ts with the list of the files that it stores.
 
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { bundleScript } from './bundle-script.mjs';
 import { Stop } from './shell.mjs';
@@ -22,19 +23,33 @@ const STORED = [
 ];
 
 /**
+ * The files in the form of Workbox's precache manifest. Browsers keep a stored file as long as its revision stays the same.
+ *
+ * @type {(folder: string) => Promise<{ url: string, revision: string | null }[]>}
+ */
+export async function storedFiles(folder) {
+  const { glob } = await import('tinyglobby');
+  const files = [];
+  for (const pattern of STORED) {
+    const urls = await glob(pattern, { cwd: folder, expandDirectories: false });
+    if (urls.length === 0) throw new Stop(`No file in ${folder} matches ${pattern}.`);
+    for (const url of urls.sort()) {
+      const isNamedByHash = url.startsWith('assets/');
+      files.push({ url, revision: isNamedByHash ? null : md5(`${folder}/${url}`) });
+    }
+  }
+  return files;
+}
+
+/** @type {(file: string) => string} */
+const md5 = (file) => createHash('md5').update(readFileSync(file)).digest('hex');
+
+/**
  * Writes `sw.js`.
  *
  * @param {string} folder with the built website
  */
 export async function writeServiceWorker(folder) {
-  const { getManifest } = await import('workbox-build');
-  const { manifestEntries, warnings } = await getManifest({
-    globDirectory: folder,
-    globPatterns: STORED,
-    dontCacheBustURLsMatching: /^assets\//, // their names have a hash
-    maximumFileSizeToCacheInBytes: 10_000_000, // the engine of the draft is larger than the default allows
-  });
-  if (warnings.length > 0) throw new Stop(warnings.join('\n'));
   const script = /<script type="module"[^>]* src="([^"]+)"/.exec(
     readFileSync(`${folder}/index.html`, 'utf8'),
   )?.[1];
@@ -44,7 +59,7 @@ export async function writeServiceWorker(folder) {
     ...JSON.parse(readFileSync(`${folder}/${STAGE_CHUNKS}`, 'utf8')),
   ];
   const define = {
-    STORED_FILES: JSON.stringify(manifestEntries),
+    STORED_FILES: JSON.stringify(await storedFiles(folder)),
     STAGE_FILES: JSON.stringify([...new Set(stage)]),
     MAIN_SCRIPT: JSON.stringify(script),
   };
