@@ -1,4 +1,4 @@
-// Uses a built website in Chromium, and returns what the visit leaves behind: drafts, the tab's run, and a live picture.
+// Uses a built website in Chromium, and returns what the visit leaves behind: drafts, the tab's run, a live picture, and links.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,8 +51,77 @@ async function visit(page) {
   return { typed: [INVALID, STORY], editor, svg, liveLine, ...storage };
 }
 
-/** @param {string} site */
-export async function recordVisit(site) {
+/**
+ * Continues the story with *What if…?*. Returns both kinds of link to the variation, each with the panels that it shows.
+ *
+ * @param {Page} page
+ */
+async function vary(page) {
+  await page.goto(`${HOME}#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1`);
+  await page.locator('.what-if:visible').nth(1).click();
+  await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2', 'Copy link');
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
+  await page.waitForURL(/variations=.*crash.*2/);
+  const links = [page.url(), await page.evaluate(() => navigator.clipboard.readText())];
+  const recorded = [];
+  for (const link of links) {
+    await page.goto('about:blank');
+    await page.goto(link);
+    await page.locator('.story-panel.added [role=img]').nth(1).waitFor();
+    const panels = await page.locator('.story-panel').evaluateAll((all) =>
+      all.map((panel) => ({
+        isAdded: panel.classList.contains('added'),
+        caption: panel.querySelector('.story-caption')?.textContent,
+        picture: panel.querySelector('[role=img]')?.getAttribute('aria-label'),
+      })),
+    );
+    recorded.push({ link: link.replace(HOME, ''), panels });
+  }
+  return recorded;
+}
+
+/**
+ * Returns the link from an embedded figure to the stage, which has the names of its clients.
+ *
+ * @param {Page} page
+ */
+async function linkWithClientNames(page) {
+  await page.goto(`${HOME}frame.html?embed#raft+1/servers+3/leader+S1/put+x=1/figure=1/names=C1=Ann`);
+  const link = await page.locator('a[href*=clientnames]').first().getAttribute('href');
+  return link?.replace(HOME, '');
+}
+
+/**
+ * Types a draft while localStorage is full, and returns the tab's storage.
+ *
+ * @param {Page} page
+ */
+async function leaveUnsavedDraft(page) {
+  await page.goto(`${HOME}releases/versions.txt`);
+  await page.evaluate(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+    for (let size = 2 ** 23; size >= 1; size /= 2) {
+      try {
+        localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
+      } catch {
+        // A smaller item may still fit.
+      }
+    }
+  });
+  await page.goto(`${HOME}?editor`);
+  await page.getByRole('textbox', { name: 'The figure’s text' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(STORY);
+  await page.waitForURL(/title\+Mine/);
+  await page.goto(`${HOME}releases/versions.txt`);
+  return page.evaluate(() => ({ ...sessionStorage }));
+}
+
+/**
+ * @param {string} site
+ * @param {boolean} hasStories whether the release is 0.10.0 or later
+ */
+export async function recordVisit(site, hasStories) {
   const executablePath = await findBrowser();
   const browser = await chromium.launch(executablePath ? { executablePath } : {});
   try {
@@ -61,7 +130,15 @@ export async function recordVisit(site) {
       const { pathname } = new URL(route.request().url());
       return route.fulfill({ path: join(site, pathname.replace(/\/$/, '/index.html')) });
     });
-    return await visit(page);
+    const recorded = await visit(page);
+    if (!hasStories) return recorded;
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    return {
+      ...recorded,
+      variations: await vary(page),
+      linkWithClientNames: await linkWithClientNames(page),
+      tabWithUnsavedDraft: await leaveUnsavedDraft(page),
+    };
   } finally {
     await browser.close();
   }

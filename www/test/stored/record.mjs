@@ -11,11 +11,12 @@ import { recordVisit } from './record-visit.mjs';
 
 const [version = '', site] = process.argv.slice(2);
 const commits = JSON.parse(readFileSync('scripts/releases.json', 'utf8'))[version];
-const needsSite = version.localeCompare('0.8.0', 'en', { numeric: true }) >= 0;
+const isAtLeast = (/** @type {string} */ first) => version.localeCompare(first, 'en', { numeric: true }) >= 0;
+const needsSite = isAtLeast('0.8.0');
 if (!commits || needsSite !== Boolean(site))
   throw new Error('Name a version in scripts/releases.json, and from 0.8.0 on the folder of its website.');
 // Playwright needs the real clock and globals, so this comes first.
-const visit = site ? await recordVisit(site) : undefined;
+const visit = site ? await recordVisit(site, isAtLeast('0.10.0')) : undefined;
 
 const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { encoding: 'utf8' });
 
@@ -27,7 +28,7 @@ const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { e
  */
 async function moduleWith(commit, key, needed = []) {
   const grep = (/** @type {string} */ text) =>
-    git('grep', '-lF', text, commit, '--', 'www', ':!www/test').trim();
+    git('grep', '-lF', text, commit, '--', 'www', ':!www/test', ':!*.md').trim();
   let source;
   try {
     source = git('show', grep(key));

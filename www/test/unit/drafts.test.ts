@@ -299,6 +299,7 @@ describe('release 0.7.0', () => {
 describe.each([
   ['0.8.0', '234d29f'],
   ['0.9.0', '8722afa'],
+  ['0.10.0', 'b6841ca'],
 ])('release %s', (_, commit) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;
@@ -326,6 +327,15 @@ describe.each([
     const fingerprint = await fingerprintOf(ENGINE, text);
     expect(fragment).toContain(`/is=${fingerprint?.slice(0, 8)}/`);
   });
+});
+
+test('a draft that release 0.10.0 could not save opens whole, and an edit saves it', async () => {
+  const { visit } = JSON.parse(readFileSync('www/test/stored/b6841ca.json', 'utf8'));
+  const text = visit.typed[1];
+  const tab = await EditorTab.open('?editor', undefined, visit.tabWithUnsavedDraft);
+  expect([tab.pane.text, unsavedDrafts()]).toMatchObject([text, [{ text }]]);
+  tab.type('!');
+  expect([unsavedDrafts(), storedTexts()]).toEqual([[], [`${text}!`]]);
 });
 
 /**

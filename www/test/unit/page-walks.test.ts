@@ -164,20 +164,23 @@ test.each([
   expect(runOf(tab).undoable).toBeNull();
 });
 
-test.each(['234d29f', '8722afa'])('Play returns to a run that release %s has kept', async (commit) => {
-  const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
-  for (const [key, text] of Object.entries<string>(visit.sessionStorage)) sessionStorage.setItem(key, text);
-  const tab = new Tab();
-  await tab.play();
-  expect(runOf(tab)).toMatchObject({
-    text: expect.stringMatching(/servers 甲 乙 丙.*put x=1.*Only 乙 has it.*crash 甲\n$/s),
-    undoable: 'crash S1',
-    storyUs: 194_000,
-    atUs: 194_006,
-    view: 'stage',
-    notice: null,
-  });
-});
+test.each(['234d29f', '8722afa', 'b6841ca'])(
+  'Play returns to a run that release %s has kept',
+  async (commit) => {
+    const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
+    for (const [key, text] of Object.entries<string>(visit.sessionStorage)) sessionStorage.setItem(key, text);
+    const tab = new Tab();
+    await tab.play();
+    expect(runOf(tab)).toMatchObject({
+      text: expect.stringMatching(/servers 甲 乙 丙.*put x=1.*Only 乙 has it.*crash 甲\n$/s),
+      undoable: 'crash S1',
+      storyUs: 194_000,
+      atUs: 194_006,
+      view: 'stage',
+      notice: null,
+    });
+  },
+);
 
 test('Back returns to the commands that choosing a case has dropped', async () => {
   const tab = new Tab();
