@@ -35,7 +35,7 @@ const common: UserConfig = {
 };
 const target: UserConfig['build'] = {
   target: 'es2022',
-  chunkSizeWarningLimit: Number.POSITIVE_INFINITY, // a draft is large, and downloads.spec.ts limits the published build
+  chunkSizeWarningLimit: Number.POSITIVE_INFINITY, // downloads.spec.ts limits the published build
   cssTarget: ['chrome123', 'firefox121', 'safari17.5'], // they know `light-dark` and nested rules
 };
 
@@ -218,6 +218,9 @@ const drawingAhead = (name: string): UserConfig => ({
   },
 });
 
+/** For what `npm start` draws before the other WebAssembly modules exist. */
+const engineOnly = [withoutCharts, withoutPrograms, inlineEngine, plainImports];
+
 /** The script that shows or removes the first picture of the page. */
 const reveal: UserConfig = {
   ...common,
@@ -240,10 +243,10 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   single,
   pictures,
   reveal,
-  answers: { ...drawingAhead('answer'), css: headlessCss },
+  answers: { ...drawingAhead('answer'), css: headlessCss, plugins: engineOnly },
   reader: inQuickjs('reader'),
   host: inQuickjs('host'),
-  story: { ...drawingAhead('story'), plugins: [withoutCharts, withoutPrograms, inlineEngine, plainImports] },
+  story: { ...drawingAhead('story'), plugins: engineOnly },
   ahead: withNotices(drawingAhead('first-picture')),
 };
 

@@ -7,16 +7,16 @@ import { buildStep, digest, isBuiltFrom } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';
 import { sharingOutput } from './lock.mjs';
 import { requireUnix } from './machine.mjs';
-import { buildModules, buildQuickjs, RUST } from './modules.mjs';
+import { buildModules, buildQuickjs, compressEngine, RUST } from './modules.mjs';
 import { installPackages, installPagePackages } from './packages.mjs';
-import { writeServiceWorker } from './service-worker.mjs';
 import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 /** @import { Build } from './builds.mjs' */
 
 /**
  * Runs `work`, which writes or reads a build. Until it ends, no other command replaces `www/pkg/`, the website or the npm packages with
- * those of the other build or of other sources.
+ * those of the other profile or of other sources.
  *
  * @type {<T>(build: Build, work: () => Promise<T>) => Promise<T>}
  */
@@ -40,9 +40,13 @@ export const isComplete = ({ folder }) =>
  */
 export async function buildAll(build, answers) {
   await installAndCompile(build);
+  if (build === PUBLISHED) await compressEngine();
   await buildPage(build);
   if (build === DRAFT) await copyLateModules(build.folder);
-  await buildAroundPage(build, answers);
+  await buildEmbeds(build);
+  await buildSite(build);
+  await buildQuestions(build, answers);
+  await buildServiceWorker(build);
 }
 
 /**
@@ -54,6 +58,7 @@ export async function buildAsDependency() {
   if (realpathSync(installsFor) === realpathSync(root)) return;
   requireUnix();
   await buildModules(PUBLISHED);
+  await compressEngine();
   await buildQuickjs();
   await buildEmbeds(PUBLISHED);
 }
@@ -98,27 +103,11 @@ export async function buildPage({ folder, mode }) {
 }
 
 /**
- * Builds all that the page can begin without.
- *
- * @param {Build} build
- * @param {string[]} [answers] the only ones to draw
- */
-export async function buildAroundPage(build, answers) {
-  const { folder } = build;
-  await buildEmbeds(build);
-  await buildQuestions(build, answers);
-  await buildSite(build);
-  await buildStep('packages', `${folder}/.stamp-offline`, digest(SITE, WEBSITE), () =>
-    writeServiceWorker(folder),
-  );
-}
-
-/**
  * Builds the element for other websites, and the page as one file.
  *
  * @param {Build} build
  */
-async function buildEmbeds({ folder }) {
+export async function buildEmbeds({ folder }) {
   const embed = `${folder}/embed`;
   await buildStep('packages', `${embed}/.stamp`, digest([...PAGE, 'package.json'], WEBSITE), async () => {
     await bundle('the element for other websites', 'embed', embed);
@@ -129,15 +118,12 @@ async function buildEmbeds({ folder }) {
   });
 }
 
-/** @type {(build: Build, only: string[] | undefined) => Promise<void>} */
-async function buildQuestions(build, only) {
-  const { folder } = build;
+/** @type {(build: Build, only?: string[]) => Promise<void>} */
+export async function buildQuestions({ folder }, only) {
   const [stamp, inputs] = [`${folder}/questions/.stamp`, digest(PAGE, WEBSITE)];
   await buildStep('packages', only ? `${stamp}-sample` : stamp, inputs, async () => {
     if (isBuiltFrom(stamp, inputs)) return; // a sample must not replace all answers
-    say('Drawing the answers');
-    const { loadDrawer, writeQuestions } = await import('./question-pages.mjs'); // it needs `node_modules`
-    await writeQuestions(folder, await loadDrawer(), { only, hasPreviews: build === PUBLISHED });
+    await writePart('the answers', ['questions', folder, ...(only ?? [])]);
     rmSync(`${folder}/.stamp-offline`, { force: true }); // the service worker lists these files
   });
 }
@@ -158,18 +144,35 @@ const SITE = [
  *
  * @param {Build} build
  */
-async function buildSite({ folder }) {
-  await buildStep('packages', `${folder}/start/.stamp`, digest(SITE, WEBSITE), async () => {
-    say('Writing the front page and the documentation');
-    const { writeSite } = await import('./site.mjs'); // it needs `node_modules`
-    await writeSite(folder);
-  });
+export async function buildSite({ folder }) {
+  await buildStep('packages', `${folder}/start/.stamp`, digest(SITE, WEBSITE), () =>
+    writePart('the front page and the documentation', ['site', folder]),
+  );
+}
+
+/**
+ * The service worker lists the files of all other parts, so it comes last.
+ *
+ * @param {Build} build
+ */
+export async function buildServiceWorker({ folder }) {
+  await buildStep('packages', `${folder}/.stamp-offline`, digest(SITE, WEBSITE), () =>
+    writePart('the service worker', ['service-worker', folder]),
+  );
+}
+
+/** @type {(what: string, args: string[]) => Promise<void>} */
+async function writePart(what, args) {
+  say(`Writing ${what}`);
+  if (!(await stage(`Writing ${what}`, () => run(process.execPath, ['scripts/lib/write-part.mjs', ...args]))))
+    throw new Stop(`Could not write ${what}: see above.`);
 }
 
 /** @type {(what: string, mode: string, folder: string) => Promise<void>} */
 async function bundle(what, mode, folder) {
   say(`Bundling ${what}`);
-  if (!(await run(npmBin('vite'), ['build', '--logLevel', 'warn', '--mode', mode, '--outDir', folder]))) {
+  const args = ['build', '--logLevel', 'warn', '--mode', mode, '--outDir', folder];
+  if (!(await stage(`Bundling ${what}`, () => run(npmBin('vite'), args)))) {
     throw new Stop(`Vite could not bundle ${what}: see above.`);
   }
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// The two builds of the website. They compute the same runs.
+// The two builds of the website. They share their WebAssembly modules.
 
 /**
  * @typedef {object} Build
@@ -15,10 +15,16 @@
 export const PUBLISHED = { profile: 'page', mode: 'production', folder: 'dist' };
 
 /**
- * What `npm start` and `npm test` use: it compiles quickly.
+ * What `npm start` and `npm test` use. Its page can be bundled before the tools' modules exist, and its engine is not compressed.
  * @type {Build}
  */
-export const DRAFT = { profile: 'draft', mode: 'draft', folder: 'target/site' };
+export const DRAFT = { profile: 'page', mode: 'draft', folder: 'target/site' };
+
+/**
+ * What `npm run dev` uses. Its modules are larger, but compile again sooner after an edit.
+ * @type {Build}
+ */
+export const WATCHED = { ...DRAFT, profile: 'watch' };
 
 /** The folder of the website that tests open. */
 export const SITE = process.env.SITE ?? DRAFT.folder;

@@ -9,6 +9,7 @@ import { one, printTotal, without } from './counts.mjs';
 import { locked } from './lock.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, ask, npmBin, root, run, runQuietly, Stop, say, which } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -74,7 +75,7 @@ async function inTurn(checks) {
   const counts = [];
   for (const [name, check] of Object.entries(checks)) {
     say(name);
-    counts.push(await check());
+    counts.push(await stage(name, check));
   }
   return counts;
 }

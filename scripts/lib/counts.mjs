@@ -1,6 +1,8 @@
 // @ts-check
 // Counts tests and checks, and prints their total.
 
+import { stageTable } from './stages.mjs';
+
 /** @typedef {{ passed: number, failed: number, skipped: number, failures?: string[] }} Count `failures` has the names that are known */
 
 /** @type {(ok: boolean) => Count} */
@@ -27,11 +29,12 @@ export const inWords = ({ passed, failed, skipped }) =>
   `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 
 /**
- * Prints the failed tests, which a long log would bury, and the total. It makes the command fail if a test failed.
+ * Prints the times of the stages, the failed tests, which a long log would bury, and the total. Makes the command fail if a test failed.
  *
  * @param {Count[]} counts
  */
 export function printTotal(counts) {
+  console.log(`\n${stageTable()}\n`);
   const total = sum(counts);
   for (const name of total.failures ?? []) console.log(`failed: ${name}`);
   console.log(`\n${inWords(total)}`);

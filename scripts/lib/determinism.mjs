@@ -5,10 +5,10 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { PUBLISHED } from './builds.mjs';
-import { cargoTarget } from './cargo-target.mjs';
 import { one } from './counts.mjs';
 import { buildModules } from './modules.mjs';
-import { Stop, say } from './shell.mjs';
+import { run, Stop, say } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 /** Runs `npm run determinism -- COUNT`. Without a number it tests 1,000 scenarios. */
 export async function determinism() {
@@ -30,13 +30,12 @@ export async function determinism() {
  * @param {number} count
  */
 export async function sameAsNative(count) {
-  const wrong = await compare(count, cargoTarget('debug/raft'), []);
-  for (const sentence of wrong) console.error(sentence);
-  return one(wrong.length === 0);
+  const args = ['scripts/lib/same-as-native.mjs', String(count)];
+  return one(await stage('Native and WebAssembly runs', () => run(process.execPath, args)));
 }
 
 /** Runs `count` random scenarios both ways and returns a sentence for each difference. `program` and `args` start `raft`. */
-async function compare(count, program, args) {
+export async function compare(count, program, args) {
   say(`${count} random scenarios natively and in WebAssembly`);
   const engine = await import(`../../www/pkg/raft_wasm.js?${Date.now()}`); // Node would keep the module of another build
   engine.initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });

@@ -2,14 +2,14 @@
 
 import { watch } from 'node:fs';
 import { installAndCompile, usingBuild } from './build.mjs';
-import { DRAFT } from './builds.mjs';
+import { WATCHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { buildModules } from './modules.mjs';
 import { Stop, say } from './shell.mjs';
 
 /** Serves the page from its sources until it is interrupted. */
 export async function dev() {
-  await usingBuild(DRAFT, () => installAndCompile(DRAFT));
+  await usingBuild(WATCHED, () => installAndCompile(WATCHED));
   const { createServer } = await import('vite');
   const { devAnswers } = await import('./dev-answers.mjs'); // it needs `node_modules`
   const vite = await createServer({
@@ -35,7 +35,7 @@ function watchRust(page) {
     while (changed) {
       changed = false;
       try {
-        await usingBuild(DRAFT, () => buildModules(DRAFT));
+        await usingBuild(WATCHED, () => buildModules(WATCHED));
         if (failed) page.send({ type: 'full-reload' }); // after a mistake is undone, nothing is compiled, so Vite would notice no change
         failed = false;
         say('Watching for changes');

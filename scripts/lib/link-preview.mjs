@@ -1,7 +1,6 @@
 // @ts-check
 // The picture that chats show beside the link to an answer.
 
-import sharp from 'sharp';
 import { escaped } from './html.mjs';
 
 /** @import { DrawnStill } from '../../www/embed/ahead/answer.ts' */
@@ -18,7 +17,10 @@ export async function canDrawText() {
 }
 
 /** @param {string} svg */
-const pngOf = (svg) => sharp(Buffer.from(svg)).flatten({ background: 'white' }).png().toBuffer();
+async function pngOf(svg) {
+  const { default: sharp } = await import('sharp'); // `npm start` draws answers before this package is installed
+  return sharp(Buffer.from(svg)).flatten({ background: 'white' }).png().toBuffer();
+}
 
 /**
  * The question above one still, in the size that chats expect.

@@ -94,6 +94,7 @@ export const LONG_RUST_TESTS = [
 
 /** Files of unit tests that play whole lessons, stories or searches, or that build the website. */
 export const LONG_UNIT_TESTS = [
+  'scripts/test/early-answers.test.mjs',
   'scripts/test/notices.test.mjs',
   'scripts/test/side-by-side.test.mjs',
   'scripts/test/site.test.mjs',

@@ -2,12 +2,13 @@
 // Compiles the WebAssembly modules, and writes them with their JavaScript bindings to `www/pkg/`.
 
 import { mkdirSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { buildStep, digest } from './if-changed.mjs';
 import { cargoFor, requireRust, WASM } from './rust.mjs';
 import { allSettled, run, Stop, say } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 /** @import { Build } from './builds.mjs' */
 
@@ -17,7 +18,7 @@ export const ENGINE = 'raft-wasm';
 /** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
 const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
-/** Makes a first visit 11 kB smaller. Only the published engine gets it, because it would slow the workers' experiments. */
+/** Makes a first visit 11 kB smaller. Only the engine gets it, because it would slow the workers' experiments. */
 const SMALL_SESSION = "profile.page.package.raft-session.opt-level='z'";
 
 /** What the modules are compiled from. */
@@ -31,7 +32,7 @@ export const RUST = [
 ];
 
 /**
- * Writes these modules of a build, in place of those of the other build.
+ * Writes these modules of a build, in place of those of the other profile.
  *
  * @param {Build} build
  */
@@ -44,12 +45,18 @@ export async function buildModules({ profile }, names = MODULES) {
       compiling ??= compile(profile, names);
       await compiling;
       say(`Writing the JavaScript bindings of ${name}`);
-      const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings'; // the draft need not be small
+      const task = profile === PUBLISHED.profile ? 'sorted-bindings' : 'bindings';
       await xtask(task, cargoTarget(`${WASM}/${profile}/${name.replaceAll('-', '_')}.wasm`), 'www/pkg');
-      if (profile === PUBLISHED.profile && name === ENGINE)
-        await xtask('compress', 'www/pkg/raft_wasm_bg.wasm', 'www/pkg/raft_wasm_bg.wasm.bin');
     });
   }
+}
+
+/** Compresses the engine for the published build. */
+export async function compressEngine() {
+  const engine = 'www/pkg/raft_wasm_bg.wasm';
+  await buildStep('modules', 'www/pkg/.stamp-compressed', digest([engine, 'xtask']), () =>
+    xtask('compress', engine, `${engine}.bin`),
+  );
 }
 
 /** Writes QuickJS to `www/pkg/quickjs/`, changed so that the page can stop any program. It needs `node_modules/`. */
@@ -82,20 +89,23 @@ async function compile(profile, names) {
   const build = async (modules, ...options) => {
     if (modules.length === 0) return true;
     const packages = modules.flatMap((name) => ['--package', name]);
-    return run(program, ['build', '--profile', profile, ...packages, ...options, '--locked', ...args], env);
+    const command = ['build', '--profile', profile, ...packages, ...options, '--locked', ...args];
+    const what = modules.includes(ENGINE) ? 'the engine' : 'the modules of the tools';
+    return stage(`Compiling ${what}`, () => run(program, command, env));
   };
   const small = profile === PUBLISHED.profile && names.includes(ENGINE) ? [ENGINE] : [];
   const others = names.filter((name) => !small.includes(name));
   const compiled = await allSettled([
     build(small, '--config', SMALL_SESSION).then((isBuilt) => isBuilt && build(others)),
-    run('cargo', ['build', ...xtaskOptions()]),
+    stage('Compiling xtask', () => run('cargo', ['build', ...xtaskOptions()])),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
 }
 
 /** @type {(task: string, module: string, output: string) => Promise<void>} */
 async function xtask(task, module, output) {
-  if (!(await run('cargo', ['run', ...xtaskOptions(), '--', task, module, output]))) {
+  const command = ['run', ...xtaskOptions(), '--', task, module, output];
+  if (!(await stage(`xtask ${task} ${basename(module)}`, () => run('cargo', command)))) {
     throw new Stop(`${output} could not be written: see above.`);
   }
 }

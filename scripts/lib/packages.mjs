@@ -4,6 +4,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { buildStep, digest, isBuiltFrom } from './if-changed.mjs';
 import { runQuietly, Stop, which } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 const ALL = 'node_modules/.stamp';
 const PAGE = 'node_modules/.stamp-page';
@@ -33,7 +34,7 @@ export async function installPagePackages() {
 async function install(what, options) {
   if (!which('npm')) throw new Stop('npm is missing: install Node together with npm.');
   for (const stamp of [ALL, PAGE]) rmSync(stamp, { force: true }); // npm may be interrupted while it deletes the packages
-  if (!(await runQuietly(what, 'npm', ['ci', '--no-audit', '--no-fund', ...options]))) {
+  if (!(await stage(what, () => runQuietly(what, 'npm', ['ci', '--no-audit', '--no-fund', ...options])))) {
     throw new Stop('The npm packages could not be installed: check the connection and run "npm ci".');
   }
 }

@@ -28,8 +28,12 @@ export async function writeSearch(site, manual) {
   mkdirSync(`${site}/search`, { recursive: true });
   for (const [kind, entries] of Object.entries(kinds))
     writeFileSync(`${site}/search/${kind}.json`, JSON.stringify(entries));
-  await bundleScript(site, 'www/search/main.ts', { entryFileNames: 'search/field.js' });
+  await writeSearchScript(site);
 }
+
+/** @type {(site: string) => Promise<void>} */
+export const writeSearchScript = (site) =>
+  bundleScript(site, 'www/search/main.ts', { entryFileNames: 'search/field.js' });
 
 export const answerEntries = () =>
   readAnswers().flatMap((answer) => [answerEntry(answer), ...followUpEntries(answer)]);

@@ -30,14 +30,16 @@ const TYPES = {
  * @param {string} folder
  * @param {string | undefined} port "0" for any free port; `undefined` for the first free port from 4173 on
  * @param {Record<string, string> | ((path: string) => Record<string, string>)} headers additional headers of every response, or of the file at a path
- * @param {(path: string) => Promise<unknown> | undefined} builtBy the build step that writes the file at a path, if there is one
+ * @param {(path: string) => Promise<unknown> | undefined} builtBy the build step that writes the file at a path, if there is one.
+ *   If the step's result is a string, the file is in that folder instead.
  * @returns {Promise<{ address: string, close: () => void }>}
  */
 export async function serve(folder, port, headers = {}, builtBy = () => undefined) {
   const server = createServer(async (request, response) => {
     const step = builtBy(request.url.replace(/\?.*/, ''));
     if (step !== undefined && !(await waitFor(step, request, response))) return;
-    answer(resolve(folder), headers, request, response);
+    const result = await step;
+    answer(resolve(typeof result === 'string' ? result : folder), headers, request, response);
   });
   const address = await (port === undefined ? listenNear(server, FIRST_PORT) : listenAt(server, port));
   console.log(`\nRaft Playground is at ${address} (Ctrl-C to stop)`);

@@ -6,6 +6,7 @@ import { accessSync, constants } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { currentStage } from './stages.mjs';
 
 /** The repository's folder. All paths in these scripts are relative to it. */
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -78,9 +79,26 @@ export function ask(program, args) {
 
 /** Runs a program and shows its output. Returns whether it succeeded. */
 export function run(program, args, env = {}) {
-  const stdio = ['inherit', 'inherit', 'inherit', ...inheritedLocks(program, args)];
-  const child = spawn(program, args, { stdio, env: { ...process.env, ...env } });
-  return succeeded(child);
+  return succeeded(launch(program, args, env, ['inherit', 'inherit', 'inherit']));
+}
+
+/** Node cannot read a child's CPU time, but a shell can. This script runs its arguments, and then prints their times to descriptor 3. */
+const TIMED = '"$@" 3>&-; status=$?; times >&3; exit $status';
+
+/** Starts a program, and adds its CPU time to the current stage when it ends. */
+function launch(program, args, variables, streams) {
+  const env = { ...process.env, ...variables };
+  const locks = inheritedLocks(program, args);
+  const stage = currentStage.getStore();
+  if (stage === undefined) return spawn(program, args, { stdio: [...streams, ...locks], env });
+  const stdio = [...streams, 'pipe', ...locks];
+  const child = spawn('/bin/sh', ['-c', TIMED, 'sh', program, ...args], { stdio, env });
+  child.stdio[3].on('data', (times) => {
+    // `times` prints user and system time, such as "1m2.5s 0m0.3s". Some locales use a decimal comma.
+    for (const [, minutes, seconds] of String(times).matchAll(/(\d+)m([\d.,]+)s/g))
+      stage.cpu += 60 * Number(minutes) + Number(seconds.replace(',', '.'));
+  });
+  return child;
 }
 
 /**
@@ -92,8 +110,7 @@ export function run(program, args, env = {}) {
  * @param {(output: string, seconds: number) => string} [progress] a line to print every ten seconds
  */
 export async function runAndRead(program, args, env = {}, progress) {
-  const stdio = ['ignore', 'pipe', 'pipe', ...inheritedLocks(program, args)];
-  const child = spawn(program, args, { stdio, env: { ...process.env, ...env } });
+  const child = launch(program, args, env, ['ignore', 'pipe', 'pipe']);
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (text) => {

@@ -2,6 +2,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { readAnswers } from './answers.mjs';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { canonicalUrl, notFoundPage } from './html.mjs';
@@ -31,12 +32,13 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
 }
 
 function writeSitemap(site, homepage) {
-  const pages = ['start', 'questions', 'docs'].flatMap((folder) =>
+  const pages = ['start', 'docs'].flatMap((folder) =>
     readdirSync(`${site}/${folder}`, { recursive: true })
       .filter((name) => name.endsWith('.html') && !onlyForwards(`${folder}/${name}`))
       .sort()
       .map((name) => `${folder}/${name}`),
   );
+  pages.push('questions/index.html', ...readAnswers().map(({ slug }) => `questions/${slug}.html`));
   const addresses = ['', ...pages].map((page) => `<url><loc>${canonicalUrl(page, homepage)}</loc></url>`);
   writeFileSync(
     `${site}/sitemap.xml`,

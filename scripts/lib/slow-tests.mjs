@@ -2,7 +2,7 @@
 // `npm run test:slow -- PART…`: what takes too long for `npm test`. CONTRIBUTING.md describes the parts.
 
 import { requireBrowser, tryFirefox } from './browser.mjs';
-import { buildAll, installAndCompile, usingBuild } from './build.mjs';
+import { buildAll, usingBuild } from './build.mjs';
 import { DRAFT, PUBLISHED } from './builds.mjs';
 import { honest, inWords, one, printTotal, sum } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
@@ -21,6 +21,7 @@ import {
   unitTests,
   webkitTests,
 } from './suites.mjs';
+import { SAMPLE_ANSWERS } from './test.mjs';
 
 /** @import { Count } from './counts.mjs' */
 
@@ -40,13 +41,11 @@ const PARTS = {
   builds: () => usingBuild(PUBLISHED, builds),
   browsers: () => usingBuild(PUBLISHED, () => inBrowsers({})),
   'browser-sweeps': () => usingBuild(PUBLISHED, () => inBrowsers(SWEEP)),
-  'page-sweeps': async () => {
-    await usingBuild(DRAFT, () => allSettled([buildAll(DRAFT), compileRustTests()]));
-    return usingBuild(PUBLISHED, async () => {
-      await installAndCompile(PUBLISHED); // its engine is faster
+  'page-sweeps': () =>
+    usingBuild(DRAFT, async () => {
+      await allSettled([buildAll(DRAFT), compileRustTests()]);
       return [await unitTests([], SWEEP)];
-    });
-  },
+    }),
   'rust-sweeps': rustSweeps,
   limits: () => optimised(['hostile::']),
   searches: () => optimised(['--ignored', ...IGNORED.searches]),
@@ -110,18 +109,17 @@ function failure(error) {
 
 /** What `npm test` skips, and a picture of each built-in scenario. */
 async function longTests() {
-  await allSettled([buildAll(DRAFT), compileRustTests()]);
+  await allSettled([buildAll(DRAFT, SAMPLE_ANSWERS), compileRustTests()]);
   return allSettled([
     rustTests(['--', ...LONG_RUST_TESTS]),
     unitTests([...LONG_UNIT_TESTS, 'built-in-pictures'], { EACH_SCENARIO: '1' }),
   ]);
 }
 
-/** The published build gives the recorded fingerprints, and those of the native engine for random scenarios. `npm test` shows the same of the draft. */
+/** The published build has its licence notices, and its engine agrees with the native one on more scenarios than `npm test` tries. */
 async function builds() {
   await allSettled([compileRustTests(), buildAll(PUBLISHED)]);
-  const files = ['unit/wasm.test', 'unit/own-programs.test', 'test/notices.test'];
-  return allSettled([unitTests(files, { SITE: PUBLISHED.folder }), sameAsNative(60)]);
+  return allSettled([unitTests(['test/notices.test'], { SITE: PUBLISHED.folder }), sameAsNative(60)]);
 }
 
 /**

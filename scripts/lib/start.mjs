@@ -1,10 +1,22 @@
 // @ts-check
 // Shows the page as early as possible, and builds the rest while the page is served.
 
+import { existsSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
-import { buildAll, buildAroundPage, buildPage, installAndCompile, isComplete, usingBuild } from './build.mjs';
+import {
+  buildAll,
+  buildEmbeds,
+  buildPage,
+  buildQuestions,
+  buildServiceWorker,
+  buildSite,
+  installAndCompile,
+  isComplete,
+  usingBuild,
+} from './build.mjs';
 import { DRAFT } from './builds.mjs';
 import { copyLateModules, lateModules } from './late-modules.mjs';
+import { locked } from './lock.mjs';
 import { buildModules, ENGINE } from './modules.mjs';
 import { installPagePackages } from './packages.mjs';
 import { openInBrowser, serve } from './server.mjs';
@@ -13,8 +25,8 @@ import { allSettled, heldLocks } from './shell.mjs';
 /** An author can try the element on a page of another server. */
 const ANY_SITE = { 'Access-Control-Allow-Origin': '*' };
 
-/** The paths that `buildAroundPage` writes. */
-const AROUND_PAGE = /^\/(docs\/|start\/|questions\/|search\/|embed\/|sw\.js$|raft-playground\.html$)/;
+/** The paths that early-answers.mjs may have. */
+const EARLY = /^\/(questions\/|search\/|start\/start\.css$|assets\/)/;
 
 /** Builds the draft, serves it and opens it in the browser. */
 export async function start() {
@@ -22,27 +34,45 @@ export async function start() {
   const late = lateModules();
   await buildPage(DRAFT);
 
-  /** @type {Promise<void> | undefined} */
-  let modules;
-  /** @type {Promise<void> | undefined} */
-  let around;
-  let isReady = false;
-  /** @param {string} path */
-  const stillBuilding = (path) => {
-    if (isReady) return rebuilding();
-    if (late.some(({ name }) => path === `/assets/${name}`)) return modules;
-    return AROUND_PAGE.test(path) ? around : undefined;
-  };
-  const { address } = await serve(DRAFT.folder, process.env.PORT, ANY_SITE, stillBuilding);
+  /** @type {(path: string) => Promise<unknown> | undefined} */
+  let builtBy = () => undefined;
+  const { address } = await serve(DRAFT.folder, process.env.PORT, ANY_SITE, (path) => builtBy(path));
   openInBrowser(address);
 
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL)); // the browser needs the processor more
-  modules = installAndCompile(DRAFT).then(() => copyLateModules(DRAFT.folder, late));
-  around = modules.then(() => buildAroundPage(DRAFT));
-  await around;
-  isReady = true;
+  const early = prepareEarlyAnswers();
+  const modules = early.then(() => installAndCompile(DRAFT)).then(() => copyLateModules(DRAFT.folder, late));
+  const embeds = modules.then(() => buildEmbeds(DRAFT));
+  const site = embeds.then(() => buildSite(DRAFT));
+  const all = site.then(() => buildQuestions(DRAFT)).then(() => buildServiceWorker(DRAFT));
+
+  /** @param {string} path */
+  function stepOf(path) {
+    if (late.some(({ name }) => path === `/assets/${name}`)) return modules;
+    if (path.startsWith('/embed/') || path === '/raft-playground.html') return embeds;
+    if (/^\/(docs|start|search)\//.test(path)) return site;
+    if (path.startsWith('/questions/') || path === '/sw.js') return all;
+    return undefined;
+  }
+  builtBy = async (path) => {
+    const isInPage = path.startsWith('/assets/') && existsSync(DRAFT.folder + path);
+    if (isInPage || !EARLY.test(path)) return stepOf(path);
+    const folderWith = await early;
+    return (await folderWith?.(path)) ?? stepOf(path);
+  };
+  await all;
+  builtBy = rebuilding;
   console.log(`\nAll parts are ready. Raft Playground is at ${address}`);
   console.log(`The element for your own page is at ${address}embed/raft-playground.js`);
+}
+
+async function prepareEarlyAnswers() {
+  if (isComplete(DRAFT)) return undefined;
+  return locked('packages', async () => {
+    await installPagePackages(); // another command may have been interrupted while it replaced them
+    const { earlyAnswers } = await import('./early-answers.mjs'); // it needs `node_modules`
+    return earlyAnswers(DRAFT.folder);
+  });
 }
 
 /** @type {Promise<void> | undefined} */

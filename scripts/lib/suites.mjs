@@ -8,6 +8,7 @@ import { honest, inWords, one, without } from './counts.mjs';
 import { locked } from './lock.mjs';
 import { BARE, cargoFor } from './rust.mjs';
 import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
+import { stage } from './stages.mjs';
 
 /** @import { Count } from './counts.mjs' */
 /** @typedef {Record<string, string>} Environment */
@@ -22,7 +23,8 @@ export const QUICKLY = {
 /** Compiles what a plain `cargo test` runs. That includes `raft`, which other tests start. */
 export async function compileRustTests() {
   say('Compiling the Rust tests');
-  if (!(await locked('debug-tests', () => run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY)))) {
+  const compile = () => run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY);
+  if (!(await locked('debug-tests', () => stage('Compiling the Rust tests', compile)))) {
     throw new Stop('The Rust code could not be compiled: see above.');
   }
 }
@@ -44,7 +46,7 @@ export async function rustTests(args = [], env = {}) {
   // Two runs of one profile would share their test programs and temporary files.
   const lock = args.includes('--profile') ? 'optimised-tests' : 'debug-tests';
   const { ok, output } = await locked(lock, () =>
-    runAndRead('cargo', [...CARGO_TEST, ...args], env, progress),
+    stage('Rust tests', () => runAndRead('cargo', [...CARGO_TEST, ...args], env, progress)),
   );
   say(`Rust tests\n${output.replace(/^(test .* \.\.\. ok|running \d+ tests?|)\n/gm, '')}`);
   return honest(ok, countRustTests(output));
@@ -63,7 +65,7 @@ export async function withoutStd() {
   const { program, args, env } = await cargoFor(BARE);
   say('The core without the standard library');
   const check = ['check', '--package', 'raft-core', '--no-default-features', '--locked', ...args];
-  return one(await run(program, check, env));
+  return one(await stage('The core without the standard library', () => run(program, check, env)));
 }
 
 /**
@@ -78,7 +80,7 @@ export async function unitTests(args = [], env = {}) {
   return locked('vitest', async () => {
     const report = freshReport('vitest');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const ok = await run(npmBin('vitest'), ['run', ...reporters, ...args], env);
+    const ok = await stage('Unit tests', () => run(npmBin('vitest'), ['run', ...reporters, ...args], env));
     const { numPassedTests = 0, numFailedTests = 0, numPendingTests = 0, testResults = [] } = read(report);
     const failures = [];
     for (const { name, assertionResults } of testResults)
@@ -100,7 +102,8 @@ export async function chromiumTests(project, env = {}) {
     const report = freshReport('playwright');
     const all = { ...env, BROWSER_PATH: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
     say('Tests in Chromium');
-    const ok = await run(npmBin('playwright'), ['test', `--project=${project}`, '--reporter=list,json'], all);
+    const args = ['test', `--project=${project}`, '--reporter=list,json'];
+    const ok = await stage(`Tests in Chromium (${project})`, () => run(npmBin('playwright'), args, all));
     const { stats = {}, suites = [] } = read(report);
     const { expected = 0, unexpected = 0, flaky = 0, skipped = 0 } = stats;
     return honest(ok, {
@@ -142,7 +145,8 @@ export async function webkitTests(env) {
 
 /** @type {(browser: string, file: string, env: Environment) => Promise<Count>} */
 async function nodeTests(browser, file, env) {
-  const { ok, output } = await runAndRead(process.execPath, ['--test', '--test-reporter=spec', file], env);
+  const args = ['--test', '--test-reporter=spec', file];
+  const { ok, output } = await stage(`Tests in ${browser}`, () => runAndRead(process.execPath, args, env));
   say(`Tests in ${browser}\n${output}`);
   /** @param {string} what */
   const of = (what) => Number(output.match(new RegExp(`^\\W*${what} (\\d+)`, 'm'))?.[1] ?? 0);

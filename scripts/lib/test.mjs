@@ -13,14 +13,24 @@ import { allSettled } from './shell.mjs';
 import { chromiumTests, compileRustTests, rustTests, unitTests, withoutStd } from './suites.mjs';
 
 /** Drawing all answers would take too long. These have different pictures. */
-const ANSWERS = ['up-to-date-vote', 'own-term-commit', 'how-write-works', 'failover-time', 'joint-consensus'];
+export const SAMPLE_ANSWERS = [
+  'up-to-date-vote',
+  'own-term-commit',
+  'how-write-works',
+  'failover-time',
+  'joint-consensus',
+];
 
 /** Installs what the tests need, runs them, prints the total, and fails if a test failed. */
 export async function test() {
   requireRust();
   for (const target of [WASM, BARE]) await cargoFor(target); // a system installs only one package at a time
   // Each step leaves a core idle at times, or waits for the network. So several run at once.
-  await allSettled([installPackages().then(requireBrowser), buildAll(DRAFT, ANSWERS), compileRustTests()]);
+  await allSettled([
+    installPackages().then(requireBrowser),
+    buildAll(DRAFT, SAMPLE_ANSWERS),
+    compileRustTests(),
+  ]);
   printTotal((await allSettled([testsOfRust(), testsOfThePage()])).flat());
 }
 

@@ -29,6 +29,7 @@ case "${0##*/} $1" in
 "cargo metadata") echo "{\"target_directory\": \"$CARGO_TARGET_DIR\"}" ;;
 "cargo build")
   [ "$2" = --profile ] || exit 0
+  step "compile-$3"
   folder="$CARGO_TARGET_DIR/wasm32-unknown-unknown/$3"
   mkdir -p "$folder"
   for name in raft raft_worker raft_import raft_outlook; do printf %s "$3" >"$folder/${name}_wasm.wasm"; done

@@ -3,7 +3,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -42,6 +42,10 @@ beforeEach(() => {
     `import { mkdirSync } from 'node:fs';
     export function loadDrawer() {}
     export const writeQuestions = (site) => mkdirSync(site + '/questions', { recursive: true });`,
+  );
+  write(
+    'scripts/lib/early-answers.mjs',
+    `export const earlyAnswers = () => (path) => (path === '/questions/' ? 'early' : undefined);`,
   );
   write('scripts/lib/site.mjs', 'export function writeSite() {}');
   write('scripts/lib/service-worker.mjs', 'export function writeServiceWorker() {}');
@@ -88,22 +92,40 @@ test('a second command waits for the installation of the first, and repeats no s
   await begun('install-all');
   const second = npm('start');
   await second.says('Waiting for another npm command');
-  expect(await (await fetch(first.url())).text()).toBe('draft');
+  expect(await (await fetch(first.url())).text()).toBe('page');
   release('install-all');
   for (const command of [first, second]) await command.says('All parts are ready');
   expect(['install-page', 'install-all', 'bundle-draft', 'bundle-embed'].map(count)).toEqual([1, 1, 1, 1]);
 });
 
-test('the draft and the published build each get their own engine', async () => {
-  write('hold-bundle-draft');
-  const start = npm('start');
-  await begun('bundle-draft');
+test('the draft and the published build share their modules', async () => {
+  await npm('start').says('All parts are ready');
+  expect(count('compile-page')).toBe(3); // the engine twice, which Cargo finds fresh, and then the tools
+  expect(await npm('build').status).toBe(0);
+  expect(count('compile-page')).toBe(3);
+});
+
+test('the engine of `npm run dev` does not get into a website that is being built', async () => {
+  write('hold-bundle-production');
   const build = npm('build');
-  await build.says('uses another build');
-  release('bundle-draft');
+  await begun('bundle-production');
+  const dev = npm('dev');
+  await dev.says('uses another build');
+  release('bundle-production');
   expect(await build.status).toBe(0);
-  await start.says('All parts are ready');
-  expect(['target/site/index.html', 'dist/index.html'].map(read)).toEqual(['draft', 'page']);
+  await until(() => expect(read('www/pkg/raft_wasm.js')).toBe('watch'));
+  expect(read('dist/index.html')).toBe('page');
+});
+
+test('Questions opens before the other parts are built', async () => {
+  mkdirSync(join(clone, 'early/questions'), { recursive: true });
+  write('early/questions/index.html', 'early');
+  write('hold-install-all');
+  const start = npm('start');
+  await begun('install-all');
+  expect(await (await fetch(`${start.url()}questions/`)).text()).toBe('early');
+  for (const path of ['docs/', 'search/answers.json'])
+    expect((await fetch(start.url() + path, { method: 'HEAD' })).status).toBe(202);
 });
 
 test('a command waits for the child of a killed command, and then repeats its step', async () => {
@@ -142,5 +164,5 @@ test('the server rebuilds a draft that a killed command has emptied', async () =
   expect((await fetch(start.url(), { method: 'HEAD' })).status).toBe(202);
   killed.killGroup('SIGKILL');
   release('bundle-draft');
-  expect(await (await fetch(start.url())).text()).toBe('draft');
+  expect(await (await fetch(start.url())).text()).toBe('page');
 });

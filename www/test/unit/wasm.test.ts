@@ -53,7 +53,7 @@ test('the module imports only the functions that it needs', () => {
     programsOfReaders: ['call', 'end', 'evaluate', 'include', 'isLoaded', 'keep', 'refuse', 'start'],
     stoppedCalls: ['description', 'isAtStepLimit', 'isLate'],
   };
-  const used = imports.map(plain).filter((name) => name !== 'Number'); // only the draft has it: its compiler keeps more unused code
+  const used = imports.map(plain).filter((name) => name !== 'Number'); // only the engine of `npm run dev` has it: its compiler keeps more unused code
   expect(new Set(used)).toEqual(new Set(Object.values(needed).flat()));
 });
 
