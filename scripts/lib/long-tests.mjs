@@ -159,6 +159,7 @@ export const LONG_UNIT_TESTS = [
     'step-rows',
     'steps',
     'stills',
+    'stopped-servers',
     'stops',
     'stories-on-stage',
     'story-page',
