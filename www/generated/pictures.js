@@ -557,6 +557,8 @@ var pictures = (function(exports) {
 		const { unreachable } = reachOf(reach, name);
 		return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
 	}
+	/** Whether the network is partitioned or a link is cut, so that it can heal. */
+	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	var hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
 	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
 	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
@@ -1182,6 +1184,8 @@ var pictures = (function(exports) {
 			maxUs: settingValue(settings, "follower-timer") === "polling" ? minUs + maxUs : maxUs
 		};
 	}
+	/** Whether a rule of the protocol is on. */
+	var isOn = (settings, rule) => settingValue(settings, "rule", rule) === "on";
 	/** The servers, links or rules that have their own value of a setting. */
 	var exceptions = (settings, name) => settings.flatMap((one) => one.name === name && one.scope ? [{
 		scope: one.scope,
@@ -1409,9 +1413,9 @@ var pictures = (function(exports) {
 	var cache$2 = /* @__PURE__ */ new Map();
 	var MOST_CACHED$2 = 32;
 	/** Places the zones in rows, with servers as large as possible. Nothing overlaps. An enlarged diagram has no caption. */
-	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0, isSteady = false) {
+	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0, isSteady = false, clientExtra = 0) {
 		const arrangement = arrangementOf$1(zones);
-		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
+		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${clientExtra} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
 		const known = cache$2.get(key);
 		if (known) return known;
 		if (cache$2.size >= MOST_CACHED$2) cache$2.clear();
@@ -1423,6 +1427,7 @@ var pictures = (function(exports) {
 		const layout = {
 			...search(zones, size, hasCaption, (isSteady ? [...STEADY_SIZES, ...usual.filter(({ lines }) => lines === 0)] : usual).map((look) => ({
 				...look,
+				clientExtra,
 				clientGap: isEnlarged && look.lines > 0 ? CLIENT_GAP$1 : 0
 			}))),
 			arrangement,
@@ -2686,14 +2691,15 @@ var pictures = (function(exports) {
 	/** The text for which a column should have room. Of a configuration, that is the number of learners or voters, and in a figure the voters. */
 	function entryText$1(cell, ui) {
 		if (cell.record) return translated(ui, recordText(cell));
-		if (cell.configuration) return configurationTexts$1(cell.configuration, ui)[0];
+		if (cell.configuration) return configurationTexts$1(cell.configuration, ui, cell.inheritsLearners)[0];
 		return cell.operation && ui.appearance ? operationText(ui, cell.operation) : translated(ui, cell.text);
 	}
 	/** The longest first: `voters 1,2,4` and `3 voters`, or `voters A,B→A,C` and `joint`. */
-	function configurationTexts$1({ voters, outgoing, learners }, ui) {
+	function configurationTexts$1({ voters, outgoing, learners }, ui, inheritsLearners = false) {
 		const isJoint = outgoing.length > 0;
-		if (!isJoint && learners.length === 1 && ui.appearance && !ui.appearance.labels.has("1 learner")) return [`${labelOf(ui, "learner")} ${nameOf$1(ui, learners[0] ?? "")}`, labelOf(ui, "1 learner")];
-		if (!isJoint && learners.length > 0) return [labelOf(ui, learners.length === 1 ? "1 learner" : "# learners", learners.length)];
+		const addsLearner = !isJoint && learners.length > 0 && !inheritsLearners;
+		if (addsLearner && learners.length === 1 && ui.appearance && !ui.appearance.labels.has("1 learner")) return [`${labelOf(ui, "learner")} ${nameOf$1(ui, learners[0] ?? "")}`, labelOf(ui, "1 learner")];
+		if (addsLearner) return [labelOf(ui, learners.length === 1 ? "1 learner" : "# learners", learners.length)];
 		if (!isJoint && voters.length === 1) return [labelOf(ui, "1 voter")];
 		const brief = isJoint ? labelOf(ui, "joint") : labelOf(ui, "# voters", voters.length);
 		if (!(ui.appearance || ui.names) || voters.length > 9) return [brief];
@@ -2703,7 +2709,7 @@ var pictures = (function(exports) {
 	var hasWords = ({ operation }) => operation?.words !== void 0;
 	function entryTexts(cell, ui) {
 		if (!cell.configuration) return [entryText$1(cell, ui)];
-		const texts = configurationTexts$1(cell.configuration, ui);
+		const texts = configurationTexts$1(cell.configuration, ui, cell.inheritsLearners);
 		if (cell.configuration.outgoing.length === 0) texts.push(labelOf(ui, "config"));
 		return ui.appearance || ui.names ? texts : [cell.text, ...texts];
 	}
@@ -2832,8 +2838,6 @@ var pictures = (function(exports) {
 		width: 52,
 		height: 24
 	};
-	/** Whether the network is partitioned or a link is cut. */
-	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	// www/diagrams/logs/progress.ts
 	var TRIANGLES$1 = {
 		next: "M-5.5 -4.5H5.5L0 4Z",
@@ -3176,7 +3180,7 @@ var pictures = (function(exports) {
 			const widthIn = (lines, content = text) => cellWidth(isStacked && lines < cellLines ? void 0 : term, content, 11, lines) + 4;
 			const plain = cellWidth(void 0, text, 11);
 			if (cell.configuration) {
-				const [full = 0, brief = full] = configurationTexts$1(cell.configuration, ui).map((one) => widthIn(1, {
+				const [full = 0, brief = full] = configurationTexts$1(cell.configuration, ui, cell.inheritsLearners).map((one) => widthIn(1, {
 					text: one,
 					isProse: false
 				}) + 4);
@@ -4437,6 +4441,10 @@ var pictures = (function(exports) {
 	var ONE_LINE = 24;
 	/** The width of the name, with the space after it. */
 	var nameWidth = ({ id }, ui) => textWidth(nameOf$1(ui, id), 11, true) + 3;
+	/** A client's usual room is enough for a name of about five letters. */
+	var USUAL_NAME_WIDTH = 36;
+	/** How much wider than usual the clients must be for the longest of their names. */
+	var extraForNames = (clients, ui) => Math.max(0, ...clients.map((one) => Math.ceil(nameWidth(one, ui)) - USUAL_NAME_WIDTH));
 	var isLost$2 = ({ op }, { spotlight }) => spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 	/** What the operation is about, and its state as a word and as a sign. */
 	function partsOf$1(op, ui) {
@@ -5865,7 +5873,7 @@ var pictures = (function(exports) {
 	};
 	// www/diagrams/cluster/cluster.ts
 	/** Where the diagram has the servers and clients of this frame. */
-	var layoutOf$2 = (whole, ui) => ui.annotations?.layOutCluster(whole, ui) ?? ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r), ui.isSteady);
+	var layoutOf$2 = (whole, ui) => ui.annotations?.layOutCluster(whole, ui) ?? ui.appearance?.layOutCluster(summarizeBySide(whole, ui), ui.size.cluster, ui) ?? layOutCluster(zonesOf(summarizeBySide(whole, ui)), ui.size.cluster, ui.isEnlarged, (r) => noteCount(ui, r), ui.isSteady, extraForNames(whole.clients, ui));
 	function sceneOf(whole, wholeUi, dispatch) {
 		const summary = summarizeBySide(whole, wholeUi);
 		const flights = wholeUi.flights && summarizeRows(wholeUi.flights, whole, summary);
@@ -7393,12 +7401,17 @@ var pictures = (function(exports) {
 		replaced: "read-round",
 		lease: "lease-drift"
 	};
-	/** What a stale read answered, and in a second sentence why. */
-	function staleSentence(answer) {
+	/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
+	function staleSentence(answer, hasStopped = false) {
 		const { server, key, value, current, cause } = answer;
+		const [finds, returns] = hasStopped ? ["found", "answered"] : ["finds", "answers"];
 		return {
-			text: `${server} ${value === null ? `finds no ${key}` : `answers ${value}`}, but ${`${key} ${cause === null ? "should be" : "is already"} ${current ?? "deleted"}`}.`,
-			aside: causeSentence(answer),
+			text: `${server} ${value === null ? `${finds} no ${key}` : `${returns} ${value}`}, but ${`${key} ${cause === null ? "should be" : "is already"} ${current ?? "deleted"}`}.`,
+			aside: causeSentence(hasStopped ? {
+				...answer,
+				cause: null
+			} : answer),
+			actors: hasStopped ? [] : [server],
 			claims: readClaims(key, cause?.kind === "lease"),
 			explainedIn: STALE_ANSWERS[cause?.kind ?? "behind"]
 		};
@@ -7423,7 +7436,10 @@ var pictures = (function(exports) {
 	var replacement = (successor) => successor === null ? "it has been replaced" : `${successor} has replaced it`;
 	// www/explain/violations.ts
 	/** A violation as the stage tells it. A stale read has its reason in the second sentence. */
-	var violationSentence = ({ text, stale }) => stale === null ? { text } : staleSentence(stale);
+	function violationSentence({ text, stale }, servers = []) {
+		if (stale === null) return { text };
+		return staleSentence(stale, servers.some(({ id, up, paused }) => id === stale.server && (!up || paused)));
+	}
 	var NO_HIGHLIGHT = {
 		names: /* @__PURE__ */ new Set(),
 		entries: /* @__PURE__ */ new Set(),
@@ -7638,6 +7654,8 @@ var pictures = (function(exports) {
 			"The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2)."
 		]
 	];
+	/** The faults after which a server lacks data that it had synced. */
+	var DISK_REPLACEMENTS = ["wipe", "restore-backup"];
 	// www/scenario/vocabulary.ts
 	/** The groups of controls, in the order of their tabs. */
 	var GROUPS$1 = {
@@ -8394,7 +8412,7 @@ isOn: optional("figure", FLAG) },
 		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
 	}
 	var isFigure = ({ mode }) => mode.type === "figure";
-	var hasOwnStory = ({ narration }) => narration === "own" || narration === "none";
+	var hasOwnNarration = ({ narration }) => narration === "own" || narration === "none";
 	/** Whether a lesson or a question determines the run. */
 	var isGuided = (mode) => mode?.type === "lesson" || mode?.type === "logs";
 	/** Chooses between free play and a figure. Older links and elements do not say `figure`, so its fields imply it. */
@@ -8548,6 +8566,7 @@ isOn: optional("figure", FLAG) },
 		if ((scene.narration ?? "auto") !== "auto" || isTimeless(scene) || hasCases) return 0;
 		return width < 560 ? 3 : 2;
 	}
+	var offersWhatIf = (scene) => isFigure(scene) && scene.statedControls !== "none" && !hasInputs(scene) && !scene.hide?.includes("what-if");
 	// www/state/figure/surroundings.ts
 	/** A page that has chosen nothing. Beside such text, pictures have their own size. */
 	var PLAIN_PAGE = {
@@ -8808,8 +8827,13 @@ isOn: optional("figure", FLAG) },
 		}
 	}
 	// www/explain/claims.ts
-	/** A sentence that begins with these servers or clients. */
-	function sentence$1(names, predicate) {
+	/** A sentence in which these servers or clients act or wait. */
+	var sentence$1 = (names, predicate) => ({
+		...stateSentence(names, predicate),
+		actors: names
+	});
+	/** A sentence about the state of these servers, which can be true while they are down or paused. */
+	function stateSentence(names, predicate) {
 		const name = list$1(names);
 		const text = `${name} ${predicate}`;
 		return names.length === 1 ? {
@@ -8852,7 +8876,7 @@ isOn: optional("figure", FLAG) },
 	/** The rules that are off at the time of a frame. */
 	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
 	var known$1 = /* @__PURE__ */ new WeakMap();
-	var losesData = (command) => command.type === "recover" || command.type === "fault" && ["wipe", "restore-backup"].includes(command.fault);
+	var losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
 	function breachesOf(scenario) {
 		let breaches = known$1.get(scenario);
 		if (!breaches) {
@@ -8899,7 +8923,8 @@ isOn: optional("figure", FLAG) },
 		return (protocol === "raft" ? [
 			...leaders(frame),
 			...stopped,
-			...minorities(frame)
+			...minorities(frame),
+			...unansweredLeaders(frame)
 		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
 	}
 	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list$1(ids)} ${ids.length === 1 ? singular : plural}.`;
@@ -8918,14 +8943,28 @@ isOn: optional("figure", FLAG) },
 		const current = others.filter((server) => server.term === term).map(({ id }) => id);
 		return [
 			term === void 0 ? noLeader$1(frame) : leading(current, term),
-			...others.filter((server) => server.term !== term).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
+			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
 			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
 		];
 	}
 	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list$1(ids)} are all leaders in term ${term}.`;
 	function noLeader$1({ servers }) {
-		const [newest] = servers.filter(({ up, role }) => up && role === "candidate").sort((a, b) => b.term - a.term);
+		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
 		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
+	}
+	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
+	function unansweredLeaders(frame) {
+		const sentences = [];
+		for (const leader of leadersOf(frame)) {
+			const { id, paused, configuration } = leader;
+			const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
+			if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
+			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
+			const reached = reachedBy(frame, id);
+			if (isMajority(majorities(configuration, reached, "commit"))) continue;
+			sentences.push(`${id} gets ${reached.length > 1 ? "too few" : "no"} replies, so it cannot commit new entries.`);
+		}
+		return sentences;
 	}
 	/** A sentence for each group of servers that can reach each other and have no majority. */
 	function minorities(frame) {
@@ -9196,11 +9235,11 @@ isOn: optional("figure", FLAG) },
 	/** Candidates that lose for the same reason within this time share a sentence. */
 	var TOGETHER_US$1 = 2e4;
 	var Defeats = class {
-		#story;
+		#narration;
 		/** By candidate. */
 		#campaigns = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
+		constructor(narration) {
+			this.#narration = narration;
 		}
 		/** Follows a new candidate. Returns whether its previous election has timed out undecided. */
 		follow(name, term) {
@@ -9224,7 +9263,7 @@ isOn: optional("figure", FLAG) },
 			return campaign?.term === term ? campaign : void 0;
 		}
 		#messageOf(traceEvent) {
-			const packet = this.#story.packetOf(traceEvent);
+			const packet = this.#narration.packetOf(traceEvent);
 			return packet?.type === "Raft" ? packet.message : null;
 		}
 		#noted(traceEvent, { server, note }) {
@@ -9242,7 +9281,7 @@ isOn: optional("figure", FLAG) },
 			if (reply?.body.type !== "RequestVoteReply" || reply.body.granted) return;
 			const campaign = this.#campaign(reply.to, reply.term);
 			if (!campaign || campaign.lostUs !== void 0) return;
-			const { cluster, lookup } = this.#story;
+			const { cluster, lookup } = this.#narration;
 			const { answers, refusers } = campaign;
 			const name = serverName(reply.to);
 			refusers.add(serverName(reply.from));
@@ -9253,13 +9292,13 @@ isOn: optional("figure", FLAG) },
 			this.#tell(traceEvent, name, campaign, refusalReason(campaign));
 		}
 		#gaveUp(traceEvent, id) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const { name, term } = cluster.server(id);
 			const campaign = this.#campaign(id, cluster.previous?.term);
 			const message = this.#messageOf(traceEvent);
 			this.#campaigns.delete(name);
 			if (!campaign || !message) return;
-			const told = this.#story.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
+			const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
 			if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
 			const winner = serverName(message.from);
 			if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => `term ${term} has already begun`);
@@ -9270,9 +9309,9 @@ isOn: optional("figure", FLAG) },
 				...sentence$1(names, `${verb(names, "loses", "lose")} the election: ${reason(names)}.`),
 				claims: [mentions$1(...names, ...others)]
 			});
-			const once = `${name} lost ${reason([])} ${this.#story.changes}`;
+			const once = `${name} lost ${reason([])} ${this.#narration.changes}`;
 			const topic = `lost ${term} ${reason([])}`;
-			this.#story.tell(traceEvent, "lost", [name], say, {
+			this.#narration.tell(traceEvent, "lost", [name], say, {
 				topic,
 				once,
 				withinUs: TOGETHER_US$1
@@ -9301,7 +9340,7 @@ isOn: optional("figure", FLAG) },
 		TermMismatch: void 0
 	};
 	var Elections = class {
-		#story;
+		#narration;
 		#defeats;
 		#election = null;
 		/** How many elections have failed in a row since the latest change from outside. */
@@ -9310,21 +9349,21 @@ isOn: optional("figure", FLAG) },
 		#changes = -1;
 		/** The latest reason of each voter to refuse each candidate. */
 		#refusals = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
-			this.#defeats = new Defeats(story);
+		constructor(narration) {
+			this.#narration = narration;
+			this.#defeats = new Defeats(narration);
 		}
-		/** Whether the story has said that elections go on and on. */
+		/** Whether the narration has said that elections go on and on. */
 		get #isOldNews() {
-			return this.#story.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#story.changes;
+			return this.#narration.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes;
 		}
 		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
 		#isInDetail(candidate, traceEvent) {
-			return !this.#story.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+			return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
 		}
 		/** Whether a server reaches too few others to win an election. */
 		#isHopeless(id, traceEvent) {
-			const { cluster, lookup } = this.#story;
+			const { cluster, lookup } = this.#narration;
 			const { name, isUp } = cluster.server(id);
 			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
 		}
@@ -9334,25 +9373,25 @@ isOn: optional("figure", FLAG) },
 			if (event.type === "Sent" && event.packet.type === "Raft") {
 				const { from, to, term, body } = event.packet.message;
 				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
-				this.#story.watch(traceEvent.atUs, event);
+				this.#narration.watch(traceEvent.atUs, event);
 				if (body.type === "RequestVote") this.#requested(traceEvent, from);
 				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
 			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
-			else if (event.type === "Noted" && !this.#story.isRestless) this.#note(traceEvent, event);
+			else if (event.type === "Noted" && !this.#narration.isRestless) this.#note(traceEvent, event);
 		}
 		#heartbeats(traceEvent, leader) {
-			if (this.#story.isRestless) return;
+			if (this.#narration.isRestless) return;
 			const say = () => ({
 				...sentence$1([leader], "sends heartbeats, so that no other server starts an election."),
 				claims: hasRole([leader], "leader")
 			});
-			this.#story.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
+			this.#narration.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
 		}
 		#note(traceEvent, { server: id, note }) {
-			const server = this.#story.cluster.server(id);
+			const server = this.#narration.cluster.server(id);
 			const { name, term } = server;
 			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
-			const stepsDown = (predicate, ...claims) => this.#story.tell(traceEvent, "steppedDown", [name], () => ({
+			const stepsDown = (predicate, ...claims) => this.#narration.tell(traceEvent, "steppedDown", [name], () => ({
 				...sentence$1([name], predicate),
 				claims
 			}), { once: `${name} ${traceEvent.atUs}` });
@@ -9362,13 +9401,13 @@ isOn: optional("figure", FLAG) },
 			if (note.type !== "Became") return;
 			if (note.role === "leader") this.#won(traceEvent, server);
 			else if (note.role === "follower") {
-				const { cluster } = this.#story;
+				const { cluster } = this.#narration;
 				if (cluster.previous?.role !== "leader") return;
 				if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
 				else stepsDown(`learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
 			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
 			else if (note.role === "candidate") this.#stood(traceEvent, server);
-			else this.#story.tell(traceEvent, "timeout", [name], (names) => ({
+			else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
 				...sentence$1(names, `${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`),
 				claims: hasRole(names, "preCandidate")
 			}), {
@@ -9379,11 +9418,11 @@ isOn: optional("figure", FLAG) },
 		/** A leader has committed a configuration in which it has no vote. */
 		#left(traceEvent, id) {
 			const names = [serverName(id)];
-			const next = [...this.#story.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
+			const next = [...this.#narration.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
 			const stops = next.some(({ type }) => type === "Crashed");
 			const takesSnapshot = next.some((event) => event.type === "Written" && event.write.snapshot);
 			const say = () => ({
-				...sentence$1(names, stops ? "was removed, so it steps down and stops." : "is no longer a voter, so it steps down."),
+				...stops ? stateSentence(names, "was removed, so it steps down and stops.") : sentence$1(names, "is no longer a voter, so it steps down."),
 				aside: takesSnapshot ? "Its snapshot records the change." : null,
 				claims: stops ? [{
 					type: "process",
@@ -9391,11 +9430,11 @@ isOn: optional("figure", FLAG) },
 					is: "down"
 				}] : hasRole(names, "follower")
 			});
-			this.#story.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
+			this.#narration.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
 		}
 		/** Tells once for each side that its candidates are too few. */
 		#cannotWin(traceEvent, { name, role }) {
-			const { cluster, changes } = this.#story;
+			const { cluster, changes } = this.#narration;
 			const reached = cluster.reachedBy(name).map((one) => one.name);
 			const sets = cluster.count(reached, name);
 			const say = () => ({
@@ -9403,29 +9442,29 @@ isOn: optional("figure", FLAG) },
 				aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets, "servers")}.`,
 				claims: [...hasRole([name], role), mentions$1(...reached)]
 			});
-			this.#story.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
+			this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
 		}
 		/** A server has become a candidate. */
 		#stood(traceEvent, { name, term }) {
-			const story = this.#story;
+			const narration = this.#narration;
 			const last = this.#election;
 			const isOpen = last !== null && !last.isWon;
 			const isNext = last === null || term > last.term;
-			const timing = badTiming(story.script.settingsAt(traceEvent.atUs));
-			const whyDeposed = story.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
+			const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
+			const whyDeposed = narration.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
 			if (isNext) {
-				const isRepeated = this.#changes === story.changes;
+				const isRepeated = this.#changes === narration.changes;
 				this.#election = {
 					term,
 					isWon: false,
 					failed: isOpen ? term - 1 : null
 				};
-				this.#changes = story.changes;
+				this.#changes = narration.changes;
 				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
-				story.isRestless = (isRepeated || story.script.isOpen && story.hadLeader) && timing?.doLeadersLast === false;
-				if (story.isRestless) this.#election = null;
-				const text = story.isRestless ? "There is no stable leader." : "One election after another fails.";
-				if (story.isRestless || this.#failures === MOST_FAILURES) story.tell(traceEvent, "stalemate", [], () => ({
+				narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
+				if (narration.isRestless) this.#election = null;
+				const text = narration.isRestless ? "There is no stable leader." : "One election after another fails.";
+				if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => ({
 					text,
 					aside: whyDeposed ?? timing?.cause ?? null
 				}));
@@ -9444,45 +9483,46 @@ isOn: optional("figure", FLAG) },
 				if (wasUndecided) return sentence$1([name], `got too few votes in time, so it tries again in term ${term}.`);
 				if (isOpen && isNext) return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
 				if (isOpen && term === last.term) return sentence$1([name], `is a candidate in term ${term} too.`);
-				if (this.#story.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+				if (this.#narration.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
 				return sentence$1([name], `times out first and becomes a candidate in term ${term}.`);
 			};
-			story.tell(traceEvent, "timeout", [name], (names) => ({
+			narration.tell(traceEvent, "timeout", [name], (names) => ({
 				...words(names),
+				actors: names,
 				claims: hasRole(names, "candidate", term)
 			}), {
 				topic: `timeout ${term}`,
-				...story.oneRound
+				...narration.oneRound
 			});
 		}
 		/** Why a server starts an election although there has been a leader. */
 		#whyCandidate(traceEvent, isTooShort) {
-			const packet = this.#story.packetOf(traceEvent);
+			const packet = this.#narration.packetOf(traceEvent);
 			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
 			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
-			const timer = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause);
+			const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
 			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
 			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
 		}
 		#requested(traceEvent, from) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const { name, term, role } = cluster.server(from);
 			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
-			if (!this.#story.isNew(`${name} asks in ${term}`)) return;
+			if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
 			const [set] = cluster.count([], name);
 			const say = (names) => ({
 				...sentence$1(names, `${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`),
 				aside: set ? `${capitalized(inWords$1(set.needed))} of ${inWords$1(set.voters.length)} are a majority.` : null,
 				claims: hasRole(names, "candidate")
 			});
-			this.#story.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
+			this.#narration.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
 		}
 		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
 		#granted(traceEvent, from, to, term) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const { name: candidate, role } = cluster.server(to);
 			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
-			const off = rulesOffAt(traceEvent, this.#story.lookup);
+			const off = rulesOffAt(traceEvent, this.#narration.lookup);
 			const votesOnce = ![
 				"one-vote",
 				"durable-vote",
@@ -9497,14 +9537,14 @@ isOn: optional("figure", FLAG) },
 					candidate
 				}]
 			});
-			this.#story.tell(traceEvent, "votesGranted", [serverName(from)], say, {
+			this.#narration.tell(traceEvent, "votesGranted", [serverName(from)], say, {
 				topic: `votes for ${candidate} in ${term}`,
 				withinUs: Number.POSITIVE_INFINITY
 			});
 		}
 		#refused(traceEvent, { name, term }, { candidate, because }) {
 			const asks = serverName(candidate);
-			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#story.lookup), asks, term);
+			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
 			if (reason === null) return;
 			this.#refusals.set(`${name} ${asks}`, reason);
 			const inTerm = because.type === "AlreadyVoted" ? [{
@@ -9512,7 +9552,7 @@ isOn: optional("figure", FLAG) },
 				names: [name],
 				term
 			}] : [];
-			this.#story.tell(traceEvent, "refused", [name], (names) => ({
+			this.#narration.tell(traceEvent, "refused", [name], (names) => ({
 				...sentence$1(names, `${verb(names, "refuses", "refuse")} to vote for ${asks}.`),
 				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
 				claims: [mentions$1(...names, asks), ...inTerm],
@@ -9524,26 +9564,26 @@ isOn: optional("figure", FLAG) },
 		}
 		/** Tells that a vote comes too late. */
 		#ignored(traceEvent, { name }) {
-			const packet = this.#story.packetOf(traceEvent);
+			const packet = this.#narration.packetOf(traceEvent);
 			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
 			const { from, term, body } = packet.message;
 			if (!body.granted) return;
 			const said = sentence$1([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
 			const claims = [mentions$1(name, serverName(from))];
-			this.#story.tell(traceEvent, "refused", [name], () => ({
+			this.#narration.tell(traceEvent, "refused", [name], () => ({
 				...said,
 				claims
 			}), { once: "old vote" });
 		}
 		#won(traceEvent, { name, term, votes }) {
-			const { cluster } = this.#story;
-			this.#story.hadLeader = true;
+			const { cluster } = this.#narration;
+			this.#narration.hadLeader = true;
 			this.#failures = 0;
 			if (this.#election && this.#election.term <= term) this.#election.isWon = true;
 			const sets = cluster.count(votes, name);
 			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
 			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : null;
-			this.#story.tell(traceEvent, "elected", [name], () => ({
+			this.#narration.tell(traceEvent, "elected", [name], () => ({
 				...sentence$1([name], `wins term ${term} with ${shareOf(sets, "votes")}.`),
 				aside,
 				claims: [
@@ -9738,7 +9778,7 @@ isOn: optional("figure", FLAG) },
 		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
 		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
 	}
-	/** The settings that have changed in a story. A step knows each by the words of its event. */
+	/** The settings that have changed in a narration. A step knows each by the words of its event. */
 	var SettingChanges = class {
 		#byWords = /* @__PURE__ */ new Map();
 		add(words, setting) {
@@ -9789,21 +9829,21 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/explain/steps/incidents.ts
 	var Incidents = class {
-		#story;
+		#narration;
 		#settings = new SettingChanges();
 		/** Whether the scenario duplicates a message on purpose. */
 		#isDuplicating = false;
-		constructor(story) {
-			this.#story = story;
+		constructor(narration) {
+			this.#narration = narration;
 		}
 		read(traceEvent) {
 			const { event } = traceEvent;
 			switch (event.type) {
 				case "Restored":
-					if (this.#story.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
+					if (this.#narration.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
 					break;
 				case "Ordered":
-					if (event.order.type !== "Change" || ![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					if (event.order.type !== "Change" || ![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
 					break;
 				case "LinkCut":
 				case "LinkMended":
@@ -9813,7 +9853,7 @@ isOn: optional("figure", FLAG) },
 					this.#settingChanged(traceEvent, event.setting);
 					break;
 				case "ServersAdded":
-					if (![...this.#story.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
 					break;
 				case "OrderLost":
 				case "Recovered":
@@ -9835,7 +9875,7 @@ isOn: optional("figure", FLAG) },
 					this.#partitioned(traceEvent, event);
 					break;
 				case "ClientsAdded":
-					if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+					if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
 					break;
 				case "Planned":
 					this.#isDuplicating ||= event.handling === "duplicate";
@@ -9847,20 +9887,20 @@ isOn: optional("figure", FLAG) },
 					this.#lost(traceEvent, event);
 					break;
 				case "Written":
-					this.#caughtUp(traceEvent, this.#story.cluster.server(event.server), event.write);
+					this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
 					break;
-				case "Noted": this.#note(traceEvent, this.#story.cluster.server(event.server), event.note);
+				case "Noted": this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
 			}
 		}
 		#tell(traceEvent, names, say, topic, once) {
-			this.#story.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
+			this.#narration.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
 				topic,
 				once
 			});
 		}
 		#settingChanged(traceEvent, words) {
-			if (this.#story.preparesWrite(traceEvent)) return;
-			this.#settings.add(words, this.#story.changedSetting(traceEvent.seq));
+			if (this.#narration.preparesWrite(traceEvent)) return;
+			this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
 			this.#tell(traceEvent, [words], this.#settings.say, "settings");
 		}
 		/** Tells an event in the words of the event list. */
@@ -9872,14 +9912,14 @@ isOn: optional("figure", FLAG) },
 			}), text);
 		}
 		#delivery(traceEvent, event, once) {
-			const text = deliveryText(event, traceEvent.cause, this.#story.lookup);
+			const text = deliveryText(event, traceEvent.cause, this.#narration.lookup);
 			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
 		}
 		#partitioned(traceEvent, event) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const sides = sidesOf(cluster.groups);
 			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
-			if (this.#story.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
+			if (this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
 			const [small, large] = sides;
 			if (!small || !large || sides.length > 2) {
 				this.#describe(traceEvent, event);
@@ -9901,13 +9941,13 @@ isOn: optional("figure", FLAG) },
 		}
 		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
 		#movedClient(traceEvent) {
-			const { groups, lastGroups } = this.#story.cluster;
+			const { groups, lastGroups } = this.#narration.cluster;
 			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
 			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
 			if (client === void 0) return false;
 			const side = sideOf(client, groups);
 			const where = side ? `on the side of ${list$1(side) || "no server"}` : "between the sides";
-			if (![...this.#story.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
+			if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
 				text: `${client} is now ${where}.`,
 				claims: [mentions$1(client, ...side ?? [])]
 			}), "partition");
@@ -9916,13 +9956,13 @@ isOn: optional("figure", FLAG) },
 		/** Tells messages that the scenario drops, and answers that never reach their client. */
 		#lost(traceEvent, event) {
 			const { because } = event;
-			const packet = because === "dropped" || because === "cut" ? this.#story.packetOf(traceEvent) : null;
+			const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
 			if (packet === null || because === "cut" && packet.type !== "Response") return;
 			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
 			this.#delivery(traceEvent, event, once);
 		}
 		#note(traceEvent, server, note) {
-			if (this.#story.isRestless) return;
+			if (this.#narration.isRestless) return;
 			switch (note.type) {
 				case "Truncated":
 					this.#truncated(traceEvent, server, note);
@@ -9938,15 +9978,18 @@ isOn: optional("figure", FLAG) },
 				case "TransferRefused":
 				case "TransferAborted": {
 					const text = orderNoteText(server.name, note);
-					this.#tell(traceEvent, [], () => ({ text }), text);
+					this.#tell(traceEvent, [], () => ({
+						text,
+						actors: [server.name]
+					}), text);
 					break;
 				}
 			}
 		}
 		/** Tells when a server receives entries that were committed without it. */
 		#caughtUp(traceEvent, { name, term }, { append }) {
-			if (!append || append.entries.length === 0 || this.#story.isRestless) return;
-			const packet = this.#story.packetOf(traceEvent);
+			if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
+			const packet = this.#narration.packetOf(traceEvent);
 			const body = packet?.type === "Raft" ? packet.message.body : null;
 			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
 			const say = (names) => ({
@@ -9958,26 +10001,26 @@ isOn: optional("figure", FLAG) },
 					is: "present"
 				}]
 			});
-			this.#story.tell(traceEvent, "learned", [name], say, {
+			this.#narration.tell(traceEvent, "learned", [name], say, {
 				topic: `missed ${append.first + append.entries.length}`,
 				once: `${name} ${term} missed`
 			});
 		}
 		#truncated(traceEvent, server, { from, through }) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const { removed } = cluster;
 			const isNamed = through - from < 2 && removed.length > through - from;
 			const texts = removed.map(({ text }) => text);
 			const what = isNamed ? list$1(texts) : entries(from, through);
 			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
-			const packet = this.#story.packetOf(traceEvent);
+			const packet = this.#narration.packetOf(traceEvent);
 			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
 			const claim = (names) => ({
 				type: "removed",
 				names,
 				entries: removed
 			});
-			this.#story.removals.push({
+			this.#narration.removals.push({
 				atUs: traceEvent.atUs,
 				claim: claim([server.name])
 			});
@@ -9988,16 +10031,16 @@ isOn: optional("figure", FLAG) },
 				explainedIn: "log-repair"
 			});
 			const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
-			this.#story.tell(traceEvent, "incident", [server.name], say, {
+			this.#narration.tell(traceEvent, "incident", [server.name], say, {
 				topic,
-				...this.#story.oneRound
+				...this.#narration.oneRound
 			});
 		}
 		#refused(traceEvent, { name }, { leader, because }) {
-			const sender = this.#story.cluster.server(leader);
+			const sender = this.#narration.cluster.server(leader);
 			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
 			if (because.type === "StaleTerm") {
-				if (this.#story.script.isOpen && sender.term > because.theirs) return;
+				if (this.#narration.script.isOpen && sender.term > because.theirs) return;
 				const said = sentence$1([name], `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`);
 				const claims = [mentions$1(name, sender.name)];
 				this.#tell(traceEvent, [name], () => ({
@@ -10008,11 +10051,12 @@ isOn: optional("figure", FLAG) },
 			}
 			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
 			const index = because.prevLogIndex;
-			if (!this.#story.isNew(once)) return;
+			if (!this.#narration.isNew(once)) return;
 			const retries = sender.role === "leader";
 			const say = (names) => ({
 				...sentence$1(names, `${verb(names, "refuses", "refuse")} ${sender.name}’s message: ${appendRefusal(because, names)}.`),
 				aside: retries ? `${sender.name} retries from an earlier entry.` : null,
+				asideActors: [sender.name],
 				claims: [
 					...retries ? hasRole([sender.name], "leader") : [],
 					because.type === "LogTooShort" ? {
@@ -10034,12 +10078,12 @@ isOn: optional("figure", FLAG) },
 				]
 			});
 			const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
-			this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#story.changes}`);
+			this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
 		}
 		#reconfigured(traceEvent, { name }, { index, configuration }) {
 			const { voters, outgoing, learners } = configuration;
 			const named = (ids) => list$1(ids.map(serverName));
-			const cause = traceEvent.cause === null ? null : this.#story.lookup.event(traceEvent.cause)?.event;
+			const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
 			const change = cause?.type === "Ordered" && cause.order.type === "Change" ? cause.order.change : null;
 			if (change?.type === "remove") {
 				const removed = serverName(change.servers);
@@ -10050,8 +10094,17 @@ isOn: optional("figure", FLAG) },
 				}), `configuration ${index}`);
 				return;
 			}
-			const text = learners.length > 0 && change?.type !== "addVoter" ? `${named(learners)} ${learners.length > 1 ? "receive" : "receives"} the log, but cannot vote.` : outgoing.length > 0 ? `The change to ${named(voters)} begins: both groups of voters must agree.` : `The voters are now ${named(voters)}.`;
-			this.#tell(traceEvent, [name], () => ({ text }), `configuration ${index}`);
+			let said = { text: `The voters are now ${named(voters)}.` };
+			if (learners.length > 0 && change?.type !== "addVoter") said = this.#aboutLearners(learners.map(serverName));
+			else if (outgoing.length > 0) said = { text: `The change to ${named(voters)} begins: both groups of voters must agree.` };
+			this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
+		}
+		#aboutLearners(names) {
+			if (names.some((name) => this.#narration.cluster.isStopped(name))) return { text: `${list$1(names)} ${verb(names, "is a learner", "are learners")}, and cannot vote.` };
+			return {
+				text: `${list$1(names)} ${verb(names, "receives", "receive")} the log, but cannot vote.`,
+				actors: names
+			};
 		}
 	};
 	/** The servers of each group, the fewest first. None if all servers are together. */
@@ -10110,23 +10163,23 @@ isOn: optional("figure", FLAG) },
 	/** The commit index is not on disk. */
 	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
 	var Mishaps = class {
-		#story;
+		#narration;
 		/** The servers that were leaders when they stopped, as they were then. */
 		#stoppedLeaders = /* @__PURE__ */ new Map();
 		/** When each server last lost power. */
 		#poweredOffUs = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
+		constructor(narration) {
+			this.#narration = narration;
 		}
 		read(traceEvent) {
 			const { event } = traceEvent;
-			const { previous } = this.#story.cluster;
+			const { previous } = this.#narration.cluster;
 			switch (event.type) {
 				case "Crashed":
 				case "PoweredOff":
 					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
 					if (event.type === "PoweredOff") this.#poweredOffUs.set(event.server, traceEvent.atUs);
-					if (![...this.#story.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+					if (![...this.#narration.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
 					break;
 				case "Restarted":
 				case "Paused":
@@ -10146,8 +10199,8 @@ isOn: optional("figure", FLAG) },
 			if (type === "Crashed" && this.#retired(traceEvent, serverName(server))) return;
 			const topic = type === "Restarted" && this.#poweredOffUs.get(server) === traceEvent.atUs ? "PowerCycled" : type;
 			const [ofOne, ofSeveral, is] = MISHAPS[topic];
-			const left = this.#story.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-			const forgets = type === "Restarted" && this.#story.cluster.isRaft && this.#story.hadLeader;
+			const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+			const forgets = type === "Restarted" && this.#narration.cluster.isRaft && this.#narration.hadLeader;
 			const say = (names) => ({
 				...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
 				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
@@ -10157,26 +10210,26 @@ isOn: optional("figure", FLAG) },
 					is
 				} : mentions$1(...names), mentions$1(...is === "down" ? left : [])]
 			});
-			this.#story.tell(traceEvent, "incident", [serverName(server)], say, { topic });
+			this.#narration.tell(traceEvent, "incident", [serverName(server)], say, { topic });
 		}
 		/** Tells that a removed server stops. Returns false if this is an ordinary crash. */
 		#retired(traceEvent, name) {
-			const { cluster, script } = this.#story;
+			const { cluster, script } = this.#narration;
 			if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
 			const say = (names) => ({
-				...sentence$1(names, "stops, because its removal is committed."),
+				...stateSentence(names, "stops, because its removal is committed."),
 				claims: [{
 					type: "process",
 					names,
 					is: "down"
 				}]
 			});
-			this.#story.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
+			this.#narration.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
 			return true;
 		}
 		/** What the loss of these servers means for those that are left. */
 		#afterLossOf(names, left) {
-			const { cluster, script } = this.#story;
+			const { cluster, script } = this.#narration;
 			if (left.length === 0 || !cluster.isRaft) return null;
 			const sets = cluster.count(left);
 			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
@@ -10192,7 +10245,7 @@ isOn: optional("figure", FLAG) },
 		}
 	};
 	function mishapSentence(names, predicate) {
-		if (typeof predicate === "string") return sentence$1(names, `${predicate}.`);
+		if (typeof predicate === "string") return stateSentence(names, `${predicate}.`);
 		const name = list$1(names);
 		return {
 			text: `${name}’s ${predicate.its}.`,
@@ -10236,18 +10289,20 @@ isOn: optional("figure", FLAG) },
 		groups = [];
 		/** The groups before the latest change. */
 		lastGroups = [];
-		/** Whether the story has followed the run from its start. */
+		/** Whether the narration has followed the run from its start. */
 		knowsAll = true;
 		/** If the event stops a server or changes its role: the server as it was. */
 		previous = null;
 		/** If the event truncates a log: the entries that it removes. */
 		removed = [];
+		/** The servers whose process is paused. */
+		paused = /* @__PURE__ */ new Set();
 		#session;
 		/** The event after the one that is being read. */
 		#seq = 0;
 		#servers;
 		#sides = null;
-		/** `servers` is their number where the story begins. */
+		/** `servers` is their number where the narration begins. */
 		constructor(session, servers = session.scenario().servers) {
 			const { protocol } = session.scenario();
 			this.#session = session;
@@ -10262,6 +10317,10 @@ isOn: optional("figure", FLAG) },
 			if (server === null) throw new Error(`There is no server ${id}.`);
 			this.#servers[id - 1] = server;
 			return server;
+		}
+		/** Whether this is a server that is down or paused. */
+		isStopped(name) {
+			return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
 		}
 		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
 		count(names, knownTo) {
@@ -10299,6 +10358,8 @@ isOn: optional("figure", FLAG) },
 		apply({ seq, event }) {
 			this.#seq = seq;
 			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+			if (event.type === "Paused") this.paused.add(serverName(event.server));
+			if (event.type === "Resumed" || event.type === "Restarted") this.paused.delete(serverName(event.server));
 			switch (event.type) {
 				case "Partitioned":
 				case "Healed":
@@ -10422,7 +10483,7 @@ isOn: optional("figure", FLAG) },
 			if (steps.length === 0 || atUs > endUs) return false;
 			return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
 		}
-		/** Whether the reader may have given a command at this time. Then the story must answer it, whatever it has just said. */
+		/** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
 		isByHand(atUs) {
 			return this.isOpen && this.#times.has(atUs);
 		}
@@ -10473,7 +10534,7 @@ isOn: optional("figure", FLAG) },
 		"client-retry",
 		"client-window"
 	];
-	var Narration = class {
+	var NarrationWriter = class {
 		cluster;
 		loads;
 		script;
@@ -10490,7 +10551,7 @@ isOn: optional("figure", FLAG) },
 		healedUs = -1;
 		/** How often servers, the network or the settings have been changed from outside. */
 		changes = 0;
-		/** Whether the story has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+		/** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
 		isRestless = false;
 		/** Whether there has been a leader before. */
 		hadLeader = false;
@@ -10510,7 +10571,7 @@ isOn: optional("figure", FLAG) },
 		get oneRound() {
 			return this.script.isOpen ? { withinUs: ROUND_US } : {};
 		}
-		/** Whether a setting changes only for the sake of the user's write. The story tells the write. */
+		/** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
 		preparesWrite(traceEvent) {
 			if (traceEvent.event.type !== "SettingChanged" || !this.script.isOpen) return false;
 			const name = this.changedSetting(traceEvent.seq)?.name ?? "";
@@ -10521,7 +10582,7 @@ isOn: optional("figure", FLAG) },
 			if (kind === "incident") this.incidentUs = atUs;
 			if (kind !== "start" && this.script.isSteered(atUs)) return;
 			const previous = this.steps.at(-1);
-			const last = previous && previous.atUs < atUs && this.script.isByHand(atUs) ? void 0 : previous;
+			const last = previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous)) ? void 0 : previous;
 			if (last?.kind === "caption") {
 				const silentUs = kind === "incident" && this.lookup.event(seq)?.cause === null || TURNING_POINTS.has(kind) ? 49 : TOGETHER_US;
 				if (atUs - last.atUs <= silentUs) return;
@@ -10529,7 +10590,10 @@ isOn: optional("figure", FLAG) },
 			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
 			if (once !== void 0 && !this.isNew(once) && !joins) return;
 			const all = joins ? [...last.names, ...names].sort(byName) : names;
-			const { text, subject, aside: more = null, claims = [], explainedIn } = say(all);
+			const { text, subject, aside: more = null, claims = [], explainedIn, actors = [], asideActors = [] } = say(all);
+			if (this.#isAnyStopped(actors)) return;
+			const aside = more !== null && fits(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
+			const beganUs = joins ? last.beganUs : atUs;
 			const step = {
 				seq,
 				atUs,
@@ -10537,11 +10601,13 @@ isOn: optional("figure", FLAG) },
 				kind,
 				text,
 				subject,
-				aside: more !== null && fits(text, more) ? more : null,
+				aside,
 				claims,
+				actors,
+				asideActors: aside === null ? [] : asideActors,
 				names: all,
 				topic,
-				beganUs: joins ? last.beganUs : atUs
+				beganUs
 			};
 			if (explainedIn) step.explainedIn = explainedIn;
 			if (seq === this.#indirectSeq) step.awaitsEffect = true;
@@ -10553,7 +10619,7 @@ isOn: optional("figure", FLAG) },
 			if (before) before.untilUs = atUs;
 			this.steps.push(told);
 		}
-		/** Adds a caption of the author. It replaces what the story would say about the same moment. */
+		/** Adds a caption of the author. It replaces what the narration would say about the same moment. */
 		caption({ seq, atUs }, caption) {
 			const last = this.steps.at(-1);
 			if (last && last.kind !== "caption" && !last.isSteered && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
@@ -10619,7 +10685,9 @@ isOn: optional("figure", FLAG) },
 		apply(traceEvent) {
 			this.cluster.apply(traceEvent);
 			const { event, atUs } = traceEvent;
-			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && step.claims.some((claim) => endsClaim(event, claim, this.cluster))) step.expiresUs = atUs;
+			const isStop = event.type === "Crashed" || event.type === "PoweredOff" || event.type === "Paused";
+			if (isStop) this.#withdrawActions(atUs);
+			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && (isStop && this.#isInterrupted(step) || step.claims.some((claim) => endsClaim(event, claim, this.cluster)))) step.expiresUs = atUs;
 			if (event.type === "Sent" && this.script.isSteered(atUs)) this.watch(atUs, event);
 			if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
 				if (event.type === "Healed" || event.type === "LinkMended") this.healedUs = atUs;
@@ -10631,6 +10699,23 @@ isOn: optional("figure", FLAG) },
 			const flight = this.#inFlight.get(event.message);
 			if (flight) flight.arrivesUs = atUs;
 			this.#inFlight.delete(event.message);
+		}
+		#isAnyStopped(names = []) {
+			return names.some((name) => this.cluster.isStopped(name));
+		}
+		#isInterrupted({ actors, asideActors }) {
+			return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
+		}
+		/** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
+		#withdrawActions(atUs) {
+			const step = this.steps.at(-1);
+			if (step?.atUs !== atUs) return;
+			if (this.#isAnyStopped(step.actors)) this.steps.pop();
+			else if (this.#isAnyStopped(step.asideActors)) {
+				step.aside = null;
+				step.asideActors = [];
+				step.claims = [mentions$1(...subjectsOf(step.claims))];
+			}
 		}
 	};
 	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
@@ -10652,6 +10737,7 @@ isOn: optional("figure", FLAG) },
 				...later,
 				aside,
 				claims,
+				asideActors: next.actors ?? [],
 				kind: isViolation ? "violating" : last.kind
 			};
 		}
@@ -10693,7 +10779,7 @@ isOn: optional("figure", FLAG) },
 		return value === null ? `delete ${key}` : `write ${key}=${value}`;
 	}
 	var Operations = class {
-		#story;
+		#narration;
 		#requests = /* @__PURE__ */ new Map();
 		/** The client of each operation that has not ended. */
 		#unanswered = /* @__PURE__ */ new Map();
@@ -10705,9 +10791,9 @@ isOn: optional("figure", FLAG) },
 		/** The write that is told in detail. */
 		#example = null;
 		#exampleEntry = null;
-		/** `from` is the first frame of a story that begins in the middle of a run. */
-		constructor(story, from) {
-			this.#story = story;
+		/** `from` is the first frame of a narration that begins in the middle of a run. */
+		constructor(narration, from) {
+			this.#narration = narration;
 			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
 		}
 		read(traceEvent) {
@@ -10724,12 +10810,12 @@ isOn: optional("figure", FLAG) },
 		}
 		#invoked({ seq, atUs }, { client, op, operation }) {
 			const last = this.#last.get(client);
-			const isOfLoad = this.#story.loads.claims(clientName(client), atUs);
-			const isQuick = (isOfLoad || !this.#story.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
-			const followsIncident = last?.isOfLoad === true && last.atUs < this.#story.incidentUs;
+			const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
+			const isQuick = (isOfLoad || !this.#narration.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+			const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
 			const request = {
 				client: clientName(client),
-				operation: this.#story.lookup.operation(op) ?? operation,
+				operation: this.#narration.lookup.operation(op) ?? operation,
 				atUs,
 				seq,
 				isOfLoad,
@@ -10746,10 +10832,10 @@ isOn: optional("figure", FLAG) },
 			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
 		}
 		#queued(traceEvent, event) {
-			if (!this.#story.script.isByHand(traceEvent.atUs)) return;
+			if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
 			const name = clientName(event.client);
-			const operation = queuedOperation(event, traceEvent.atUs, this.#story.lookup);
-			this.#story.tell(traceEvent, "requested", [], () => ({
+			const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
+			this.#narration.tell(traceEvent, "requested", [], () => ({
 				text: `${name} will ${wish(operation)} after its earlier request.`,
 				claims: [mentions$1(name)]
 			}));
@@ -10762,17 +10848,17 @@ isOn: optional("figure", FLAG) },
 			} else if (packet.type === "Response") {
 				const request = this.#requests.get(packet.op);
 				if (!request || request.isRepetition) return;
-				this.#story.watch(traceEvent.atUs, event);
+				this.#narration.watch(traceEvent.atUs, event);
 				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
 			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
 				const request = this.#requests.get(packet.packet.op);
-				if (request && !request.isRepetition) this.#story.watch(traceEvent.atUs, event);
-			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#story.watch(traceEvent.atUs, event);
+				if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
+			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#narration.watch(traceEvent.atUs, event);
 		}
 		#staleCause(response, server) {
-			const query = this.#story.packetOf(response);
+			const query = this.#narration.packetOf(response);
 			if (query?.type !== "Query") return null;
-			const { servers, groups } = this.#story.cluster;
+			const { servers, groups } = this.#narration.cluster;
 			const standing = servers.map(({ name, isUp, role, term }) => ({
 				id: name,
 				up: isUp,
@@ -10782,25 +10868,25 @@ isOn: optional("figure", FLAG) },
 			return staleCause(server, query.mode, {
 				servers: standing,
 				groups
-			}, (ids) => isMajority(this.#story.cluster.count(ids, server)));
+			}, (ids) => isMajority(this.#narration.cluster.count(ids, server)));
 		}
 		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
 		#isAboutOpenEntry({ from, to, body }) {
 			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
-			return this.#open.some(({ index, term }) => carries(index) && this.#story.isNew(`${from} ${to} ${index} ${term}`));
+			return this.#open.some(({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`));
 		}
 		#asked(traceEvent, event, request, server) {
 			const { client, operation, asked } = request;
 			const isAgain = asked.length > 0;
 			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
 			if (request.isRepetition) this.#stream(traceEvent, client);
-			else if ([...this.#story.rest(traceEvent)].some(givesUp)) return;
+			else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
 			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
 			else {
-				this.#story.watch(traceEvent.atUs, event);
-				request.hadMajority = this.#story.cluster.sideOf(server).canCommit;
+				this.#narration.watch(traceEvent.atUs, event);
+				request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
 				const asks = sentence$1([client], `asks ${server} to ${wish(operation)}.`);
-				const before = this.#story.steps.at(-1);
+				const before = this.#narration.steps.at(-1);
 				const say = (names) => {
 					const claims = [
 						...names.length > 1 ? before?.claims ?? [] : [],
@@ -10823,13 +10909,13 @@ isOn: optional("figure", FLAG) },
 					};
 				};
 				const kind = isRead(operation) ? "readRequested" : "requested";
-				this.#story.tell(traceEvent, kind, [client], say, { topic: "requested" });
+				this.#narration.tell(traceEvent, kind, [client], say, { topic: "requested" });
 			}
 			asked.push(server);
 		}
 		/** What the user should know when a client first asks. */
 		#aboutRequest({ client, operation, atUs }, server) {
-			const { cluster, script } = this.#story;
+			const { cluster, script } = this.#narration;
 			if (operation.type === "Read" && operation.mode === "stale") return "Any server may answer, even with a stale value.";
 			if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
 			if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
@@ -10840,27 +10926,27 @@ isOn: optional("figure", FLAG) },
 			return leaders.some(({ name }) => name === server) ? null : `But ${server} is not the leader.`;
 		}
 		#stream(traceEvent, client) {
-			if (traceEvent.atUs === this.#story.incidentUs) return;
+			if (traceEvent.atUs === this.#narration.incidentUs) return;
 			const say = (names) => ({
 				...sentence$1(names, `${verb(names, "sends", "send")} one request after another.`),
 				claims: [mentions$1(...names)]
 			});
-			this.#story.tell(traceEvent, "requested", [client], say, {
+			this.#narration.tell(traceEvent, "requested", [client], say, {
 				topic: "stream",
 				once: `stream ${client}`
 			});
 		}
-		/** A client tries one server after another. The story is about its request: that it has to wait, and that it finds a leader. */
+		/** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
 		#askedAgain(traceEvent, event, request, server) {
-			const { cluster, isRestless } = this.#story;
+			const { cluster, isRestless } = this.#narration;
 			const { client, operation, asked, seq } = request;
 			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
 			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
 			const tell = (once, predicate, ...others) => {
-				if (!this.#story.isNew(`${seq} ${once}`)) return;
-				this.#story.watch(traceEvent.atUs, event);
+				if (!this.#narration.isNew(`${seq} ${once}`)) return;
+				this.#narration.watch(traceEvent.atUs, event);
 				const claims = [waits(client), mentions$1(...others)];
-				this.#story.tell(traceEvent, "requested", [client], () => ({
+				this.#narration.tell(traceEvent, "requested", [client], () => ({
 					...sentence$1([client], predicate),
 					claims
 				}));
@@ -10872,8 +10958,8 @@ isOn: optional("figure", FLAG) },
 		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
 		#appended(traceEvent, { server: id, write: { append } }) {
 			if (append === null) return;
-			const leader = this.#story.cluster.server(id);
-			const arrived = leader.role === "leader" ? this.#story.packetOf(traceEvent) : null;
+			const leader = this.#narration.cluster.server(id);
+			const arrived = leader.role === "leader" ? this.#narration.packetOf(traceEvent) : null;
 			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
 			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
 			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
@@ -10890,11 +10976,11 @@ isOn: optional("figure", FLAG) },
 			this.#open.push(entry);
 			const isExample = request === this.#example && this.#exampleEntry === null;
 			if (isExample) this.#exampleEntry = entry;
-			else if (!this.#story.script.isByHand(request.atUs) || !this.#story.isNew(`${request.seq} appended by ${id}`)) return;
+			else if (!this.#narration.script.isByHand(request.atUs) || !this.#narration.isNew(`${request.seq} appended by ${id}`)) return;
 			if (this.#isHealedSince(request.atUs)) return;
 			const label = operationLabel(request.operation);
 			const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
-			this.#story.tell(traceEvent, "appended", [leader.name], () => ({
+			this.#narration.tell(traceEvent, "appended", [leader.name], () => ({
 				...sentence$1([leader.name], predicate),
 				aside,
 				claims: [{
@@ -10907,31 +10993,32 @@ isOn: optional("figure", FLAG) },
 		}
 		/** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
 		#isHealedSince(atUs) {
-			const { healedUs, script } = this.#story;
+			const { healedUs, script } = this.#narration;
 			return healedUs > atUs && script.isByHand(healedUs);
 		}
 		/** A user who has paused here wants to know whether a crash can still lose the entry. */
 		#aboutEntry(traceEvent, label, isExample) {
-			const { script } = this.#story;
+			const { script } = this.#narration;
 			if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [`adds ${label} to its log.`, "It is not committed yet."];
 			if (isExample) return [`adds ${label} to its log and sends it out.`, "It is not committed yet."];
-			const haveLeft = [...this.#story.rest(traceEvent)].some(sendsEntries);
+			const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
 			return [`waits for a majority to confirm ${label}.`, haveLeft ? "Copies have already left." : null];
 		}
 		/** Tells the example when a majority has it on disk. */
 		#synced(traceEvent) {
 			const entry = this.#exampleEntry;
-			if (entry === null || !this.#open.includes(entry) || this.#story.hasTold("written")) return;
-			const { cluster } = this.#story;
+			if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold("written")) return;
+			const { cluster } = this.#narration;
 			const { index, request } = entry;
 			const leader = serverName(entry.leader);
 			const { holders, onDisk } = cluster.copies(entry);
 			const others = holders.filter((name) => name !== leader);
 			const isStored = isMajority(cluster.count(onDisk));
-			if (others.length === 0 || !isStored || !this.#story.isNew("written")) return;
-			this.#story.tell(traceEvent, "written", others, () => ({
-				...sentence$1(others, `${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`),
+			if (others.length === 0 || !isStored || !this.#narration.isNew("written")) return;
+			this.#narration.tell(traceEvent, "written", others, () => ({
+				...stateSentence(others, `${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`),
 				aside: `${leader} waits until a majority has answered.`,
+				asideActors: [leader],
 				claims: [{
 					type: "entry",
 					names: holders,
@@ -10941,7 +11028,7 @@ isOn: optional("figure", FLAG) },
 			}));
 		}
 		#committed(traceEvent, { server: id, through }) {
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const server = cluster.server(id);
 			if (server.role !== "leader") {
 				this.#learned(traceEvent, id, through);
@@ -10955,7 +11042,7 @@ isOn: optional("figure", FLAG) },
 			this.#open = this.#open.filter(({ request }) => !requests.has(request));
 			if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
 			const names = done.map(({ request }) => operationLabel(request.operation));
-			const answers = [...this.#story.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
+			const answers = [...this.#narration.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
 			const claims = done.flatMap(({ index, term }) => [{
 				type: "entry",
 				names: [server.name],
@@ -10970,7 +11057,7 @@ isOn: optional("figure", FLAG) },
 				index,
 				is: "present"
 			}]);
-			const before = this.#story.steps.at(-1)?.claims ?? [];
+			const before = this.#narration.steps.at(-1)?.claims ?? [];
 			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
 			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
 			let aside = answers.length > 0 ? `${server.name} has answered ${list$1(answers)}.` : null;
@@ -10978,6 +11065,7 @@ isOn: optional("figure", FLAG) },
 			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
 			const say = (all) => ({
 				text: committedSentence(reason, server.name, all, copies),
+				actors: reason === "earlierTermCounted" || reason === "tooFewCopies" ? [server.name] : [],
 				aside,
 				claims: [
 					...all.length > names.length ? before : [],
@@ -10985,21 +11073,21 @@ isOn: optional("figure", FLAG) },
 					mentions$1(...answers)
 				]
 			});
-			this.#story.tell(traceEvent, "committed", names, say, {
+			this.#narration.tell(traceEvent, "committed", names, say, {
 				topic: `committed ${reason}`,
-				...this.#story.oneRound
+				...this.#narration.oneRound
 			});
 		}
 		/** Tells when all servers know that the example is committed. */
 		#learned(traceEvent, id, through) {
 			const entry = this.#exampleEntry;
 			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
-			if (!this.#story.isNew(`${id} has learned ${this.#story.changes}`)) return;
-			const { servers } = this.#story.cluster;
-			const { informed } = this.#story.cluster.copies(entry);
+			if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
+			const { servers } = this.#narration.cluster;
+			const { informed } = this.#narration.cluster.copies(entry);
 			if (informed.length < servers.length) return;
-			if ([...this.#story.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
-			this.#story.tell(traceEvent, "learned", [], () => ({
+			if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
+			this.#narration.tell(traceEvent, "learned", [], () => ({
 				text: `${allServers(servers.length)} know that ${operationLabel(entry.request.operation)} is committed.`,
 				aside: "The leader’s next message told the others.",
 				claims: [{
@@ -11014,7 +11102,7 @@ isOn: optional("figure", FLAG) },
 		#stuck(traceEvent, entry) {
 			const waiting = this.#open.filter(({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck);
 			for (const one of waiting) one.isStuck = true;
-			const { cluster } = this.#story;
+			const { cluster } = this.#narration;
 			const { name, isUp, role, term } = cluster.server(entry.leader);
 			if (!isUp || role !== "leader" || term !== entry.term) return;
 			if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
@@ -11025,8 +11113,9 @@ isOn: optional("figure", FLAG) },
 			const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
 			const isListed = labels.length <= MOST_LISTED;
 			const subject = isEven ? verb(labels, "It is", "They are") : `${first} is`;
-			this.#story.tell(traceEvent, "written", labels, () => ({
+			this.#narration.tell(traceEvent, "written", labels, () => ({
 				text: `${name} cannot commit ${isListed ? list$1(labels) : `${first} and ${inWords$1(later.length)} more`}.`,
+				actors: [name],
 				aside: isMajority(sets) ? "It has not heard from a majority." : `${subject} on only ${shareOf(sets, "disks")}.`,
 				claims: [...(isListed ? waiting : [entry]).map(({ index }) => ({
 					type: "entry",
@@ -11055,7 +11144,7 @@ isOn: optional("figure", FLAG) },
 			const isLate = traceEvent.atUs - atUs > LATE_US;
 			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
 			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
-			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#story.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#narration.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
 			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
 			const result = goesOn ? mentions$1(client) : {
 				type: "client",
@@ -11066,11 +11155,11 @@ isOn: optional("figure", FLAG) },
 				...length > 1 ? sentence$1([client], SEVERAL_RESULTS[outcome.type](inWords$1(length))) : words,
 				claims: [result, ...claims]
 			});
-			const shared = isWrite && this.#story.script.isOpen ? {
+			const shared = isWrite && this.#narration.script.isOpen ? {
 				topic: `${client} ${outcome.type}`,
 				withinUs: 1e400
 			} : {};
-			this.#story.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
+			this.#narration.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
 		}
 		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
 		#aboutAnswer(request, outcome, goesOn) {
@@ -11114,7 +11203,7 @@ isOn: optional("figure", FLAG) },
 						value,
 						current,
 						cause
-					}),
+					}, this.#narration.cluster.isStopped(server)),
 					claims: [...claims, knowers]
 				};
 			}
@@ -11148,23 +11237,23 @@ isOn: optional("figure", FLAG) },
 	});
 	// www/explain/steps/procedures.ts
 	var Procedures = class {
-		#story;
+		#narration;
 		#untold;
-		constructor(story, fromUs) {
-			this.#story = story;
-			const script = story.script.isOpen ? story.lookup.scenario().script : [];
+		constructor(narration, fromUs) {
+			this.#narration = narration;
+			const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
 			this.#untold = script.filter(({ atUs, latestUs, command }) => command.type === "procedure" && atUs > fromUs && atUs === latestUs);
 		}
-		/** The story has read all events up to this time. `seq` is the last of them. */
+		/** The narration has read all events up to this time. `seq` is the last of them. */
 		tellUntil(untilUs, seq) {
 			for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
 				this.#untold.shift();
 				const { atUs, command } = line;
-				if (command.type !== "procedure" || this.#story.steps.at(-1)?.atUs === atUs) continue;
+				if (command.type !== "procedure" || this.#narration.steps.at(-1)?.atUs === atUs) continue;
 				const { kind, server } = command.procedure;
 				if (server === null || server === "leader") continue;
 				const text = `${kind === "join" ? "Adding" : "Removing"} ${server} waits until the cluster is ready for it.`;
-				this.#story.tell({
+				this.#narration.tell({
 					seq,
 					atUs
 				}, "incident", [server], () => ({
@@ -11176,11 +11265,11 @@ isOn: optional("figure", FLAG) },
 	};
 	// www/explain/steps/transactions.ts
 	var Transactions = class {
-		#story;
+		#narration;
 		/** What each transaction changes, by its name. */
 		#changes = /* @__PURE__ */ new Map();
-		constructor(story) {
-			this.#story = story;
+		constructor(narration) {
+			this.#narration = narration;
 		}
 		read(traceEvent) {
 			const { event, atUs } = traceEvent;
@@ -11188,12 +11277,12 @@ isOn: optional("figure", FLAG) },
 			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
 			const { from, to, transaction, body } = event.packet.message;
 			const name = transactionName(transaction);
-			const isNew = this.#story.isNew(`${name} ${from} ${to} ${body.type}`);
-			if (isNew) this.#story.watch(atUs, event);
+			const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
+			if (isNew) this.#narration.watch(atUs, event);
 			if (!isNew || body.type !== "Vote") return;
 			const key = this.#changes.get(name)?.key;
 			const isYes = body.refused === null;
-			this.#story.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
+			this.#narration.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
 				...sentence$1(names, `${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`),
 				aside: isYes ? `Until the decision, ${key} is locked.` : null,
 				claims: [mentions$1(...names)]
@@ -11204,26 +11293,29 @@ isOn: optional("figure", FLAG) },
 			if (note.type === "Began") this.#changes.set(name, note.change);
 			const change = this.#changes.get(name);
 			if (change === void 0) return;
-			const story = this.#story;
+			const narration = this.#narration;
 			const what = changeText(change);
 			switch (note.type) {
 				case "Began":
-					story.tell(traceEvent, "votesRequested", [server], () => ({
+					narration.tell(traceEvent, "votesRequested", [server], () => ({
 						...sentence$1([server], `asks every server to vote on ${what}.`),
 						aside: "A single no stops it."
 					}));
 					break;
 				case "GaveUp":
-					story.tell(traceEvent, "refused", [server], () => ({
+					narration.tell(traceEvent, "refused", [server], () => ({
 						...sentence$1([server], `aborts ${what}.`),
 						aside: whyAborted(note.because)
 					}));
 					break;
 				case "AcknowledgementCounted":
-					if (serverName(note.from) === server) story.tell(traceEvent, "committed", [server], () => ({ text: `All have voted yes, so ${server} commits ${what} and tells the others.` }));
+					if (serverName(note.from) === server) narration.tell(traceEvent, "committed", [server], () => ({
+						text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
+						actors: [server]
+					}));
 					break;
 				case "Blocked":
-					story.tell(traceEvent, "incident", [server], (names) => ({
+					narration.tell(traceEvent, "incident", [server], (names) => ({
 						...sentence$1(names, `${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`),
 						aside: `${change.key} stays locked.`,
 						claims: [mentions$1(...names)]
@@ -11232,7 +11324,7 @@ isOn: optional("figure", FLAG) },
 						once: `blocked ${name} ${server}`
 					});
 					break;
-				case "ReadWaits": story.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
+				case "ReadWaits": narration.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
 			}
 		}
 	};
@@ -11241,8 +11333,8 @@ isOn: optional("figure", FLAG) },
 		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
 	}
 	// www/explain/steps.ts
-	/** Reads a run and tells its story so far. When more of the run is known, it reads on. After a command, another teller is needed. */
-	var StoryTeller = class {
+	/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+	var Narrator = class {
 		#run;
 		#trace;
 		#narration;
@@ -11250,7 +11342,7 @@ isOn: optional("figure", FLAG) },
 		#procedures;
 		/** The sentences of the scenario's steps that are still to come. */
 		#untold;
-		/** Where the story begins. Its first step can be later, if a caption has replaced the start. */
+		/** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
 		start;
 		/** The next event to read. */
 		seq;
@@ -11258,11 +11350,11 @@ isOn: optional("figure", FLAG) },
 		knownUs;
 		/** When a log, a commit index, a role or a client changed last. */
 		changedUs = 0;
-		/** Without a frame, the story begins with the run. */
+		/** Without a frame, the narration begins with the run. */
 		constructor(run, from, omitsClients = false) {
 			this.#run = run;
 			this.#trace = new TraceReader(run, 128);
-			this.#narration = new Narration(this.#trace, run, from?.servers.length);
+			this.#narration = new NarrationWriter(this.#trace, run, from?.servers.length);
 			this.start = {
 				seq: from?.seq ?? 0,
 				atUs: from?.atUs ?? 0
@@ -11329,6 +11421,7 @@ isOn: optional("figure", FLAG) },
 			const { cluster } = this.#narration;
 			cluster.knowsAll = false;
 			cluster.groups = frame.groups ?? [];
+			for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
 			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
 			this.#narration.isNew("heartbeats");
 			this.#narration.tell({
@@ -11358,7 +11451,8 @@ isOn: optional("figure", FLAG) },
 			const aside = isRaft ? waiting : "S1 coordinates all writes.";
 			this.#narration.tell(event, "start", [], () => ({
 				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
-				aside: script.isSteered(0) ? null : aside
+				aside: script.isSteered(0) ? null : aside,
+				asideActors: isRaft ? servers.map(({ name }) => name) : ["S1"]
 			}));
 		}
 	};
@@ -11433,7 +11527,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	function* automaticStops(session, range) {
-		const teller = new StoryTeller(session);
+		const teller = new Narrator(session);
 		for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events;) {
 			atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
 			yield* simulate(session, atUs);
@@ -11586,140 +11680,6 @@ isOn: optional("figure", FLAG) },
 	// www/state/figure/forms.ts
 	/** The time in a case when the playhead is at `atUs`. */
 	var timeInCase = (form, index, atUs) => form.kind === "lockstep" ? form.lockstep.timeIn(index, atUs) : atUs;
-	// www/state/sentence-colours.ts
-	/** A coloured number takes the noun before it along. */
-	var NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
-	function coloursOfResult(runs, frame) {
-		const ranges = [];
-		let before = "";
-		for (const { text, value } of runs) {
-			const colour = value && valueColour(value, frame);
-			if (colour) {
-				const from = NOUN.exec(before)?.index ?? before.length;
-				const isLiteral = valuesOf(value).some(({ type }) => type === "server" || type === "command");
-				ranges.push({
-					from,
-					to: before.length + text.length,
-					colour,
-					isLiteral
-				});
-			}
-			before += text;
-		}
-		return ranges;
-	}
-	/** An index or a command has a colour only if all logs agree on its term. */
-	function valueColour(value, frame) {
-		switch (value.type) {
-			case "server": return colourOfServer(value.words, frame);
-			case "term":
-			case "entries": return value.term === void 0 ? null : termClass(value.term);
-			case "indexes": return entryColour(({ index }) => value.first <= index && index <= value.last, frame, [], []);
-			case "command": return entryColour(({ text }) => text === value.words, frame, [], []);
-			default: return null;
-		}
-	}
-	function colourOfServer(id, { servers }) {
-		const server = servers.find((one) => one.id === id);
-		if (!server) return null;
-		return server.up ? serverColour(server) : termClass(0);
-	}
-	/** The narrator's sentences exist only as text. A quotation is matched so that it is skipped: it has the author's words. */
-	var MENTION = /“.*?”|(?<label>[^\s(]+=\S*[^\s.,:;)]|\bno-op\b|\bdel \w+)|\b(?<server>S\d+)\b|\b[Tt]erm (?<term>\d+)|\b[Ee]ntr(?:y|ies) (?<first>\d+)(?:(?:–| to | and )(?<last>\d+))?/g;
-	/** `text` has the ids of servers. The ranges refer to the same text with the author's names. */
-	function coloursOf(text, frame, ui, claims = []) {
-		const matches = [...text.matchAll(MENTION)];
-		const named = matches.flatMap(({ groups }) => groups?.server ?? []);
-		function colourOf({ label, server: id, term, first, last = first }) {
-			if (term) return termClass(Number(term));
-			if (label) return entryColour((entry) => entry.text === label, frame, claims, named);
-			if (first) return entryColour(({ index }) => Number(first) <= index && index <= Number(last), frame, claims, named);
-			return colourOfServer(id, frame);
-		}
-		const ranges = [];
-		for (const match of matches) {
-			const colour = colourOf(match.groups ?? {});
-			if (colour === null) continue;
-			const from = withNames(ui, text.slice(0, match.index)).length;
-			const isLiteral = Boolean(match.groups?.server ?? match.groups?.label);
-			ranges.push({
-				from,
-				to: from + withNames(ui, match[0]).length,
-				colour,
-				isLiteral
-			});
-		}
-		return ranges;
-	}
-	/** Logs can disagree about an entry, so this looks first at what the sentence is about. `null` if several terms remain. */
-	function entryColour(isMeant, { protocol, servers }, claims, named) {
-		if (protocol !== "raft") return null;
-		const logsOf = (names) => servers.flatMap(({ id, log }) => names.includes(id) ? log : []);
-		const claimed = claims.flatMap((claim) => {
-			if (claim.type === "removed") return claim.entries;
-			return claim.type === "entry" ? logsOf(claim.names).filter(({ index }) => index === claim.index) : [];
-		});
-		for (const entries of [
-			claimed,
-			logsOf(named),
-			servers.flatMap(({ log }) => log)
-		]) {
-			const [term, other] = new Set(entries.filter(isMeant).map((entry) => entry.term));
-			if (term !== void 0) return other === void 0 ? termClass(term) : null;
-		}
-		return null;
-	}
-	// www/explain/topics.ts
-	var TOPICS = {
-		logs: {
-			types: [
-				"log",
-				"entries",
-				"indexes"
-			],
-			words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
-		},
-		clients: {
-			types: ["client"],
-			words: /\bC\d+\b|client|客户端/i
-		},
-		heartbeats: {
-			types: ["heartbeats"],
-			words: /heartbeat|心跳/i
-		}
-	};
-	function isAbout(topic, caption) {
-		const { types, words } = TOPICS[topic];
-		return caption.phrases ? valuesIn(caption).some(({ type }) => types.includes(type)) : words.test(caption.text);
-	}
-	// www/state/spotlight.ts
-	function spotlightOf({ text, phrases, claims = [], unnamed = [], about }) {
-		const all = (type) => claims.filter((claim) => claim.type === type);
-		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
-			...entry,
-			server
-		}))));
-		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
-			names: [server],
-			index
-		}))];
-		const [value] = all("value");
-		return {
-			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
-			...about && { links: about.links },
-			unnamed,
-			removed,
-			votesOf: all("votes").flatMap(({ names }) => names),
-			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
-			hasLeases: all("lease").length > 0,
-			...isAbout("heartbeats", {
-				text,
-				phrases
-			}) && { hasHeartbeats: true },
-			...value && { key: value.key },
-			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
-		};
-	}
 	// www/explain/opening.ts
 	var ALL = [
 		"S1",
@@ -12061,9 +12021,9 @@ isOn: optional("figure", FLAG) },
 	]);
 	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
 	function openingSteps(scenario, endUs) {
-		const story = STORIES.get(scenario);
-		if (!story) return void 0;
-		const { moments, kind, lookSeconds } = story;
+		const narration = STORIES.get(scenario);
+		if (!narration) return void 0;
+		const { moments, kind, lookSeconds } = narration;
 		return moments.map(({ atUs, text, aside = null, claims = [] }, i) => {
 			const untilUs = moments[i + 1]?.atUs ?? endUs;
 			const unnamed = moments.slice(i + 1).flatMap(({ names }) => names ?? []);
@@ -12126,7 +12086,7 @@ isOn: optional("figure", FLAG) },
 	var clamp = (n, least, most) => Math.min(Math.max(n, least), most);
 	/** 200 words a minute, and a moment to notice the sentence. */
 	var readingSeconds = (text) => text === "" ? 0 : .6 + .3 * wordCount(text);
-	/** The pace at which a story is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
+	/** The pace at which a narration is told. Under an outcome and after the last step, the run plays at `lastSpeed`. */
 	function paceOf({ steps, flights }, lastSpeed = SLOW) {
 		const inOrder = [...flights].sort((a, b) => a.sentUs - b.sentUs);
 		let passed = 0;
@@ -12278,9 +12238,9 @@ isOn: optional("figure", FLAG) },
 		return controls === "play" && mode.question === null ? "figure" : "stage";
 	}
 	INITIAL_SCENE.mode;
-	// www/state/story.ts
+	// www/state/narration.ts
 	/**
-	* How long the engine may look ahead within one frame of the page, and how many events the story reads then. The frame that answers
+	* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
 	* a command has other work too.
 	*/
 	var BUDGET_MS = 8;
@@ -12289,13 +12249,13 @@ isOn: optional("figure", FLAG) },
 		playing: 500,
 		paused: 2500
 	};
-	/** The engine looks ahead in slices of this length, so that it simulates little more than the story reads. */
+	/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
 	var SLICE_US = 1e6;
-	/** The story of a scenario with an end is read this many events ahead of the playhead. */
+	/** The narration of a scenario with an end is read this many events ahead of the playhead. */
 	var AHEAD_EVENTS = 2e4;
-	/** The story of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+	/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
 	var PAST_EVENTS = 1e3;
-	/** How many entries at the end of the logs such a story knows. */
+	/** How many entries at the end of the logs such a narration knows. */
 	var PAST_ENTRIES = 16;
 	/** The logs get this much time after the last step to become equal. */
 	var SETTLING_US = [1e3, 1e6];
@@ -12309,9 +12269,9 @@ isOn: optional("figure", FLAG) },
 	var HEARTBEAT_S = 3;
 	/** Such a stage reads ahead by this many heartbeats at once. */
 	var STRIDE = 10;
-	/** An endless story starts afresh after this many events, so that its cost does not grow. */
+	/** An endless narration starts afresh after this many events, so that its cost does not grow. */
 	var LONGEST_EVENTS = 2e4;
-	var StoryBuilder = class {
+	var NarrationBuilder = class {
 		#narrator;
 		#branch = -1;
 		#text = "";
@@ -12324,7 +12284,7 @@ isOn: optional("figure", FLAG) },
 		constructor(narrator) {
 			this.#narrator = narrator;
 		}
-		/** The story at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+		/** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
 		build(session, frame, text, options = {}) {
 			const { playing, builtIn, runsOn, omitsClients } = options;
 			const before = this.#options;
@@ -12417,7 +12377,7 @@ isOn: optional("figure", FLAG) },
 		}
 	};
 	var idleSpeedOf = (frame, { runsOn }) => longest(frame, "heartbeat") / 1e6 / (runsOn ? HEARTBEAT_S : 1);
-	/** Until the narrator has loaded, a written story plays as usual. Any other run only says how things stand. */
+	/** Until the narrator has loaded, a written narration plays as usual. Any other run only says how things stand. */
 	function withoutNarrator(frame, text, options) {
 		const steps = openingSteps(options.builtIn ?? "", frame.scenarioEndUs ?? -1) ?? [{
 			...outcomeAfter(frame, 0, 0),
@@ -12517,7 +12477,7 @@ isOn: optional("figure", FLAG) },
 		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
 		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
 	}
-	/** The frame with which the story of a long run begins. */
+	/** The frame with which the narration of a long run begins. */
 	function earlierFrame(session, { scenarioEndUs }) {
 		const [seq, atUs] = [session.seq(), session.atUs()];
 		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
@@ -12533,8 +12493,142 @@ isOn: optional("figure", FLAG) },
 		while (session.seq() > seq) session.stepBack();
 		return frame;
 	}
-	/** Whether the story has told nothing since this event, apart from the author's captions and the outcome. */
+	/** Whether the narration has told nothing since this event, apart from the author's captions and the outcome. */
 	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
+	// www/state/sentence-colours.ts
+	/** A coloured number takes the noun before it along. */
+	var NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
+	function coloursOfResult(runs, frame) {
+		const ranges = [];
+		let before = "";
+		for (const { text, value } of runs) {
+			const colour = value && valueColour(value, frame);
+			if (colour) {
+				const from = NOUN.exec(before)?.index ?? before.length;
+				const isLiteral = valuesOf(value).some(({ type }) => type === "server" || type === "command");
+				ranges.push({
+					from,
+					to: before.length + text.length,
+					colour,
+					isLiteral
+				});
+			}
+			before += text;
+		}
+		return ranges;
+	}
+	/** An index or a command has a colour only if all logs agree on its term. */
+	function valueColour(value, frame) {
+		switch (value.type) {
+			case "server": return colourOfServer(value.words, frame);
+			case "term":
+			case "entries": return value.term === void 0 ? null : termClass(value.term);
+			case "indexes": return entryColour(({ index }) => value.first <= index && index <= value.last, frame, [], []);
+			case "command": return entryColour(({ text }) => text === value.words, frame, [], []);
+			default: return null;
+		}
+	}
+	function colourOfServer(id, { servers }) {
+		const server = servers.find((one) => one.id === id);
+		if (!server) return null;
+		return server.up ? serverColour(server) : termClass(0);
+	}
+	/** The narrator's sentences exist only as text. A quotation is matched so that it is skipped: it has the author's words. */
+	var MENTION = /“.*?”|(?<label>[^\s(]+=\S*[^\s.,:;)]|\bno-op\b|\bdel \w+)|\b(?<server>S\d+)\b|\b[Tt]erm (?<term>\d+)|\b[Ee]ntr(?:y|ies) (?<first>\d+)(?:(?:–| to | and )(?<last>\d+))?/g;
+	/** `text` has the ids of servers. The ranges refer to the same text with the author's names. */
+	function coloursOf(text, frame, ui, claims = []) {
+		const matches = [...text.matchAll(MENTION)];
+		const named = matches.flatMap(({ groups }) => groups?.server ?? []);
+		function colourOf({ label, server: id, term, first, last = first }) {
+			if (term) return termClass(Number(term));
+			if (label) return entryColour((entry) => entry.text === label, frame, claims, named);
+			if (first) return entryColour(({ index }) => Number(first) <= index && index <= Number(last), frame, claims, named);
+			return colourOfServer(id, frame);
+		}
+		const ranges = [];
+		for (const match of matches) {
+			const colour = colourOf(match.groups ?? {});
+			if (colour === null) continue;
+			const from = withNames(ui, text.slice(0, match.index)).length;
+			const isLiteral = Boolean(match.groups?.server ?? match.groups?.label);
+			ranges.push({
+				from,
+				to: from + withNames(ui, match[0]).length,
+				colour,
+				isLiteral
+			});
+		}
+		return ranges;
+	}
+	/** Logs can disagree about an entry, so this looks first at what the sentence is about. `null` if several terms remain. */
+	function entryColour(isMeant, { protocol, servers }, claims, named) {
+		if (protocol !== "raft") return null;
+		const logsOf = (names) => servers.flatMap(({ id, log }) => names.includes(id) ? log : []);
+		const claimed = claims.flatMap((claim) => {
+			if (claim.type === "removed") return claim.entries;
+			return claim.type === "entry" ? logsOf(claim.names).filter(({ index }) => index === claim.index) : [];
+		});
+		for (const entries of [
+			claimed,
+			logsOf(named),
+			servers.flatMap(({ log }) => log)
+		]) {
+			const [term, other] = new Set(entries.filter(isMeant).map((entry) => entry.term));
+			if (term !== void 0) return other === void 0 ? termClass(term) : null;
+		}
+		return null;
+	}
+	// www/explain/topics.ts
+	var TOPICS = {
+		logs: {
+			types: [
+				"log",
+				"entries",
+				"indexes"
+			],
+			words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
+		},
+		clients: {
+			types: ["client"],
+			words: /\bC\d+\b|client|客户端/i
+		},
+		heartbeats: {
+			types: ["heartbeats"],
+			words: /heartbeat|心跳/i
+		}
+	};
+	function isAbout(topic, caption) {
+		const { types, words } = TOPICS[topic];
+		return caption.phrases ? valuesIn(caption).some(({ type }) => types.includes(type)) : words.test(caption.text);
+	}
+	// www/state/spotlight.ts
+	function spotlightOf({ text, phrases, claims = [], unnamed = [], about }) {
+		const all = (type) => claims.filter((claim) => claim.type === type);
+		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
+			...entry,
+			server
+		}))));
+		const places = [...all("entry"), ...[...removed, ...about?.entries ?? []].map(({ server, index }) => ({
+			names: [server],
+			index
+		}))];
+		const [value] = all("value");
+		return {
+			names: about ? [...about.names, ...about.links.flatMap(({ from, to }) => [from, to])] : subjectsOf(claims),
+			...about && { links: about.links },
+			unnamed,
+			removed,
+			votesOf: all("votes").flatMap(({ names }) => names),
+			nextIndexOf: all("nextIndex").flatMap(({ names }) => names),
+			hasLeases: all("lease").length > 0,
+			...isAbout("heartbeats", {
+				text,
+				phrases
+			}) && { hasHeartbeats: true },
+			...value && { key: value.key },
+			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
+		};
+	}
 	// www/state/sentence.ts
 	/** The sentence at the playhead, or the given one, with the author's names. */
 	function sentenceOf$1(moment, said = chooseSentence(moment)) {
@@ -12583,15 +12677,15 @@ isOn: optional("figure", FLAG) },
 		"caption"
 	];
 	/** Why the run cannot go on, a new violation, or else the current step of the story. */
-	function chooseSentence({ story, violation, frame, ui }) {
+	function chooseSentence({ narration, violation, frame, ui }) {
 		if (frame.live && frame.limit !== null) return {
 			text: frame.limit,
 			isBad: true
 		};
-		const opening = story?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? void 0 : ui.appearance?.opening;
-		const step = opening === void 0 ? story?.steps[story.at] : story?.steps.findLast(({ kind }, i) => i <= story.at && OF_STEPS.includes(kind));
+		const opening = narration?.isOwn || frame.atUs > (frame.scenarioEndUs ?? -1) ? void 0 : ui.appearance?.opening;
+		const step = opening === void 0 ? narration?.steps[narration.at] : narration?.steps.findLast(({ kind }, i) => i <= narration.at && OF_STEPS.includes(kind));
 		if (step?.kind === "caption" && step.phrases) return step;
-		if (story && opening !== void 0) {
+		if (narration && opening !== void 0) {
 			if (!step) return { text: opening };
 			if (step.kind === "caption") return frame.said === "" || frame.saidHolds === false ? { text: "" } : step;
 			if (step.kind === "waiting") return step;
@@ -12600,17 +12694,17 @@ isOn: optional("figure", FLAG) },
 			...step,
 			isBad: true
 		};
-		if (step && (story?.isOwn || step.kind === "running")) return step;
-		if (story && step?.kind === "result") {
-			const previous = story.steps.findLast(({ kind, atUs }) => kind === "result" && atUs < step.atUs);
+		if (step && (narration?.isOwn || step.kind === "running")) return step;
+		if (narration && step?.kind === "result") {
+			const previous = narration.steps.findLast(({ kind, atUs }) => kind === "result" && atUs < step.atUs);
 			return {
 				...step,
 				isBad: violation !== null && violation.seq > (previous?.seq ?? 0)
 			};
 		}
 		const isCaption = step?.kind === "caption";
-		if (violation !== null && !step?.isSteered && (story === null || isLatest(violation.seq, story))) return {
-			...violationSentence(violation),
+		if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration))) return {
+			...violationSentence(violation, frame.servers),
 			...isCaption && { aside: step.text },
 			isBad: true
 		};
@@ -12626,7 +12720,7 @@ isOn: optional("figure", FLAG) },
 			appearance: plan.appearance,
 			isOnStage: true,
 			...plan.series.length > 0 && { series: plan.series },
-			...moment.story?.isOwn && { highlight: NO_HIGHLIGHT }
+			...moment.narration?.isOwn && { highlight: NO_HIGHLIGHT }
 		};
 		switch (form.kind) {
 			case "run": return runPanel(form, plan, {
@@ -12699,7 +12793,7 @@ isOn: optional("figure", FLAG) },
 		const sentence = sentenceOf$1({
 			frame,
 			ui,
-			story: null,
+			narration: null,
 			violation: null
 		}, caption);
 		return {
@@ -12870,26 +12964,6 @@ isOn: optional("figure", FLAG) },
 				isWide: false
 			};
 		}
-	}
-	// www/state/figure/painters.ts
-	/** The layers that follow a picture. */
-	function layersAfter(name, words) {
-		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
-	}
-	// www/state/figure/what-if.ts
-	var offersWhatIf = (scene) => isFigure(scene) && scene.statedControls !== "none" && !hasInputs(scene) && !scene.hide?.includes("what-if");
-	var ADDED_PICTURES = ["cluster", "logs"];
-	/** A move can concern any server, so its panel shows all of them. It keeps the story's layers, such as `voters`. */
-	function sceneOfAdded(scene) {
-		const words = ADDED_PICTURES.flatMap((name) => [name, ...layersAfter(name, scene.pictures ?? [])]);
-		const pictures = words.length > ADDED_PICTURES.length ? words : null;
-		return {
-			...scene,
-			pictures,
-			hide: null,
-			follow: null,
-			whatIfAfter: null
-		};
 	}
 	// www/figure/control-rows.ts
 	/** The least widths, with the gap after each. style/figure.css has the same. */
@@ -13310,7 +13384,7 @@ isOn: optional("figure", FLAG) },
 			};
 		}
 	};
-	/** The arrows of a step (history/step-arrows.ts). There is at most one each way, so they need no key. */
+	/** The arrows of a step (trace-queries/step-arrows.ts). There is at most one each way, so they need no key. */
 	var STEP_ARROWS = {
 		ringHeight: (servers) => servers < 5 ? 0 : 210,
 		drawsArrows: true,
@@ -14748,6 +14822,33 @@ isOn: optional("figure", FLAG) },
 		if (rules.length > MOST_NAMED$1) names.push(label("# more", rules.length - MOST_NAMED$1));
 		return label(rules.length > 1 ? "Raft rules off: #" : "Raft rule off: #", names.join(", "));
 	}
+	// www/state/figure/painters.ts
+	/** The layers that follow a picture. */
+	function layersAfter(name, words) {
+		return words.filter((word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name);
+	}
+	/** The time axis of the author's panels. A reader's panels have no such axis, so their moves must not stretch it. */
+	function authorsRange({ whatIfAfter, clip }, { range, stills }) {
+		const last = whatIfAfter === null || clip ? void 0 : stills?.[whatIfAfter - 1];
+		return last && last.atUs > range.fromUs ? {
+			...range,
+			toUs: last.atUs
+		} : range;
+	}
+	// www/state/figure/added-panels.ts
+	var ADDED_PICTURES = ["cluster", "logs"];
+	/** A move can concern any server, so its panel shows all of them. It keeps the story's layers, such as `voters`. */
+	function sceneOfAdded(scene) {
+		const words = ADDED_PICTURES.flatMap((name) => [name, ...layersAfter(name, scene.pictures ?? [])]);
+		const pictures = words.length > ADDED_PICTURES.length ? words : null;
+		return {
+			...scene,
+			pictures,
+			hide: null,
+			follow: null,
+			whatIfAfter: null
+		};
+	}
 	// www/export/headless/engine.ts
 	var native;
 	/** Returns the session that the command line has opened. */
@@ -15204,7 +15305,7 @@ isOn: optional("figure", FLAG) },
 			}];
 			for (const stop of pauses.sort((a, b) => a.atUs - b.atUs)) {
 				const { atUs, isSaid } = stop;
-				const seconds = (isSaid ? scene.narration !== "none" : !hasOwnStory(scene)) ? readingSeconds(withAside(stop)) : GLANCE_S;
+				const seconds = (isSaid ? scene.narration !== "none" : !hasOwnNarration(scene)) ? readingSeconds(withAside(stop)) : GLANCE_S;
 				pace.push({
 					fromUs: atUs,
 					speed: 1e-6 / seconds
@@ -15216,7 +15317,7 @@ isOn: optional("figure", FLAG) },
 			return pace;
 		};
 	}
-	// www/history/removed-logs.ts
+	// www/trace-queries/removed-logs.ts
 	var isCompacted = ({ id, snapshot, configuration: { voters, outgoing, learners } }) => snapshot !== null && ![
 		...voters,
 		...outgoing,
@@ -15340,11 +15441,11 @@ isOn: optional("figure", FLAG) },
 			if (last && lastIndex && one.index && one.index <= lastIndex + 1) last.push(one);
 			else marks.push([one]);
 		}
-		if (marks.length > MOST_MARKS) marks.sort((a, b) => rankOf$1(a, results) - rankOf$1(b, results));
+		if (marks.length > MOST_MARKS) marks.sort((a, b) => rankOf$2(a, results) - rankOf$2(b, results));
 		return marks.slice(0, MOST_MARKS).flat();
 	}
 	/** How early a result names the subject of a mark. What several results name equally early, the last one decides. */
-	function rankOf$1(mark, results) {
+	function rankOf$2(mark, results) {
 		let rank = Number.MAX_SAFE_INTEGER;
 		for (const [age, { phrases }] of results.toReversed().entries()) {
 			const place = phrases.flat().flatMap(valuesOf).findIndex((value) => mark.some(({ id, index }) => index ? "first" in value && value.first <= index && index <= value.last : value.words === id));
@@ -15940,7 +16041,7 @@ isOn: optional("figure", FLAG) },
 			if (!stops.some(({ isSaid }) => isSaid)) return stepSentences(one);
 			return stepSentences(one).filter(({ atUs }) => stops.some((stop) => stop.atUs === atUs));
 		}
-		const shown = (cases.length > 0 ? cases.flatMap(sentencesOfCase) : stepSentences(base)).filter(({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === "stopped" || !hasOwnStory(scene)));
+		const shown = (cases.length > 0 ? cases.flatMap(sentencesOfCase) : stepSentences(base)).filter(({ atUs, kind }) => fromUs <= atUs && atUs <= toUs && (kind === "stopped" || !hasOwnNarration(scene)));
 		const said = cases.filter(hasSteps).map((one) => saidStops(one, {
 			fromUs,
 			toUs
@@ -16512,6 +16613,16 @@ ${[...lines, ...below].join("\n")}
 			"stale-read"
 		]
 	];
+	/** Each of these settings has no effect while its rule is off. */
+	var RULE_OF_SETTING = {
+		"pre-vote": "pre-vote",
+		"check-quorum": "check-quorum",
+		stickiness: "leader-stickiness"
+	};
+	function isInEffect(settings, name, value) {
+		const rule = RULE_OF_SETTING[name];
+		return settingValue(settings, name) === value && (rule === void 0 || isOn(settings, rule));
+	}
 	/** A setting that differs between the panels is the story's subject, so its captions and case labels name it. */
 	function footnotesOf(plan, scene, pictures) {
 		const panels = [...new Set(pictures.map(({ panel }) => panel))];
@@ -16519,7 +16630,7 @@ ${[...lines, ...below].join("\n")}
 		const marks = pictures.flatMap(({ changes }) => changes?.marked.length ? changes : []);
 		if (marks.some(({ otherCase }) => otherCase)) notes.push(["Yellow marks what has changed, or where the cases first differ."]);
 		else if (marks.length > 0) notes.push(["Yellow marks what has changed."]);
-		for (const [name, value, ...note] of SETTING_NOTES) if (panels.every(({ frame }) => settingValue(frame.settings, name) === value)) notes.push(note);
+		for (const [name, value, ...note] of SETTING_NOTES) if (panels.every(({ frame }) => isInEffect(frame.settings, name, value))) notes.push(note);
 		const entries = panels.flatMap(({ frame }) => frame.servers).flatMap(({ log }) => log);
 		if (plan.pictures.includes("cluster") && entries.some(({ operation }) => operation && isRead(operation))) notes.push([
 			"A “get” entry is a read: here, reads #.",
@@ -18058,7 +18169,12 @@ ${[...lines, ...below].join("\n")}
 			const { kind, atUs } = mark;
 			if (kind === "cut" || kind === "healed") {
 				const wall = walls.findLast(({ fromUs, toUs }) => fromUs === atUs && toUs > atUs);
-				if (wall) add(atUs, "warn", wallTexts(ui, wall));
+				if (wall) notes.set(atUs, {
+					atUs,
+					look: "warn",
+					texts: wallTexts(ui, wall),
+					cutCount: wall.cuts.length
+				});
 				else add(atUs, kind === "cut" ? "warn" : "plain", [labelOf(ui, kind)]);
 			} else if (kind === "configuration") {
 				if (!changes && atUs > 0 && !configurations.has(mark.text)) add(atUs, "plain", markTexts(ui, mark));
@@ -18099,11 +18215,13 @@ ${[...lines, ...below].join("\n")}
 			lastX = x;
 		}
 	}
+	/** Notes of a higher rank are placed first. An isolation, like any other fault, says more than a count of links. */
+	var rankOf$1 = ({ look, cutCount }) => look === "warn" ? cutCount || Number.MAX_SAFE_INTEGER : 0;
 	/** A note that does not fit into `row` goes into one of those above it. Returns whether each has got its full text. */
 	function drawNoteTexts(sheet, notes, row, rowCount = 1) {
 		if (notes.length > MOST_LINES$1) return true;
 		let isComplete = true;
-		for (const note of notes.toSorted((a, b) => Number(b.look === "warn") - Number(a.look === "warn"))) {
+		for (const note of notes.toSorted((a, b) => rankOf$1(b) - rankOf$1(a))) {
 			const written = note.texts.findIndex((text) => writeNote(sheet, note, text, row, rowCount));
 			isComplete &&= written === 0;
 		}
@@ -21781,7 +21899,9 @@ ${[...lines, ...below].join("\n")}
 		}
 		return runs;
 	}
-	// www/history/members.ts
+	// www/style/cluster-layers.css?inline
+	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .quorum, .round, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .quorum .set {\n  fill: var(--term);\n  fill-opacity: .1;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .quorum .set.on-land {\n  fill: none;\n}\n\nsvg.cluster .quorum.of-election .set {\n  stroke-dasharray: 5 3;\n}\n\nsvg.cluster .quorum text, svg.cluster .round-label {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .quorum.in-both text {\n  fill: var(--ink);\n}\n\nsvg.cluster .round path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.7px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .round .tip {\n  fill: var(--term);\n}\n\nsvg.cluster .round.answer .shaft {\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .round.bulky .shaft {\n  stroke-width: 5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster :is(.round, .round-label).granted {\n  --term: var(--good);\n  --term-line: var(--term);\n  --term-text: var(--good);\n}\n\nsvg.cluster :is(.round, .round-label).refused {\n  --term: var(--bad);\n  --term-line: var(--term);\n  --term-text: var(--bad);\n}\n\nsvg.cluster .round.is-flying .tip {\n  fill: var(--card);\n}\n\nsvg.cluster .round.is-lost .tip {\n  stroke: var(--cut);\n  stroke-width: 2px;\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
+	// www/trace-queries/members.ts
 	/** From the start of the run until `toUs`. */
 	function memberHistory(source, toUs) {
 		const began = source.events(0, 1)[0]?.event;
@@ -21822,7 +21942,7 @@ ${[...lines, ...below].join("\n")}
 			changes
 		};
 	}
-	// www/history/excerpt.ts
+	// www/trace-queries/excerpt.ts
 	/** The engine decodes its trace in chunks of this many events. */
 	var CHUNK = 512;
 	/** A step has a few dozen events, and converting a whole chunk to objects for them would take a twentieth of an edit. */
@@ -22025,7 +22145,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** Whether it is a heartbeat that is not part of a scenario's step. */
 	var isSuppressed = ({ end }) => end?.event.type === "Lost" && end.event.because === "suppressed";
-	// www/history/lost-writes.ts
+	// www/trace-queries/lost-writes.ts
 	/** The operations within a range of time that are lost at its end. */
 	function lostOperations(source, fromUs, toUs) {
 		const { lanes, lostWrites } = source.timelineLanes(fromUs, toUs, false);
@@ -22113,7 +22233,7 @@ ${[...lines, ...below].join("\n")}
 		return position ?? null;
 	}
 	var spokenLosses = (writes, ui) => writes.map(({ operation }) => labelOf(ui, "#: #", operationText(ui, operation), labelOf(ui, "acknowledged, then lost")));
-	// www/history/latest.ts
+	// www/trace-queries/latest.ts
 	/** Longer than most figures, so that one window is usually enough. */
 	var FIRST_WINDOW_US = 4e6;
 	/** The lanes of a range of time, from its end backwards, in windows so short that the engine leaves nothing out. */
@@ -22167,7 +22287,7 @@ ${[...lines, ...below].join("\n")}
 		});
 		return (now) => at(now)[0] ?? null;
 	}
-	// www/history/sequence/counts.ts
+	// www/trace-queries/sequence/counts.ts
 	/** How many of the leader's voters these servers are. */
 	function countAt(trace, seq, leader, servers) {
 		return trace.source.majoritiesAt(seq, [], serverNumber(leader)).map((set) => ({
@@ -22207,7 +22327,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	// www/history/quorums.ts
+	// www/trace-queries/quorums.ts
 	function quorumsIn(session) {
 		const commit = latest(session, (lanes, seq) => lastCommit(session, lanes, seq));
 		const election = latest(session, (lanes, seq) => lastElection(session, lanes, seq));
@@ -22260,7 +22380,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	// www/history/choice.ts
+	// www/trace-queries/choice.ts
 	/** Routine shows only if it is wanted, is held or refused, or is the result of a step. The order stays. */
 	function chooseMessages(messages, scenario, { isWanted, fits } = {}) {
 		const results = commitsOfSteps(messages, scenario);
@@ -22297,7 +22417,7 @@ ${[...lines, ...below].join("\n")}
 		});
 		return new Set(found);
 	}
-	// www/history/deciding-values.ts
+	// www/trace-queries/deciding-values.ts
 	/** A server notes what it makes of a message within this many events. */
 	var REACTION$1 = 6;
 	/** A voter's last entry is looked for this far before and after the candidate's. */
@@ -22351,7 +22471,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return [];
 	}
-	// www/history/rounds.ts
+	// www/trace-queries/rounds.ts
 	/** Enough for all rounds among nine servers, and few enough to read again in each frame. */
 	var MOST_EVENTS$1 = 500;
 	/** One for each direction of each link among nine servers. */
@@ -22492,7 +22612,7 @@ ${[...lines, ...below].join("\n")}
 		const type = bodyOf(message)?.type;
 		return { text: type === "RequestVote" || type === "PreVote" ? labelOf(ui, type) : messageText(ui, message) };
 	}
-	// www/history/step-arrows.ts
+	// www/trace-queries/step-arrows.ts
 	/** A step with more arrows does without those that the others imply. */
 	var FEW = 4;
 	/** The steps before the last one of a stop are drawn as long as there are no more arrows than this. */
@@ -22563,15 +22683,24 @@ ${[...lines, ...below].join("\n")}
 			const full = shown.filter((one) => !isEmpty$1(one.request ?? one) || one.isHeld && !one.end);
 			const isImplied = (one) => !full.includes(one) && full.some((other) => goesAlong(one, other));
 			const fits = (one, kept) => shown.includes(one) && !isImplied(one) && !kept.some((other) => goesAlong(one, other));
-			const told = withoutImplied(chooseMessages(own, scenario, {
+			const told = withoutImplied(withOwnReplies(chooseMessages(own, scenario, {
 				isWanted: () => true,
 				fits
-			}), isNoted, isApart);
+			}), shown, isNoted), isNoted, isApart);
 			if (told.some((one) => later.some((next) => goesAlong(one, next) || isReverse(one, next))) || chosen.length > 0 && chosen.length + told.length > MOST$1) break;
 			chosen = [...told, ...chosen];
 			later.push(...told, ...subject);
 		}
 		return chosen;
+	}
+	/** An earlier refusal beside the append that repairs the log would look like its reply. So the real reply replaces it. */
+	function withOwnReplies(chosen, shown, isNoted) {
+		return chosen.map((one) => {
+			if (!isRefusal$1(one) || isNoted(one)) return one;
+			const append = chosen.find((other) => isReverse(one, other) && hasType(other, "AppendEntries"));
+			if (!append || append.sent.seq < one.sent.seq) return one;
+			return shown.find(({ request }) => request === append) ?? one;
+		});
 	}
 	/** Whether these messages are those of a successful read through the log. */
 	var isAnsweredRead = (messages) => !messages.some(asksForVote) && messages.some(({ packet, request }) => packet.type === "Response" && packet.reply.type === "Done" && request?.packet.type === "Request" && keyReadBy(request) !== null);
@@ -22653,8 +22782,6 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** What a message in flight says if the stage draws it as a shape. */
 	var messageName = ({ kind, success, commit }, ui) => commit ? labelOf(ui, "commit #", commit) : labelOf(ui, NAMES$1[kind] ?? (success === false ? "no" : "ok"));
-	// www/style/cluster-layers.css?inline
-	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .quorum, .round, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .quorum .set {\n  fill: var(--term);\n  fill-opacity: .1;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .quorum .set.on-land {\n  fill: none;\n}\n\nsvg.cluster .quorum.of-election .set {\n  stroke-dasharray: 5 3;\n}\n\nsvg.cluster .quorum text, svg.cluster .round-label {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .quorum.in-both text {\n  fill: var(--ink);\n}\n\nsvg.cluster .round path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.7px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .round .tip {\n  fill: var(--term);\n}\n\nsvg.cluster .round.answer .shaft {\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .round.bulky .shaft {\n  stroke-width: 5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster :is(.round, .round-label).granted {\n  --term: var(--good);\n  --term-line: var(--term);\n  --term-text: var(--good);\n}\n\nsvg.cluster :is(.round, .round-label).refused {\n  --term: var(--bad);\n  --term-line: var(--term);\n  --term-text: var(--bad);\n}\n\nsvg.cluster .round.is-flying .tip {\n  fill: var(--card);\n}\n\nsvg.cluster .round.is-lost .tip {\n  stroke: var(--cut);\n  stroke-width: 2px;\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
 	// node_modules/lit-html/node/directives/keyed.js
 	/**
 	* @license
@@ -24674,7 +24801,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/roles/roles.ts
 	var TIP_LENGTH = 8;
 	/** The moves that explain the picture: those into the newest term, and the very last one. The latest comes last. */
-	function currentMoves(moves, frame, ui) {
+	function currentChanges(moves, frame, ui) {
 		const term = Math.max(...frame.servers.map((server) => server.term));
 		const last = Math.max(...moves.map(({ seq }) => seq));
 		const isUp = (id) => frame.servers[serverNumber(id) - 1]?.up;
@@ -24682,7 +24809,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** `hasOutside` keeps room for servers without a role, even while there are none. */
 	function rolesDiagram(frame, lastMoves, layout, hasOutside, ui) {
-		const moves = currentMoves(lastMoves, frame, ui);
+		const moves = currentChanges(lastMoves, frame, ui);
 		const { tokens, groups } = placeServers(frame, layout, moves.some(({ from }) => from === "down"), ui);
 		const { width } = layout;
 		const height = layout.height + (hasOutside || groups.length > 0 ? OUTSIDE.gap + OUTSIDE.height : 0) + 2;
@@ -24805,9 +24932,9 @@ ${[...lines, ...below].join("\n")}
     <text class="name" data-name=${editableName(ui, isOne ? server.id : void 0)} y=${hasTerm ? -1 : 4} font-size=${12}>${fitted([name], tokenWidth - 8, 12, true)}</text>
     ${hasTerm ? b`<text class="in-term" y="10.5" font-size="11">${fitted(terms, width - 12)}</text>` : A$1}</g>`;
 	}
-	// www/history/moves.ts
+	// www/trace-queries/role-changes.ts
 	/** The last move of each server that has made one. */
-	function movesIn(session) {
+	function roleChangesIn(session) {
 		return tracked((known, sinceUs, now) => {
 			const found = /* @__PURE__ */ new Map();
 			const instants = /* @__PURE__ */ new Map();
@@ -24919,7 +25046,7 @@ ${[...lines, ...below].join("\n")}
 	function painter(session, isSteered) {
 		const scenario = session.scenario();
 		const states = statesOf(scenario);
-		const moves = movesIn(session);
+		const moves = roleChangesIn(session);
 		const hasOutside = isSteered || (scenario.voters ?? scenario.servers) < scenario.servers || hasCommand(scenario, ({ type }) => [
 			"fault",
 			"change",
@@ -25691,7 +25818,9 @@ ${[...lines, ...below].join("\n")}
 		const back = 7 * Math.sign(from.x - to.x);
 		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
 	}
-	// www/history/sequence/author.ts
+	// www/style/sequence.css?inline
+	var sequence_default$1 = ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n";
+	// www/trace-queries/sequence/author.ts
 	/** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
 	function bannersOf(source, scenario, { fromUs, toUs }) {
 		const says = sayLines(scenario).filter(({ atUs }) => atUs <= toUs);
@@ -25736,7 +25865,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		});
 	}
-	// www/history/sequence/notes.ts
+	// www/trace-queries/sequence/notes.ts
 	/** Which copies of an entry a server knew of when it committed the entry. `null` if it is not the leader that created it. */
 	function commitOf(trace, committed, index) {
 		const counted = confirmationsOf(trace, committed, index);
@@ -25938,7 +26067,7 @@ ${[...lines, ...below].join("\n")}
 			default: return null;
 		}
 	}
-	// www/history/sequence/follow.ts
+	// www/trace-queries/sequence/follow.ts
 	var OperationMessages = class {
 		all = /* @__PURE__ */ new Set();
 		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
@@ -26105,7 +26234,7 @@ ${[...lines, ...below].join("\n")}
 		if (packet.type === "Response") return packet.reply.type === "Done";
 		return body?.type === "ReadIndexReply" && body.index !== null;
 	}
-	// www/history/sequence/heartbeats.ts
+	// www/trace-queries/sequence/heartbeats.ts
 	function effectsOf(trace) {
 		const [first, last] = [trace.events[0], trace.events.at(-1)];
 		if (!first || !last) return [];
@@ -26233,7 +26362,7 @@ ${[...lines, ...below].join("\n")}
 			return null;
 		}
 	};
-	// www/history/sequence/losses.ts
+	// www/trace-queries/sequence/losses.ts
 	/** Each write takes several rows, so a diagram has room for no more. */
 	var MOST_NOTES = 12;
 	function lossNotes({ source, events }) {
@@ -26256,7 +26385,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		});
 	}
-	// www/history/sequence/content.ts
+	// www/trace-queries/sequence/content.ts
 	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
 	function* clipContent(trace, { hasDisks }) {
 		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
@@ -26364,6 +26493,12 @@ ${[...lines, ...below].join("\n")}
 	]);
 	/** Nothing is folded across a fault, a new leader, a change of members, or the author's words. */
 	var isLandmark = ({ kind }) => !ROUTINE.has(kind);
+	var isCandidacy = (note) => note.kind === "starts-election";
+	/** Extends a choice of notes to all candidates of each term that it shows. Otherwise a contested election would look uncontested. */
+	function withWholeTerms(notes, isKept) {
+		const terms = new Set(notes.filter(isCandidacy).filter(isKept).map(({ term }) => term));
+		return notes.filter((note) => isKept(note) || isCandidacy(note) && terms.has(note.term));
+	}
 	var resultsIn = (arrows) => arrows.filter(({ isResult }) => isResult).map(({ message }) => message.sent);
 	var repliesIn = (arrows) => new Map(arrows.map((arrow) => [arrow.message.request, arrow]));
 	/** A new member has no log, so it refuses the entry that adds it. */
@@ -26423,17 +26558,19 @@ ${[...lines, ...below].join("\n")}
 	function withoutRepeatedRounds(all) {
 		const starts = {
 			operations: [...new Map(all.arrows.filter(({ from }) => isClient(from)).toReversed().map(({ message }) => [opOf(message), message.sent])).values()].sort(bySeq),
-			elections: all.notes.filter(({ kind }) => kind === "starts-election")
+			candidacies: all.notes.filter(isCandidacy)
 		};
 		const bounds = [-1, ...[...all.notes.filter(isLandmark), ...resultsIn(all.arrows)].sort(bySeq).map(({ seq }) => seq)];
 		let rows = all;
 		for (const [i, bound] of bounds.entries()) {
 			const isInside = ({ seq }) => seq > bound && seq < (bounds[i + 1] ?? 1e400);
-			const [operations, elections] = [starts.operations.filter(isInside), starts.elections.filter(isInside)];
+			const [operations, candidacies] = [starts.operations.filter(isInside), starts.candidacies.filter(isInside)];
+			const elections = [...new Map(candidacies.toReversed().map((note) => [note.term, note])).values()].sort(bySeq);
 			const what = operations.length > elections.length ? "operations" : "elections";
 			const rounds = what === "operations" ? operations : elections;
 			const winner = all.notes.find(({ kind, seq }) => kind === "elected" && seq === bounds[i + 1])?.on;
-			const winningSeq = elections.findLast(({ on }) => on === winner)?.seq ?? 1e400;
+			const winningTerm = candidacies.findLast(({ on }) => on === winner)?.term;
+			const winningSeq = elections.find(({ term }) => term === winningTerm)?.seq ?? 1e400;
 			const toSeq = Math.min(rounds.at(-1)?.seq ?? 0, winningSeq);
 			const skipped = rounds.slice(1).filter(({ seq }) => seq < toSeq);
 			const [first] = skipped;
@@ -26531,7 +26668,7 @@ ${[...lines, ...below].join("\n")}
 			const changes = landmarks.filter(({ kind, on }) => on === null || CHANGES_ROLE.has(kind));
 			landmarks = [...new Map(changes.map((note) => [note.on, note])).values()];
 		}
-		const kept = notes.filter((note) => !isInMiddle(note) || isAuthors(note) || landmarks.includes(note));
+		const kept = withWholeTerms(notes, (note) => !isInMiddle(note) || isAuthors(note) || landmarks.includes(note));
 		const staying = [...kept, ...resultsIn(arrows)].sort(bySeq);
 		const gaps = /* @__PURE__ */ new Map();
 		for (const row of all.filter((one) => isInMiddle(one) && !staying.includes(one))) {
@@ -26549,7 +26686,7 @@ ${[...lines, ...below].join("\n")}
 			notes: [...kept, ...gaps.values()].sort(bySeq)
 		};
 	}
-	// www/history/sequence/model.ts
+	// www/trace-queries/sequence/model.ts
 	/** In a large cluster, this many servers have a lifeline of their own. */
 	var NAMED_SERVERS = 4;
 	/** The events of a clip are read in portions of this size. */
@@ -26798,7 +26935,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return [...arrows.values()];
 	}
-	// www/history/sequence/stills.ts
+	// www/trace-queries/sequence/stills.ts
 	/** By the time of the still. The first one begins where the request's range does. */
 	function* sequencesOfStills(source, request, whole, timesUs) {
 		const clients = whole.lifelines.filter(({ id }) => isClient(id));
@@ -26850,7 +26987,7 @@ ${[...lines, ...below].join("\n")}
 			isCommon: true,
 			replacesOthers: true
 		},
-		styles: ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n",
+		styles: sequence_default$1,
 		paint: paint$3,
 		onStage: ({ viewModel, follow, layers }) => followedSequence(viewModel, follow, layers)
 	};
@@ -26957,8 +27094,9 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** Above this height, the lanes of many servers move closer together. */
 	var HIGHEST = 440;
-	function* paint$2(session, scene, { range, appearance }) {
-		const start = appearance.shownPart(stateWithMessages(session));
+	function* paint$2(session, scene, request) {
+		const range = authorsRange(scene, request);
+		const start = request.appearance.shownPart(stateWithMessages(session));
 		const isShort = start.scenarioEndUs !== null && areArrowsVisible(range, 560, start.settings);
 		const clip = scene.clip || isShort ? clampWindow(range.fromUs, range.toUs) : null;
 		if (clip && scene.clip) yield* simulate(session, Math.min(clip.toUs, range.toUs));
@@ -27686,7 +27824,29 @@ ${[...lines, ...below].join("\n")}
 		}
 		sheet.grounds.push(b`<path class="ticks" d=${d} />`);
 	}
-	// www/history/timeline.ts
+	// www/scenario/direct-write.ts
+	/** The leader then sends an entry only from its disk, so there is a moment at which no other server can get it. */
+	var STORAGE = {
+		name: "storage",
+		value: "write-first"
+	};
+	var OF_CLIENTS = [{
+		name: "client-retry",
+		value: "never"
+	}, {
+		name: "client-window",
+		value: 100
+	}];
+	var isWriteSetting = ({ name, value }) => [STORAGE, ...OF_CLIENTS].some((one) => one.name === name && one.value === value);
+	/** Whether a line came with a write: one of these settings, or the instant delivery of its request. */
+	function preparesWrite({ atUs, command }, script) {
+		const isSetting = command.type === "set" && isWriteSetting(command.setting);
+		const isDelivery = command.type === "plan" && command.handling === "deliver" && command.kind === "Request";
+		return (isSetting || isDelivery) && script.some((line) => line.atUs === atUs && line.command.type === "operation");
+	}
+	// www/style/time-lanes.css?inline
+	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
+	// www/trace-queries/timeline.ts
 	/** Adds the configurations and the author's notes until `nowUs`. */
 	function timelineData(session, ui, choice, data, nowUs) {
 		const { window } = choice;
@@ -27715,11 +27875,11 @@ ${[...lines, ...below].join("\n")}
 		return timers.map((timer) => {
 			const { server, toUs, fired } = timer;
 			if (fired || waits.length === 0 || waits.some((wait) => wait.fromUs < toUs && toUs < wait.toUs)) return timer;
-			const span = lanes.spans.findLast((one) => one.server === server && one.fromUs <= toUs);
-			const nextUs = timers.find((one) => one !== timer && one.server === server && one.fromUs >= toUs)?.fromUs ?? 1e400;
+			let suspendedUntilUs = lanes.spans.findLast((one) => one.server === server && one.fromUs <= toUs)?.toUs ?? toUs;
+			for (const next of timers) if (next !== timer && next.server === server && next.fromUs >= toUs) suspendedUntilUs = Math.min(suspendedUntilUs, next.fromUs);
 			return {
 				...timer,
-				suspendedUntilUs: Math.min(nextUs, span?.toUs ?? toUs)
+				suspendedUntilUs
 			};
 		});
 	}
@@ -27773,60 +27933,48 @@ ${[...lines, ...below].join("\n")}
 			changes
 		};
 	}
-	/** How much longer the latest change must show to last `leastUs`. Any more would contradict the next still. */
-	function missingUs({ lanes }, endUs, leastUs) {
+	/** How much longer the latest change must show to last `leastUs`. A configuration has a length only in the layer `members`. */
+	function missingUs({ lanes }, endUs, leastUs, hasMembers = false) {
 		let changedUs = 0;
 		for (const { fromUs } of [...lanes.spans, ...lanes.walls]) changedUs = Math.max(changedUs, fromUs);
-		for (const { kind, atUs } of lanes.marks) if (kind === "configuration") changedUs = Math.max(changedUs, atUs);
+		for (const { kind, atUs } of lanes.marks) if (hasMembers && kind === "configuration") changedUs = Math.max(changedUs, atUs);
 		return Math.max(0, changedUs + leastUs - endUs);
 	}
-	/** Lets the state at `endUs` last longer. Periods that are shown with their length stay as they are. */
-	function withLastState(data, endUs, extraUs) {
+	/**
+	* Lets the state at `endUs` last longer. Periods that are shown with their length stay as they are.
+	* `sequels` are the timelines of later stills. No period outlasts its end in one of them, because the stills would contradict each other.
+	*/
+	function withLastState(data, endUs, extraUs, sequels = []) {
 		if (extraUs === 0) return data;
-		const toUs = endUs + extraUs;
-		const prolonged = (periods, laneOf = () => "") => {
-			const last = new Map(periods.map((period) => [laneOf(period), period]));
-			return periods.map((one) => one.toUs >= endUs && last.get(laneOf(one)) === one ? {
-				...one,
-				toUs
-			} : one);
-		};
+		function prolonged(periodsOf, laneOf = () => "") {
+			const last = new Map(periodsOf(data).map((period) => [laneOf(period), period]));
+			return periodsOf(data).map((period) => {
+				if (period.toUs < endUs || last.get(laneOf(period)) !== period) return period;
+				let toUs = endUs + extraUs;
+				for (const sequel of sequels) {
+					const whole = periodsOf(sequel).findLast((one) => laneOf(one) === laneOf(period) && one.fromUs === period.fromUs);
+					if (whole && whole.toUs < sequel.knownUs) toUs = Math.min(toUs, whole.toUs);
+				}
+				return {
+					...period,
+					toUs
+				};
+			});
+		}
 		const { lanes } = data;
 		const hasHealed = lanes.marks.some(({ kind, atUs }) => kind === "healed" && atUs === endUs);
 		return {
 			...data,
 			lanes: {
 				...lanes,
-				spans: prolonged(lanes.spans, ({ server }) => server),
-				walls: hasHealed ? lanes.walls : prolonged(lanes.walls)
+				spans: prolonged((one) => one.lanes.spans, ({ server }) => server),
+				walls: hasHealed ? lanes.walls : prolonged((one) => one.lanes.walls)
 			},
-			terms: prolonged(data.terms),
-			isolations: hasHealed ? data.isolations : prolonged(data.isolations),
-			knownUs: toUs
+			terms: prolonged((one) => one.terms),
+			isolations: hasHealed ? data.isolations : prolonged((one) => one.isolations),
+			knownUs: endUs + extraUs
 		};
 	}
-	// www/scenario/direct-write.ts
-	/** The leader then sends an entry only from its disk, so there is a moment at which no other server can get it. */
-	var STORAGE = {
-		name: "storage",
-		value: "write-first"
-	};
-	var OF_CLIENTS = [{
-		name: "client-retry",
-		value: "never"
-	}, {
-		name: "client-window",
-		value: 100
-	}];
-	var isWriteSetting = ({ name, value }) => [STORAGE, ...OF_CLIENTS].some((one) => one.name === name && one.value === value);
-	/** Whether a line came with a write: one of these settings, or the instant delivery of its request. */
-	function preparesWrite({ atUs, command }, script) {
-		const isSetting = command.type === "set" && isWriteSetting(command.setting);
-		const isDelivery = command.type === "plan" && command.handling === "deliver" && command.kind === "Request";
-		return (isSetting || isDelivery) && script.some((line) => line.atUs === atUs && line.command.type === "operation");
-	}
-	// www/style/time-lanes.css?inline
-	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
 	var timeline_default = {
 		about: "the roles and terms of the servers, and the operations of the clients, on a time axis",
 		traits: {
@@ -27878,7 +28026,8 @@ ${[...lines, ...below].join("\n")}
 	/** Timers and leases cannot be prolonged. Beside a much longer role, they would seem to have ended. */
 	var SLIVER = .025;
 	function* paint$1(session, scene, request) {
-		const { range, layers, caseLabel, caseLabels, isFirstCase = true } = request;
+		const { layers, caseLabel, caseLabels, isFirstCase = true } = request;
+		const range = authorsRange(scene, request);
 		const scenario = session.scenario();
 		const reason = objection(scenario, scene, request);
 		if (reason) throw new FieldError(FIELDS.common.pictures, reason);
@@ -27904,7 +28053,7 @@ ${[...lines, ...below].join("\n")}
 			caseLabels
 		};
 		const common = {
-			atUs: range.toUs,
+			atUs: request.range.toUs,
 			describesItself: true,
 			labelsItsCase: true
 		};
@@ -27933,12 +28082,18 @@ ${[...lines, ...below].join("\n")}
 		let last;
 		return {
 			...common,
-			span: range,
+			span: request.range,
 			draw(ui, width, frame, room) {
 				const { appearance } = ui;
 				const roomy = withRoom(choice, room);
 				const fitted = () => hasInputs(scene) ? roomy : fittedTo({ appearance }, roomy, data, width);
-				if (isStoryboard(scene)) return drawPast(session, ui, fitted(), width, frame.atUs, extraUs);
+				if (isStoryboard(scene)) {
+					const sequels = sequelsOf(frame.atUs, session, request, range);
+					return drawPast(session, ui, fitted(), width, frame.atUs, {
+						extraUs,
+						sequels
+					});
+				}
 				const key = `${width} ${roomy.mostServers}`;
 				if (last?.key !== key || last.appearance !== appearance) last = {
 					key,
@@ -27948,6 +28103,13 @@ ${[...lines, ...below].join("\n")}
 				return last.drawn(ui.isStill || !hasPlayButton(scene) || ui.atUs >= range.toUs ? null : ui.atUs);
 			}
 		};
+	}
+	/** The whole timeline of each run that goes on from a still. All cases go on from a still that they share. */
+	function sequelsOf(atUs, session, { fork }, range) {
+		return (fork && atUs <= (fork.cases[0]?.stops[fork.shared - 1]?.atUs ?? -1) ? fork.cases.map((one) => one.session) : [session]).map((run) => {
+			const toUs = Math.min(range.toUs, run.scenario().endUs);
+			return pastOf(run.timelineLanes(range.fromUs, toUs, false), toUs);
+		});
 	}
 	function withRoom(choice, room) {
 		const authors = annotationsIn(notesIn(room.annotations[0] ?? []), choice.window);
@@ -28038,10 +28200,10 @@ ${[...lines, ...below].join("\n")}
 		if (hasLayer(choice, "outages") && data.outages.some(({ continues }) => continues)) return true;
 		return (hasLayer(choice, "leases") ? [...new Map(data.leases.map((one) => [one.server, one])).values()] : []).some((lease) => lease.successorUs === null ? hasRunOut(lease, data) : lease.toUs === data.knownUs);
 	}
-	function drawPast(session, ui, choice, width, atUs, extraUs = 0) {
+	function drawPast(session, ui, choice, width, atUs, lastState) {
 		const { fromUs, toUs } = choice.window;
 		const past = pastOf(session.timelineLanes(fromUs, clamp$1(atUs, fromUs, toUs), hasLayer(choice, "timers")), atUs);
-		const data = timelineData(session, ui, choice, withLastState(past, atUs, missingUs(past, atUs, extraUs)), atUs);
+		const data = timelineData(session, ui, choice, withLastState(past, atUs, missingUs(past, atUs, lastState?.extraUs ?? 0, hasLayer(choice, "members")), lastState?.sequels), atUs);
 		return drawTimeline({
 			appearance: ui.appearance,
 			names: ui.names
@@ -28324,6 +28486,54 @@ ${[...lines, ...below].join("\n")}
 		});
 		return presets;
 	}
+	// www/translations/former-results.ts
+	/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. Later rows build on earlier ones. */
+	var FORMER_RESULT_LABELS = {
+		"After #, there is no leader yet": "After #, there is no leader",
+		"# is on # of # # and is committed": "# is on # of #, committed",
+		"# is on # of # # but is not committed": "# is on # of #, not committed",
+		"# is on # of # #, too few to commit it": "# is on # of #, not committed",
+		"# finds no value for #": "# reads nothing",
+		"#’s write #": "#’s #",
+		"#’s read of #": "#’s #",
+		"the # from # to # is lost on its way": "a message that was on its way is lost",
+		"# takes a snapshot to remember its removal": "# compacts its log into a snapshot",
+		"# take snapshots to remember their removal": "# compact their logs into snapshots",
+		"it takes # for #’s disk to sync": "the step waits # for #’s disk",
+		"the disks of # take up to # for a write": "the step waits for the disks of #, up to # for a write",
+		"it takes # for a message from # to reach #": "the step waits # for a message from # to #",
+		"#’s write succeeds": "# is told that its write succeeded",
+		"# stops sending requests": "# stops its load",
+		"# stop sending requests": "# stop their loads",
+		"# only queues this operation, because the client-window is full": "# only queues this operation, because its client-window is full",
+		"# refuses, because #": "# refused, because #",
+		"# has no backup": "# had no backup",
+		"the previous membership change is not complete": "the previous membership change was not complete",
+		"it has not yet committed an entry of its term": "it had not yet committed an entry of its term",
+		"no voter would be left": "no voter would have been left",
+		"there is nothing to change": "there was nothing to change",
+		"the learner has not caught up": "the learner had not caught up",
+		"# votes for both # and # in term #": "# votes for both # and #",
+		"it is not the leader": "it was not the leader",
+		"it is handing over": "it was handing over to another leader",
+		"# has forgotten its vote for #, so it also votes for # in term #": "# votes for both # and #",
+		"# still has no answer for #": "# still has no answer",
+		"# steps down": "# steps down, because it is no longer a voter",
+		"# finds no leader for #": "There is no running leader",
+		"# finds no leader to ask for #": "There is no running leader",
+		"there is no leader to change the membership": "There is no running leader",
+		"# can commit # only together with a new entry of its own term": "# cannot commit # until it has an entry of its own term",
+		"# takes a snapshot to record that its removal is committed": "# takes a snapshot to remember its removal",
+		"# take snapshots to record that their removal is committed": "# take snapshots to remember their removal",
+		"# still acts as the leader and refuses": "# still acts as the leader",
+		"# forgets its vote for # in term #": "# forgets its vote for #",
+		"# is on # of # # and was already committed": "# is on # of # # and is committed",
+		"#’s vote is lost on the way back": "# is unreachable",
+		"the votes of # are lost on the way back": "# are unreachable",
+		"# refuses, and its reply is lost": "# is unreachable",
+		"# refuse, and their replies are lost": "# are unreachable",
+		"# tries to replicate, but reaches no follower": "# reaches no follower"
+	};
 	// www/translations/controls.ts
 	var CONTROL_LABELS = {
 		"Longest timeout": "最长超时",
@@ -28422,6 +28632,8 @@ ${[...lines, ...below].join("\n")}
 		"#’s delayed message reaches #": "# 被延迟的消息到达 #",
 		"the messages in flight arrive": "途中的消息到达",
 		"# runs for leader": "# 发起选举",
+		"# misses the heartbeats and times out": "# 因收不到心跳而超时",
+		"# runs for leader while all of #’s heartbeats are lost": "# 在 # 的心跳全部丢失时发起选举",
 		"# hands over to #": "# 把领导权移交给 #",
 		"# replicates its log": "# 复制日志",
 		"#’s log reaches #": "# 的日志到达 #",
@@ -28920,8 +29132,12 @@ ${[...lines, ...below].join("\n")}
 			"# sends # to #": "#1 向 #3 发送 #2",
 			"# asks # for #": "# 向 # 读取 #",
 			"# asks # to delete #": "# 请求 # 删除 #",
+			"# finds no leader for #": "# 找不到 Leader，无法写入 #",
+			"# finds no leader to ask for #": "# 找不到 Leader，无法读取 #",
+			"there is no leader to change the membership": "没有 Leader，无法变更成员",
 			"# retries": "# 重试",
 			"# replicates its log": "# 复制日志",
+			"# tries to replicate, but reaches no follower": "# 尝试复制日志，但联系不上任何 Follower",
 			"# replicates to #": "# 向 # 复制日志",
 			"# is asked to make # a voter": "# 收到请求：将 # 设为投票者",
 			"# is asked to make # a learner": "# 收到请求：将 # 设为 Learner",
@@ -28930,6 +29146,7 @@ ${[...lines, ...below].join("\n")}
 			"# is on # of # # and is committed": "# 存在于 #/# 个#上，已提交",
 			"# is on # of # # but is not committed": "# 存在于 #/# 个#上，尚未提交",
 			"# is on # of # #, too few to commit it": "# 存在于 #/# 个#上，不足以提交",
+			"# is on # of # # and was already committed": "# 存在于 #/# 个#上，此前已提交",
 			"# sends heartbeats": "# 发送心跳",
 			"# is no longer the leader": "# 已不再是 Leader",
 			"The members do not change": "成员没有变化",
@@ -28937,7 +29154,7 @@ ${[...lines, ...below].join("\n")}
 			"# reads #": "# 读到 #",
 			"# reads nothing": "# 读到空值",
 			"# finds no value for #": "# 读到 # 为空值",
-			"# is told that its write succeeded": "# 被告知写入成功",
+			"#’s write succeeds": "# 的写入成功",
 			"# has no answer yet": "# 还没有收到答复",
 			"# refuses, because it is handing over": "# 正在移交领导权，拒绝了请求",
 			"# does not serve #": "# 不处理 # 的请求",
@@ -28983,8 +29200,8 @@ ${[...lines, ...below].join("\n")}
 			"# have their clocks changed": "# 的时钟发生跳变",
 			"# starts a load": "# 开始持续发送请求",
 			"# start a load": "# 开始持续发送请求",
-			"# stops its load": "# 停止发送请求",
-			"# stop their loads": "# 停止发送请求",
+			"# stops sending requests": "# 停止发送请求",
+			"# stop sending requests": "# 停止发送请求",
 			"# is cut off from the other servers": "# 与其他节点断开",
 			"# are cut off from the other servers": "# 与其他节点断开",
 			"Messages # are lost from now on": "从现在起，# 的消息都会丢失",
@@ -29013,15 +29230,15 @@ ${[...lines, ...below].join("\n")}
 			"# is not a member in #’s configuration": "# 在 # 的配置中不是成员",
 			"# is already a voter": "# 已经是投票者",
 			"The log of # has no entry #": "# 的日志中没有条目 #",
-			"# refused, because #": "# 拒绝了，因为 #",
+			"# refuses, because #": "# 拒绝了，因为 #",
 			"there was no leader": "当时没有 Leader",
 			"# was down": "# 当时已宕机",
 			"# was paused": "# 当时已暂停",
-			"# had no backup": "# 没有备份",
+			"# has no backup": "# 没有备份",
 			"# was the leader itself": "# 自己就是 Leader",
 			"This had no effect: #": "这一步没有效果",
 			"This read involves no other server": "这次读取不涉及其他节点",
-			"# only queues this operation, because its client-window is full": "# 的并发操作数已满，这个操作只能排队",
+			"# only queues this operation, because the client-window is full": "# 的并发操作数已满，这个操作只能排队",
 			"# has no open operation": "# 没有未完成的操作",
 			"This step never ends while a load runs": "客户端持续发送请求时，这一步永远不会结束",
 			"There is nothing to continue: no step has ended early with until": "没有提前结束的步骤可以继续",
@@ -29051,7 +29268,7 @@ ${[...lines, ...below].join("\n")}
 			"# have voted for #": "# 已投票给 #",
 			"# has no vote": "# 没有投票权",
 			"# have no vote": "# 没有投票权",
-			"# still acts as the leader": "# 仍自认为是 Leader",
+			"# still acts as the leader and refuses": "# 仍自认为是 Leader，因此拒绝",
 			"# still regards # as the leader": "# 仍认为 # 是 Leader",
 			"# still regard # as the leader": "# 仍认为 # 是 Leader",
 			"# may have heard from a leader recently": "# 可能刚收到过 Leader 的消息",
@@ -29059,6 +29276,10 @@ ${[...lines, ...below].join("\n")}
 			"# are down": "# 已宕机",
 			"# is unreachable": "# 不可达",
 			"# are unreachable": "# 不可达",
+			"#’s vote is lost on the way back": "# 的选票在返回途中丢失",
+			"the votes of # are lost on the way back": "# 的选票在返回途中丢失",
+			"# refuses, and its reply is lost": "# 拒绝了，且回复丢失",
+			"# refuse, and their replies are lost": "# 拒绝了，且回复丢失",
 			"# is not asked": "# 没有被询问",
 			"# are not asked": "# 没有被询问",
 			"# is silent": "# 没有回应",
@@ -29068,6 +29289,8 @@ ${[...lines, ...below].join("\n")}
 			"the votes of # do not count": "# 的选票不计入",
 			"# counts #’s vote twice": "# 把 # 的选票计了两次",
 			"# are cut off": "# 被隔离",
+			"no side of the partition has a majority": "分区的任何一侧都不构成多数派",
+			"# hears no heartbeats, times out and wins term #": "# 收不到心跳，超时后赢得任期 #",
 			"there is no other voter": "没有其他投票者",
 			"# of # voters are needed": "需要 #2 个投票者中的 #1 个",
 			"# of the # new voters are needed": "需要 #2 个新投票者中的 #1 个",
@@ -29077,6 +29300,8 @@ ${[...lines, ...below].join("\n")}
 			"# never resends what # missed": "# 不会重发 # 没有收到的条目",
 			"candidates time out before their votes arrive": "Candidate 在选票到达之前就已超时",
 			"no server can get enough votes": "没有节点能获得足够的选票",
+			"# times out, and elections continue up to term # without a winner": "# 超时，选举一直进行到任期 #，仍无人当选",
+			"syncing a vote on # can outlast the election timeout": "# 将投票落盘的时间可能超过选举超时",
 			"# may win the next election": "# 可能赢得下一次选举",
 			"# gets no heartbeats, so it starts elections": "# 收不到心跳，因此会发起选举",
 			"# get no heartbeats, so they start elections": "# 收不到心跳，因此会发起选举",
@@ -29091,7 +29316,7 @@ ${[...lines, ...below].join("\n")}
 			"# is discarded": "# 被丢弃",
 			"the membership change completes": "成员变更完成",
 			"the membership change is not complete": "成员变更尚未完成",
-			"# cannot commit # until it has an entry of its own term": "# 要等到有了自己任期内的条目，才能提交#",
+			"# can commit # only together with a new entry of its own term": "# 要等到有了自己任期内的条目，才能提交#",
 			"# could also have won": "# 本来也可能当选",
 			"# could not win, because its log was behind": "# 当时日志落后，无法当选",
 			"# could not win, because their logs were behind": "# 当时日志落后，无法当选",
@@ -29114,6 +29339,11 @@ ${[...lines, ...below].join("\n")}
 			"# has a different entry #": "# 的条目 # 不一致",
 			"# have a different entry #": "# 的条目 # 不一致",
 			"Voters: #": "投票者：#",
+			"only # uses the new configuration": "只有 # 使用新配置",
+			"only # use the new configuration": "只有 # 使用新配置",
+			"no server uses the new configuration": "没有节点使用新配置",
+			"only # knows that the change is committed": "只有 # 知道变更已提交",
+			"# sends nothing to #, because an earlier message is still unanswered": "# 没有向 # 发送任何消息，因为之前的消息尚未得到回复",
 			"the change is not yet in force on #": "变更尚未在 # 上生效",
 			"the entry does not reach #": "该条目没有到达 #",
 			"# is still waiting for # to reply to an earlier message": "# 仍在等待 # 对之前消息的回复",
@@ -29130,8 +29360,9 @@ ${[...lines, ...below].join("\n")}
 			"the old # are replaced on #": "#2 上原有的#1 被覆盖",
 			"# compacts its log into a snapshot": "# 将日志压缩为快照",
 			"# compact their logs into snapshots": "# 将日志压缩为快照",
-			"# takes a snapshot to remember its removal": "# 生成快照，以记住自己已被移除",
-			"# take snapshots to remember their removal": "# 生成快照，以记住自己已被移除",
+			"# takes a snapshot to record that its removal is committed": "# 生成快照，以记录自己的移除已提交",
+			"# take snapshots to record that their removal is committed": "# 生成快照，以记录自己的移除已提交",
+			"# had not synced its snapshot, so its old log remains": "# 的快照尚未落盘，因此仍保留原来的日志",
 			"# installs a snapshot through entry #": "# 安装了截至条目 # 的快照",
 			"# install a snapshot through entry #": "# 安装了截至条目 # 的快照",
 			"# stops": "# 停止运行",
@@ -29173,6 +29404,7 @@ ${[...lines, ...below].join("\n")}
 			"# are no longer candidates": "# 不再是 Candidate",
 			"# is no longer a pre-candidate": "# 不再是 PreCandidate",
 			"# are no longer pre-candidates": "# 不再是 PreCandidate",
+			"# steps down": "# 退位",
 			"# learns of term # and steps down": "# 得知任期 # 后退位",
 			"# steps down, because no majority has answered it (CheckQuorum)": "# 收不到多数派的回复，主动退位（CheckQuorum）",
 			"# steps down, because it is no longer a voter": "# 已不再是投票者，因此退位",
@@ -29204,6 +29436,7 @@ ${[...lines, ...below].join("\n")}
 			"# fails": "# 失败",
 			"# ends with an unknown outcome": "# 结束，结果未知",
 			"# still has no answer": "# 仍未收到答复",
+			"# still has no answer for #": "# 仍未收到 # 的答复",
 			"the step does not wait for further retries of the clients": "这一步不再等待客户端继续重试",
 			"the log has this write more than once, but it takes effect only once": "这次写入在日志中出现了多次，但只生效一次",
 			"#’s write # is lost": "# 的写入 # 丢失了",
@@ -29216,14 +29449,18 @@ ${[...lines, ...below].join("\n")}
 			"# leads without the committed #": "# 成为 Leader，却缺少已提交的 #",
 			"two different entries are committed at index #": "索引 # 上提交了两个不同的条目",
 			"# forgets term #": "# 忘记了任期 #",
-			"# forgets its vote for #": "# 忘记了自己已投票给 #",
+			"# forgets its vote for # in term #": "#1 忘记了自己在任期 #3 已投票给 #2",
+			"# forgets its term and its vote": "# 忘记了自己的任期和投票",
 			"# loses an entry that it has acknowledged": "# 丢失了已确认的条目",
 			"# answers from an old state": "# 用旧状态作答",
 			"no client is served for #": "# 内没有客户端得到服务",
 			"there is no leader for #": "# 内没有 Leader",
 			"there is no stable leader for #": "# 内没有稳定的 Leader",
 			"#’s operation takes effect twice": "# 的操作生效了两次",
-			"# votes for both # and #": "# 既投票给 #，又投票给 #",
+			"# votes for both # and # in term #": "#1 在任期 #4 既投票给 #2，又投票给 #3",
+			"# has forgotten its vote for #, so it also votes for # in term #": "#1 忘记了已投票给 #2，于是在任期 #4 又投票给 #3",
+			"# loses its log, including its copy of #": "# 丢失了日志，包括 # 的副本",
+			"# lose their logs, including their copies of #": "# 丢失了日志，包括 # 的副本",
 			"# removes a committed entry": "# 删除了已提交的条目",
 			"too few disks hold the committed entry #": "保存已提交条目 # 的磁盘太少",
 			"the old and the new voters can decide separately": "新旧投票者可以各自作出决定",
@@ -29244,9 +29481,13 @@ ${[...lines, ...below].join("\n")}
 			"# others": "另外 # 个",
 			"# or #": "# 或 #",
 			"the leader": "Leader",
+			itself: "自己",
 			"# and can commit writes": "#，可以提交写入",
 			"#, but cannot commit writes": "#，但无法提交写入",
 			"#, but may be deposed": "#，但可能被迫退位",
+			"#, and # would then survive": "#，那样 # 就会保留",
+			"#, and # could then be lost": "#，那样 # 就可能丢失",
+			"#, and # would then be lost": "#，那样 # 就会丢失",
 			"the membership change": "成员变更",
 			"the voters are #": "投票者是 #",
 			"the only voter is #": "唯一的投票者是 #",
@@ -29271,6 +29512,9 @@ ${[...lines, ...below].join("\n")}
 			"entry # (#)": "条目 #（#）",
 			"entries # and #": "条目 # 和 #",
 			"entries # to #": "条目 #–#",
+			"#, which survives on #": "#，但 # 上仍有副本",
+			"#, which no other server has": "#，其他节点上也没有副本",
+			"#, in which #": "#，其中#",
 			"#, jointly with #": "#，与 # 组成联合共识",
 			"#. Learners: #": "#。Learner：#",
 			"#’s #": "# 的请求“#”",
@@ -29297,13 +29541,11 @@ ${[...lines, ...below].join("\n")}
 			"it is not the leader": "它不是 Leader",
 			"it is no longer the leader": "它已不再是 Leader",
 			"it is handing over": "它正在移交领导权",
-			"it was not the leader": "它不是 Leader",
-			"it was handing over to another leader": "它正在移交领导权",
-			"the previous membership change was not complete": "上一次成员变更尚未完成",
-			"it had not yet committed an entry of its term": "它尚未提交自己任期内的条目",
-			"no voter would have been left": "变更后将没有投票者",
-			"there was nothing to change": "没有需要变更的内容",
-			"the learner had not caught up": "Learner 尚未追上日志",
+			"the previous membership change is not complete": "上一次成员变更尚未完成",
+			"it has not yet committed an entry of its term": "它尚未提交自己任期内的条目",
+			"no voter would be left": "变更后将没有投票者",
+			"there is nothing to change": "没有需要变更的内容",
+			"the learner has not caught up": "Learner 尚未追上日志",
 			"only another voter can take over": "只有其他投票者才能接任",
 			message: "消息",
 			messages: "消息",
@@ -29381,22 +29623,6 @@ ${[...lines, ...below].join("\n")}
 			Uncertain: "“不确定”回复"
 		}
 	};
-	/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. */
-	var FORMER_RESULT_LABELS = {
-		"After #, there is no leader yet": "After #, there is no leader",
-		"# is on # of # # and is committed": "# is on # of #, committed",
-		"# is on # of # # but is not committed": "# is on # of #, not committed",
-		"# is on # of # #, too few to commit it": "# is on # of #, not committed",
-		"# finds no value for #": "# reads nothing",
-		"#’s write #": "#’s #",
-		"#’s read of #": "#’s #",
-		"the # from # to # is lost on its way": "a message that was on its way is lost",
-		"# takes a snapshot to remember its removal": "# compacts its log into a snapshot",
-		"# take snapshots to remember their removal": "# compact their logs into snapshots",
-		"it takes # for #’s disk to sync": "the step waits # for #’s disk",
-		"the disks of # take up to # for a write": "the step waits for the disks of #, up to # for a write",
-		"it takes # for a message from # to reach #": "the step waits # for a message from # to #"
-	};
 	// www/state/figure/wording.ts
 	var wording_exports = /* @__PURE__ */ __exportAll({
 		isKnownLabel: () => isKnownLabel,
@@ -29425,7 +29651,7 @@ ${[...lines, ...below].join("\n")}
 			opening: plainText(rendered(scenario.protocol === "raft" ? [[OPENING, [String(scenario.servers)]]] : [], { labels }))
 		};
 	}
-	// www/state/own-story.ts
+	// www/state/own-narration.ts
 	/** How many seconds it takes to watch the longest election timeout, and an important message. */
 	var TIMEOUT_S = 4;
 	var CROSSING_S = .7;
@@ -29436,8 +29662,8 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** On a very fast network, full slow motion would look like a frozen picture. */
 	var MOST_SLOWDOWN = 50;
-	/** Replaces the automatic story. Only its important messages and its claims about the author's sentences are kept. */
-	function ownStory(automatic, frame, scenario, scene) {
+	/** Replaces the automatic narration. Only its important messages and its claims about the author's sentences are kept. */
+	function ownNarration(automatic, frame, scenario, scene) {
 		const isSilent = scene.narration === "none";
 		const { fromUs, toUs } = scene.clip ?? {
 			fromUs: 0,
@@ -29576,9 +29802,9 @@ ${[...lines, ...below].join("\n")}
 	function toldMoment(session, scene, ui) {
 		const logCount = 14;
 		const frame = session.frame(scene.logFrom ?? 0, 15);
-		const builder = new StoryBuilder(() => StoryTeller);
-		let story = builder.build(session, frame, "");
-		while (story.isReading) story = builder.build(session, frame, "");
+		const builder = new NarrationBuilder(() => Narrator);
+		let narration = builder.build(session, frame, "");
+		while (narration.isReading) narration = builder.build(session, frame, "");
 		return {
 			frame,
 			ui: {
@@ -29586,7 +29812,7 @@ ${[...lines, ...below].join("\n")}
 				logCount,
 				logFrom: scene.logFrom ?? firstIndexAtEnd(frame, logCount)
 			},
-			story: hasOwnStory(scene) ? ownStory(story, frame, session.scenario(), scene) : story,
+			narration: hasOwnNarration(scene) ? ownNarration(narration, frame, session.scenario(), scene) : narration,
 			violation: shownViolation(session, frame)
 		};
 	}
@@ -31681,13 +31907,13 @@ ${[...lines, ...below].join("\n")}
 	var FORWARD = lines$1("m6 3.5 4.5 4.5-4.5 4.5");
 	/** One template for all uses, so the focus survives when a story ends and free play begins. */
 	function playback({ name, play, back, forward, undo, speed, rest }) {
-		const button = (move, icon) => typeof move === "object" && "press" in move ? moveButton(move, icon) : move;
+		const button = (move, icon) => typeof move === "object" && "press" in move ? stepButton(move, icon) : move;
 		return T`<div class="stage-controls" role="group" aria-label=${name}>
     ${play && toggleButton(play)}${button(back, BACK)}${button(forward, FORWARD)}
     ${undo}${speed}${rest}
   </div>`;
 	}
-	var moveButton = ({ label, key, press, isDisabled, isMain }, icon) => T`<button type="button" class=${isMain ? "button primary" : "tool"} aria-label=${label} title=${key ? `${label} (${key})` : A$1}
+	var stepButton = ({ label, key, press, isDisabled, isMain }, icon) => T`<button type="button" class=${isMain ? "button primary" : "tool"} aria-label=${label} title=${key ? `${label} (${key})` : A$1}
     aria-disabled=${isDisabled ?? A$1} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
 	var toggleButton = ({ label, icon, key, press, isDisabled }) => T`<button type="button" class="tool" aria-label=${label} title=${key ? `${label} (${key})` : label}
     ?disabled=${isDisabled} @click=${press}>${icon}</button>`;
