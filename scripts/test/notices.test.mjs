@@ -26,7 +26,8 @@ test.each([
 
 // `npm run test:slow -- builds` runs this. The draft's page is never published, and has no notices.
 test.runIf(SITE === PUBLISHED.folder)('the website has a notice for each library of the page', () => {
-  const { vite: _, ...libraries } = JSON.parse(read('www/package.json')).devDependencies;
+  // Vite and marked only build the website.
+  const { vite: _vite, marked: _marked, ...libraries } = JSON.parse(read('www/package.json')).devDependencies;
   const names = [...Object.keys(libraries), ...ELEMENT, ...PROGRAMS, 'workbox-precaching'];
   expect(missing(read(`${SITE}/${NOTICES_FILE}`), names)).toEqual([]);
 });

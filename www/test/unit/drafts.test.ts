@@ -297,10 +297,10 @@ describe('release 0.7.0', () => {
 });
 
 describe.each([
-  ['0.8.0', '234d29f'],
-  ['0.9.0', '8722afa'],
-  ['0.10.0', 'b6841ca'],
-])('release %s', (_, commit) => {
+  ['0.8.0', '234d29f', { theme: 'light' }],
+  ['0.9.0', '8722afa', { theme: 'light' }],
+  ['0.10.0', 'b6841ca', {}],
+])('release %s', (_, commit, addedByExport) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;
 
@@ -323,7 +323,7 @@ describe.each([
     const fragment = fragmentIn(visit.liveLine) ?? '';
     const { text } = await pastedEntry(fragment);
     const { run, scene } = figureLinkOf(newer);
-    expect(figureLinkOf(text)).toEqual({ run, scene: { ...scene, theme: 'light' } });
+    expect(figureLinkOf(text)).toEqual({ run, scene: { ...scene, ...addedByExport } });
     const fingerprint = await fingerprintOf(ENGINE, text);
     expect(fragment).toContain(`/is=${fingerprint?.slice(0, 8)}/`);
   });
@@ -332,8 +332,10 @@ describe.each([
 test('a draft that release 0.10.0 could not save opens whole, and an edit saves it', async () => {
   const { visit } = JSON.parse(readFileSync('www/test/stored/b6841ca.json', 'utf8'));
   const text = visit.typed[1];
+  const full = fillStorage();
   const tab = await EditorTab.open('?editor', undefined, visit.tabWithUnsavedDraft);
   expect([tab.pane.text, unsavedDrafts()]).toMatchObject([text, [{ text }]]);
+  full.mockRestore();
   tab.type('!');
   expect([unsavedDrafts(), storedTexts()]).toEqual([[], [`${text}!`]]);
 });

@@ -6,14 +6,14 @@ import { narrationOf, sentence, told } from '../stories.ts';
 
 beforeAll(startEngine);
 
-test.each(['timeout S1', 'crash S1;@0ms timeout S1'])(
-  'after "@0ms %s" the first step promises no wait and no timeout',
-  (line) => {
-    expect(told(`raft 1;servers 3;@0ms ${line};@1s end`)[0]).toBe(
-      'Three servers start without a leader. Each has an election timer.',
-    );
-  },
-);
+test.each([
+  ['timeout S1', 'Each has an election timer.'],
+  ['crash S1;@0ms timeout S1', 'S1 crashed.'], // a crashed server has no timer
+])('after "@0ms %s" the first step promises no wait and no timeout', (line, aside) => {
+  expect(told(`raft 1;servers 3;@0ms ${line};@1s end`)[0]).toBe(
+    `Three servers start without a leader. ${aside}`,
+  );
+});
 
 test('a removed server that still runs does not make the others a majority', () => {
   const { narration, session } = narrationOf(
