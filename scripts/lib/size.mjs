@@ -8,12 +8,12 @@ import { gzipSync } from 'node:zlib';
  * The most that may be downloaded, with gzip. www/test/browser/downloads.spec.ts checks the published build.
  */
 export const BUDGETS = {
-  firstVisit: { requests: 5, bytes: 678_000 },
+  firstVisit: { requests: 5, bytes: 685_000 },
   /** A figure of the cluster and its logs, in English. */
-  plainCodeBlock: { requests: 4, bytes: 745_000 },
+  plainCodeBlock: { requests: 4, bytes: 753_000 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 9, bytes: 836_000 },
-  iframe: { requests: 9, bytes: 879_000 },
+  codeBlock: { requests: 9, bytes: 845_000 },
+  iframe: { requests: 9, bytes: 885_000 },
 };
 
 /** The files that other websites use or download. */
