@@ -47,7 +47,7 @@ export interface Statement extends Caption {
   readonly subject?: { readonly name: string; readonly withPronoun: string } | undefined;
   /** Who acts or waits in `text`. The stage shows the sentence only while none of them is down or paused. */
   readonly actors?: Names;
-  /** The same for `aside`. */
+  /** Who acts or waits in `aside`. */
   readonly asideActors?: Names;
   /** Without claims, the sentences are about the whole picture. */
   readonly claims?: readonly Claim[];

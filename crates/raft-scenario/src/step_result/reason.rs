@@ -122,9 +122,9 @@ pub enum Absence {
     Paused,
     /// A link to or from it is cut.
     Unreachable,
-    /// It has voted for the candidate, but the link back is cut.
+    /// The voter has granted its vote, but the link back is cut.
     VoteLost,
-    /// It has refused the candidate, and the link back is cut.
+    /// The voter has refused the candidate, and the link back is cut.
     RefusalLost,
     /// It is not connected to the largest group of voters.
     CutOff,

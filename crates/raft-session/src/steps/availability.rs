@@ -209,7 +209,7 @@ impl<'a> Prospects<'a> {
         reasons
     }
 
-    /// These servers, and the stopped ones that they would reach.
+    /// The servers of `group`, and the stopped servers that they would reach.
     fn side_of(&self, group: ServerSet) -> ServerSet {
         let (topology, ids) = (&self.player.topology, self.ids(group));
         group

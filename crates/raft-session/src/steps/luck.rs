@@ -76,7 +76,7 @@ impl Luck<'_> {
         asides
     }
 
-    /// Those of the possible winners that would have given an entry another fate, and that fate.
+    /// The possible winners that would have given an entry another fate, and that fate.
     fn other_fate(&self, entry: &Created, able: &[NodeId]) -> Option<(Vec<NodeId>, Fate)> {
         let player = self.player;
         let had = |id| {
