@@ -30,7 +30,7 @@ const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 export const FIRST_PICTURE_US = 201_500;
 
 const TWO_MAY_CRASH: readonly Moment[] = [
-  { atUs: 0, text: 'Each change is copied to five servers.', claims: [VALUES] },
+  { atUs: 0, text: 'Raft keeps the same data on several servers, even if some crash.', claims: [VALUES] },
   { atUs: 250_000, text: 'Two crash, and the other three keep working.', claims: [VALUES, TWO_DOWN] },
   {
     atUs: 360_000,
@@ -94,7 +94,7 @@ const TWO_MAY_CRASH: readonly Moment[] = [
 
 /** What the stage says in the fresh run that follows, until the visitor's first command. */
 export const INVITATION = {
-  text: 'Now it is your turn. This is a new cluster, and S3 is its leader.',
+  text: 'Now it is your turn. S3 leads this new cluster, which stores x=1.',
   aside: null,
 } as const;
 
@@ -232,7 +232,7 @@ interface WrittenNarration {
 }
 
 const STORIES = new Map<string, WrittenNarration>([
-  ['two-may-crash', { moments: TWO_MAY_CRASH, kind: 'opening', lookSeconds: 2 }],
+  ['two-may-crash', { moments: TWO_MAY_CRASH, kind: 'opening', lookSeconds: 1.85 }],
   ['five-servers', { moments: FIVE_SERVERS, kind: 'opening', lookSeconds: 0 }],
   ['once', { moments: SENT_TWICE, kind: 'caption', lookSeconds: 1 }],
 ]);

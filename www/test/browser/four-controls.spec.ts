@@ -46,12 +46,7 @@ for (const [width, height, tag] of [
   test(`at ${width}×${height}, each control shows its whole result${tag}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await skipOpening(page);
-    await button(page, /^Crash/).click();
-    await stepUntil(page, /no data to lose/);
-    await button(page, /^Undo/).click();
-
     await button(page, 'Compare reads').click();
-    await button(page, 'Write x=1 first').click();
     await button(page, 'Make a read stale').click();
     await stepUntil(page, /but x is already 2/);
     for (const name of [/^Any server/, /^Through the log/])
@@ -75,17 +70,17 @@ for (const [width, height, tag] of [
 test('Back returns from an answer to the same moment of the run', async ({ page }) => {
   await skipOpening(page);
   await button(page, /^Crash/).click();
-  await stepUntil(page, /no data to lose/);
+  await stepUntil(page, /x=1 survives/);
   await page.route(
     '**/questions/*',
     (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
     { times: 1 },
   );
-  await page.getByRole('link', { name: 'Why a no-op?' }).click();
-  await expect(page).toHaveURL(/questions\/no-op\.html$/);
+  await page.getByRole('link', { name: 'Why?' }).click();
+  await expect(page).toHaveURL(/questions\/up-to-date-vote\.html$/);
   await page.goBack();
   await expect(server(page, /^S3, .*crashed/)).toBeVisible();
-  await expect(sentence(page)).toContainText('no data to lose');
+  await expect(sentence(page)).toContainText('x=1 survives');
 });
 
 test('a phone has the tools in one menu, and sideways the editor has its text beside the picture', async ({

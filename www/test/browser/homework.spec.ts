@@ -31,22 +31,22 @@ test('in six clicks, an entry is on the leader alone, then beside another, then 
   page,
 }) => {
   await afterOpening(page);
-  const lost = entries(page, /^S\d entry \d+, term \d+: x=1,/);
+  const lost = entries(page, /^S\d entry \d+, term \d+: x=2,/);
 
   await button(page, /^Pause$/).click();
-  await control(page, /^Write x=1$/).click();
-  await expect(lost).toHaveAccessibleName(/^S3 entry 2, term 1: x=1, not known to be committed/);
+  await control(page, /^Write x=2$/).click();
+  await expect(lost).toHaveAccessibleName(/^S3 entry 3, term 1: x=2, not known to be committed/);
 
   await control(page, /^Crash S3$/).click();
   await button(page, /^Play$/).click();
   await expect(leader(page)).toBeVisible();
-  await control(page, /^Write x=2$/).click();
-  await expect(entries(page, /^S\d entry 3, term \d+: x=2,/)).toHaveCount(4);
-  await expect(entries(page, /^S[1245] entry 2, term \d+: no-op,/)).toHaveCount(4);
-  await expect(lost).toHaveAccessibleName(/^S3 entry 2, term 1: x=1/);
+  await control(page, /^Write x=3$/).click();
+  await expect(entries(page, /^S\d entry 4, term \d+: x=3,/)).toHaveCount(4);
+  await expect(entries(page, /^S[1245] entry 3, term \d+: no-op,/)).toHaveCount(4);
+  await expect(lost).toHaveAccessibleName(/^S3 entry 3, term 1: x=2/);
 
   await control(page, /^Restart S3$/).click();
-  await expect(entries(page, /^S3 entry 2, term \d+: no-op,/)).toBeVisible();
+  await expect(entries(page, /^S3 entry 3, term \d+: no-op,/)).toBeVisible();
   await expect(lost).toHaveCount(0);
 });
 

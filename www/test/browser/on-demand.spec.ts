@@ -71,7 +71,7 @@ test.describe('on a first visit', () => {
     const release = await hold(page, /\/narrator-/);
     await page.goto('./', { waitUntil: 'commit' });
     const stage = page.locator('.root .stage');
-    await expect(stage).toContainText('Each change is copied to five servers.');
+    await expect(stage).toContainText('Raft keeps the same data on several servers, even if some crash.');
     await stage.locator('[data-control=crash]').click();
     await expect(stage.locator('[data-control=restart]')).toBeVisible();
     await expect(stage).not.toContainText('It was the leader');

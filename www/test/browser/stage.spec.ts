@@ -28,7 +28,7 @@ async function visit(page: Page): Promise<void> {
 
 test('a first visit shows the stage, and a later one what was used last', async ({ page }) => {
   await visit(page);
-  await expect(sentence(page)).toHaveText(/^Each change is copied to five servers/);
+  await expect(sentence(page)).toHaveText(/^Raft keeps the same data on several servers, even if some crash/);
   await expect(page.getByRole('tab')).toHaveCount(0);
   await expect(page.locator('.title-row').locator('button, select')).toHaveText(['Scenarios']);
   await button(page, 'Skip').click();

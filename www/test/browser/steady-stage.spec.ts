@@ -63,7 +63,7 @@ for (const [width, height, tag] of [
     await expectUnmoved(page, atFirst, 'a card in the opening');
     await button(page, 'Skip').click();
     await expect(server(page, /^S3, .*leader/)).toBeVisible();
-    await button(page, 'Write x=1').click(); // the client then has messages to show
+    await button(page, 'Write x=2').click();
     await playUntil(page, page.locator('.message .content'), 'ArrowRight');
     await openEach(page);
     await button(page, 'Split').click();

@@ -9,9 +9,10 @@ import { stage } from '../stage.ts';
 
 beforeAll(startEngine);
 
+const EMPTY_CLUSTER = FRESH_RUN.replace(/^.* put .*\n/m, '');
 const WRITE = '@200ms C1 put x=1 via S3\n';
 const after = (script: string) => {
-  const page = stage(FRESH_RUN + script, 3_000_000);
+  const page = stage(EMPTY_CLUSTER + script, 3_000_000);
   while (page.view().narration?.isReading);
   return page;
 };

@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { FIRST_PICTURE_US, INVITATION } from '../../explain/opening.ts';
 import { wordCount } from '../../explain/word-count.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
-import { FRESH_RUN } from '../../scenario/fresh-run.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { stage } from '../stage.ts';
 
@@ -23,6 +23,7 @@ test('the opening has twelve sentences, each with time to read and to look, and 
   for (const { text, frames } of said) expect(frames / 10, text).toBeGreaterThan(0.3 * wordCount(text) + 1.5);
   const all = said.map(({ text }) => text).join(' ');
   expect(said.map(({ text }) => text).slice(12)).toEqual([INVITATION.text]);
+  expect(all).toMatch(/^Raft keeps the same data/);
   expect(all).toContain('a term is a numbered period');
   expect(all).toContain('A no-op changes nothing');
 });
@@ -53,7 +54,7 @@ test.each<[string, (page: DrawnPage) => Promise<void>]>([
   expect(page.text()).toBe(FRESH_RUN);
   expect(
     page.frame().servers.map(({ up, role, lastIndex, commitIndex }) => [up, role, lastIndex, commitIndex]),
-  ).toEqual(['follower', 'follower', 'leader', 'follower', 'follower'].map((role) => [true, role, 1, 1]));
+  ).toEqual(['follower', 'follower', 'leader', 'follower', 'follower'].map((role) => [true, role, 2, 2]));
   expect(page.root.querySelector('.stage-text')?.textContent).toContain(INVITATION.text);
   expect(page.view().undoable).toBeNull();
 });
@@ -62,13 +63,32 @@ test('the first experiment of the manual adds only the visitor’s commands to t
   const { dispatch, press, session } = stage(loadedText(OPENING) ?? '', FIRST_PICTURE_US);
   dispatch({ type: 'jumpedToEnd' });
   expect(press('split').join()).toMatch(/S3 still thinks it is leader/);
-  expect(press('write').join()).toMatch(/x=2 is committed/);
-  expect(press('split').join()).toMatch(/S3 .*steps down.*x=1/);
+  expect(press('write').join()).toMatch(/x=3 is committed/);
+  expect(press('split').join()).toMatch(/S3 .*steps down.*x=2/);
   expect(
     session()
       .scenario()
       .script.map(({ command }) => command.type),
-  ).toEqual(['timeout', 'clients', 'partition', 'operation', 'operation', 'heal']);
+  ).toEqual(['timeout', 'operation', 'clients', 'partition', 'operation', 'operation', 'heal']);
+});
+
+test('the first crash shows that a committed write survives', () => {
+  expect(stage(FRESH_RUN, FRESH_RUN_US).press('crash').at(-1)).toMatch(/x=1 survives. It was committed/);
+});
+
+test('Compare reads has a value to read at once', async () => {
+  const page = await opening();
+  for (const label of ['Skip', 'Compare reads']) await page.click(label);
+  expect(names(page, '.read-row .result')).toEqual(Array(5).fill(expect.stringMatching(/^x=1, after/)));
+});
+
+test('a link to the empty cluster of earlier releases gains no write, and Compare reads offers one', async () => {
+  const page = await drawnPage(
+    '#raft+1/servers+5/clients+1/seed+1/set+storage+write-first/0ms+timeout+S3/view=stage/at=200ms',
+  );
+  expect(page.frame().servers.map(({ lastIndex }) => lastIndex)).toEqual([1, 1, 1, 1, 1]);
+  for (const label of ['Compare reads', 'Write x=1 first']) await page.click(label);
+  expect(names(page, '.read-row .result')).toEqual(Array(5).fill(expect.stringMatching(/^x=1, after/)));
 });
 
 test('a load in the fresh run gets clients that try again', () => {

@@ -10,7 +10,7 @@ beforeAll(loadPage);
 test('the paper’s Figure 8 can be built by clicking: an entry on a majority is overwritten', async () => {
   const page = await usedPage('?scenario=two-may-crash&view=stage');
   await page.press('End');
-  const old = /^S\d entry 2, term 1: x=1, not known to be committed/;
+  const old = /^S\d entry 3, term 1: x=2, not known to be committed/;
   const control = (name: string | RegExp) => page.click(name, '[data-control]');
   const termOf = (server: RegExp) => Number(/term (\d+)/.exec(page.names(server).join())?.[1]);
 
@@ -22,7 +22,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
 
   // (a) Two servers have the entry.
   await control('Split');
-  await control('Write x=1');
+  await control('Write x=2');
   const next = /^S[145], .*leader/;
   await page.pressUntil('ArrowRight', next);
   expect(page.names(old)).toHaveLength(2);
@@ -31,7 +31,7 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   const id = page.names(next).join().slice(0, 2);
   const rival = new RegExp(`^${id}, `);
   await page.click(rival);
-  await page.click('Write x=2 here');
+  await page.click('Write x=3 here');
   await control(`Crash ${id}`);
 
   // (c) A third leader brings the old entry to a majority, but cannot commit it.
@@ -46,6 +46,6 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   await page.click(rival);
   for (let reached = termOf(rival); reached <= term; reached += 1) await page.click('Time out');
   await page.press('Escape');
-  await page.pressUntil('ArrowRight', /^S\d entry 2, term \d+: x=2,/, 5);
+  await page.pressUntil('ArrowRight', /^S\d entry 3, term \d+: x=3,/, 5);
   expect(page.names(old)).toEqual([]);
 });

@@ -37,8 +37,8 @@ test.each([
   [
     202,
     ['Skip', 'Split', 'Write'],
-    'S3 reaches only two of five servers, so it cannot commit x=1.',
-    'You split the network. Waiting clients were cut off from S5, the leader.',
+    'S3 reaches only two of five servers, so it cannot commit x=2.',
+    'You split the network. Waiting clients were cut off from S1, the leader.',
     ['Heal the network', 'Replay without it'],
   ],
   [
