@@ -39,8 +39,6 @@ export interface TimelineProps {
   windowAt(atUs: number, reachedUs: number): Window;
   /** `null` if the run has no roles and terms. */
   lanesIn(window: Window): TimelineLanes | null;
-  /** Where a click on a band goes, if not to the time under the pointer. */
-  causeAt?(atUs: number, server: string | null): number | null;
   seek(atUs: number): void;
   dragEnded?(): void;
 }
@@ -133,7 +131,7 @@ class Timeline extends Directive {
     const press = this.#press;
     if (!press) return;
     press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
-    if (press.isDrag) this.#props.seek(timeOnAxis(this.#layout.axis, pointOf(event).x));
+    if (press.isDrag) this.#seekTo(event);
   };
 
   readonly #released = (event: PointerEvent): void => {
@@ -141,15 +139,13 @@ class Timeline extends Directive {
     this.#press = null;
     if (press?.isDrag) this.#props.dragEnded?.();
     if (!press || press.isDrag || event.type === 'pointercancel') return;
-    const { axis, lanes, body } = this.#layout;
-    const { x, y } = pointOf(event);
-    const atUs = timeOnAxis(axis, x);
-    const lane = lanes.findLast((one) => y >= one.y - 1);
-    const isOnLanes = y >= body.y && y <= body.y + body.height && x >= axis.main.left && x <= axis.main.right;
-    const hasBands = isOnLanes && atUs <= this.#reachedUs && this.#data !== null;
-    const cause = hasBands ? this.#props.causeAt?.(atUs, lane?.name ?? null) : null;
-    this.#props.seek(cause ?? atUs);
+    this.#seekTo(event);
   };
+
+  #seekTo({ currentTarget, clientX }: PointerEvent): void {
+    const { left } = (currentTarget as Element).getBoundingClientRect();
+    this.#props.seek(timeOnAxis(this.#layout.axis, clientX - left));
+  }
 
   readonly #keyPressed = (event: KeyboardEvent): void => {
     const { fromUs, toUs } = this.#layout.axis.main;
@@ -169,11 +165,6 @@ class Timeline extends Directive {
     event.preventDefault(); // so that the page's shortcuts do not step as well
     this.#props.seek(Math.max(0, Math.round(target)));
   };
-}
-
-function pointOf({ currentTarget, clientX, clientY }: PointerEvent): { x: number; y: number } {
-  const { left, top } = (currentTarget as Element).getBoundingClientRect();
-  return { x: clientX - left, y: clientY - top };
 }
 
 const timelineDirective = directive(Timeline);

@@ -10,7 +10,6 @@ import { windowChoice } from '../../state/timeline-window.ts';
 import own from '../../style/run-timeline.css?inline';
 import { timelineSheet } from '../../style/sheets.ts';
 import lanes from '../../style/time-lanes.css?inline';
-import { causeUs } from '../../trace-queries/band-causes.ts';
 import type { PageProps } from '../card.ts';
 import { timeline } from '../timeline.ts';
 
@@ -40,7 +39,6 @@ export function runTimeline({ viewModel, state, dispatch }: PageProps, rows: Run
       const timers = hasAllTimers ? all.timers : racingTimers(all.timers);
       return { ...all, timers, lanes: { ...all.lanes, ops: [] } };
     },
-    causeAt: (atUs, server) => query((session) => causeUs(session, atUs, server)),
     seek: (atUs) => dispatch({ type: 'scrubbed', atUs }),
     dragEnded: () => dispatch({ type: 'paused' }), // renders, so the window can follow
   });

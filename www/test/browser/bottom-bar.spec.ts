@@ -17,7 +17,7 @@ async function middleOf(part: Locator): Promise<[x: number, y: number]> {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-test('the timeline shows who led, a click on a band goes to its cause, and a drag moves the playhead', async ({
+test('the timeline shows who led, and a click or a drag moves the playhead to the pointer', async ({
   page,
 }) => {
   await page.goto(`./${CRASH}/view=stage/at=1500ms`);
@@ -26,9 +26,11 @@ test('the timeline shows who led, a click on a band goes to its cause, and a dra
   expect(await accessibilityProblems(page)).toEqual([]);
   const second = await middleOf(timeline(page).locator('.band.leader').last());
   await page.mouse.click(...second);
-  await expect.poll(() => atUs(page)).toBe(700_000);
-  await page.mouse.click(...(await middleOf(timeline(page).getByText('crashed'))));
-  await expect.poll(() => atUs(page)).toBe(600_000);
+  const playheadX = async () => (await middleOf(timeline(page).locator('.now circle')))[0];
+  await expect.poll(async () => Math.abs((await playheadX()) - second[0])).toBeLessThan(2);
+  await page.mouse.click(...(await middleOf(timeline(page).locator('.band.leader').first())));
+  await expect.poll(() => atUs(page)).toBeLessThan(330_000);
+  expect(await atUs(page)).toBeGreaterThan(290_000);
   await page.mouse.down();
   await page.mouse.move(...second, { steps: 3 });
   await page.mouse.up();
