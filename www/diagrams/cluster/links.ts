@@ -57,7 +57,8 @@ export function wireOf(path: Path, texts: readonly Box[]): string {
 
 /**
  * Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
- * the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
+ * the selected server are in the tab order. On the stage, an idle link shows only while the reader points at the cluster,
+ * or has selected one of its servers.
  */
 export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Box[]): TemplateResult[] =>
   frame.servers.flatMap((one, i) =>
@@ -74,7 +75,7 @@ export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Bo
       const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
       const isIdle =
         hasLinkLayer(ui) ||
-        (isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to)));
+        (isOnStage && cutState === 0 && !isMarked && !isNear && !frame.messages.some((m) => joins(m, from, to)));
       const select = dispatching(dispatch, { type: 'linkSelected', from, to });
       return svg`<g class=${classes('link', isIdle && 'idle', cutState === 3 && 'cut', !(one.up && other.up) && 'down', isLed && `led ${serverColour(one)}`, isChosen && 'selected')} role="button"
           tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf(ui, from)} to ${nameOf(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>

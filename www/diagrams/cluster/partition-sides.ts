@@ -7,8 +7,11 @@ export const isCut = ({ from, to }: { from: Name; to: Name }, { cuts }: Frame): 
   cuts.some((cut) => cut.from === from && cut.to === to);
 
 /** Whether no message gets from `from` to `to`. */
-export const isBlocked = (from: Name, to: Name, frame: Frame): boolean => {
-  if (isCut({ from, to }, frame)) return true;
+export const isBlocked = (from: Name, to: Name, frame: Frame): boolean =>
+  isCut({ from, to }, frame) || areSplit(from, to, frame);
+
+/** Whether a partition separates the two. */
+export const areSplit = (from: Name, to: Name, frame: Frame): boolean => {
   const [a, b] = [sideOf(from, frame), sideOf(to, frame)];
   return a >= 0 && b >= 0 && a !== b;
 };

@@ -14,8 +14,10 @@ import type { PageProps } from '../card.ts';
 import { type Fact, facts } from '../facts.ts';
 import { type Item, isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
 import { type CardContent, folded, tiles } from './parts.ts';
+import { serverLinks } from './server-links.ts';
 
-export function serverCard(server: ServerFrame, { viewModel, state, dispatch }: PageProps): CardContent {
+export function serverCard(server: ServerFrame, props: PageProps): CardContent {
+  const { viewModel, state, dispatch } = props;
   const { frame, scenario } = viewModel;
   const { id, up, paused } = server;
   const trouble = diskFault(server, frame);
@@ -27,6 +29,7 @@ export function serverCard(server: ServerFrame, { viewModel, state, dispatch }: 
     ${trouble === null ? nothing : html`<p class="notice">${capitalized(DISK_FAULT_TEXTS[trouble][1])}.</p>`}
     ${server.twoPhase ? facts([...twoPhaseFacts(server, server.twoPhase, frame), storedValues(server)]) : variables(server, dispatch)}
     ${indexes(server)}
+    ${state.figure ? nothing : serverLinks(id, props)}
     ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
     ${server.twoPhase ? nothing : screenOf(state).isOnStage ? folded('Details', details) : details}`;
   return {

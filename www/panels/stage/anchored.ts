@@ -6,7 +6,7 @@ import type { Box } from '../../diagrams/geometry.ts';
 import { Popup, type PopupOptions } from '../popup.ts';
 
 interface Options extends PopupOptions {
-  /** What the menu must not cover, in pixels from the corner of its parent. The menu stays within that parent. */
+  /** What the menu must not cover, in pixels from the corner of its parent. */
   readonly anchor: Box;
 }
 
@@ -43,7 +43,9 @@ async function place(menu: HTMLElement, parent: HTMLElement, anchor: Box): Promi
     anchor.width * scale,
     anchor.height * scale,
   );
-  const within = { boundary: parent, rootBoundary: area };
+  // The two ends of a link can span the whole cluster, so the menu may use the rest of the stage.
+  const boundary = parent.closest('.stage-main') ?? parent;
+  const within = { boundary, rootBoundary: boundary.getBoundingClientRect() };
   const { x, y } = await computePosition({ getBoundingClientRect: () => box }, menu, {
     placement: 'right',
     middleware: [

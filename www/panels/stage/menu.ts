@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
-import { type ClusterLayout, centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
-import type { Box, Point } from '../../diagrams/geometry.ts';
+import { centredIn, centreOf } from '../../diagrams/cluster/layout.ts';
+import type { Box } from '../../diagrams/geometry.ts';
 import type { Selection, Size, Ui } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { PageProps } from '../card.ts';
@@ -31,15 +31,20 @@ export function stageMenu(
   </div>`;
 }
 
-/** The box around the selection, in the pixels of the diagram's area. */
+/** The box around a client, or around both servers of a link, in the pixels of the diagram's area. */
 function anchorOf(selection: WithMenu, frame: Frame, ui: Ui, area: Size): Box {
   const layout = layoutOf(frame, ui);
-  const at = placeOf(selection, layout);
-  const { zoom, ...corner } = centredIn(area, layout.size);
-  const [x, y] = [corner.left + at.x * zoom, corner.top + at.y * zoom];
-  const gap = (layout.r + 14) * zoom;
-  const side = gap + (selection.type === 'client' ? layout.r * zoom : 0);
-  return { x: x - side, y: y - gap, width: 2 * side, height: 2 * gap };
+  const a = centreOf(selection.type === 'client' ? selection.id : selection.from, layout);
+  const b = selection.type === 'client' ? a : centreOf(selection.to, layout);
+  const { zoom, left, top } = centredIn(area, layout.size);
+  const gap = layout.r + 14;
+  const side = gap + (selection.type === 'client' ? layout.r : 0);
+  return {
+    x: left + (Math.min(a.x, b.x) - side) * zoom,
+    y: top + (Math.min(a.y, b.y) - gap) * zoom,
+    width: (Math.abs(a.x - b.x) + 2 * side) * zoom,
+    height: (Math.abs(a.y - b.y) + 2 * gap) * zoom,
+  };
 }
 
 function menuOf(selection: WithMenu, frame: Frame): { title: string; items: readonly Item[] } {
@@ -47,11 +52,4 @@ function menuOf(selection: WithMenu, frame: Frame): { title: string; items: read
     return { title: `Client ${selection.id}`, items: clientItems(selection.id, frame) };
   const { from, to } = selection;
   return { title: `Link ${from} – ${to}`, items: linkItems(from, to, frame) };
-}
-
-/** Where the selection is in the diagram. */
-function placeOf(selection: WithMenu, layout: ClusterLayout): Point {
-  if (selection.type === 'client') return centreOf(selection.id, layout);
-  const [a, b] = [centreOf(selection.from, layout), centreOf(selection.to, layout)];
-  return { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
 }

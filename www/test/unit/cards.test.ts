@@ -107,6 +107,21 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     expect(page.state().preset).toBe('broken/up-to-date-vote');
   });
 
+  test('a server’s card leads to its links, and says which are cut', async () => {
+    const page = await at(100, '/select=S1');
+    const link = () => page.root.querySelector<HTMLElement>('.server-links button');
+    for (const [action, label] of [
+      ['Cut S2 → S1', 'S2 (cut one way)'],
+      ['Cut S1 → S2', 'S2 (cut)'],
+    ] as const) {
+      link()?.click();
+      await page.settle();
+      await page.click(action);
+      await page.press('1');
+      expect(link()?.textContent).toBe(label);
+    }
+  });
+
   test('a link is cut and mended both ways at once', async () => {
     const page = await at(100, '/select=S1-S2');
     await page.click('Cut both ways');
