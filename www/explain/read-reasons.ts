@@ -170,7 +170,7 @@ function silenceOf(trial: Trial): Silence {
 export function reasonText(reason: Reason, way: Way, question: ReadQuestion): string {
   if (reason.delayUs === undefined) return causeText(reason, way, question);
   const delay = duration(reason.delayUs);
-  if (reason.kind === 'alone') return `not counted: ${delay} to get a lease`;
+  if (reason.kind === 'alone') return `getting the lease took ${delay} extra`;
   return `sent ${delay} later: ${causeText(reason, way, question)}`;
 }
 
@@ -186,7 +186,7 @@ function causeText(reason: Reason, way: Way, question: ReadQuestion): string {
     case 'overtaken':
       return `${server} applies the write first`;
     case 'lucky':
-      return `by luck: ${key} has not changed`;
+      return `right only because ${key} is unchanged`;
     case 'majority':
       if (way === 'log') return 'a majority stored the read';
       if (way === 'lease') return `no lease, so ${server} asks first`;
@@ -194,13 +194,13 @@ function causeText(reason: Reason, way: Way, question: ReadQuestion): string {
     case 'rule-off':
       return 'a Raft rule is off';
     case 'election':
-      return `from ${server}, after an election`;
+      return `${server} answers after an election`;
     case 'detour':
       return `${silenceText(reason.silence, question)}; ${server} answers`;
     case 'forwarded':
       return `${reason.via} forwards it to ${server}`;
     case 'busy':
-      return `${client} stays busy`;
+      return `${client} is still busy`;
     case 'no-server':
       return `${client} reaches no running server`;
     case 'no-majority':

@@ -54,7 +54,10 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
 
 /** The gestures, each with its effect. */
 const GESTURES: readonly (readonly [where: string, effect: string])[] = [
-  ['Drag a server or client', 'to another island to move it there. A server in the water is split off.'],
+  [
+    'Drag a server or client',
+    'to another island to move it there. Drop a server outside the islands to split it off.',
+  ],
   ['Drag a server onto one it can reach', 'to cut the link in that direction, or to restore it.'],
   ['Draw a loop around servers', 'to split them off, or to move them far away.'],
   ['Drag the ring around a server until it is empty', 'to make the server time out.'],

@@ -2,8 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { labelOf } from '../diagrams/appearance.ts';
+import { deedOfClick } from '../scenario/run-title.ts';
 import { screenOf } from '../scene/screen.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../scene/speed.ts';
+import { isOwnRun } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
 
@@ -103,8 +105,18 @@ export function playOf(
   return { label, icon, key, press, isDisabled: state.phase === 'loading' };
 }
 
-export function undoButton({ viewModel: { undoable }, dispatch }: PageProps): TemplateResult {
-  const label = undoable === null ? 'Nothing to undo' : `Undo ${undoable}`;
+/** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. */
+function undoLabel({ viewModel: { undoable, lastCommands }, state }: PageProps): string {
+  if (undoable === null) return 'Nothing to undo';
+  if (!screenOf(state).isOnStage || !isOwnRun(undoable)) return `Undo ${undoable}`;
+  const deed = deedOfClick(lastCommands);
+  return deed ? `Undo “${deed}”` : 'Undo your last command';
+}
+
+export function undoButton(props: PageProps): TemplateResult {
+  const { dispatch } = props;
+  const { undoable } = props.viewModel;
+  const label = undoLabel(props);
   return html`<button type="button" class="tool undo" aria-label=${label} title="${label} (Z)" aria-disabled=${undoable === null}
     @click=${() => undoable !== null && dispatch({ type: 'undoRequested' })}>${icons.undo}<span>Undo</span></button>`;
 }
@@ -118,7 +130,7 @@ export function speedList({ state, dispatch }: PageProps): TemplateResult {
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   const automatic = state.layout === 'wide' || state.isEmbedded ? 'Auto speed' : 'Auto';
-  return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): simulated time over real time" @change=${choose}>
+  return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): how fast simulated time passes" @change=${choose}>
     ${isOnStage ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === speed}>${speedLabel(at)}</option>`)}
   </select>`;

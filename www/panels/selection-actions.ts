@@ -120,7 +120,7 @@ export function serverActions(server: ServerFrame, frame: Frame) {
       key: 'T',
     },
     transfer: {
-      label: 'Hand over to it',
+      label: 'Make it the leader',
       can: possible.transferTo,
       does: [{ type: 'transfer', from: leader?.id ?? 'leader', to: id }],
     },
@@ -210,7 +210,9 @@ export function linkItems(a: Name, b: Name, { cuts }: Frame): readonly Item[] {
   const toggle = (from: Name, to: Name) =>
     ({ type: cuts.some((cut) => cut.from === from && cut.to === to) ? 'mend' : 'cut', from, to }) as const;
   const item = (what: string, ...does: Command[]): Item =>
-    does[0]?.type === 'cut' ? { label: `Cut ${what}`, does, kind: 'cut' } : { label: `Mend ${what}`, does };
+    does[0]?.type === 'cut'
+      ? { label: `Cut ${what}`, does, kind: 'cut' }
+      : { label: `Restore ${what}`, does };
   const [there, back] = [toggle(a, b), toggle(b, a)];
   return [
     { ...item('both ways', there, back), can: there.type === back.type },

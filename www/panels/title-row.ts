@@ -86,5 +86,5 @@ function viewSwitch({ state, dispatch }: PageProps): TemplateResult {
       @click=${choose}>${icon}<span>${label}</span></button>`;
   };
   return html`<div class="view-switch" role="group" aria-label="View">
-    ${option('stage', STAGE, 'Stage', 'one picture, one sentence')}${option('workbench', WORKBENCH, 'Workbench', 'all views and controls')}</div>`;
+    ${option('stage', STAGE, 'Stage', 'the cluster, with narration')}${option('workbench', WORKBENCH, 'Workbench', 'all views and controls')}</div>`;
 }

@@ -35,6 +35,16 @@ export function deedsOf(scenario: Scenario, original: Scenario, onlyNew = false)
   return parts.join(', ') || serverCount(scenario.servers);
 }
 
+/** What the commands of one click do. Empty if a few words cannot say it. */
+export function deedOfClick(commands: readonly Command[]): string {
+  const has = (type: Command['type']): boolean => commands.some((command) => command.type === type);
+  if (has('operation') && has('partition')) return ''; // the partition may only move a client
+  const script = commands.map((command) => ({ atUs: 0, latestUs: 0, command }));
+  const deeds = scriptOf(script.filter((line) => !preparesWrite(line, script)));
+  const text = merged(deeds).map(wordsOf).join(', ');
+  return text.length > LONGEST ? '' : text;
+}
+
 const isRoutine = ({ type }: Command): boolean =>
   ['timeout', 'operation', 'clients', 'load', 'stopLoad', 'steer'].includes(type);
 

@@ -16,8 +16,8 @@ export interface TimeoutChoice {
 }
 
 export const TIMEOUT_CHOICES: readonly TimeoutChoice[] = [
-  { name: 'Usual', timeout: DEFAULTS['election-timeout'], crashes: false },
-  { name: 'Too alike', timeout: { minUs: 150_000, maxUs: 152_000 }, crashes: true },
+  { name: 'Default', timeout: DEFAULTS['election-timeout'], crashes: false },
+  { name: 'Too similar', timeout: { minUs: 150_000, maxUs: 152_000 }, crashes: true },
   { name: 'Too short', timeout: { minUs: 20_000, maxUs: 40_000 }, crashes: false },
   { name: 'Too long', timeout: { minUs: 2_000_000, maxUs: 4_000_000 }, crashes: true },
 ];

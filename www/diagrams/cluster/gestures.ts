@@ -180,7 +180,7 @@ export const effectOf = (gesture: Gesture, scene: Scene): Effect | null => {
       if (ui.partitionChoice !== null) return giving([split], `split off ${namesOrCount(names)}`);
       return {
         action: { type: 'siteChosen', names },
-        hint: `${namesOrCount(names)}: split off, or far away?`,
+        hint: `${namesOrCount(names)}: split off or move away`,
       };
     }
   }

@@ -75,7 +75,11 @@ export const links = ({ frame, layout, ui, dispatch }: Scene, texts: readonly Bo
       const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
       const isIdle =
         hasLinkLayer(ui) ||
-        (isOnStage && cutState === 0 && !isMarked && !isNear && !frame.messages.some((m) => joins(m, from, to)));
+        (isOnStage &&
+          cutState === 0 &&
+          !isMarked &&
+          !isNear &&
+          !frame.messages.some((m) => joins(m, from, to)));
       const select = dispatching(dispatch, { type: 'linkSelected', from, to });
       return svg`<g class=${classes('link', isIdle && 'idle', cutState === 3 && 'cut', !(one.up && other.up) && 'down', isLed && `led ${serverColour(one)}`, isChosen && 'selected')} role="button"
           tabindex=${isNear || isChosen ? 0 : -1} aria-label="Link ${nameOf(ui, from)} to ${nameOf(ui, to)}${CUT_TEXTS[cutState]}${spokenEmphasis(emphasis)}" @click=${select} @keydown=${select}>

@@ -1,5 +1,6 @@
 // What happens to the cluster besides crashes and pauses: partitions, cut links, transfers, snapshots, and changes of members, settings, clocks and disks.
 
+import { settingText } from '../../explain/setting-text.ts';
 import type { LaneMark, MarkWords, TimelineLanes, WallSpan } from '../../generated/engine.ts';
 import { filledIn } from '../../translations/phrase.ts';
 import { labelOf, nameOf, type Styled, translated, withNames } from '../appearance.ts';
@@ -64,11 +65,20 @@ function settingTexts(ui: Styled, mark: LaneMark, marks: readonly LaneMark[]): s
   const others = marks.filter(
     (other) => other !== mark && other.atUs === mark.atUs && other.kind === 'setting',
   );
+  // A figure quotes its author's command, whose words are the keys of its labels.
+  if (!ui.appearance) return plainSettingTexts([mark, ...others]).map((text) => withNames(ui, text));
   const [full = '', ...shorter] = markTexts(ui, mark);
   return [
     others.length > 0 ? labelOf(ui, '#, #', full, labelOf(ui, '# more', others.length)) : full,
     ...shorter,
   ];
+}
+
+function plainSettingTexts(marks: readonly LaneMark[]): string[] {
+  const [name = '', ...otherNames] = new Set(marks.map(({ words, text }) => words?.phrase ?? text));
+  const summary = `${otherNames.length > 0 ? 'settings' : settingText(name)} changed`;
+  if (marks.length > 2) return [summary];
+  return [marks.map(({ text }) => settingText(text)).join(', '), summary];
 }
 
 /** More snapshots than this are routine, and would crowd out the other notes. */

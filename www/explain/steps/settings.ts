@@ -4,6 +4,7 @@ import { isLink, leaderWait, type SettingName, type Settings } from '../../engin
 import type { Setting } from '../../generated/engine.ts';
 import type { Statement } from '../claims.ts';
 import { capitalized, duration, inWords, list, verb } from '../format.ts';
+import { settingText } from '../setting-text.ts';
 import type { Say } from './narration.ts';
 
 /** More changes than this are not listed. */
@@ -55,7 +56,7 @@ function sayChanges(settings: Settings, words: readonly string[]): Statement {
   if (first && settings.length === (second ? 2 : 1))
     return { text: first.long, aside: second?.short ?? null };
   if (settings.length <= MOST_LISTED)
-    return { text: `${verb(words, 'A setting', 'The settings')} changed: ${list(words)}.` };
+    return { text: `${verb(words, 'A setting', 'The settings')} changed: ${list(words.map(settingText))}.` };
   return { text: `${capitalized(inWords(settings.length))} settings changed.`, aside: first?.long ?? null };
 }
 

@@ -34,6 +34,6 @@ export function electionsText(session: Session, frame: Frame): string | null {
   const failed = thinned || led.size === terms ? '' : `,${failedTerms} without a leader`;
   const leader = leaderOf(frame);
   const still = leader && leader.term < before + terms ? ' still' : '';
-  const now = leader ? `${leader.id}${still} leads term ${leader.term}.` : 'Nobody leads.';
+  const now = leader ? `${leader.id}${still} leads term ${leader.term}.` : 'There is no leader now.';
   return `Since the change: ${newTerms(terms)}${failed}. ${now}`;
 }

@@ -48,14 +48,12 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
   const list = (part: keyof ReadQuestion, label: string, all: readonly string[]) => {
     const wish = ({ target }: Event) =>
       dispatch({ type: 'readWished', wish: { ...question, [part]: (target as HTMLSelectElement).value } });
-    const isNew = (name: string) => part === 'client' && !frame.clients.some(({ id }) => id === name);
     return html`<select aria-label=${label} @change=${wish}>${[...new Set([...all, question[part]])].map(
-      (name) =>
-        html`<option value=${name} .selected=${live(name === question[part])}>${isNew(name) ? `New ${name}` : name}</option>`,
+      (name) => html`<option value=${name} .selected=${live(name === question[part])}>${name}</option>`,
     )}</select>`;
   };
   const servers = frame.servers.map(({ id }) => id);
-  return html`<h2>${list('client', 'Client', clients)} asks ${list('server', 'Server', servers)} for
+  return html`<h2><span class="if-wide">Client </span>${list('client', 'Client', clients)} asks ${list('server', 'Server', servers)} for
     ${list('key', 'Key', keys)}<span class="if-wide"> in five ways</span></h2>`;
 }
 
@@ -64,7 +62,7 @@ function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult
   return html`<div class="read-tools">
     ${nextExperiment(reads, dispatch)}
     ${cases(reads, dispatch)}
-    ${screenOf(state).hasToolbar ? html`<button type="button" class="link" @click=${openTable}>Table of many reads</button>` : nothing}
+    ${screenOf(state).hasToolbar ? html`<button type="button" class="link" @click=${openTable}>Compare over the whole run</button>` : nothing}
   </div>`;
 }
 

@@ -94,7 +94,7 @@ function actions(sides: Sides, props: PageProps): TemplateResult {
   return html`<div class="buttons">
       ${isCutOff ? heal() : button('Split off', partition(...leftToRight([parts.inside, parts.outside])), 'danger')}
       ${isPartitioned(frame) && !isCutOff ? heal() : nothing}
-      ${distance === null ? nothing : button('Remove the distance', set('latency', settingValue(frame.settings, 'latency')))}
+      ${distance === null ? nothing : button('Reset the latency', set('latency', settingValue(frame.settings, 'latency')))}
     </div>
     ${distanceForm(sides, distance, props)}
     <div class="report" role="status">${distance === null && !isCutOff ? nothing : report(sides, frame)}</div>`;
@@ -154,7 +154,7 @@ function distanceForm(
     dispatch({ type: 'fieldEdited', name: FIELD, value: (event.target as HTMLInputElement).value });
   const isApplied = current?.minUs === us;
   return html`<form class="distance" @submit=${apply}>
-      <label for="distance">${current === null ? 'Or move far away' : 'Distance to the others'}</label>
+      <label for="distance">${current === null ? 'Or add latency' : 'Latency to the others'}</label>
       <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" .value=${typed} @input=${edit} />
       <span id="each-way">ms each way${typeof us === 'number' && us > 0 ? html` <span class="soft">${duration(2 * us)} round trip</span>` : nothing}</span>
       <button type="submit" class="button ${isApplied || typed === '' ? '' : 'primary'}">Set</button>

@@ -49,7 +49,7 @@ function choices({ viewModel, dispatch }: PageProps): TemplateResult {
         `An election timeout of ${durationRange(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
       ),
     )}
-    <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of" title="Run these servers with the settings of a real system, and a client that keeps writing" @change=${chooseSystem}>
+    <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of a real system" title="Run these servers with the settings of a real system, and a client that keeps writing" @change=${chooseSystem}>
       <option value="" disabled .selected=${live(current === '')}>Like etcd, Consul…</option>
       ${systemPresets().map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
     </select>

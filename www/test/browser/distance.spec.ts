@@ -14,7 +14,7 @@ import {
 } from './page.ts';
 
 const menu = (page: Page) => page.locator('.stage-menu.site');
-const system = (page: Page) => page.getByRole('combobox', { name: 'Settings of' });
+const system = (page: Page) => page.getByRole('combobox', { name: 'Settings of a real system' });
 const timeouts = (page: Page) => page.getByRole('button', { name: 'Timeouts' });
 const sentence = (page: Page) => page.locator('.stage-text');
 
@@ -58,8 +58,8 @@ test.describe('on the stage', () => {
     await timeouts(page).click();
     await playUntil(page, leader(page), 'ArrowRight');
     await circle(page, 20);
-    await expect(menu(page).getByRole('textbox', { name: 'Or move far away' })).toBeFocused();
-    await expect(page.getByTitle(/^Undo set election-timeout /)).toBeVisible(); // the loop has changed nothing
+    await expect(menu(page).getByRole('textbox', { name: 'Or add latency' })).toBeFocused();
+    await expect(page.getByTitle(/^Undo your last command/)).toBeVisible(); // the loop has changed nothing
     await page.keyboard.type('80');
     await expect(menu(page)).toContainText('160 ms round trip');
     await page.keyboard.press('Enter');
@@ -78,8 +78,8 @@ test.describe('on the stage', () => {
     // A client writes, and the leader stays.
     await playUntil(page, sentence(page).filter({ hasText: /\w=\d+ is committed/ }), 'ArrowRight');
     await expect(server(page, /^S1, term 1, leader/)).toBeVisible();
-    await page.getByTitle(/^Undo set latency S4->S1 80ms; /).click();
-    await expect(page.getByTitle(/^Undo set election-timeout /)).toBeVisible();
+    await page.getByTitle(/^Undo “change latency”/).click();
+    await expect(page.getByTitle(/^Undo your last command/)).toBeVisible();
   });
 
   test('after a loop and Split off, H heals the network and Z takes the partition back @slow', async ({
@@ -116,7 +116,7 @@ test.describe('on the stage', () => {
     await page.keyboard.type('40');
     await page.keyboard.press('Enter');
     await expect(sentence(page)).toContainText('S4 and S5 are now 40 ms from S1, S2 and S3.');
-    await menu(page).getByRole('button', { name: 'Remove the distance' }).press('Enter');
+    await menu(page).getByRole('button', { name: 'Reset the latency' }).press('Enter');
     await expect(menu(page).getByRole('textbox')).toHaveValue('');
   });
 

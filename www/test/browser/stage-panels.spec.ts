@@ -40,7 +40,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
   await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
-  await button(page, 'Table of many reads').click();
+  await button(page, 'Compare over the whole run').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
 
@@ -88,7 +88,8 @@ test('a drag or a held key is one change of a timeout, and the timeline shows th
   await panel.getByRole('slider', { name: 'Election timeout, at most' }).focus();
   for (let n = 0; n < 3; n += 1) await page.keyboard.down('ArrowLeft');
   await page.keyboard.up('ArrowLeft');
-  await expect(undo).toHaveAttribute('title', /^Undo set election-timeout 150ms \(/);
+  await expect(undo).toHaveAttribute('title', 'Undo “change the timeouts” (Z)');
+  await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText(/timeout\s*150 ms/);
   await undo.click();
   await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText('150–300 ms');
   await panel.getByRole('button', { name: 'Close' }).click();
@@ -111,7 +112,7 @@ test.describe('on a phone', () => {
 
 test('the result of a choice of timeouts is never cut off', async ({ page }) => {
   const panel = await openPanel(page, 'Timeouts');
-  await button(page, 'Too alike').click();
+  await button(page, 'Too similar').click();
   const result = panel.getByRole('status');
   await expect(async () => {
     await button(page, 'Next step').click();

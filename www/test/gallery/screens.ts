@@ -103,7 +103,7 @@ test('the first experiment of the guide', async ({ page }) => {
   for (const key of ['End', 'i']) await page.keyboard.press(key);
   await goOn(page, 4);
   await page.keyboard.press('a');
-  await page.getByRole('button', { name: /^Undo .*put/ }).waitFor();
+  await page.getByRole('button', { name: /^Undo .*write/ }).waitFor();
   await page.keyboard.press('End');
   await page.keyboard.press('h');
   await goOn(page, 3);

@@ -128,7 +128,7 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     expect(page.frame().cuts).toHaveLength(2);
     if (view === 'stage') page.dispatch({ type: 'linkSelected', from: 'S1', to: 'S2' });
     await page.settle();
-    await page.click('Mend both ways');
+    await page.click('Restore both ways');
     expect(page.frame().cuts).toEqual([]);
   });
 });

@@ -328,9 +328,9 @@ test('pictures mark the user’s settings, but not those that come with a write'
     ]);
 });
 
-test.each(['Usual', 'Too short', 'etcd'])('%s cancels the crash of the preset before it', (name) => {
+test.each(['Default', 'Too short', 'etcd'])('%s cancels the crash of the preset before it', (name) => {
   const { preset, wait, down, session, frame, sentence } = cluster();
-  preset('Too alike');
+  preset('Too similar');
   sentence(); // the story simulates ahead
   expect(presetEffectText(session().scenario(), frame().atUs)).toMatch(/crashes the leader/);
   preset(name);
@@ -344,7 +344,7 @@ test('a preset stops the writer of a system, but not the user’s, and Write is 
   click('write');
   preset('etcd');
   expect(effect()).toMatch(/C1 writes every 500.ms/);
-  preset('Usual');
+  preset('Default');
   wait(200_000);
   const { lastIndex } = leaderOf(frame()) ?? {};
   wait(2_000_000);
@@ -352,7 +352,7 @@ test('a preset stops the writer of a system, but not the user’s, and Write is 
   click('write');
   expect(frame().settings.filter(isWriteSetting)).toHaveLength(3);
   give('load C1 put every 500ms');
-  preset('Usual');
+  preset('Default');
   expect(runningLoads(session().scenario(), frame().atUs)).toHaveLength(1);
 });
 

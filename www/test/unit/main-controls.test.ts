@@ -105,7 +105,7 @@ test('while the majority has no leader yet, a write goes to the old leader and s
 
 test.each([
   ['Too short', 'The timeout is shorter than the 50 ms between heartbeats.'],
-  ['Too alike', 'The timeouts are so similar that the votes split.'],
+  ['Too similar', 'The timeouts are so similar that the votes split.'],
 ])('with the timeouts %s, the story names the cause once, and no term that has passed', (name, cause) => {
   const { view, dispatch, frame, watch, sentence } = stage(FIRST, 1_200_000);
   const [choice] = TIMEOUT_CHOICES.filter((one) => one.name === name);
@@ -126,7 +126,7 @@ test('timeouts that are too short do not blame heartbeats while nobody leads', (
     for (const choice of TIMEOUT_CHOICES.filter((one) => one.name === name))
       dispatch({ type: 'commandGiven', commands: choiceCommands(choice, view()), plays: true });
   };
-  choose('Too alike');
+  choose('Too similar');
   dispatch({ type: 'scrubbed', atUs: 2_200_000 });
   expect(frame().servers.filter(({ up, role }) => up && role === 'leader')).toEqual([]);
   choose('Too short');

@@ -66,7 +66,7 @@ test('a fault at which the steps differ is named', async () => {
     expect(place).toContain('The steps differ from the original run at “crash S1”.');
 });
 
-test.each(['Too alike, Too short', 'Too long, Too long, Usual', 'Too short, etcd, etcd'])(
+test.each(['Too similar, Too short', 'Too long, Too long, Default', 'Too short, etcd, etcd'])(
   'no line that the page has written gets a warning after %s',
   async (names) => {
     const page = await drawnPage('?scenario=leader-crash&view=stage');

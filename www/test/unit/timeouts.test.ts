@@ -34,8 +34,8 @@ test('each choice has its effect without another click, and the panel counts the
   );
   expect(said).toEqual([
     null,
-    'Since the change: 9 new terms, all without a leader. Nobody leads.',
-    'Since the change: 53 new terms, 42 without a leader. Nobody leads.',
+    'Since the change: 9 new terms, all without a leader. There is no leader now.',
+    'Since the change: 53 new terms, 42 without a leader. There is no leader now.',
     expect.stringMatching(/^Since the change: 1 new term\. S\d leads term 2\.$/),
   ]);
 });
@@ -44,7 +44,7 @@ test.each([0, 100_000, 220_000, 700_000])(
   'timeouts that are too alike make elections fail at %i µs too',
   (atUs) => {
     const session = at(atUs);
-    choose(session, 'Too alike', 1_500_000);
+    choose(session, 'Too similar', 1_500_000);
     expect(highestTerm(session)).toBeGreaterThan(3);
     session.undo();
     expect(session.text()).not.toMatch(/set election-timeout|failover/);
@@ -55,7 +55,7 @@ test('choices in a row keep a majority running, and replace the settings of a sy
   const session = at(1_200_000);
   for (let i = 0; i < 4; i += 1) expect(choose(session, 'Too long', 9_000_000)).toMatch(/S\d leads term/);
   session.give(runLike('etcd', presetContext(session)));
-  choose(session, 'Usual', 1000);
+  choose(session, 'Default', 1000);
   expect(systemLike(session.frame(1, 0).settings)).toBeNull();
   expect(session.text()).toContain('set pre-vote off');
 });
