@@ -42,6 +42,20 @@ export const progressOf = (
 
 /** Nobody reads the words of more messages than this. */
 const MOST_WORDED = 16;
+/** With less of the diagram's area for each label, in square pixels, labels push each other off their links. */
+const AREA_PER_LABEL = 12_000;
+
+/**
+ * Whether the stage has no room for this many labels. One broadcast always fits. The answer ignores where the messages are, so that
+ * labels do not flicker while they move. A figure keeps its labels, because it may be a still picture.
+ */
+function isCrowded(labelCount: number, { layout, ui }: Scene): boolean {
+  const room = (layout.size.width * layout.size.height) / AREA_PER_LABEL;
+  return !ui.appearance && labelCount > Math.max(layout.servers.length, Math.min(room, MOST_WORDED));
+}
+
+const isSelected = ({ id }: MessageFrame, { selection }: Ui): boolean =>
+  selection?.type === 'message' && selection.id === id;
 
 /**
  * The messages to draw, each with the number of messages that wait in its place. On the stage, the oldest message that has reached a
@@ -56,7 +70,7 @@ function withQueues({ frame, ui }: Scene, atUs: number): { message: MessageFrame
     const key = waits ? `${from} ${to}` : id;
     const queue = drawn.get(key) ?? { message, waiting: 0 };
     if (waits) queue.waiting += 1;
-    if (ui.selection?.type === 'message' && ui.selection.id === id) queue.message = message;
+    if (isSelected(message, ui)) queue.message = message;
     drawn.set(key, queue);
   }
   return [...drawn.values()];
@@ -75,7 +89,11 @@ export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: num
     return path ? { message, path, words, isWaiting, progress: progressOf(message, atUs) } : [];
   });
   const worded = new Map<MessageFrame, { at: Place; words: string; box: Box }>();
-  const speaking = ui.isOnStage ? flying.filter(({ words }) => words !== '') : [];
+  let speaking = ui.isOnStage ? flying.filter(({ words }) => words !== '') : [];
+  if (isCrowded(speaking.length, scene))
+    speaking = speaking.filter(
+      ({ message, isWaiting }) => isWaiting || message.heldUs !== null || isSelected(message, ui),
+    );
   for (const { message, path, progress, words } of speaking.slice(0, MOST_WORDED)) {
     const { width, height } = sizeOf(message, words);
     const room = { width: width + 2, height: height + 2 };
@@ -97,7 +115,9 @@ export function placeMessages(scene: Scene, lettering: readonly Box[], atUs: num
       freePlace(path, progress, size, lettering, layout.size) ??
       pointOnPath(path, progress);
     const others = own ? texts.filter((box) => box !== own.box) : texts;
-    const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at), others);
+    // A label that moves sideways would hide its tail, which shows its direction.
+    const hidden = own && !ui.appearance ? (size.width / 2) * Math.cos((at.turn * Math.PI) / 180) ** 2 : 0;
+    const tailLength = freeLength(at, at.turn + 180, longestTail(message, path, at, hidden), others);
     return { message, at, size, words, tailLength, isWaiting };
   });
   // A shape that has found no place passes below the words.
@@ -113,8 +133,8 @@ export function placedHalfWay(message: MessageFrame, path: Path, ui: Ui): Placed
   return { message, at, words, size: sizeOf(message, words), tailLength: longestTail(message, path, at) };
 }
 
-const longestTail = ({ kind }: MessageFrame, { start }: Path, at: Place): number =>
-  Math.min(Math.hypot(at.x - start.x, at.y - start.y), kind === 'Heartbeat' ? 16 : 26);
+const longestTail = ({ kind }: MessageFrame, { start }: Path, at: Place, extra = 0): number =>
+  Math.min(Math.hypot(at.x - start.x, at.y - start.y), extra + (kind === 'Heartbeat' ? 16 : 26));
 
 function sizeOf({ kind, heldUs, copy }: MessageFrame, words: string): Size {
   const isBulky = kind === 'InstallSnapshot';

@@ -165,3 +165,17 @@ test.each([
 ])('the stage spells “%s” as “%s”', (words, text) => {
   expect(settingText(words)).toBe(text);
 });
+
+test('on a phone, one election has labels, but in a split vote only the selected message has one', async () => {
+  const election = (...ids: string[]) =>
+    drawnPage(`#raft+1/${ids.map((id) => `0ms+timeout+${id}/`).join('')}view=stage/at=7ms`, {
+      width: 390,
+      height: 844,
+    });
+  expect(names(await election('S1'), '.message .content')).toEqual(Array(4).fill('vote?'));
+  const page = await election('S1', 'S2', 'S4', 'S5');
+  expect(names(page, '.message')).toHaveLength(16);
+  expect(names(page, '.message .content')).toEqual([]);
+  await page.click('S1 to S3');
+  expect(names(page, '.message .content')).toEqual(['vote?']);
+});
