@@ -170,7 +170,7 @@ function silenceOf(trial: Trial): Silence {
 export function reasonText(reason: Reason, way: Way, question: ReadQuestion): string {
   if (reason.delayUs === undefined) return causeText(reason, way, question);
   const delay = duration(reason.delayUs);
-  if (reason.kind === 'alone') return `getting the lease took ${delay} extra`;
+  if (reason.kind === 'alone') return `plus ${delay} to get the lease`;
   return `sent ${delay} later: ${causeText(reason, way, question)}`;
 }
 
@@ -186,7 +186,7 @@ function causeText(reason: Reason, way: Way, question: ReadQuestion): string {
     case 'overtaken':
       return `${server} applies the write first`;
     case 'lucky':
-      return `right only because ${key} is unchanged`;
+      return `right by luck: ${key} is unchanged`;
     case 'majority':
       if (way === 'log') return 'a majority stored the read';
       if (way === 'lease') return `no lease, so ${server} asks first`;

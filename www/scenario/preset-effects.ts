@@ -47,5 +47,5 @@ export function presetEffectText(scenario: Scenario, nowUs: number): string | nu
   if (client) return `With this preset, ${client} writes every ${duration(WRITE_INTERVAL_US)}.`;
   const last = scenario.script.findLast(({ atUs }) => atUs <= nowUs);
   if (last?.command.type !== 'procedure' || !cameWithPreset(last.atUs, scenario)) return null;
-  return last.command.procedure.kind === 'failover' ? 'This also crashes the current leader.' : null;
+  return last.command.procedure.kind === 'failover' ? 'This also crashes the leader.' : null;
 }

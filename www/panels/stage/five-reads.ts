@@ -62,7 +62,7 @@ function tools(reads: FiveReads, { state, dispatch }: PageProps): TemplateResult
   return html`<div class="read-tools">
     ${nextExperiment(reads, dispatch)}
     ${cases(reads, dispatch)}
-    ${screenOf(state).hasToolbar ? html`<button type="button" class="link" @click=${openTable}>Compare over the whole run</button>` : nothing}
+    ${screenOf(state).hasToolbar ? html`<button type="button" class="link" @click=${openTable}>Read statistics</button>` : nothing}
   </div>`;
 }
 

@@ -40,7 +40,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
   await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
   await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
-  await button(page, 'Compare over the whole run').click();
+  await button(page, 'Read statistics').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
 });
 

@@ -88,7 +88,7 @@ test('each prepared case makes one more way fail, and the reader can return to t
       "All is well": [
         "x=1, after 21 ms | S1 reads its own copy",
         "x=1, after 21 ms | S1 asks nobody else",
-        "x=1, after 21 ms | getting the lease took 80 ms extra",
+        "x=1, after 21 ms | plus 80 ms to get the lease",
         "x=1, after 48 ms | a majority confirms S1",
         "x=1, after 49 ms | a majority stored the read",
         "All five modes answer 1.",
@@ -129,8 +129,8 @@ test('a busy client gets a new one at its side, which asks the leader that was r
 test('until the new leader has written, the old one is right by luck, and gets no tick', () => {
   expect(words(asked(SPLIT, 1_190_000))).toMatchInlineSnapshot(`
     [
-      "x=1, after 21 ms | right only because x is unchanged",
-      "x=1, after 21 ms | right only because x is unchanged",
+      "x=1, after 21 ms | right by luck: x is unchanged",
+      "x=1, after 21 ms | right by luck: x is unchanged",
       "waits | no lease: S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
@@ -175,7 +175,7 @@ test('without a leader, only one way answers before the election', () => {
 test('with three of five servers down, a follower has only its own copy', () => {
   expect(words(asked('raft 1\n@0ms timeout S1\n@600ms crash S1 S2 S3', 601_000))).toMatchInlineSnapshot(`
     [
-      "no x, after 24 ms | right only because x is unchanged",
+      "no x, after 24 ms | right by luck: x is unchanged",
       "waits | no leader: S4 reaches only S5",
       "waits | no leader: S4 reaches only S5",
       "waits, never stale | no leader: S4 reaches only S5",
@@ -348,7 +348,7 @@ test('during a write, different answers are explained, and so is the late start 
   const text = 'raft 1\n@100ms timeout S1\n@400ms C1 put x=1 via S1\n@600ms C1 put x=2 via S1';
   const said = words(asked(text, 610_000));
   expect(said.slice(0, 5).map((row) => row.slice(0, 3))).toEqual(expect.arrayContaining(['x=1', 'x=2']));
-  expect(said[2]).toContain('getting the lease took 80 ms extra');
+  expect(said[2]).toContain('plus 80 ms to get the lease');
   expect(said.slice(5)).toEqual([
     'All five modes give a correct answer.',
     'x is being written, and a read during a write may return the old or the new value.',
