@@ -20,12 +20,22 @@ export function answerHtml(answer, story, links, { headerHtml }) {
 <div class="story-page">
 ${headerHtml(title, trail, proseHtml(lead), editorUrl(text, `questions/${slug}.html`))}
 <pre id="story" hidden data-slug="${slug}" data-alt="${escaped(story?.alt ?? title)}">${escaped(text)}</pre>
+${readerModeImage(slug, story?.alt ?? title)}
 <div id="stills">${story?.html ?? ''}</div>
 </div>
 ${notesHtml(answer)}
 <nav class="further" aria-label="Further reading">${links.map(linkGroupHtml).join('\n')}</nav>
 </main>`;
 }
+
+/**
+ * Reader mode drops the inline pictures, and shows this hidden one. The page itself must not load it, so it poses as a lazy image.
+ * Mozilla's Readability resolves those only if the URL mentions a bitmap format, hence the fragment.
+ *
+ * @type {(slug: string, alt: string) => string}
+ */
+const readerModeImage = (slug, alt) =>
+  `<img class="for-reader-mode lazy" src="data:," data-url="pictures/${slug}.svg#.png" alt="${escaped(alt)}" />`;
 
 /** @type {(group: LinkGroup) => string} */
 function linkGroupHtml({ heading, links }) {

@@ -32,5 +32,6 @@ export function notesHtml({ notes, followUps }) {
     const heading = `<h2><a href="#${anchor}">${escaped(title)}</a></h2>`;
     html += `<section class="follow-up" id="${anchor}">${heading}\n${proseHtml(text)}</section>\n`;
   }
-  return html && `<div class="notes">${html}</div>`;
+  // Reader mode keeps short notes only if a class marks them as content.
+  return html && `<div class="notes story-content">${html}</div>`;
 }

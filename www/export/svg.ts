@@ -1,6 +1,6 @@
 // Turns a diagram of the page into an SVG document of its own, without the parts that only serve input.
 
-import { isRightToLeft } from '../diagrams/text-direction.ts';
+import { beginsRightToLeft } from '../diagrams/text-direction.ts';
 
 /** What an export reads of an element. Elements of a page have it, and those that `headless/` makes without a page. */
 export interface SvgElement {
@@ -66,7 +66,7 @@ function contentOf(element: SvgElement, options: WriteOptions): string {
   const content =
     element.firstElementChild?.localName === 'tspan' ? spans(element, options) : escapeXml(text);
   // Unicode's right-to-left embedding needs no support for CSS. Unlike `direction`, it does not swap the meanings of `text-anchor`.
-  return element.localName === 'text' && isRightToLeft(text) ? `\u202b${content}\u202c` : content;
+  return element.localName === 'text' && beginsRightToLeft(text) ? `\u202b${content}\u202c` : content;
 }
 
 /** The content of a text that consists of spans. Only those with a class stay elements. */

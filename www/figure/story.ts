@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { labelOf, type Styled, translated } from '../diagrams/appearance.ts';
 import { classes } from '../diagrams/selectable.ts';
+import { dirOf } from '../diagrams/text-direction.ts';
 import { answerUrl } from '../scenario/answer-url.ts';
 import type { FigurePlan } from '../state/figure/plan.ts';
 import type { Label } from '../translations/labels.ts';
@@ -46,16 +47,17 @@ export type PanelFold = 'gone' | 'blank' | 'faded';
 export function storyHeader(header: StoryHeader): TemplateResult {
   const { ui, isPage, origin, title, paragraph, isPlayerOpen, play, edit, share } = header;
   const heading = isPage
-    ? html`<h1 class="story-title" dir="auto">${title}</h1>`
-    : html`<h2 class="story-title" dir="auto">${title}</h2>`;
+    ? html`<h1 class="story-title" dir=${dirOf(title)}>${title}</h1>`
+    : html`<h2 class="story-title" dir=${dirOf(title)}>${title}</h2>`;
   const editButton =
     typeof edit === 'string'
       ? html`<a class="story-button" href=${edit}>${labelOf(ui, 'Edit')}</a>`
       : html`<button type="button" class="story-button" @click=${edit}>${labelOf(ui, 'Edit')}</button>`;
-  return html`<div class="story-header" part="story-header">
+  // Reader mode drops an element whose classes mention a header, unless they mention content too.
+  return html`<div class="story-header story-content" part="story-header">
     ${origin ? html`<p class="story-origin">${origin}</p>` : nothing}
     ${title ? heading : nothing}
-    ${paragraph ? html`<div class="story-paragraph" dir="auto">${paragraph}</div>` : nothing}
+    ${paragraph ? html`<div class="story-paragraph" dir=${dirOf(paragraph)}>${paragraph}</div>` : nothing}
     <div class="story-buttons">
       ${play && html`<button type="button" class="story-button primary" data-story="play" @click=${play}>${labelOf(ui, isPlayerOpen ? 'Show all steps' : 'Play')}</button>`}
       ${edit && editButton}
@@ -97,7 +99,7 @@ export function panelFigure(
   const fold = foldOf?.(panel);
   return html`<figure class=${classes('story-panel', panel.isAdded === true && 'added')} data-case=${caseIndex ?? ''} data-stop=${caption?.mark}
     data-fold=${fold ?? nothing} ?inert=${fold}>
-    <figcaption><span class="story-number">${caption?.mark}</span> <span class="story-caption" dir="auto">${caption?.text}</span></figcaption>
+    <figcaption><span class="story-number">${caption?.mark}</span> <span class="story-caption" dir=${dirOf(caption?.text)}>${caption?.text}</span></figcaption>
     <div class=${classes('story-picture', !picture && 'pending')}>
       ${picture && drawing(picture)}${picture?.overlay}
       ${action && html`<div class="story-action">${action(panel)}</div>`}
@@ -120,16 +122,17 @@ function caseSection(body: StoryBody, index: number, cases: readonly number[]): 
     .filter((other) => other !== index)
     .map((other) => caseLink(other, labelOf(plan, 'Compare: #', plan.headings[other]?.label ?? '')));
   return html`<section class="story-case ${verdictClass(plan, index)}">
-    <div class="story-case-heading" id="case-${index + 1}" tabindex="-1"><h2 dir="auto">${plan.headings[index]?.label}</h2>${others}</div>
+    <div class="story-case-heading" id="case-${index + 1}" tabindex="-1"><h2 dir=${dirOf(plan.headings[index]?.label)}>${plan.headings[index]?.label}</h2>${others}</div>
     ${panelsOfCase(panels, index).map((panel) => panelFigure(body, panel))}
   </section>`;
 }
 
 /** In one column the cases lie far apart, so their last captions also stand together at the fork. */
 function endings({ plan, panels }: StoryBody, cases: readonly number[]): TemplateResult {
+  const lastCaption = (index: number) => panelsOfCase(panels, index).at(-1)?.caption?.text;
   const ending = (index: number) =>
-    html`<p class=${verdictClass(plan, index)} dir="auto">${caseLink(index, plan.headings[index]?.label)}
-      ${panelsOfCase(panels, index).at(-1)?.caption?.text}</p>`;
+    html`<p class=${verdictClass(plan, index)} dir=${dirOf(lastCaption(index))}>${caseLink(index, plan.headings[index]?.label)}
+      ${lastCaption(index)}</p>`;
   return html`<div class="story-endings"><b>${labelOf(plan, 'How it can end')}</b>${cases.map(ending)}</div>`;
 }
 

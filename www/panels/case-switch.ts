@@ -1,6 +1,7 @@
 // The buttons that choose among the cases of a text: above the stage, the workbench and the editor's picture.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { dirOf } from '../diagrams/text-direction.ts';
 import type { PageProps } from './card.ts';
 
 export function caseSwitch(
@@ -9,7 +10,7 @@ export function caseSwitch(
   choose: (position: number) => void,
 ): TemplateResult {
   const button = (label: string, position: number) =>
-    html`<button type="button" dir="auto" title=${label} aria-pressed=${position === chosen} @click=${() => choose(position)}>${label}</button>`;
+    html`<button type="button" dir=${dirOf(label)} title=${label} aria-pressed=${position === chosen} @click=${() => choose(position)}>${label}</button>`;
   return html`<section class="view-switch case-switch" aria-label="Cases">${labels.map(button)}</section>`;
 }
 

@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { classes } from '../../diagrams/selectable.ts';
+import { dirOf } from '../../diagrams/text-direction.ts';
 import type { CaseHeading, FigurePlan } from '../../state/figure/plan.ts';
 import { openTab } from '../../state/figure/state.ts';
 import { neighbourUs } from '../../state/figure/stops.ts';
@@ -16,7 +17,7 @@ export function caseTabs(
 ): TemplateResult {
   const tabs = headings.map(
     ({ label, verdict }, index) =>
-      html`<button type="button" class=${classes(verdict !== null && `is-${verdict}`)} dir="auto"
+      html`<button type="button" class=${classes(verdict !== null && `is-${verdict}`)} dir=${dirOf(label)}
         aria-pressed=${index === open} @click=${() => choose(index)}>${label}</button>`,
   );
   return html`<div class=${classes('figure-tabs', isShared && 'shared')} data-open=${headings[open]?.label}>${tabs}</div>`;

@@ -4,6 +4,7 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { colouredHtml } from '../../diagrams/coloured-text.ts';
 import { classes } from '../../diagrams/selectable.ts';
+import { dirOf } from '../../diagrams/text-direction.ts';
 import { withAside } from '../../explain/caption.ts';
 import { leastDrawnWidth } from '../../figure/columns.ts';
 import { inWords, withAnnotations } from '../../figure/description.ts';
@@ -117,7 +118,7 @@ function sentence(
     !sentences.includes(withAside(drawing.sentence)) && text.length + (aside?.length ?? 0) > long;
   // A loop would interrupt a screen reader forever.
   const live = scene.loop && scene.playing ? 'off' : 'polite';
-  const paragraph = html`<p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir="auto">${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>`;
+  const paragraph = html`<p class=${classes('figure-sentence', isBad && 'bad', isLong && 'long')} dir=${dirOf(text)}>${colouredHtml(text, colours)}${aside ? html` <span class=${classes('soft', details !== undefined && 'details')}>${colouredHtml(aside, colours, text.length + 1)}</span>` : nothing}</p>`;
   // Each sentence gets a new paragraph, because a browser that translates one also reorders its parts.
   return html`<div class=${classes('figure-words', isAutomatic && 'automatic')} aria-live=${live}>
     ${sentences.map((one) => html`<span data-text=${one}></span>`)}

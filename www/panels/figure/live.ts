@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
+import { dirOf } from '../../diagrams/text-direction.ts';
 import { USUAL_WIDTHS } from '../../figure/height.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { NARROW } from '../../state/figure/outline.ts';
@@ -47,7 +48,7 @@ export function liveFigure(props: FigureProps): TemplateResult {
   return html`<div class="page"><div class="figure-page" role="main">
     <h1>${viewModel.frame.title || 'Figure'}</h1>
     <div class="figure-sheet" data-theme=${theme ?? nothing}>${card(props, PAGE_MARGIN)}
-      ${caption && html`<p class="figure-caption soft" dir="auto">${caption}</p>`}</div>
+      ${caption && html`<p class="figure-caption soft" dir=${dirOf(caption)}>${caption}</p>`}</div>
     <p>
       <button type="button" class="button" @click=${() => dispatch({ type: 'editorRequested' })}>Edit this figure</button>
       <button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Explore this run</button>

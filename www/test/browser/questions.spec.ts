@@ -7,6 +7,7 @@ import { readAnswers } from '../../../scripts/lib/answers.mjs';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { button, expectText } from './editor-page.ts';
 import { accessibilityProblems, expect, expectProblems, fileTest, freshTest, sample, test } from './page.ts';
+import { inReaderMode } from './reader-mode.ts';
 
 const ANSWERS = readAnswers();
 const URL_OF_ONE = './questions/up-to-date-vote.html';
@@ -25,6 +26,15 @@ test('an answer is found in the index, plays in place, and can be embedded @main
   await button(page, 'Share').click();
   await button(page, 'Copy code block').click();
   await expect(page.getByLabel('Markdown')).toHaveValue(/^```raft\n.*off up-to-date-vote/s);
+});
+
+test('reader mode keeps an answer’s text, and a picture that nobody else downloads', async ({ page }) => {
+  await page.goto(URL_OF_ONE, { waitUntil: 'networkidle' });
+  await expect(page.locator('.for-reader-mode')).toHaveJSProperty('naturalWidth', 0);
+  const { content, textContent } = await inReaderMode(page);
+  for (const text of await page.locator('.story-paragraph p, .story-caption, .notes p').allTextContents())
+    expect(textContent).toContain(text);
+  expect(content).toMatch(/ src=\S+\/questions\/pictures\/up-to-date-vote\.svg/);
 });
 
 test('Edit opens the story, and Back returns to the answer', async ({ page }) => {
