@@ -34,6 +34,7 @@ import { followPage, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import { fitToSlide } from './slide-room.ts';
 import { directionOf, hasTurn, isInDeck, releaseFocus, takeKey } from './slides.ts';
+import { coveredTop } from './sticky-header.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
 import { warnAuthor } from './warn-author.ts';
@@ -90,6 +91,9 @@ export class EmbeddedPlayground extends RaftPlayground {
   #isStranded = false;
   #isNeeded = false;
   #isPastEnd = false;
+  #isPrinting = false;
+  /** Where the playhead returns to after printing. */
+  #beforePrintUs: number | null = null;
   #prerenderedSize: number | undefined;
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
@@ -109,6 +113,7 @@ export class EmbeddedPlayground extends RaftPlayground {
       () => this.#isFigure && this.#setLength('--about-height', footer.offsetHeight),
     ).observe(footer);
     new ResizeObserver(this.#fit).observe(this);
+    this.addEventListener('click', this.#avoidHeader, { capture: true });
     this.#content.translate = false; // it has the scenario
     this.#poster.className = 'poster';
     this.#poster.alt = '';
@@ -127,6 +132,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#followHome();
     this.querySelector('pre')?.setAttribute('translate', 'no');
     window.addEventListener('beforeprint', this.#print);
+    window.addEventListener('afterprint', this.#printed);
     window.addEventListener('load', this.#fit); // images take room too
     window.addEventListener('keydown', this.#presenterKey, { capture: true });
     this.#caption.hidden = this.querySelector(FIRST_PICTURE) !== null; // which has the caption too
@@ -139,6 +145,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     window.removeEventListener('beforeprint', this.#print);
+    window.removeEventListener('afterprint', this.#printed);
     window.removeEventListener('load', this.#fit);
     window.removeEventListener('keydown', this.#presenterKey, { capture: true });
     followPage(this, { theme: null });
@@ -167,8 +174,27 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   /** Loads a playground that nobody has scrolled to. It is ready in time unless its scenario has an address and must be fetched first. */
   readonly #print = async (): Promise<void> => {
+    this.#isPrinting = true;
     await this.ready();
     this.renderNow();
+    if (this.#isPrinting) this.#showEndOnPaper();
+  };
+
+  /** A player that is still at its beginning shows nothing of its story. */
+  #showEndOnPaper(): void {
+    const { figure, scene } = this.state;
+    if (!figure?.plan.hasStopButtons || figure.isChanged || scene.playing) return;
+    const endUs = figure.plan.stops.at(-1)?.atUs;
+    if (endUs === undefined || scene.atUs !== figure.plan.atUs) return;
+    this.#beforePrintUs = scene.atUs;
+    this.act({ type: 'scrubbed', atUs: endUs });
+    this.renderNow();
+  }
+
+  readonly #printed = (): void => {
+    this.#isPrinting = false;
+    if (this.#beforePrintUs !== null) this.act({ type: 'scrubbed', atUs: this.#beforePrintUs });
+    this.#beforePrintUs = null;
   };
 
   override attributeChangedCallback(name: string, before: string | null, value: string | null): void {
@@ -206,6 +232,11 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#footer.classList.toggle('covered', this.#isFigure && picture !== null);
     if (this.#isFigure && !waits) this.#setLength('--rough-height', roughHeight(scene, innerWidth));
   }
+
+  /** The buttons of a story and of *What if…?* scroll the page. */
+  readonly #avoidHeader = (): void => {
+    if (this.#isFigure) this.#setLength('--covered-top', coveredTop(this));
+  };
 
   readonly #fit = (): void => {
     if (this.#isFigure) fitToSlide(this);
@@ -317,6 +348,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   }
 
   protected override shown(viewModel: ViewModel, state: State, run: object): void {
+    if (this.#beforePrintUs !== null) return; // printing sends no events
     const { frame, text, trace } = viewModel;
     const { playing } = state.scene;
     const { atUs, seq, branch, violations } = frame;
