@@ -15,17 +15,30 @@ export async function installGenerators() {
   if (missing.length > 0 && !(isDebianRoot() && (await debianInstall(...missing))))
     throw new Stop(`This test needs ${missing.join(' and ')}: use your system's package manager.`);
 
-  const lists = ['package.json', 'package-lock.json', 'requirements.txt'];
+  const lists = ['package.json', 'package-lock.json', 'requirements.txt', 'pelican/requirements.txt'];
   mkdirSync(INSTALLED, { recursive: true });
   const inputs = digest(lists.map((name) => `${EXAMPLES}/${name}`));
   await buildStep('generators', `${INSTALLED}/.stamp`, inputs, async () => {
     for (const name of lists) cpSync(`${EXAMPLES}/${name}`, `${INSTALLED}/${name}`);
     const npm = ['ci', '--prefix', INSTALLED, '--ignore-scripts', '--no-audit', '--no-fund'];
-    const pip = ['install', '--requirement', `${INSTALLED}/requirements.txt`];
     const isInstalled =
       (await runQuietly('Installing the generators from npm', 'npm', npm)) &&
-      (await runQuietly('Creating a Python environment', 'python3', ['-m', 'venv', `${INSTALLED}/python`])) &&
-      (await runQuietly('Installing MkDocs', `${INSTALLED}/python/bin/pip`, pip));
+      (await installFromPypi('MkDocs', 'python', 'requirements.txt')) &&
+      (await installFromPypi('Pelican', 'pelican', 'pelican/requirements.txt'));
     if (!isInstalled) throw new Stop('The site generators could not be installed: see above.');
   });
+}
+
+/**
+ * Each generator gets its own environment, because they need different versions of Pygments.
+ *
+ * @type {(name: string, environment: string, list: string) => Promise<boolean>}
+ */
+async function installFromPypi(name, environment, list) {
+  const folder = `${INSTALLED}/${environment}`;
+  const pip = ['install', '--requirement', `${INSTALLED}/${list}`];
+  return (
+    (await runQuietly('Creating a Python environment', 'python3', ['-m', 'venv', folder])) &&
+    (await runQuietly(`Installing ${name}`, `${folder}/bin/pip`, pip))
+  );
 }

@@ -47,8 +47,8 @@ test('the script for jsDelivr imports no file, because the bare URL of the packa
   expect([importsFile(main), importsFile(jsdelivr)]).toEqual([true, false]);
 });
 
-test('the script for code blocks is under 3.5 kB with gzip, and also works as a classic script', () => {
+test('the script for code blocks is under 4 kB with gzip, and also works as a classic script', () => {
   const script = readFileSync(resolve(SITE, 'embed/markdown.js'), 'utf8');
-  expect(gzipSync(script).length).toBeLessThan(3500);
+  expect(gzipSync(script).length).toBeLessThan(4000);
   expect(() => new Function(script)).not.toThrow();
 });

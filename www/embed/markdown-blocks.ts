@@ -1,6 +1,6 @@
 // Finds the `raft` code blocks in the HTML that site generators make of Markdown.
 
-import { codeIn, codeText, hasOwnText, hasTokens } from '../pages/play/code-text.ts';
+import { codeIn, codeText, hasOwnText } from '../pages/play/code-text.ts';
 
 /** Marp replaces `pre` with its own element. */
 export const PRE = 'pre, marp-pre';
@@ -9,6 +9,9 @@ export const PRE = 'pre, marp-pre';
 const WRAPPER = [
   '.highlight, .highlighter-rouge, .theme-code-block, .slidev-code-wrapper, .expressive-code',
   '.code-toolbar, div.sourceCode, .code-copy-outer-scaffold', // Prism, Pandoc, Quarto
+  '.codehilite, figure.shiki, div.nextra-code, [data-rehype-pretty-code-figure]', // Python-Markdown, Fumadocs, Nextra
+  '.notranslate[class^=highlight-]', // Sphinx
+  '.code-block, .codeblock, .code-frame',
   '.language-raft, .language-text, div[class*="language-"]:has(> span.lang + pre)',
 ].join();
 
@@ -23,11 +26,17 @@ const NO_LANGUAGE = [
   'div.highlight.language-text', // Pygments
   '.language-', // VitePress
   '.language-fallback', // Hugo with `guessSyntax`
-  'code.nextra-code', // Nextra, which drops every language
+  '.highlight-default', // Sphinx
   '.language-none', // Prism
   '.language-undefined', // highlight.js
   '.giallo[data-lang=plain], .giallo > [data-lang=plain]', // Zola
 ].join();
+
+/** highlight.js appends its classes. If they come first, the block had no label, and its language is a guess. */
+const GUESSED = '[data-highlighted][class^="hljs "]';
+
+/** A class that is a single word names a language, unless it is one of these. */
+const STYLING = /^(?:hljs|highlight|shiki|chroma|prettyprint(?:ed)?|code|block|grid|flex|relative)$/;
 
 const EDITOR = '[contenteditable]:not([contenteditable="false" i])';
 
@@ -38,24 +47,47 @@ const SCENARIO = /^(?:[ \t]*(?:#.*)?\n)*[ \t]*raft \d+[ \t]*(?:[#\n]|$)/;
 const NO_FIGURE =
   /^[ \t]*#[|｜][ \t]*figure[ \t]*[:：][ \t]*(["']?)(?:false|0|no?|off)\1(?:[ \t]+#.*|[ \t]*)$/im;
 
-/** The text of each block that should become a figure, by the block's outermost element. */
-export function codeBlocks(page: ParentNode): Map<HTMLElement, string> {
+const ELLIPSIS = /(?<!=)(?:…|\.{3})\]?$/;
+/** A line that ends in free text: a title, or a comment outside quotation marks. */
+const FREE_TEXT = /^\s*title\s|^(?:[^"#]|"[^"]*")*#/;
+const PREAMBLE = /^\s*(?:#|raft \d|title\s|$)/;
+
+/**
+ * The text of each block that should become a figure, by the block's outermost element.
+ *
+ * @param skipped is called for each scenario that stays code, with the reason as it follows the word "because"
+ */
+export function codeBlocks(
+  page: ParentNode,
+  skipped?: (block: HTMLElement, reason: string) => void,
+): Map<HTMLElement, string> {
   // In a table with line numbers, the code comes last.
   const pres = new Map<HTMLElement, HTMLElement>();
   for (const pre of page.querySelectorAll<HTMLElement>(PRE))
-    if (!pre.closest(`raft-playground, ${EDITOR}`)) pres.set(outermost(pre), pre);
+    if (!pre.closest('raft-playground')) pres.set(outermost(pre), pre);
 
   const blocks = new Map<HTMLElement, string>();
   for (const [block, pre] of pres) {
-    if (isHiddenByPage(pre) || isHiddenByPage(block)) continue;
-    const code = codeIn(pre);
-    const language = languageOf(block, code);
-    if (language !== 'raft' && language !== 'unknown') continue;
+    const language = languageOf(block, codeIn(pre));
+    if (language !== 'raft' && !pre.textContent.includes('raft ')) continue; // much faster than codeText
     const text = codeText(pre).trimEnd();
-    if ((language === 'raft' || SCENARIO.test(text)) && text !== '' && !NO_FIGURE.test(text))
-      blocks.set(block, text);
+    if (text === '' || (language !== 'raft' && !SCENARIO.test(text))) continue;
+
+    if (pre.closest(EDITOR)) skipped?.(block, 'it is editable');
+    else if (isHiddenByPage(pre) || isHiddenByPage(block)) skipped?.(block, 'it is hidden');
+    else if (NO_FIGURE.test(text)) skipped?.(block, 'it has “#| figure: false”');
+    else if (language && language !== 'raft') skipped?.(block, `its language is “${language}”, not “raft”`);
+    else if (isExcerpt(text)) skipped?.(block, 'it ends with an ellipsis, like an excerpt');
+    else blocks.set(block, text);
   }
   return blocks;
+}
+
+/** A blog's front page may cut a post within a block. A whole scenario can end with an ellipsis too, but only in free text after its statements. */
+function isExcerpt(text: string): boolean {
+  if (!ELLIPSIS.test(text)) return false;
+  const lines = text.split('\n');
+  return !FREE_TEXT.test(lines.at(-1) ?? '') || lines.every((line) => PREAMBLE.test(line));
 }
 
 /** markdown.ts hides a block with `!important`. Ancestors do not count, because a closed tab or a later slide needs its figures too. */
@@ -69,15 +101,21 @@ function outermost(element: HTMLElement): HTMLElement {
   return isOneBlock ? outermost(wrapper) : element;
 }
 
-function languageOf(block: Element, code: Element): 'raft' | 'other' | 'unknown' {
-  let classes = '';
+/** The language that the markup names. Colours say nothing, because a highlighter may have guessed. */
+function languageOf(block: Element, code: Element): string | undefined {
+  const names: string[] = [];
   for (let one: Element | null = code; one && block.contains(one); one = one.parentElement) {
-    const language = one.getAttribute('data-language') ?? one.getAttribute('data-lang');
-    classes += ` ${one.className} ${language ? `language-${language}` : ''} `;
+    if (one.matches('.raft, .language-raft')) return 'raft';
+    if (one.matches(GUESSED)) continue;
+    const stated = one.getAttribute('data-language') ?? one.getAttribute('data-lang');
+    if (stated) names.push(stated);
+    const hasBareNames = one === code || one.matches('figure.highlight'); // Hexo
+    for (const name of one.classList) {
+      const prefixed = /^(?:lang|language|highlight)-(.+)/.exec(name)?.[1];
+      if (prefixed) names.push(prefixed);
+      else if (hasBareNames && /^[a-z\d+#]+$/.test(name) && !STYLING.test(name)) names.push(name);
+    }
   }
-  if (/ (language-|lang-)?raft /.test(classes)) return 'raft';
-  if (block.contains(code.closest(NO_LANGUAGE))) return 'unknown';
-  const isNamed = / lang(uage)?-/.test(classes) || code.className !== '' || block.matches('figure');
-  // Pygments may name no language at all, but it colours those that it knows.
-  return isNamed || hasTokens(code) ? 'other' : 'unknown';
+  if (names.some((name) => name.toLowerCase() === 'raft')) return 'raft';
+  return block.contains(code.closest(NO_LANGUAGE)) ? undefined : names[0];
 }

@@ -34,6 +34,7 @@ function moduleUrl(): string | undefined {
 
 /** The figure of each block, or the reason why it has none. */
 const shown = new Map<HTMLElement, { readonly text: string; readonly element: HTMLElement }>();
+const explained = new WeakSet<HTMLElement>();
 let engine: 'unused' | 'loading' | 'loaded' | 'failed' = 'unused';
 let failures = 0;
 let firstElement: Element | null = null;
@@ -113,7 +114,7 @@ async function loadByOwnUrl(failure: unknown): Promise<void> {
 
 function update(): void {
   isUpdateRequested = false;
-  const blocks = codeBlocks(document);
+  const blocks = codeBlocks(document, explainSkipped);
   for (const block of blocks.keys()) block.translate = false; // a translation would look like an edit
   // Some generators drop the script from Share's HTML, so this one serves those elements too.
   const element = document.querySelector(`${ELEMENT}, ${LIVE_LINK} img`);
@@ -123,6 +124,13 @@ function update(): void {
   if (engine === 'loading') return;
   if (engine !== 'loaded' && (hasNewBlock || hasNewElement)) void loadEngine();
   else show(blocks);
+}
+
+function explainSkipped(block: HTMLElement, reason: string): void {
+  // The manual shows scenarios as code beside their figures.
+  if (explained.has(block) || block.querySelector('code.verbatim')) return;
+  console.warn(`raft-playground: This block is not drawn, because ${reason}.`, block);
+  explained.add(block);
 }
 
 /** Gives each block one figure with its current text, and removes all others. */

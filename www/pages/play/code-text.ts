@@ -12,10 +12,6 @@ const LINE = '.line, .cl, .hll, .giallo-l, .code-line, .highlight-line, .token-l
 const isLineNumber = (element: Element): boolean =>
   element.matches(LINE_NUMBER) && !element.matches(LINE) && /^[\d\s]*$/.test(element.textContent);
 
-/** Whether a highlighter has given single words a class, and not only lines and their numbers. */
-export const hasTokens = (code: Element): boolean =>
-  code.querySelector(`span[class]:not(${LINE}, ${LINE_NUMBER})`) !== null;
-
 const CONTROLS = 'button, [role=button], [class*="copy" i], [class*="clipboard" i]';
 
 export const hasOwnText = (element: Element): boolean =>

@@ -294,3 +294,52 @@ test('a dark deck prints its background, so its figures stay dark on paper', asy
   await expect(page.locator('raft-playground')).toHaveCSS('color-scheme', 'dark');
   await page.emulateMedia({ media: null });
 });
+
+const FAILOVER = 'servers A B C\nleader A\nput x=1 to B\ncrash A\ntry elect C';
+
+freshTest('the console says once why a scenario stays code', async ({ page }) => {
+  const warnings: string[] = [];
+  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()));
+  await openPost(page, block('cut', 'say "A leads …') + block('whole', 'servers 3'));
+  await expect(servers(page)).toHaveCount(3);
+  await expect(page.locator('#cut')).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  expect(warnings).toEqual([expect.stringContaining('ends with an ellipsis')]);
+});
+
+test('a player prints its end, unless the reader has chosen a stop', async ({ page }) => {
+  await openPost(page, block('one', FAILOVER));
+  await expect(servers(page)).toHaveCount(3);
+  const figure = page.locator('raft-playground');
+  await figure.evaluate((element) => {
+    addEventListener('beforeprint', () => {
+      document.title = element.shadowRoot?.querySelector('.figure-sentence')?.textContent ?? '';
+    });
+  });
+  await page.pdf();
+  await expect(page).toHaveTitle(/C cannot win/);
+  await expect(figure).toHaveJSProperty('currentTime', 0);
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(figure).toHaveJSProperty('paused', true);
+  await page.pdf();
+  await expect(page).toHaveTitle(/^A .*term 1/);
+});
+
+test('an Arabic caption runs from right to left, although it begins with a Latin name', async ({ page }) => {
+  const text = 'servers A B C\nelect B by A\nsay "A يصوّت لصالح B"';
+  await openPost(page, block('story', `#| story: true\n${text}`) + block('player', `#| at: end\n${text}`));
+  for (const caption of ['.story-caption', '.figure-sentence'])
+    await expect(page.locator(caption)).toHaveCSS('direction', 'rtl');
+});
+
+freshTest('the result of a move stays below the page’s sticky header', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const header = '<header style="position:sticky;top:0;height:96px;z-index:9">Site</header>';
+  await openPost(page, `${header}${block('one', `#| story: true\n${FAILOVER}`)}<p style="height:900px">`);
+  await page.getByRole('button', { name: 'What if…?' }).nth(1).click();
+  for (const name of ['A crashes', 'Let it run']) await page.getByRole('button', { name }).first().click();
+  const caption = page.locator('.variation figcaption', { hasText: 'B leads term 2' });
+  await expect(caption).toBeInViewport();
+  await page.evaluate(() => new Promise(requestAnimationFrame)); // the page scrolls after the rendering
+  expect((await caption.boundingBox())?.y).toBeGreaterThanOrEqual(96);
+});

@@ -23,12 +23,11 @@ const eachLine = (wrap: (line: string, number: number) => string) =>
 
 /** Elsewhere, the labels `raft` and none give a figure. */
 const FIGURES: Readonly<Record<string, readonly Label[]>> = {
-  'material-for-mkdocs.json': ['raft', 'none', 'text'], // all three have the same HTML
-  'zola.json': ['raft', 'none', 'text'], // so have these
+  'material-for-mkdocs.json': LABELS, // its HTML names no language
+  'zola.json': ['raft', 'none', 'text'], // all three have the same HTML
   'zola-with-line-numbers.json': ['raft', 'none', 'text'],
   'docusaurus.json': ['raft'], // it writes `text` for none
   'slidev.json': ['raft'], // so does this one
-  'reveal-js.json': ['raft'], // it guesses a language
 };
 
 describe.each(readdirSync(RECORDS))('%s', (name) => {
@@ -50,6 +49,13 @@ describe('a code block', () => {
     Object.entries({
       CommonMark: `<pre><code class="language-raft">${CODE}\n</code></pre>`,
       'no language': `<pre><code>${CODE}</code></pre>`,
+      'Pelican, which guesses a language': `<div class="highlight"><pre><span></span><code>${CODE.replace('1', '<span class="mi">1</span>')}</code></pre></div>`,
+      'a search highlight': `<pre><code>${CODE.replace('raf', '<span class="highlighted">raf</span>')}</code></pre>`,
+      'classes for styling': `<pre><code class="grid font-mono">${CODE}</code></pre>`,
+      Fumadocs: `<figure class="shiki border"><div><button></button></div><div role="region"><pre><code>${CODE}</code></pre></div></figure>`,
+      Sphinx: `<div class="highlight-raft notranslate"><div class="highlight"><pre><span></span>${CODE}</pre></div></div>`,
+      'Sphinx without a label': `<div class="highlight-default notranslate"><div class="highlight"><pre>${CODE}</pre></div></div>`,
+      'mdBook without a label': `<pre><div class="buttons"><button></button></div><code class="hljs">${CODE}</code></pre>`,
       Nextra: `<pre><code class="nextra-code">${CODE}</code></pre>`,
       Pandoc: `<pre class="raft"><code>${CODE}</code></pre>`,
       Prism: `<pre class="language-none"><code class="language-none">${CODE}</code></pre>`,
@@ -79,8 +85,9 @@ describe('a code block', () => {
   test.each(
     Object.entries({
       'another language': `<pre><code class="language-text">${CODE}</code></pre>`,
-      'coloured by Pygments':
-        '<div class="highlight"><pre><code>raft <span class="m">1</span></code></pre></div>',
+      'a bare class that names a language': `<pre><code class="bash">${CODE}</code></pre>`,
+      'highlighted at build time': `<pre><code class="hljs language-bash">${CODE}</code></pre>`,
+      'another language in Sphinx': `<div class="highlight-text notranslate"><div class="highlight"><pre>${CODE}</pre></div></div>`,
       'a command': '<pre><code>raft run first.raft</code></pre>',
       'an empty block': '<pre><code class="language-raft">\n</code></pre>',
       'in an element': `<raft-playground><pre><code class="language-raft">${CODE}</code></pre></raft-playground>`,
@@ -108,6 +115,26 @@ describe('a code block', () => {
     const page = pageOf(html.replace('PRE', `<pre><code>${CODE}</code></pre>`));
     expect([...codeBlocks(page).keys()].map(({ localName }) => localName)).toEqual(['pre']);
   });
+
+  test.each([
+    [`<pre><code class="language-text">${CODE}</code></pre>`, 'its language is “text”'],
+    [`<pre hidden>${CODE}</pre>`, 'hidden'],
+    [`<pre contenteditable>${CODE}</pre>`, 'editable'],
+    [`<pre>${CODE}\n#| figure: false</pre>`, 'figure: false'],
+    ['<pre>raft 1\nsay "A leads …</pre>', 'excerpt'],
+    ['<pre>raft 1\nservers A B [...]</pre>', 'excerpt'],
+    ['<pre>raft 1\ntitle Failover\n#| caption: The leader …</pre>', 'excerpt'],
+  ])('that stays code has a reason: %j', (html, reason) => {
+    const reasons: string[] = [];
+    const page = pageOf(`${html}<pre hidden>raft run first.raft</pre>`);
+    expect(codeBlocks(page, (_, why) => reasons.push(why)).size).toBe(0);
+    expect(reasons).toEqual([expect.stringContaining(reason)]);
+  });
+
+  test.each(['say "And then…"', 'heal # and so on...', '#| caption: And then …', 'title What if…'])(
+    'that ends with %j is no excerpt',
+    (line) => expect(codeBlocks(pageOf(`<pre>raft 1\nleader S1\n${line}</pre>`)).size).toBe(1),
+  );
 
   test('is found if its scenario has errors, so that the author learns about them', () => {
     expect(codeBlocks(pageOf('<pre><code class="language-raft">rift 1</code></pre>')).size).toBe(1);

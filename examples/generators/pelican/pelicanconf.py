@@ -1,0 +1,3 @@
+PATH = "content"
+TIMEZONE = "UTC"
+THEME_TEMPLATES_OVERRIDES = ["templates"]
