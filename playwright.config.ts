@@ -38,7 +38,7 @@ export default defineConfig({
   use: {
     baseURL: process.env.PAGE_ADDRESS,
     screenshot: 'only-on-failure',
-    serviceWorkers: 'block', // only releases.spec.ts and the tests in Firefox use the page offline
+    serviceWorkers: 'block', // the tests of offline use allow them
     launchOptions: {
       ...(executablePath && { executablePath }),
       chromiumSandbox,

@@ -100,9 +100,12 @@ if (playground === null) {
 // A frame on another website gets no service worker.
 if (import.meta.env.PROD && playground !== null && !isFrame()) {
   reloadAfterFailedImport();
+  const stageShown = new Promise<void>((resolve) => {
+    helpers.stageShown = resolve;
+  });
   // The first picture needs the network more than the service worker does.
   window.addEventListener('load', async () => {
     const offline = await import('./shell/offline.ts').catch(() => null); // the network is gone already
-    await offline?.keepForOffline();
+    await offline?.keepForOffline(stageShown);
   });
 }

@@ -118,7 +118,7 @@ const OFFLINE_STAGE = [
   'diagrams/annotations/annotator.ts',
 ];
 
-/** Tells the service worker which scripts to store first. */
+/** Tells the service worker which scripts to store for those who open the stage. */
 export const listStageChunks: Plugin = {
   name: 'list-stage-chunks',
   generateBundle(_, bundle) {

@@ -21,6 +21,15 @@ const DECISIONS = 'docs/decisions';
 const FIRST = 'docs/README.md';
 const SCRIPT = 'docs/manual.js';
 
+/** Replaces a comment in the manual. www/shell/offline-button.ts fills it. */
+const OFFLINE_BUTTON = `<div class="offline-copy">
+<p role="status"></p>
+<button type="button" name="store" class="button primary" hidden></button>
+<button type="button" name="remove" class="button" hidden></button>
+<progress aria-label="Download" hidden></progress><span class="offline-percentage" aria-hidden="true"></span>
+<script type="module" src="offline.js"></script>
+</div>`;
+
 const STEPS = 'docs/STEPS.md';
 const CHEAT_SHEET = 'docs/CHEATSHEET.md';
 const FIELDS = 'docs/reference/fields.md';
@@ -94,6 +103,7 @@ ${navigation(pages, path)}
     resolved(href, { source: path, path, pages, address }),
   );
   await bundleScript(site, 'www/start/manual.ts', { entryFileNames: SCRIPT });
+  await bundleScript(site, 'www/shell/offline-button.ts', { entryFileNames: 'docs/offline.js' });
   writeRedirects(site, address);
   return written;
 }
@@ -227,7 +237,8 @@ function resolveUrls(token, place) {
         ADDRESS_IN_HTML,
         (_, name, href) => `${name}="${name === 'href' ? resolved(href, place) : picture(href, place)}"`,
       )
-      .replace(LAYOUT_TABLE, '');
+      .replace(LAYOUT_TABLE, '')
+      .replace('<!-- offline button -->', OFFLINE_BUTTON);
 }
 
 /** The same names for headings as on GitHub, so that links work on both. */

@@ -28,7 +28,7 @@ export function indexHtml(answers, rules, decisive) {
   return `<main class="questions">
 <h1>Questions about Raft</h1>
 <section id="search-results" hidden></section>
-<p class="lead">Each has a short answer, and a run that you can play, edit and embed. Browse them <a href="#subjects">by subject</a> or <a href="#rules">rule by rule</a>.</p>
+<p class="lead">Each has a short answer, and a run that you can play, edit and embed. Browse them <a href="#subjects">by subject</a> or <a href="#rules">rule by rule</a>, or <a href="../docs/playground.html#offline">download them</a> to read offline.</p>
 <h2 id="most-asked">Most asked</h2>
 <ul class="most-asked">${mostAsked.map((answer) => cardHtml(answer, decisive.get(answer.slug))).join('\n')}</ul>
 <h2 id="subjects">By subject</h2>

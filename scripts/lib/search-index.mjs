@@ -33,7 +33,7 @@ export async function writeSearch(site, manual) {
 
 /** @type {(site: string) => Promise<void>} */
 export const writeSearchScript = (site) =>
-  bundleScript(site, 'www/search/main.ts', { entryFileNames: 'search/field.js' });
+  bundleScript(site, 'www/static-page.ts', { entryFileNames: 'search/field.js' });
 
 export const answerEntries = () =>
   readAnswers().flatMap((answer) => [answerEntry(answer), ...followUpEntries(answer)]);

@@ -1,11 +1,11 @@
 // @ts-check
-// Bundles www/shell/service-worker.ts with the list of the files that it stores.
+// Bundles www/shell/service-worker.ts with the list of the files that it can store.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { bundleScript } from './bundle-script.mjs';
 import { Stop } from './shell.mjs';
-import { firstVisit } from './size.mjs';
+import { firstVisit, total, weigh } from './size.mjs';
 
 /** Lists the scripts of the stage. chunks.ts writes it. */
 export const STAGE_CHUNKS = '.stage-chunks.json';
@@ -17,9 +17,11 @@ export const STAGE_CHUNKS = '.stage-chunks.json';
 const STORED = [
   'index.html',
   'assets/*',
-  'start/{index.html,zh/index.html,*.css}',
+  'start/*.{html,css}',
+  'start/*/*.html',
+  'start/pictures/**/*.svg',
   'docs/**/*.{html,svg,js}',
-  '{questions/*.{html,css,js},questions/pictures/*.svg,search/*}',
+  '{questions/*.{html,css,js},questions/pictures/**/*.svg,search/*}',
 ];
 
 /**
@@ -35,14 +37,18 @@ export async function storedFiles(folder) {
     if (urls.length === 0) throw new Stop(`No file in ${folder} matches ${pattern}.`);
     for (const url of urls.sort()) {
       const isNamedByHash = url.startsWith('assets/');
-      files.push({ url, revision: isNamedByHash ? null : md5(`${folder}/${url}`) });
+      files.push({ url, revision: isNamedByHash ? null : revisionOf(`${folder}/${url}`) });
     }
   }
   return files;
 }
 
-/** @type {(file: string) => string} */
-const md5 = (file) => createHash('md5').update(readFileSync(file)).digest('hex');
+/**
+ * A short hash, because every visitor downloads the list.
+ *
+ * @type {(file: string) => string}
+ */
+const revisionOf = (file) => createHash('md5').update(readFileSync(file)).digest('hex').slice(0, 8);
 
 /**
  * Writes `sw.js`.
@@ -58,8 +64,14 @@ export async function writeServiceWorker(folder) {
     ...firstVisit(folder).map(({ name }) => name),
     ...JSON.parse(readFileSync(`${folder}/${STAGE_CHUNKS}`, 'utf8')),
   ];
+  const files = await storedFiles(folder);
+  const { bytes, gzip } = total(
+    '',
+    files.map(({ url }) => weigh(folder, url)),
+  );
   const define = {
-    STORED_FILES: JSON.stringify(await storedFiles(folder)),
+    STORED_FILES: JSON.stringify(files),
+    WEBSITE_SIZE: JSON.stringify({ files: files.length, bytes, gzip }),
     STAGE_FILES: JSON.stringify([...new Set(stage)]),
     MAIN_SCRIPT: JSON.stringify(script),
   };

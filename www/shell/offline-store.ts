@@ -1,13 +1,13 @@
 // The service worker's copy of the website. Workbox names the cache and its keys. Its own installation is not used, because that fetches
-// all files one by one, and Firefox ends an installation after a minute.
+// all files.
 
 import { PrecacheController, type PrecacheEntry } from 'workbox-precaching';
+import type { Extent } from './offline-messages.ts';
 
 /** From scripts/lib/service-worker.mjs. */
 declare const STORED_FILES: PrecacheEntry[];
 
-/** Over HTTP/1.1, a browser has six connections to a host. Two stay free for the page. */
-const PARALLEL_REQUESTS = 4;
+export const SITE = new URL('./', location.href).href;
 
 export const precache = new PrecacheController();
 precache.addToCacheList(STORED_FILES);
@@ -29,28 +29,49 @@ export async function keep(file: string, response: Response): Promise<boolean> {
   return true;
 }
 
-/** Those of these files that belong to this release, and are not stored yet. */
-export async function missingOf(files: readonly string[]): Promise<string[]> {
-  const requests = await (await caches.open(cacheName)).keys();
-  const stored = new Set(requests.map(({ url }) => url));
-  return files.filter((file) => {
-    const key = precache.getCacheKeyForURL(file);
-    return key !== undefined && !stored.has(key);
-  });
+export async function remove(files: readonly string[]): Promise<void> {
+  const cache = await caches.open(cacheName);
+  await Promise.all(files.map((file) => cache.delete(precache.getCacheKeyForURL(file) ?? file)));
 }
 
-/** Returns how many files it has added. It skips one that the server refuses, and gives up if the network or the storage fails. */
-export async function store(files: readonly string[], mayContinue = () => true): Promise<number> {
-  const queue = (await missingOf(files)).values();
-  let added = 0;
-  async function work(): Promise<void> {
-    for (const file of queue) {
-      // Only a file with a hash in its name is its own key. Of any other, the browser's cache may have an earlier release.
-      const cache = precache.getCacheKeyForURL(file) === file ? 'default' : 'no-cache';
-      if (await keep(file, await fetch(file, { cache, priority: 'low' }))) added += 1;
-      if (!mayContinue()) return;
-    }
+/** The keys of all releases. */
+export async function storedKeys(): Promise<string[]> {
+  const requests = await (await caches.open(cacheName)).keys();
+  return requests.map(({ url }) => url);
+}
+
+/** Of these URLs, one for each file that belongs to this release and is not stored yet. */
+export async function missingOf(urls: readonly string[]): Promise<string[]> {
+  const seen = new Set(await storedKeys());
+  const missing: string[] = [];
+  for (const url of urls) {
+    const key = precache.getCacheKeyForURL(fileAt(url));
+    if (key === undefined || seen.has(key)) continue;
+    seen.add(key);
+    missing.push(url.replace(/#.*/, ''));
   }
-  await Promise.allSettled(Array.from({ length: PARALLEL_REQUESTS }, work));
-  return added;
+  return missing;
+}
+
+/** What the cache holds beside the files. All releases share these records (STORAGE.md). */
+interface Records {
+  readonly extent: Extent;
+  readonly retryAt: number;
+}
+
+export const RECORDS = `${SITE}offline-records/`;
+
+export async function readRecord<Name extends keyof Records>(name: Name): Promise<Records[Name] | undefined> {
+  try {
+    return await (await caches.match(RECORDS + name, { cacheName }))?.json();
+  } catch {
+    return undefined; // damaged storage must not block the network
+  }
+}
+
+export async function writeRecord<Name extends keyof Records>(
+  name: Name,
+  value: Records[Name],
+): Promise<void> {
+  await (await caches.open(cacheName)).put(RECORDS + name, Response.json(value));
 }

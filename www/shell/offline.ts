@@ -1,34 +1,24 @@
-// Makes the page work offline, and moves an open page to a new release.
+// Makes the playground's page work offline, and moves an open page to a new release.
 
 import { ENGINE } from '../engine/engine.ts';
 import { whenIdle } from '../engine/lazy.ts';
 import { mainScriptOf, newerRelease } from './new-release.ts';
 import { showNotice } from './notice.ts';
+import { keepPage } from './offline-client.ts';
+import type { Extent } from './offline-messages.ts';
 import { releaseLock } from './release-lock.ts';
 
-/**
- * Registers the service worker when the page is idle. Without one (an old browser, a private window) the page works too,
- * but only online.
- */
-export async function keepForOffline(): Promise<void> {
+const WORKER = './sw.js';
+
+/** Registers the service worker when the page is idle. The rest of the stage is stored only once the stage is shown. */
+export async function keepForOffline(stageShown: Promise<void>): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   holdReleaseLock();
   if (ENGINE.failures === 0) await ENGINE.load().catch(() => {}); // the page needs the network for this first
   await whenIdle();
   const workbox = await import('workbox-window').catch(() => null); // the network is gone already
   if (workbox === null) return;
-  const worker = new workbox.Workbox('./sw.js');
-  const storeRest = async () => {
-    const registration = await navigator.serviceWorker.getRegistration();
-    const newest = registration?.waiting ?? registration?.active;
-    if (!newest) return;
-    // On a first visit, these did not pass through the service worker.
-    const urls = performance.getEntriesByType('resource').map(({ name }) => name);
-    await workbox.messageSW(newest, { type: 'STORE_VISITED', urls });
-    if (savesData()) return;
-    const added: number = await workbox.messageSW(newest, { type: 'STORE_MORE' });
-    if (added > 0) await storeRest();
-  };
+  const worker = new workbox.Workbox(WORKER);
   const reload = async () => {
     // Another tab may have activated the new service worker already.
     const registration = await navigator.serviceWorker.getRegistration();
@@ -46,22 +36,14 @@ export async function keepForOffline(): Promise<void> {
     else offerReload(reload);
   });
   worker.addEventListener('activated', deleteOldCaches);
-  worker.addEventListener('installed', storeRest);
-  if (!(await worker.register().catch(() => null))) return;
-  const resume = () => {
-    if (document.hidden) return;
-    // Browsers look for a new service worker when a page opens. This one may stay open for days. Registering again
-    // repeats a first installation that has failed.
-    navigator.serviceWorker
-      .register('./sw.js')
-      .then((registration) => registration.update())
-      .then(storeRest, () => {}); // offline
-  };
-  document.addEventListener('visibilitychange', resume);
-  addEventListener('online', resume);
-  navigator.serviceWorker.addEventListener('controllerchange', storeRest);
-  void storeRest();
-  await deleteOldCaches();
+  await worker.register().catch(() => {}); // `keepPage` tries again
+  let extent: Extent = 'visited';
+  const store = keepPage(WORKER, () => extent);
+  navigator.serviceWorker.addEventListener('controllerchange', store);
+  await stageShown;
+  extent = 'stage';
+  store();
+  if (navigator.serviceWorker.controller) await deleteOldCaches();
 }
 
 /** Keeps a later service worker from deleting the files that this tab has not loaded yet. */
@@ -72,12 +54,6 @@ function holdReleaseLock(): void {
   const hold = () => navigator.locks.request(name, { mode: 'shared' }, untilHidden).catch(() => {}); // storage is blocked
   addEventListener('pageshow', ({ persisted }) => persisted && hold());
   void hold();
-}
-
-/** Whether the reader asked the browser to transfer less. Only Chromium tells. */
-function savesData(): boolean {
-  const { connection } = navigator as Navigator & { readonly connection?: { readonly saveData?: boolean } };
-  return connection?.saveData ?? false;
 }
 
 function offerReload(reload: () => void): void {

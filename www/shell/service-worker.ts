@@ -1,12 +1,13 @@
-// The service worker. It stores one release of the website, the stage first, and answers from that when the network does not. It also keeps
-// the assets of earlier releases that open tabs still run. offline.ts registers it.
+// The service worker. It stores files of one release of the website, and answers from them when the network does not. It also keeps
+// the assets of earlier releases that open tabs still run. offline-client.ts registers it.
 
 import { cleanupOutdatedCaches } from 'workbox-precaching';
-import { cacheName, fileAt, keep, missingOf, precache, store } from './offline-store.ts';
+import { fetchAndNotePause, isThrottled } from './offline-download.ts';
+import { carryOver, handle, hasStage } from './offline-extent.ts';
+import { cacheName, fileAt, keep, precache, RECORDS, storedKeys } from './offline-store.ts';
 import { releaseLock } from './release-lock.ts';
 
 /** From scripts/lib/service-worker.mjs. */
-declare const STAGE_FILES: string[];
 declare const MAIN_SCRIPT: string;
 
 type LifecycleEvent = Event & { waitUntil(work: Promise<unknown>): void };
@@ -24,8 +25,6 @@ declare const self: {
 
 /** A slow mobile network delivers a page of a few kB within this time. */
 const NETWORK_TIMEOUT_MS = 2_000;
-/** Firefox ends a worker a minute after its last event. The downloads that have begun need some of that time. */
-const BATCH_MS = 20_000;
 
 const { scope } = self.registration;
 
@@ -36,20 +35,25 @@ const LIST = '?assets';
 const ownList = new URL(MAIN_SCRIPT, scope).href + LIST;
 cleanupOutdatedCaches();
 
-self.addEventListener('install', (event) => event.waitUntil(storeStage().then(storeList)));
+self.addEventListener('install', (event) => event.waitUntil(carryOver().then(storeList)));
 
 self.addEventListener('activate', (event) => {
   // The page of the first visit works offline too.
   event.waitUntil(Promise.all([self.clients.claim(), deleteUnusedFiles()]));
 });
 
+/** The requests of all tabs take turns, so that no file is fetched twice. */
+let lastRequest = Promise.resolve();
+
 self.addEventListener('message', (event) => {
   const { data, ports } = event;
   // A new release waits until a page asks for it, so that offline, an open page still reloads as the release that it is.
   if (data?.type === 'SKIP_WAITING') void self.skipWaiting();
-  const reply = (added: number) => ports[0]?.postMessage(added);
-  if (data?.type === 'STORE_VISITED') event.waitUntil(store(data.urls.map(fileAt)).then(reply));
-  if (data?.type === 'STORE_MORE') event.waitUntil(storeBatch().then(reply));
+  if (data?.type !== 'STORE' && data?.type !== 'REMOVE') return;
+  lastRequest = lastRequest
+    .then(() => handle(data))
+    .then((status) => ports[0]?.postMessage(status), console.error);
+  event.waitUntil(lastRequest);
 });
 
 self.addEventListener('fetch', (event) => {
@@ -57,28 +61,6 @@ self.addEventListener('fetch', (event) => {
   const asksServer = cache === 'no-store' && mode !== 'navigate'; // as new-release.ts does
   if (method === 'GET' && url.startsWith(scope) && !asksServer) event.respondWith(respond(event));
 });
-
-/** If this fails, the browser installs the worker again at the next visit, and only the missing files are fetched. */
-async function storeStage(): Promise<void> {
-  const files = STAGE_FILES.map((file) => scope + file);
-  await store(files);
-  const [missing] = await missingOf(files);
-  if (missing) throw new Error(`${missing} could not be stored.`);
-}
-
-/** All tabs share it. */
-let batch: Promise<number> | null = null;
-
-/** Ends early when a new release arrives, which cannot take over while this worker is busy. */
-function storeBatch(): Promise<number> {
-  const deadline = performance.now() + BATCH_MS;
-  const { waiting } = self.registration;
-  const mayContinue = () => performance.now() < deadline && self.registration.waiting === waiting;
-  batch ??= store(precache.getCachedURLs(), mayContinue).finally(() => {
-    batch = null;
-  });
-  return batch;
-}
 
 async function storeList(): Promise<void> {
   const assets = precache.getCachedURLs().filter((url) => url.startsWith(ASSETS));
@@ -88,7 +70,7 @@ async function storeList(): Promise<void> {
 /** Workbox would delete all files of other releases. Those that stay here go at a later activation, once their tabs are closed. */
 async function deleteUnusedFiles(): Promise<void> {
   const cache = await caches.open(cacheName);
-  const stored = (await cache.keys()).map(({ url }) => url);
+  const stored = (await storedKeys()).filter((key) => !key.startsWith(RECORDS));
   const { held = [] } = await navigator.locks.query();
   const used = new Set([ownList, ...precache.getURLsToCacheKeys().values()]);
   for (const list of stored.filter((url) => url.endsWith(LIST))) {
@@ -107,37 +89,40 @@ async function respond(event: FetchEvent): Promise<Response> {
   const lookup = isAsset ? caches.match(file, { cacheName }) : precache.matchPrecache(file);
   const stored = await lookup.catch(() => undefined); // damaged storage must not block the network
   if (stored === undefined) {
-    const response = await fetch(request).catch(() => null);
+    const response = await fetchAndNotePause(request).catch(() => null);
     if (response === null) return request.mode === 'navigate' ? offlinePage(request.url) : Response.error();
     event.waitUntil(keep(file, response));
     return response;
   }
   // The name of an asset has a hash of its content, so the files of two releases never mix.
   if (isAsset) return stored;
+  if (await isThrottled()) return stored;
   // Other files come from the server if possible, so that a visitor gets a new release at once.
   const timeout = new Promise<null>((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, null));
-  return (await Promise.race([download(request), timeout])) ?? stored;
+  return (await Promise.race([fromServer(request), timeout])) ?? stored;
 }
 
-/** `null` if the network or the server fails. */
-async function download(request: Request): Promise<Response | null> {
+/** `null` if the network or the server fails, or the server is busy. */
+async function fromServer(request: Request): Promise<Response | null> {
   try {
-    const response = await fetch(request);
+    const response = await fetchAndNotePause(request);
     await response.clone().arrayBuffer(); // a network can also hang after the headers
-    return response.status < 500 ? response : null;
+    return response.status < 500 && response.status !== 429 ? response : null;
   } catch {
     return null;
   }
 }
 
-function offlinePage(url: string): Response {
+async function offlinePage(url: string): Promise<Response> {
   // Redirects `questions` to `questions/`, because its relative URLs need the trailing slash.
   const directory = `${fileAt(url)}/`;
   if (precache.getCacheKeyForURL(fileAt(directory)))
     return Response.redirect(directory + new URL(url).search);
+  const stage = (await hasStage()) ? `, and so does the <a href="${scope}">playground</a>` : '';
   const page = `<!doctype html><html lang="en"><title>Offline · Raft Playground</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
 <main><h1>This page is not available offline</h1>
-<p>The <a href="${scope}">playground</a> works without a network.</main>`;
+<p>The pages that you have visited work without a network${stage}.
+<p>When you are back online, you can <a href="${scope}docs/playground.html#offline">download the whole website</a>.</main>`;
   return new Response(page, { status: 503, headers: { 'Content-Type': 'text/html; charset=utf-8' } });
 }

@@ -1,5 +1,7 @@
 // What the tests in Firefox and in WebKit share.
 
+import assert from 'node:assert/strict';
+
 export const SELECTORS = {
   button: 'button:not([role=tab]), [role=button]',
   tab: '[role=tab]',
@@ -29,15 +31,31 @@ export function findByName(selector, source, counts = false) {
  */
 export async function offlineFiles(address) {
   const worker = await (await fetch(new URL('sw.js', address))).text();
-  return worker.match(/(?<=url:["`])[^"`]+/g);
+  return worker.match(/(?<=url:["`])[^"`]+/g) ?? assert.fail('sw.js lists no files.');
 }
 
-/** Runs in the playground's page. */
+/** Runs in the page. Asks for batches as a page does, until the service worker has no more to download. Returns its last reply. */
+export async function finishStoring(extent) {
+  const registration = await navigator.serviceWorker.ready;
+  for (;;) {
+    const { port1, port2 } = new MessageChannel();
+    (registration.waiting ?? registration.active).postMessage({ type: 'STORE', extent, visited: [] }, [
+      port2,
+    ]);
+    const { data } = await new Promise((resolve) => {
+      port1.onmessage = resolve;
+    });
+    if (data.state !== 'unfinished') return data;
+  }
+}
+
+/** Runs in the page. */
 export async function isAllStored(files) {
   const name = (await caches.keys()).find((one) => one.startsWith('workbox-precache'));
   if (!name) return false;
   const stored = new Set((await (await caches.open(name)).keys()).map(({ url }) => url.split('?')[0]));
-  return files.every((file) => stored.has(new URL(file, location.href).href));
+  const { scope } = await navigator.serviceWorker.ready;
+  return files.every((file) => stored.has(new URL(file, scope).href));
 }
 
 export const STAGE_WITH_LEADER = '?stage#raft+1/0ms+timeout+S1/view=stage/at=100ms';

@@ -8,6 +8,7 @@ import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { helpers } from '../run/helpers.ts';
 import { RaftPlayground } from './element.ts';
 
 export class PlayPage extends RaftPlayground {
@@ -54,6 +55,7 @@ export class PlayPage extends RaftPlayground {
     if (this.#isPage && title !== this.#storyTitle) this.#followStory(title);
     if (this.#isPage && page !== this.#last?.page) markPage(page);
     if (this.#isPage) this.#guideFocus(showsOnlyOpening(viewModel, state) && scene.overlay === null);
+    if (this.#isPage && page !== 'logs' && !isFigure(scene)) helpers.stageShown?.();
     this.#last = { text: viewModel.text, page };
   }
 

@@ -18,6 +18,8 @@ export const helpers: {
     text: string | undefined,
     is: string,
   ) => Promise<string | undefined>;
+  /** Reports that the page shows the stage, the workbench or a lesson, which are then stored for offline use. */
+  stageShown?: () => void;
   /** Tells the author of an embed which lines of its text do not do what they say. */
   warnAuthor?: (text: string, attributes: SceneText) => Promise<void>;
 } = {};

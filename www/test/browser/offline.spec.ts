@@ -1,12 +1,22 @@
 // No page is blank when the network or the browser fails: it works, or says why not.
 
+import { readFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
+import { STAGE_CHUNKS } from '../../../scripts/lib/service-worker.mjs';
+import { finishStoring } from '../cross-browser.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
-import { ignoreServiceWorkerRequests, siteIsStored, stageIsStored } from './stored-site.ts';
+import {
+  filesAreStored,
+  ignoreServiceWorkerRequests,
+  pageIsStored,
+  siteIsStored,
+  stageIsStored,
+  storeSite,
+} from './stored-site.ts';
 
 const SIDE_PAGES = ['?break', '?experiments', '?own', '?run'];
 
@@ -16,12 +26,12 @@ test.describe('after one visit', () => {
   test.use({ serviceWorkers: 'allow' });
   ignoreServiceWorkerRequests();
 
-  /** Visits a server of its own, stops it, and returns its URL. */
+  /** Stores the website from a server of its own, stops that, and returns its URL. */
   async function visitOnce(page: Page): Promise<string> {
     const server = await serve(SITE, '0', strict);
     try {
       await page.goto(server.address);
-      await siteIsStored(page);
+      await storeSite(page);
       return server.address;
     } finally {
       server.close();
@@ -40,6 +50,10 @@ test.describe('after one visit', () => {
       await expect(page.getByRole('search').getByRole('status')).toHaveText(/^Best matches/);
       await page.keyboard.press('Enter');
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Keyboard shortcuts');
+    });
+    await test.step('an answer has its image for a phone', async () => {
+      const image = `${site}questions/pictures/narrow/up-to-date-vote.svg`;
+      expect(await page.evaluate(async (url) => (await fetch(url)).text(), image)).toMatch(/^<svg/);
     });
     await test.step('an answer plays offline', async () => {
       await page.goto(`${site}questions/up-to-date-vote.html`);
@@ -68,20 +82,16 @@ test.describe('after one visit', () => {
     }
   });
 
-  test('a reader who saves data has only the stage and the pages that they visited', async ({ page }) => {
-    await page.addInitScript(() =>
-      Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
-    );
+  test('a reader has only the stage and the pages that they visited', async ({ page }) => {
     const served: string[] = [];
     const { address, close } = await serve(SITE, '0', strict, (path) => void served.push(path));
     await page.goto(`${address}?break`);
+    await pageIsStored(page);
+    await page.goto(address);
     await stageIsStored(page);
     await page.goto(`${address}docs/cli.html`, { waitUntil: 'networkidle' });
     close();
-    expect(served.filter((path) => /\.html$|write-page/.test(path))).toEqual([
-      '/index.html',
-      '/docs/cli.html',
-    ]);
+    expect(served.filter((path) => /\.html$|write-page/.test(path))).toEqual(['/docs/cli.html']);
 
     const failed: string[] = [];
     page.on('requestfailed', (request) => {
@@ -106,7 +116,7 @@ test.describe('after one visit', () => {
   });
 
   for (const [when, lastFile] of [
-    ['the stage', /^\/index\.html/],
+    ['the stage', /^\/assets\/overlays-/],
     ['the rest', /^\/docs\/cli\.html/],
   ] as const)
     test(`storing continues when the network returns, after it failed during ${when}`, async ({ page }) => {
@@ -117,7 +127,9 @@ test.describe('after one visit', () => {
         isDown = true;
       });
       await page.goto(first.address);
+      if (when === 'the rest') await page.evaluate(finishStoring, 'website');
       await expect.poll(() => isDown).toBe(true);
+      await page.evaluate(finishStoring, 'visited');
       await page.waitForLoadState('networkidle');
       const stored = await page.evaluate(async () => {
         const cache = await caches.open((await caches.keys())[0] ?? '');
@@ -127,7 +139,8 @@ test.describe('after one visit', () => {
       const served: string[] = [];
       const second = await serve(SITE, new URL(first.address).port, strict, (path) => void served.push(path));
       await page.evaluate(() => dispatchEvent(new Event('online')));
-      await siteIsStored(page);
+      if (when === 'the rest') await siteIsStored(page);
+      else await filesAreStored(page, JSON.parse(readFileSync(`${SITE}/${STAGE_CHUNKS}`, 'utf8')));
       second.close();
       expect(served.filter((path) => stored.includes(path))).toEqual([]);
       expectProblems(page);
@@ -157,7 +170,7 @@ test.describe('after one visit', () => {
       await expect(page.locator('#fig-1').getByRole('img', { name: /^S1: leader/ })).toBeVisible();
       await page.goto(`${site}start/zh/`);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft 是如何工作的');
-      await page.goto(`${site}start/scenarios/figure-8.html`);
+      await page.goto(`${site}raft-playground.html`);
       await expect(page.getByRole('heading')).toHaveText('This page is not available offline');
     });
     expectProblems(page);

@@ -8,7 +8,13 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
-import { ignoreServiceWorkerRequests, siteIsStored } from './stored-site.ts';
+import {
+  ignoreServiceWorkerRequests,
+  pageIsStored,
+  siteIsStored,
+  stageIsStored,
+  storeSite,
+} from './stored-site.ts';
 
 test.use({ serviceWorkers: 'allow' });
 ignoreServiceWorkerRequests();
@@ -63,11 +69,11 @@ const keptReleases = (page: Page) =>
     return [...new Set(kept.flat().flatMap(({ url }) => /\.(\d)\.js$/.exec(url)?.[1] ?? []))];
   });
 
-/** Opens the page and waits until it is kept for offline use. */
+/** Opens the page and stores the whole website. */
 async function visit(page: Page): Promise<void> {
   await page.goto(server.address);
   await ready(page);
-  await siteIsStored(page);
+  await storeSite(page);
 }
 
 const ready = (page: Page) => expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
@@ -107,7 +113,8 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   await page.close();
   publish(2);
   const back = await context.newPage();
-  await visit(back);
+  await back.goto(server.address);
+  await siteIsStored(back);
   await openEditor(back);
   expect(await releases(back)).toEqual([2]);
   await expect(offer(back)).toHaveCount(0);
@@ -161,6 +168,59 @@ test('a new release is stored completely while it waits', async ({ page }) => {
   expect(await releases(page)).toEqual([1]);
 });
 
+test('a new release updates the stage and the visited pages, and stores nothing more', async ({ page }) => {
+  await page.goto(`${server.address}docs/cli.html`);
+  await pageIsStored(page);
+  await page.goto(`${server.address}?run`);
+  await pageIsStored(page);
+  await page.goto(server.address);
+  await stageIsStored(page);
+  publish(2);
+  await lookForRelease(page);
+  await offer(page).getByRole('button', { name: 'Reload' }).click();
+  await expect.poll(() => releases(page).catch(() => null)).toEqual([2]);
+  await stageIsStored(page);
+  await reloadOffline(page);
+  for (const [path, heading] of [
+    ['?run', /trace/],
+    ['docs/cli.html', 'Use the command line'],
+    ['docs/own.html', 'This page is not available offline'],
+  ] as const) {
+    await page.goto(server.address + path);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(heading);
+  }
+  expectProblems(page);
+});
+
+test('a complete copy from 0.10.0 survives an interrupted update, and is then updated', async ({ page }) => {
+  await visit(page);
+  // A page without scripts. Release 0.10.0 recorded no extent, and lacked some of today's files.
+  await page.goto(`${server.address}start/start.css`);
+  await page.evaluate(async () => {
+    const cache = await caches.open((await caches.keys())[0] ?? '');
+    for (const { url } of await cache.keys()) if (/offline-records|narrow/.test(url)) await cache.delete(url);
+  });
+  publish(2);
+  const { port } = new URL(server.address);
+  server.close();
+  server = await serve(folder, port, strict, (path) => void (path === '/docs/cli.html' && server.close()));
+  const outcome = await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+    const { installing } = registration;
+    await new Promise((resolve) => installing?.addEventListener('statechange', resolve));
+    return installing?.state;
+  });
+  expect(outcome).toBe('redundant');
+  await page.goto(`${server.address}questions/up-to-date-vote.html`);
+  await expect(page.locator('.story-panel').first()).toBeVisible();
+
+  server = await serve(folder, port, strict);
+  await page.goto(server.address);
+  await siteIsStored(page);
+  expectProblems(page);
+});
+
 test('a visitor with the service worker from before Workbox gets the new release @slow', async ({
   page,
   context,
@@ -183,6 +243,7 @@ test('a visitor with the service worker from before Workbox gets the new release
   await expect
     .poll(() => back.evaluate(async () => (await caches.keys()).map((name) => name.split('-')[0])))
     .toEqual(['workbox']);
+  await stageIsStored(back);
   await expect.poll(() => keptReleases(back)).toEqual(['2']);
   await reloadOffline(back);
   expect(await releases(back)).toEqual([2]);

@@ -13,7 +13,13 @@ import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
 import { strict } from '../browser/policy.mjs';
-import { isAllStored, offlineFiles, STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
+import {
+  finishStoring,
+  isAllStored,
+  offlineFiles,
+  STAGE_WITH_LEADER,
+  useFiveControls,
+} from '../cross-browser.mjs';
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
@@ -265,19 +271,18 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   });
 
   /** Adds a slow network's latency to each file. */
-  const serveSlowly = (port, isStuck = () => false) =>
-    serve(SITE, port, strict, (path) => {
-      if (path !== '/') return isStuck(path) ? new Promise(() => {}) : sleep(150);
-    });
+  const serveSlowly = (port) =>
+    serve(SITE, port, strict, (path) => (/(\/|playground\.html)$/.test(path) ? undefined : sleep(150)));
 
-  test('at 150 ms a request, the stage works offline after a short visit, and the next visit stores the rest', {
+  test('at 150 ms a request, the stage works offline after a short visit, and the manual’s button stores the rest', {
     timeout: 480_000,
   }, async (t) => {
-    const first = await serveSlowly('0', (path) => /^\/(docs|questions|start|search)\//.test(path));
+    const first = await serveSlowly('0');
     t.after(first.close);
     const page = await running.browser.newPage();
     await page.goto(first.address);
-    await until(page, () => navigator.serviceWorker.controller !== null);
+    while ((await page.evaluate(finishStoring, 'visited')).extent !== 'stage')
+      await sleep(500, null, { signal: t.signal });
     await page.close();
     first.close();
     const app = new Playground(running.browser);
@@ -286,7 +291,9 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
 
     const second = await serveSlowly(new URL(first.address).port);
     t.after(second.close);
-    await app.page.reload();
+    await app.page.goto(`${second.address}docs/playground.html#offline`);
+    await until(app.page, () => !document.querySelector('[name=store]').hidden);
+    await app.page.click('[name=store]');
     const files = await offlineFiles(second.address);
     while (!(await app.page.evaluate(isAllStored, files))) await sleep(2_000, null, { signal: t.signal });
     second.close();
@@ -295,7 +302,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.page.close();
   });
 
-  test('the page requests nothing from other hosts, and works offline after the first visit', {
+  test('the page requests nothing from other hosts, and works offline once it is stored', {
     skip: SLOW,
     timeout: 180_000,
   }, async () => {
@@ -305,6 +312,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
     await page.goto(ownServer.address);
     await until(page, () => navigator.serviceWorker.controller !== null);
+    await page.evaluate(finishStoring, 'website');
     await until(page, isAllStored, await offlineFiles(ownServer.address));
     assert.deepEqual(
       [...origins].filter((origin) => origin.startsWith('http')),

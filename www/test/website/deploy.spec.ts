@@ -19,7 +19,7 @@ import { prepareDeploy } from '../../../scripts/lib/deploy.mjs';
 import { copyLateModules } from '../../../scripts/lib/late-modules.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { writeServiceWorker } from '../../../scripts/lib/service-worker.mjs';
-import { siteIsStored } from '../browser/stored-site.ts';
+import { storeSite } from '../browser/stored-site.ts';
 
 test.describe.configure({ mode: 'default' }); // one worker, so the second build is bundled once
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -153,7 +153,7 @@ test.describe('with a service worker', () => {
 
   test('an old tab works offline after a new tab has activated the new build', async ({ page, context }) => {
     await page.goto(`${site}?scenario=leader-crash`);
-    await siteIsStored(page);
+    await storeSite(page);
     await deploy(join(folder, 'second'));
     expect(await isSecondBuild(await activateIn(page))).toBe(true);
     expect(await notStored(page, SITE)).toEqual([]);
@@ -166,7 +166,7 @@ test.describe('with a service worker', () => {
 
   test('the files of a build that no tab runs are deleted', async ({ page }) => {
     await page.goto(`${site}?scenario=leader-crash`);
-    await siteIsStored(page);
+    await storeSite(page);
     await page.goto(`${site}docs/`); // it keeps the old service worker in use, and runs no build
     await deploy(join(folder, 'second'));
     const newTab = await activateIn(page);
