@@ -1,7 +1,9 @@
 //! `raft check`
 
 use crate::input::{self, Files, Named, Source};
+use crate::markdown::PostBlock;
 use crate::out::outln;
+use crate::picture::Figure;
 use crate::progress::Progress;
 use crate::{cases, library, markdown, mistakes};
 use raft_lab::Run;
@@ -24,7 +26,7 @@ pub(crate) struct Arguments {
 const MARKDOWN: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
 
 const AFTER_HELP: &str = "\
-Directories are searched recursively for .raft files. A Markdown file stands for its `raft` blocks.
+Directories are searched recursively for .raft files. Name a Markdown file to check the blocks that a page would draw.
 Each case is checked on its own. If a scenario cannot be read, the others are still checked, and the status is 2.
 Prints a sentence for each expectation that does not hold, and then exits with status 1.
 A run stops after 20,000,000 events, and expectations about later times then fail.
@@ -37,7 +39,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let (scenarios, unreadable) = read_all(&arguments.files.with_all_subfolders()?)?;
     if scenarios.is_empty() {
         return match unreadable {
-            0 => Err("found no `raft` block".into()),
+            0 => Err("found no `raft` block to check".into()),
             _ => Ok(ExitCode::from(2)),
         };
     }
@@ -81,8 +83,15 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
 /// The runs of all scenarios, and how many could not be read. Prints their errors and warnings.
 fn read_all(files: &Files) -> Result<(Vec<Named>, usize), String> {
     let (mut runs, mut unreadable) = (Vec::new(), 0);
-    for source in files.sources()?.into_iter().flat_map(blocks_of) {
-        match runs_of(&source) {
+    let mut sources = Vec::new();
+    for source in files.sources()? {
+        match blocks_of(source) {
+            Ok(blocks) => sources.extend(blocks.into_iter().map(Ok)),
+            Err(message) => sources.push(Err(message)),
+        }
+    }
+    for source in sources {
+        match source.and_then(|source| runs_of(&source)) {
             Ok(found) => runs.extend(found),
             Err(message) => {
                 eprintln!("raft: {message}");
@@ -93,32 +102,65 @@ fn read_all(files: &Files) -> Result<(Vec<Named>, usize), String> {
     Ok((runs, unreadable))
 }
 
-/// The `raft` blocks of a Markdown file. Any other source stays as it is, and so does a list of steps that is a scenario itself.
-fn blocks_of(source: Source) -> Vec<Source> {
+/// The blocks of a Markdown file that a page would draw. Prints why it skips the others.
+/// Any other source stays as it is, and so does a list of steps that is a scenario itself.
+fn blocks_of(source: Source) -> Result<Vec<Source>, String> {
     let extension = source
         .path
         .as_deref()
         .and_then(Path::extension)
         .unwrap_or_default();
-    if MARKDOWN.iter().any(|known| extension.eq_ignore_ascii_case(known))
-        && let Some(file) = decode(&source.bytes)
-        && Scenario::parse(&file).is_err()
-    {
-        let block = |(line, text): (usize, String)| Source {
-            name: format!("{}:{line}", source.name),
-            path: None,
-            bytes: text.into_bytes(),
-        };
-        return markdown::scenarios_in(&file).into_iter().map(block).collect();
+    let is_markdown = MARKDOWN.iter().any(|known| extension.eq_ignore_ascii_case(known));
+    let Some(file) = decode(&source.bytes).filter(|_| is_markdown) else {
+        return Ok(vec![source]);
+    };
+    if source.bytes.len() as u64 >= input::MAX_BYTES {
+        return Err(format!("{}: expected a post of less than 1 MiB", source.name));
     }
-    vec![source]
+    let blocks = markdown::scenarios_in(&file)?;
+    let has_figure = blocks
+        .iter()
+        .any(|(_, block)| matches!(block, PostBlock::Drawn(_)));
+    if !has_figure && Scenario::parse(&file).is_ok() {
+        return Ok(vec![source]);
+    }
+    let mut drawn = Vec::new();
+    for (line, block) in blocks {
+        let name = format!("{}:{line}", source.name);
+        match block {
+            PostBlock::Drawn(text) => drawn.push(Source {
+                name,
+                path: None,
+                bytes: text.into_bytes(),
+            }),
+            PostBlock::Skipped(why) => eprintln!("raft: {name}: skipped, because {why}"),
+        }
+    }
+    Ok(drawn)
 }
 
 fn runs_of(source: &Source) -> Result<Vec<Named>, String> {
     let named = input::parse(source)?;
+    let fields = check_fields(&named);
     mistakes::warn_of(&named.name, &named.outline.warnings);
     cases::warn_of_unchecked_expectations(&named)?;
-    cases::runs_of(vec![named])
+    let runs = cases::runs_of(vec![named])?;
+    fields.map(|()| runs)
+}
+
+/// Fails if a `#|` line has a wrong value or a misspelt name.
+fn check_fields(named: &Named) -> Result<(), String> {
+    let figure = Figure::read(&named.text, None)?;
+    let mut messages = Vec::new();
+    for error in figure.errors_on_page().take(mistakes::MOST_ERRORS) {
+        let (line, message) = (error.line.unwrap_or(1), mistakes::printable(&error.message));
+        messages.push(format!("{}: line {line}: {message}", named.name));
+    }
+    if messages.is_empty() {
+        Ok(())
+    } else {
+        Err(messages.join("\nraft: "))
+    }
 }
 
 /// For each `expect` line: the sentence that says why it does not hold. A step at which the run stops counts as one more.

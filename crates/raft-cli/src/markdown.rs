@@ -3,11 +3,15 @@
 mod alt;
 mod blocks;
 mod encoding;
+mod fences;
 mod flags;
 mod image;
 mod live;
 mod pictures;
+mod scenarios;
 mod skipped;
+
+pub(crate) use scenarios::{PostBlock, scenarios_in};
 
 use crate::mistakes;
 use crate::picture::{self, Figure, Picture, Problem, View};
@@ -355,14 +359,4 @@ fn edited(file: &str, mut edits: Vec<Edit>) -> String {
         }
     }
     text + &file[copied..]
-}
-
-/// The scenarios of a Markdown file, each with the line of its block. Empty lines before each give it the line numbers of the file.
-pub(crate) fn scenarios_in(file: &str) -> Vec<(usize, String)> {
-    let mut all = Vec::new();
-    for block in blocks::find(file).all {
-        let line = line_number(file, block.range.start);
-        all.push((line, "\n".repeat(line) + &block.text));
-    }
-    all
 }

@@ -4,7 +4,7 @@ use raft_scenario::{Correction, Outline, ParseError, TextWarning};
 use std::fmt::Write;
 
 /// More errors would push the first one off the screen.
-const MOST_ERRORS: usize = 10;
+pub(crate) const MOST_ERRORS: usize = 10;
 
 /// One message for all errors of a text. `first` is the one that the parser has returned. `place` says where an error is, and what.
 pub(crate) fn errors(text: &str, first: ParseError, place: impl Fn(ParseError) -> String) -> String {
@@ -64,6 +64,6 @@ pub(crate) fn warn_of(name: &str, warnings: &[TextWarning]) {
 }
 
 /// A message can quote its text, whose control characters must not reach the terminal.
-fn printable(text: &str) -> String {
+pub(crate) fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }

@@ -1,6 +1,7 @@
 //! The tests of the command line, and those that read the whole repository.
 
 mod arguments;
+mod check_posts;
 mod commands;
 mod diagnosis;
 mod examples;

@@ -4,7 +4,7 @@ use crate::pictures::Folder;
 use std::process::Command;
 
 /// The exit status, standard output and standard error.
-fn raft(arguments: &[&str]) -> (i32, String, String) {
+pub(crate) fn raft(arguments: &[&str]) -> (i32, String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_raft"))
         .args(arguments)
         .output()

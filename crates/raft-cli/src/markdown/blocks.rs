@@ -173,7 +173,7 @@ fn code_blocks(file: &str) -> (Vec<Block>, Vec<Range<usize>>) {
 }
 
 /// The length of the front matter. With these options, the parser would also take the text between two rules for metadata.
-fn front_matter(file: &str) -> usize {
+pub(super) fn front_matter(file: &str) -> usize {
     let options =
         Options::ENABLE_YAML_STYLE_METADATA_BLOCKS | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
     match Parser::new_ext(file, options).into_offset_iter().next() {

@@ -134,6 +134,14 @@ impl Figure {
         self.errors.first().cloned().map_or(Ok(()), Err)
     }
 
+    /// The errors that a page would show. Unlike a picture, a page can have `lesson` and `logs`.
+    pub(crate) fn errors_on_page(&self) -> impl Iterator<Item = &Problem> {
+        let allowed = ["lesson", "logs"].map(|name| self.field(name).map(|field| field.line));
+        self.errors
+            .iter()
+            .filter(move |error| !allowed.contains(&error.line))
+    }
+
     pub(crate) fn value(&self, name: &str) -> Option<&str> {
         self.field(name).map(|field| field.value.as_str())
     }
