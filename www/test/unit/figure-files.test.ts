@@ -73,7 +73,7 @@ test('a Chinese sentence with a space gets lines of equal length', () => {
 
 test('each line keeps the direction of its sentence', () => {
   expect(sentenceLines('שלום Raftraft!', 130)).toEqual(['שלום', '\u200fRaftraft!']);
-  expect(sentenceLines('Raftraft שלום!', 130)).toEqual(['Raftraft', '\u200eשלום!']);
+  expect(sentenceLines('raftraft שלום!', 130)).toEqual(['raftraft', '\u200eשלום!']);
 });
 
 test('only URLs of this computer are local', () => {
@@ -165,7 +165,8 @@ test('the command line draws a figure with its names and its sentence', () => {
 
 test('the command line writes a right-to-left caption as such, and no other', () => {
   expect(drawnTexts({ caption: '1. مرحبا (Raft)!' }, 0)).toMatch(/ \u202b1. مرحبا \(Raft\)!\u202c$/);
-  expect(drawnTexts({ caption: 'Raft مرحبا!' }, 0)).toMatch(/ Raft مرحبا!$/);
+  expect(drawnTexts({ caption: 'Raft مرحبا!' }, 0)).toMatch(/ \u202b\u200fRaft مرحبا!\u202c$/);
+  expect(drawnTexts({ caption: 'Raft says مرحبا!' }, 0)).toMatch(/ Raft says مرحبا!$/);
 });
 
 test('the command line says why it cannot draw a figure', () => {
