@@ -96,6 +96,7 @@ const EXAMPLES = {
     'servers A B C\nvoters 2\nleader A\nadd C',
     'A timeline in which each server’s configuration grows from two voters to three',
   ],
+  flow: [ONE_WRITE, 'The message flow of one write'],
   sequence: [ONE_WRITE, 'A sequence diagram of one write'],
   'sequence heartbeats': [ONE_WRITE, 'A sequence diagram of a write and the next heartbeats'],
   'sequence disks': [ONE_WRITE, 'A sequence diagram with a note where the entry reaches each disk'],

@@ -8,6 +8,7 @@ import type { PictureDefinition } from './definition.ts';
 import { logs, terms } from './logs.ts';
 import compare from './on-demand/compare.ts';
 import costs from './on-demand/costs.ts';
+import flow from './on-demand/flow.ts';
 import reads from './on-demand/reads.ts';
 import roles from './on-demand/roles.ts';
 import sequence from './on-demand/sequence.ts';
@@ -21,6 +22,7 @@ export const PICTURES: Readonly<Record<PictureName, PictureDefinition>> = {
   terms,
   roles,
   timeline,
+  flow,
   sequence,
   'space-time': spaceTime,
   compare,

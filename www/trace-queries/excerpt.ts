@@ -206,7 +206,7 @@ export function firstSeqAt(source: SequenceSource, atUs: number): number {
   return low;
 }
 
-function endsOf(packet: Packet): readonly [from: Name, to: Name] {
+export function endsOf(packet: Packet): readonly [from: Name, to: Name] {
   switch (packet.type) {
     case 'Request':
     case 'Query':
@@ -223,7 +223,7 @@ function endsOf(packet: Packet): readonly [from: Name, to: Name] {
 /** The client and the number with which a command begins, such as `C1.7`. */
 export const idOf = (command: string): string | undefined => /C\d+\.\d+/.exec(command)?.[0];
 
-function carriedOperation(message: Packet): number | undefined {
+export function carriedOperation(message: Packet): number | undefined {
   const packet = unwrapped(message);
   if (packet.type === 'Request' || packet.type === 'Query') return packet.op;
   if (packet.type === 'TwoPhase' && packet.message.body.type === 'Prepare')

@@ -2,6 +2,7 @@
 // key, so a picture in English needs no table. Each `#` stands for a number or a name.
 
 import { CONTROL_LABELS } from './controls.ts';
+import { FLOW_LABELS } from './flow.ts';
 import { isChinese } from './language.ts';
 import { SETTING_LABELS } from './settings.ts';
 import { STORY_LABELS } from './story.ts';
@@ -12,6 +13,7 @@ const CHINESE = {
   ...SETTING_LABELS,
   ...CONTROL_LABELS,
   ...STORY_LABELS,
+  ...FLOW_LABELS,
 
   // Servers.
   leader: 'Leader',

@@ -47,7 +47,7 @@ export function messageText(ui: Styled, message: Transmission): string {
 const noBecause = (ui: Styled, reason: string): string => labelOf(ui, '#: #', labelOf(ui, 'no'), reason);
 
 /** In the words of the server that refuses. */
-function refusalText(ui: Styled, refusal: Refusal, server: Name): string {
+export function refusalText(ui: Styled, refusal: Refusal, server: Name): string {
   switch (refusal.type) {
     case 'StaleTerm':
       return labelOf(ui, 'your term is old');

@@ -1,0 +1,129 @@
+// The picture `flow`: one row for each round of the clip.
+
+import { html, type TemplateResult } from 'lit-html';
+import { isHidden, labelOf, type Styled } from '../../diagrams/appearance.ts';
+import { flowDiagram } from '../../diagrams/flow/flow.ts';
+import { flowLayout } from '../../diagrams/flow/layout.ts';
+import type { FlowLine } from '../../diagrams/flow/types.ts';
+import { heartbeatsText } from '../../diagrams/flow/words.ts';
+import { hasJustLeft } from '../../diagrams/transmission.ts';
+import type { SessionView } from '../../engine/engine.ts';
+import { hasSteps, startUsOf } from '../../engine/scenario.ts';
+import { type Sliced, simulate } from '../../engine/sliced.ts';
+import type { Frame } from '../../generated/engine.ts';
+import { FIELDS } from '../../scene/fields.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { FieldError } from '../../state/figure/field-error.ts';
+import { statedPictures } from '../../state/figure/outline.ts';
+import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
+import styles from '../../style/flow.css?inline';
+import { firstSeqAt, MAX_EVENTS } from '../../trace-queries/excerpt.ts';
+import { liveFlow } from '../../trace-queries/flow/live.ts';
+import { FlowReader } from '../../trace-queries/flow/reader.ts';
+import { fittedArea } from '../areas.ts';
+import { needsRaftText, requireRaft, requireServers } from '../checks.ts';
+import type { PictureDefinition, StageRequest } from '../definition.ts';
+
+export default {
+  about: 'the message flow of the clip: one row for each round, with its answers and its result',
+  traits: { time: 'clip' },
+  layers: {},
+  button: { label: 'Flow', isCommon: true, needsRaft: true },
+  styles,
+  paint,
+  onStage,
+} satisfies PictureDefinition;
+
+/** A longer picture would be several screens high. */
+const MOST_LINES = 140;
+/** A lesson shows the latest lines, because its picture does not scroll by itself. */
+const LINES_IN_LESSON = 9;
+
+function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
+  const { range, stills = [], stillBefore } = request;
+  const scenario = session.scenario();
+  requireRaft('flow', scenario);
+  requireServers('flow', scenario, request);
+  if (scenario.program !== null)
+    throw new FieldError(
+      FIELDS.common.pictures,
+      '“flow” needs the built-in Raft. Use “sequence” for a program.',
+    );
+
+  yield* simulate(session, range.fromUs);
+  const limitSeq = firstSeqAt(session, range.fromUs) + MAX_EVENTS;
+  yield* simulate(session, range.toUs, () => session.eventCount() > limitSeq);
+  const endSeq = firstSeqAt(session, range.toUs + 1);
+  // The events at the instant of `start` end the step before it.
+  const isStart = range.fromUs > 0 && range.fromUs === startUsOf(scenario);
+  const reader = new FlowReader(session, range.fromUs + Number(isStart));
+  const stops = [stillBefore?.seq ?? 0, ...stills.map(({ seq }) => seq)];
+  for (const seq of [...stops, endSeq]) {
+    while (reader.readChunk(Math.min(seq, limitSeq))) yield reader.seq / endSeq;
+    reader.rows.divide();
+  }
+  const all = reader.rows.lines.filter((line) => isWanted(line, request));
+
+  /** A still shows what has changed since the one before it. What leaves as a step ends belongs to the next step. */
+  function linesAt({ seq, atUs }: Frame): FlowLine[] {
+    const isStill = stills.length > 0;
+    const fromSeq = stops.findLast((stop) => stop < seq) ?? 0;
+    return all.filter((line) => {
+      if (line.type !== 'round') return !isStill || (line.seq >= fromSeq && line.seq < seq);
+      const isUntouched = line.marks.every(
+        ({ request }) => Math.min(request.heldSeq, request.endSeq) >= (isStill ? seq : endSeq),
+      );
+      if (hasSteps(scenario) && isUntouched && hasJustLeft(line.first, isStill ? atUs : range.toUs))
+        return false;
+      return !isStill || (line.changedSeq >= fromSeq && line.seq < seq);
+    });
+  }
+
+  return {
+    ...(statedPictures(scene).length === 1 && { atUs: range.toUs }),
+    isUpright: true,
+    describesItself: true,
+    draw({ appearance, isStill }, width, frame) {
+      const ui = { appearance };
+      const lines = linesAt(frame);
+      let foot = hasSteps(scenario) ? '' : heartbeatsText(ui, frame);
+      if (lines.length === 0) foot = labelOf(ui, 'no messages to show');
+      if (frame.seq > (lines[MOST_LINES]?.seq ?? limitSeq)) foot = labelOf(ui, 'further messages omitted');
+      const view = { ui, layout: flowLayout(reader.rows, ui, width), seq: frame.seq, seenSeq: frame.seq };
+      const { description, ...drawing } = flowDiagram(lines.slice(0, MOST_LINES), view, foot);
+      // A file has one description for all its pictures.
+      return isStill ? { ...drawing, description } : drawing;
+    },
+  };
+}
+
+/** Whether `hide` leaves a line in the picture. */
+function isWanted(line: FlowLine, ui: Styled): boolean {
+  if (line.type === 'band')
+    return line.events.some((event) => !('server' in event && isHidden(ui, `S${event.server}`)));
+  if (line.type === 'fold') return line.rows.some((row) => isWanted(row, ui));
+  if (line.type === 'aside') {
+    const { content } = line;
+    if (content.kind === 'arrives') return !isHidden(ui, content.from) && !isHidden(ui, content.to);
+    if (content.kind === 'gives-up') return !isHidden(ui, content.client);
+    return !('server' in content && isHidden(ui, content.server));
+  }
+  if (line.kind === 'heartbeat' && line.results.length === 0 && isHidden(ui, 'heartbeats')) return false;
+  return !isHidden(ui, line.first.from) && line.marks.some(({ to }) => !isHidden(ui, to));
+}
+
+function onStage({ viewModel }: StageRequest): TemplateResult {
+  const { frame, scenario, ui } = viewModel;
+  if (scenario.protocol !== 'raft') return html`<p class="soft">${needsRaftText('flow')}</p>`;
+  const { rows } = viewModel.query((session) => {
+    for (;;) {
+      const { reader, isBehind } = liveFlow(session, viewModel);
+      if (!isBehind) return reader;
+    }
+  });
+  const lines = rows.lines.filter(({ seq }) => seq < frame.seq).slice(-LINES_IN_LESSON);
+  return fittedArea('Message flow', ui, (width) => {
+    const view = { ui, layout: flowLayout(rows, ui, width), seq: frame.seq, seenSeq: frame.seq };
+    return flowDiagram(lines, view, heartbeatsText(ui, frame));
+  });
+}

@@ -1,0 +1,159 @@
+// @vitest-environment happy-dom
+// What the rows of the message flow say, how they fold, and the picture `flow`.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { termOf } from '../../diagrams/transmission.ts';
+import { startEngine } from '../engine.ts';
+import { flowOf, sentences, unfolded } from '../flow.ts';
+import { figure } from '../painted-figure.ts';
+
+beforeAll(startEngine);
+
+const run = (script: string, header = 'servers 3') =>
+  `raft 1; ${header}; set latency 10ms; @0ms timeout S1; ${script}`;
+/** Without the first election and its no-op. */
+const told = (script: string, header?: string) => sentences(flowOf(run(script, header))).slice(2);
+
+const WRITE = '@100ms C1 put x=1 via S1';
+
+describe('rows', () => {
+  test('a write takes three, and heartbeats none', () => {
+    expect(told(`${WRITE}; @2s end`)).toEqual([
+      'C1: put x=1; S1: arrived',
+      'S1, term 1: append x=1; S1: counts itself; S2, S3: ok; committed',
+      'S1: done; C1: arrived',
+    ]);
+  });
+
+  test('only the first lost heartbeat gets one', () => {
+    expect(told('@110ms crash S3; @2s end')).toEqual([
+      'S3 crashed',
+      'S1, term 1: heartbeat; S2: ok; S3: request lost',
+    ]);
+  });
+
+  test('entries that are sent again after a repair do not cross the partition', () => {
+    const rows = told(`@99ms isolate S3; ${WRITE}; @160ms heal; @400ms end`);
+    expect(rows.filter((row) => /append|healed/.test(row))).toEqual([
+      expect.stringMatching(/S2: ok; S3: request lost; committed$/),
+      'network healed',
+      'S1, term 1: append x=1; S3: ok; catching up',
+    ]);
+  });
+
+  test('candidates that overlap are concurrent, and each refusal has its reason', () => {
+    const [, second] = sentences(flowOf(run('@5ms timeout S2; @100ms end')));
+    expect(second).toBe(
+      'S2, term 1: vote? (concurrent); S2: counts itself; S1: no (voted for myself); S3: no (voted for S1); 1 of 3',
+    );
+  });
+
+  test('an answer that arrives after a later band says so', () => {
+    expect(told(`${WRITE}; @115ms crash S3; @150ms end`)[1]).toContain('S2: ok, arrives later');
+  });
+
+  test('a reply that waits for the disk stays in the row of its request', () => {
+    expect(told(`@99ms set fsync 80ms; ${WRITE}; @400ms end`)).toContain(
+      'S1, term 1: append x=1; S1: counts itself; S2, S3: ok; committed',
+    );
+  });
+
+  test('a follower that has not answered the probe is “not sent”, with the reason', () => {
+    expect(told('@100ms crash S1; @101ms timeout S2; @300ms end').at(-1)).toContain(
+      'S1: not sent (the leader does not know yet where their logs match)',
+    );
+  });
+
+  test('an answer that comes after its client has given up is ignored', () => {
+    expect(told(`${WRITE} within 35ms; @200ms end`).slice(2).sort()).toEqual([
+      'C1 gives up',
+      'S1: done; C1: ignored',
+    ]);
+  });
+
+  test('a learner does not count', () => {
+    const rows = told(
+      '@100ms learner S4; @300ms crash S2 S3; @310ms C1 put x=1 via S1; @400ms end',
+      'servers 4; voters 3',
+    );
+    expect(rows.find((row) => row.includes('append x=1'))).toMatch(/S4: ok; 1 of 3$/);
+  });
+
+  test('a ReadIndex read shows its confirmation', () => {
+    expect(told('@100ms C1 get x via S1; @300ms end', 'servers 3; set reads read-index')[1]).toMatch(
+      /still the leader\?.*; still the leader$/,
+    );
+  });
+});
+
+describe('folds', () => {
+  const LOAD = '@100ms load C1 put every 100ms via S1';
+
+  test('the first and the latest write stay, and a fault ends a fold', () => {
+    const rows = told(`${LOAD}; @4299ms crash S3; @5299ms end`);
+    expect(rows.slice(3, 8)).toEqual([
+      '40 more writes',
+      ...[/put/, /committed/, /done/].map((one) => expect.stringMatching(one)),
+      'S3 crashed',
+    ]);
+    expect(rows).toContain('8 more writes');
+  });
+
+  test('ten times the load adds no row', () => {
+    expect(flowOf(run(`${LOAD}; @19999ms end`))).toHaveLength(flowOf(run(`${LOAD}; @1999ms end`)).length);
+  });
+
+  test('a fold keeps whole terms, while a client retries in between', () => {
+    const lines = flowOf(
+      'raft 1; servers 4; set election-timeout 150ms..152ms; set latency 30ms; @0ms load C1 put every 70ms; @4s end',
+    );
+    const termsIn = (isFolded: boolean) =>
+      unfolded(lines.filter(({ type }) => (type === 'fold') === isFolded)).flatMap((row) =>
+        row.type === 'round' && row.kind === 'vote' ? [termOf(row.first)] : [],
+      );
+    expect(new Set(termsIn(true)).size).toBeGreaterThan(15);
+    expect(termsIn(true).filter((term) => termsIn(false).includes(term))).toEqual([]);
+  });
+});
+
+describe('the picture', () => {
+  const drawn = (script: string, fields = {}, header?: string) =>
+    figure(run(script, header), { show: 'flow', ...fields });
+
+  test('keeps its height, and gives nothing away', () => {
+    const { draw } = drawn(`${WRITE}; @200ms crash S2; @300ms end`, { clip: '90ms..300ms' });
+    expect(draw(115).markup).not.toMatch(/committed|crashed|vote\?/);
+    expect(draw(115).texts('.flow-mark.is-on-its-way')).toHaveLength(2);
+    expect(draw(300).markup).toMatch(/committed.*crashed/);
+    expect(draw(115).height).toBe(draw(300).height);
+  });
+
+  test('follows names, labels, the language and hide', () => {
+    const script = `${WRITE}; @200ms crash S2; @300ms end`;
+    const own = drawn(script, { names: 'A, B, C', labels: 'committed=safe', hide: 'S3 clients' }).draw();
+    expect(own.texts('text')).toEqual(expect.arrayContaining(['A leads', 'safe', 'B crashed']));
+    expect(own.texts('.flow-head')).toEqual(['A', 'B']);
+    expect(own.root.textContent + own.root.firstElementChild?.getAttribute('aria-label')).not.toMatch(
+      /\bS\d|put x/,
+    );
+    expect(drawn(script, { lang: 'zh' }).draw().texts('text').join().replaceAll('Leader', '')).not.toMatch(
+      /[a-z]{2}/,
+    );
+  });
+
+  test('gives each state of a mark its own shape', () => {
+    const script =
+      '@0ms hold RequestVote S1->S2; @0ms drop RequestVote S1->S3; @0ms drop RequestVoteReply S4->S1; @0ms set latency S1->S6 90ms; @5ms timeout S5; @40ms end';
+    const marks = drawn(script, {}, 'servers 7')
+      .draw(40, 700)
+      .root.querySelector('.flow-round')
+      ?.querySelectorAll('.flow-mark');
+    expect(new Set(Array.from(marks ?? [], ({ innerHTML }) => innerHTML)).size).toBe(6);
+  });
+
+  test('groups the other servers of a large cluster', () => {
+    const { texts } = drawn('@100ms end', {}, 'servers 51').draw();
+    expect(texts('.flow-head')).toEqual(['S1', 'others']);
+    expect(texts('.flow-mark')[0]).toBe('50 yes');
+  });
+});
