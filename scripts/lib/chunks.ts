@@ -28,6 +28,7 @@ const CATALOG = 'scenario/catalog-files.ts';
 /** What the stage loads as soon as the engine runs. */
 const FIRST_CLICK = [
   'panels/stage/timeline.ts',
+  'panels/flow/column.ts',
   'panels/cards/cards.ts',
   'state/inspection.ts',
   'style/later-sheets.ts',

@@ -121,6 +121,8 @@ export const LONG_UNIT_TESTS = [
     'figure-storyboards',
     'first-minute',
     'five-reads',
+    'flow-oracle',
+    'flow-page',
     'free-play',
     'front-page',
     'gestures',

@@ -32,8 +32,10 @@ export type Name = string;
 export type Selection =
   | { readonly type: 'server'; readonly id: Name }
   | { readonly type: 'client'; readonly id: Name }
-  /** `seq` is the event of sending. A selected message stays selected after it arrived. */
-  | { readonly type: 'message'; readonly id: number; readonly seq: number }
+  /** `seq` is the event of sending. A selected message stays selected after it arrived. `round` is set if it was chosen in that row of the message flow. */
+  | { readonly type: 'message'; readonly id: number; readonly seq: number; readonly round?: number }
+  /** A row of the message flow, by the event that sent its first request. */
+  | { readonly type: 'round'; readonly seq: number }
   | { readonly type: 'entry'; readonly server: Name; readonly index: number }
   | { readonly type: 'link'; readonly from: Name; readonly to: Name }
   | { readonly type: 'event'; readonly seq: number };

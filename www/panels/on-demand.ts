@@ -5,6 +5,7 @@ import { Lazy } from '../engine/lazy.ts';
 import { hasCard, hasDialog } from '../state/state.ts';
 import { INSPECTOR } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
+import { FLOW } from './flow/load.ts';
 import { placeholder } from './placeholder.ts';
 
 /** A part that needs the styles of the workbench. */
@@ -30,6 +31,7 @@ export const PARTS = {
   timeouts: styled(() => import('./stage/timeouts.ts')),
   /** The timeline in the bottom bar. */
   timeline: new Lazy(() => import('./stage/timeline.ts')),
+  flow: FLOW,
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),
   /** The cards of servers, messages and entries. */

@@ -164,10 +164,16 @@ function readLink(text: string, names: ServerNames): Selection | undefined {
 export const SELECTION: Format<Selection> = {
   expected: 'something in this run, such as S2, or S2.3 for an entry',
   read(text, names = []) {
-    const [word = '', first, second] = text.split('.');
+    const [word = '', first, second, round] = text.split('.');
+    if (/^round\.\d{1,9}$/.test(text)) return { type: 'round', seq: Number(first) };
     if (/^event\.\d{1,9}$/.test(text)) return { type: 'event', seq: Number(first) };
-    if (/^message(\.\d{1,9}){2}$/.test(text))
-      return { type: 'message', id: Number(first), seq: Number(second) };
+    if (/^message(\.\d{1,9}){2,3}$/.test(text))
+      return {
+        type: 'message',
+        id: Number(first),
+        seq: Number(second),
+        ...(round && { round: Number(round) }),
+      };
     const id = serverId(word, names);
     const withId = id + text.slice(word.length);
     if (/^S\d+$/.test(withId)) return { type: 'server', id };
@@ -185,9 +191,10 @@ export const SELECTION: Format<Selection> = {
       case 'link':
         return `${selection.from}-${selection.to}`;
       case 'event':
-        return `event.${selection.seq}`;
+      case 'round':
+        return `${selection.type}.${selection.seq}`;
       case 'message':
-        return `message.${selection.id}.${selection.seq}`;
+        return `message.${selection.id}.${selection.seq}${selection.round === undefined ? '' : `.${selection.round}`}`;
     }
   },
 };

@@ -1,6 +1,6 @@
 // The actions that change the page's state: what the reader does, and what the engine or the network reports.
 
-import type { DiagramAction, Name, Size, Ui } from '../diagrams/types.ts';
+import type { DiagramAction, Name, Selection, Size, Ui } from '../diagrams/types.ts';
 import type { ScenarioChanges } from '../engine/engine.ts';
 import type { EventLevel } from '../engine/trace-reader.ts';
 import type { RuleName } from '../explain/rules-off.ts';
@@ -58,6 +58,24 @@ export type Action =
   | { readonly type: 'clusterStarted'; readonly servers: number }
   /** Replays the run from `fromUs` without a rule. For the selected entry, the engine finds that time. */
   | { readonly type: 'ruleSkipped'; readonly rule: RuleName; readonly fromUs: number | null }
+  | { readonly type: 'flowToggled'; readonly isOpen: boolean }
+  /** Selects a row or a message of the flow, and pauses at a time. */
+  | {
+      readonly type: 'flowSelected';
+      readonly selection: Selection;
+      readonly atUs: number;
+      readonly watchedUs: number;
+    }
+  /** The flow has read a slice of a long run, and needs another rendering to go on. */
+  | { readonly type: 'flowRead' }
+  | { readonly type: 'roundPointed'; readonly round: State['pointedRound'] }
+  /** Rewinds, gives commands in place of all later ones, and plays on. Undo then goes to `returnUs`. */
+  | {
+      readonly type: 'pastChanged';
+      readonly atUs: number;
+      readonly commands: readonly Command[];
+      readonly returnUs: number;
+    }
   /** Selects the next or previous message. */
   | { readonly type: 'messageStepped'; readonly by: 1 | -1 }
   | { readonly type: 'undoRequested' }

@@ -65,6 +65,14 @@ export interface WithoutRule {
   readonly text: string;
 }
 
+/** The servers and entries of the row of the message flow that the reader points at. */
+export interface PointedRound {
+  readonly names: readonly Name[];
+  /** The index of its first entry, and the term of each. */
+  readonly first: number;
+  readonly terms: readonly number[];
+}
+
 /** Where the playground is. */
 export interface Host {
   /** Whether it is embedded in another page, which has its own title and landmarks. */
@@ -135,6 +143,7 @@ export interface State extends Host {
   /** The servers and clients that the reader separates from the others, by a loop or in the menu. Their menu is open. */
   readonly site: readonly Name[] | null;
   readonly gesture: Gesture | null;
+  readonly pointedRound: PointedRound | null;
   /** What the reader has entered or chosen in forms. */
   readonly fields: Fields;
   /** The servers to which the controls apply. If empty, they apply to all servers or to the leader, depending on the control. */
@@ -211,6 +220,7 @@ export const INITIAL_STATE: State = {
   partitionChoice: null,
   site: null,
   gesture: null,
+  pointedRound: null,
   fields: {},
   targets: [],
   lessonProgress: null,
@@ -257,8 +267,11 @@ export const hasDialog = ({ scene, sharing }: State): boolean => scene.overlay !
 export const isInspecting = ({ scene: { selection } }: State): boolean =>
   selection !== null && selection.type !== 'event';
 
-export const hasCard = ({ scene: { selection } }: State): boolean =>
-  selection?.type === 'server' || selection?.type === 'message' || selection?.type === 'entry';
+export const hasCard = ({ scene: { selection, messagesOf } }: State): boolean =>
+  selection?.type === 'server' ||
+  selection?.type === 'message' ||
+  selection?.type === 'entry' ||
+  (selection?.type === 'round' && messagesOf === null);
 
 /** The part of the state that diagrams use. */
 export function uiOf(

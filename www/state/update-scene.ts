@@ -26,12 +26,26 @@ const MOVING_ON: readonly (Action | Report)['type'][] = [
   'jumpedToEnd',
   'scrubbed',
   'messageSelected',
+  'flowSelected',
+  'pastChanged',
   'lessonCommanded',
+];
+
+/** After these, the run may have another future than the one that was watched. */
+const CHANGING_RUN: typeof MOVING_ON = [
+  'commandGiven',
+  'commandsWritten',
+  'gestureDone',
+  'eventsDiscarded',
+  'scenarioOpened',
 ];
 
 /** The fields of the scene that an action changes. */
 export function sceneChanges(state: State, action: Action | Report): Changes {
-  const changes = ownChanges(state, action);
+  const changes = {
+    ...ownChanges(state, action),
+    ...(CHANGING_RUN.includes(action.type) && { watchedUs: null }),
+  };
   const movesOn = MOVING_ON.includes(action.type) && screenOf(state).isOnStage && !isFigure(state.scene);
   return movesOn ? { ...changes, logFrom: null } : changes;
 }
@@ -56,6 +70,13 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return select(state, { type: 'client', id: action.id }, isNarrated ? action.operationSeq : null);
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
+    case 'flowSelected':
+      return { watchedUs: action.watchedUs, ...select(state, action.selection), playing: false };
+    case 'flowToggled':
+      // A card or a panel would keep the flow's place.
+      return { ...unselected(state), ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };
+    case 'pastChanged':
+      return { ...unselected(state), playing: !state.prefersStill };
     case 'entrySelected':
       return select(state, { type: 'entry', server: action.server, index: action.index });
     case 'linkSelected':
@@ -224,6 +245,7 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
   const usualTab = layout === 'wide' ? 'events' : 'logs';
   return {
     selection: null,
+    watchedUs: null,
     messagesOf: null,
     tab: tab === 'inspector' ? usualTab : tab,
     sheet: sheet === 'inspector' ? 'none' : sheet,

@@ -26,6 +26,7 @@ const NEED_SENTENCE: ReadonlySet<string> = new Set([
   'serverSelected',
   'entrySelected',
   'messageSelected',
+  'flowSelected',
   'stagePanelToggled',
   'stepChosen',
 ] satisfies Action['type'][]);
@@ -94,6 +95,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
       };
     case 'linkSelected':
       return { site: null, fields: { ...fields, from: action.from, to: action.to } };
+    case 'roundPointed':
+      return { pointedRound: action.round };
+    case 'flowSelected':
     case 'messageSelected':
     case 'entrySelected':
     case 'selectionCleared':
@@ -120,6 +124,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { ...AFTER_COMMAND, partitionChoice: null, site: null };
     case 'commandGiven':
       return { ...AFTER_COMMAND, fields: withoutUnsentSettings(fields) };
+    case 'pastChanged':
     case 'commandsWritten':
     case 'undoRequested':
       return AFTER_COMMAND;

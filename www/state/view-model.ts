@@ -196,7 +196,7 @@ export class ViewModelBuilder {
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
-    const reached = this.#reach(parts.text, frame);
+    const reached = this.#reach(parts.text, Math.max(frame.atUs, state.scene.watchedUs ?? 0));
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isOnStage && inspection?.conclusion) || narration?.steps[narration.at];
     return {
@@ -358,7 +358,7 @@ export class ViewModelBuilder {
     };
   }
 
-  #reach(text: string, { atUs }: Frame): { readonly revision: number; readonly us: number } {
+  #reach(text: string, atUs: number): { readonly revision: number; readonly us: number } {
     const before = this.#reached;
     if (text === before.text) before.us = Math.max(before.us, atUs);
     else this.#reached = { text, revision: before.revision + 1, us: atUs };

@@ -38,12 +38,13 @@ export const laterSheets = {
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
 export const askSheet = new CSSStyleSheet();
 
-/** The same for figures and stories, for the pictures that `show` chooses, and for the timeline. */
+/** The same for figures and stories, for the pictures that `show` chooses, for the timeline and for the message flow. */
 export const figureSheet = new CSSStyleSheet();
 export const storySheet = new CSSStyleSheet();
 export const whatIfSheet = new CSSStyleSheet();
 export const pictureSheet = new CSSStyleSheet();
 export const timelineSheet = new CSSStyleSheet();
+export const flowSheet = new CSSStyleSheet();
 
 /** The same for the title row and the footer (`bar-sheet.ts`). */
 export const barSheet = new CSSStyleSheet();
@@ -83,6 +84,7 @@ export const sheets: CSSStyleSheet[] = [
   timelineSheet,
   laterSheets.stagePanels,
   laterSheets.cards,
+  flowSheet,
   askSheet,
   figureSheet,
   storySheet,

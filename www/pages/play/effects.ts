@@ -176,6 +176,12 @@ export class Effects {
       case 'stepChosen':
         this.#jump(Math.max(0, Math.round(action.atUs)), runsOn(state));
         break;
+      case 'flowSelected':
+        this.#jump(action.atUs, true);
+        break;
+      case 'pastChanged':
+        run.changePast(action.atUs, action.commands, action.returnUs).catch(run.failed);
+        break;
       case 'jumpedToEnd':
         if (run.session) this.#jump(endOf(run.session), false);
         break;

@@ -88,6 +88,7 @@ export function existsIn(session: Session, selection: Selection): boolean {
       return has(selection.from) && has(selection.to) && selection.from !== selection.to;
     case 'event':
       return selection.seq < session.eventCount();
+    case 'round':
     case 'message': {
       const type = session.events(selection.seq, 1)[0]?.event.type;
       return type === 'Sent' || type === 'Duplicated';

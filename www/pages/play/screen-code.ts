@@ -59,12 +59,14 @@ export async function loadForFirstClick({
   layout,
   isInArticle,
   isOnStage,
+  isWholePage,
   hasMainControls,
 }: PageScreen): Promise<void> {
   if (isInArticle || layout === 'question') return;
   await loadAll([NARRATOR, PARTS.cards]);
   await loadAll([
     PARTS.yourRun,
+    ...(layout === 'stage' && isWholePage ? [PARTS.flow] : []),
     ...(isOnStage ? [PARTS.menu] : []),
     ...(hasMainControls ? [CONTROLLERS.panels, PARTS.timeouts, PARTS.fiveReads] : []),
   ]);

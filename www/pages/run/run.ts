@@ -5,7 +5,7 @@ import { type Engine, isRefusal, type Session } from '../../engine/engine.ts';
 import { watchProgram } from '../../engine/prepare.ts';
 import { hasSteps, startUsOf } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
-import type { TraceEvent } from '../../generated/engine.ts';
+import type { Command, TraceEvent } from '../../generated/engine.ts';
 import { catalogNameOf } from '../../scenario/catalog.ts';
 import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
@@ -69,6 +69,8 @@ export class Run {
   readonly engine: Engine;
   readonly #store: Store;
   readonly #history = new ScenarioHistory();
+  /** For the scenarios that {@link changePast} has made: the time to which undo returns. */
+  readonly #returnTimes = new Map<string, number>();
   #session: Session | null = null;
   #text = '';
   /** Playback pauses only at violations from this event on, because it has already paused at the earlier ones. */
@@ -216,13 +218,24 @@ export class Run {
     if (note !== null && !signal.aborted) this.#store.apply({ type: 'beginningNoted', note });
   }
 
+  /** Gives commands at an earlier time, on a new branch. Undo then goes to `returnUs`, and not to the time of the commands. */
+  async changePast(atUs: number, commands: readonly Command[], returnUs: number): Promise<void> {
+    if ((await this.goTo(atUs, { isPastEnd: true })) !== 'arrived') return;
+    this.#session?.branchWith(commands);
+    this.#returnTimes.set(this.text, returnUs);
+    this.#store.apply({ type: 'commandGiven', commands: [] });
+    this.moved();
+  }
+
   /** Undoes the last command, otherwise the last change of the scenario. */
   undo(): void {
     const selected = this.#selectedEvent();
+    const returnUs = this.#returnTimes.get(this.text);
     if (this.#session?.undo()) {
       if (selected && JSON.stringify(this.#selectedEvent()) !== JSON.stringify(selected))
         this.#store.apply({ type: 'eventsDiscarded', fromSeq: selected.seq });
       this.moved();
+      if (returnUs !== undefined) void this.goTo(returnUs, { isPastEnd: true });
       return;
     }
     if (this.#history.restoredCommand) {

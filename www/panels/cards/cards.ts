@@ -8,8 +8,10 @@ import type { Size } from '../../diagrams/types.ts';
 import type { Statement } from '../../explain/claims.ts';
 import { capitalized } from '../../explain/format.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { selectedRound } from '../../state/flow.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
+import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus, popup } from '../popup.ts';
 import { renamed } from '../renamed.ts';
@@ -42,11 +44,12 @@ function placeOn(page: Size): string {
 export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const { ui } = props.viewModel;
-  const { actions, more = [], ...content } = contentOf(props);
+  const { actions, more = [], footer, ...content } = contentWithFlow(props);
   const { isOnStage } = screenOf(state);
   return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
       ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : keepsFocus()}>
     ${titleAndBody(content, props)}
+    ${renamed(footer, ui)}
     ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}
   </section>`;
 }
@@ -79,6 +82,15 @@ function revealFailedCheck(body?: Element): void {
 
 const concluded = ({ text, aside }: Statement): TemplateResult =>
   html`<p class="conclusion"><b>${text}</b> ${aside}</p>`;
+
+function contentWithFlow(props: PageProps): CardContent {
+  const { scene } = props.state;
+  const content = contentOf(props);
+  const flow = selectedRound(scene) === undefined ? null : FLOW.request();
+  if (flow && scene.selection?.type === 'message')
+    return flow.withChanges(content, scene.selection.id, props);
+  return flow?.roundCard(props) ?? content;
+}
 
 export function contentOf(props: PageProps): CardContent {
   const { inspection } = props.viewModel;

@@ -16,6 +16,8 @@ export interface CardContent {
   readonly title: string;
   readonly body: TemplateResult;
   readonly actions: readonly Item[];
+  /** What stays in view below the body, besides the actions. */
+  readonly footer?: TemplateResult;
   /** The actions under *More*. */
   readonly more?: readonly ExplainedItem[];
 }

@@ -1,4 +1,4 @@
-// The stage's panel with the sequence diagram of one operation.
+// The stage's panel with the sequence diagram of one operation, or of one round of the message flow.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { clientName } from '../../explain/format.ts';
@@ -7,6 +7,7 @@ import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { followedSequence, sequenceArea } from '../../pictures/on-demand/sequence.ts';
 import { sequenceOfRead } from '../../state/sequences.ts';
 import type { PageProps } from '../card.ts';
+import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
 import { popup } from '../popup.ts';
 import { clientItems, itemButtons } from '../selection-actions.ts';
@@ -25,6 +26,7 @@ export function messagesPanel(props: PageProps): TemplateResult {
 function titleOf({ state: { scene }, viewModel }: PageProps): string {
   if (typeof scene.messagesOf === 'string')
     return `Messages of the read: ${WAYS_TO_READ[scene.messagesOf].name}`;
+  if (scene.selection?.type === 'round') return 'Each message during this round';
   const event = viewModel.trace.event(scene.messagesOf ?? -1)?.event;
   return event?.type === 'Invoked'
     ? `Messages of ${clientName(event.client)}’s ${operation(viewModel.trace.operation(event.op) ?? event.operation)}`
@@ -33,6 +35,17 @@ function titleOf({ state: { scene }, viewModel }: PageProps): string {
 
 function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
   const { messagesOf } = state.scene;
+  const flow = state.scene.selection?.type === 'round' ? FLOW.request() : null;
+  const round = flow?.roundAt(viewModel, Number(messagesOf));
+  if (flow && round) {
+    // The playhead may be within the round, or before it.
+    const seen = { ...viewModel, ui: { ...viewModel.ui, atUs: viewModel.reachedUs } };
+    return followedSequence(
+      seen,
+      flow.timeOfRound(round),
+      round.first.isHeartbeat || round.kind === 'heartbeat' ? ['heartbeats'] : [],
+    );
+  }
   if (typeof messagesOf === 'number') return followedSequence(viewModel, { seq: messagesOf });
   const sequence = viewModel.query((session) => sequenceOfRead(session, state));
   if (sequence === null) return html`<p class="soft">There are no messages to show.</p>`;

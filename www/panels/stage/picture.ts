@@ -35,6 +35,9 @@ const LOGS_TO_CLUSTER = 1.5;
 /** The logs of more servers than this need more room below the cluster. */
 const FEW = 5;
 
+/** Beside the message flow: the sizes of the cluster, and the width of a page whose logs have eight entries without scaling. */
+const BESIDE_FLOW = { few: { width: 338, height: 290 }, many: { width: 410, height: 340 }, pageWidth: 1270 };
+
 interface Options {
   /** The shapes of the first picture. Without them, each diagram has the shape of its area. */
   readonly shapes?: Shapes;
@@ -42,12 +45,22 @@ interface Options {
   /** What stands to the right of the logs. By default, that is the card of the selection. */
   readonly card?: TemplateResult | typeof nothing;
   readonly panel?: OpenPanel | null;
+  readonly flow?: FlowPlace;
+}
+
+export interface FlowPlace {
+  /** Where the message flow is in relation to the logs; `null` if it is closed. */
+  readonly place: 'beside' | 'instead' | null;
+  /** Whether the open card belongs to one of its rows. */
+  readonly hasCard: boolean;
+  /** *Logs | Flow*. */
+  readonly control: TemplateResult | typeof nothing;
 }
 
 /** The cluster and its logs fill `.stage-picture`. On a page without room, the menu of a group of servers follows as a second element. */
 export function stagePicture(
   props: PageProps,
-  { shapes, hasLogs = true, card = openCard(props), panel = null }: Options = {},
+  { shapes, hasLogs = true, card = openCard(props), panel = null, flow }: Options = {},
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { frame } = viewModel;
@@ -56,7 +69,10 @@ export function stagePicture(
   // The panel with a client's messages has its actions too.
   const hasMenu =
     (selection?.type === 'client' && state.scene.messagesOf === null) || selection?.type === 'link';
-  const size = { ...viewModel.ui.size, ...diagramSizes(props, shapes, card !== nothing || panel !== null) };
+  const size = {
+    ...viewModel.ui.size,
+    ...diagramSizes(props, shapes, card !== nothing || panel !== null, flow?.place === 'beside'),
+  };
   const isSteady = screenOf(state).isFreePlay && (holdsStill(state.page) || !panel);
   const latestKey = screenOf(state).isFreePlay ? latestKeyOf(frame) : undefined;
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: screenOf(state).isWholePage, isSteady, latestKey };
@@ -64,14 +80,19 @@ export function stagePicture(
   const logs = () =>
     html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, panel?.drawBeside ?? drawLogs)}</div>`;
   const hasRoom = isRoomy(state);
-  return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''}">
+  // A panel, and the card of anything in the other pictures, take the place of the flow.
+  const isFree = card === nothing && !panel;
+  const flowPlace = isFree || flow?.hasCard ? flow?.place : null;
+  return html`<div class="stage-picture ${isStacked(state.page) ? 'stacked' : ''} ${flow?.hasCard ? 'from-flow' : ''}" data-flow=${flow?.place ?? nothing}>
       <div class="stage-cluster">
         ${diagramArea('cluster', ui, () => clusterDiagram(frame, ui, dispatch))}
         ${area.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
       ${card}
       ${panel ? html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>` : nothing}
-      ${hasLogs && (!panel || (holdsStill(state.page) && !panel.isWide)) ? logs() : nothing}
+      ${isFree ? flow?.control : nothing}
+      ${hasLogs && flowPlace !== 'instead' && (!panel || (holdsStill(state.page) && !panel.isWide)) ? logs() : nothing}
+      ${flowPlace ? html`<div class="stage-flow">${withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))}</div>` : nothing}
       ${hasRoom ? openSite(props, 'corner') : nothing}
     </div>
     ${hasRoom ? nothing : openSite(props, 'below')}`;
@@ -82,11 +103,24 @@ function diagramSizes(
   { viewModel, state }: PageProps,
   shapes: Shapes | undefined,
   hasAside: boolean,
+  isBesideFlow: boolean,
 ): Record<keyof Shapes, Size> {
   const { frame, ui } = viewModel;
   const { cluster, logs } = ui.size;
   const zoom = zoomOf(cluster, state);
   if (!shapes) return { cluster: reduced(cluster, zoom), logs: reduced(logs, zoom) };
+  if (isBesideFlow) {
+    const fitting = (area: Size, design: Size) => reduced(area, clamp(centredIn(area, design).zoom, 0.85, 2));
+    // A card or panel in the place of the flow changes the width of the logs a little. Their scale follows the page.
+    const logsZoom = Math.min(
+      state.page.width / BESIDE_FLOW.pageWidth,
+      Math.max(1, logs.height / WIDE_LOGS.height),
+    );
+    return {
+      cluster: fitting(cluster, drawnCount(frame) > FEW ? BESIDE_FLOW.many : BESIDE_FLOW.few),
+      logs: reduced(logs, logsZoom),
+    };
+  }
   const filling = (name: keyof Shapes) =>
     reduced(ui.size[name], clamp(centredIn(ui.size[name], USUAL[name]).zoom, zoom, Math.max(zoom, 1.4)));
   const isOpening = showsOnlyOpening(viewModel, state);

@@ -2,10 +2,12 @@
 
 import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Mark } from '../../diagrams/spotlight.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { addServer } from '../../scenario/members.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
+import { hasRoomForFlow, isFlowOpen, selectedRound } from '../../state/flow.ts';
 import { isAtRest, isStop } from '../../state/narration.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
@@ -20,10 +22,11 @@ import { replayButton } from '../notice.ts';
 import { undoButton } from '../playback.ts';
 import { scenarioTitle, titleRow } from '../title-row.ts';
 import { drawChosen } from './chosen.ts';
+import { flowButton, flowSwitch } from './flow-switch.ts';
 import { footer, lessonsOffer } from './footer.ts';
 import { panelClaims, panelSentence, stagePanel } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
-import { stagePicture } from './picture.ts';
+import { type FlowPlace, stagePicture } from './picture.ts';
 import { stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
 
@@ -54,7 +57,7 @@ function bar(props: PageProps): TemplateResult {
   return titleRow(
     props,
     scenarioTitle(props),
-    html`<span class="spring"></span>${undo}${screenOf(state).isWholePage && !playsAnswer(state) ? serverCount(props) : nothing}${askButton(props)}${showsOnlyOpening(viewModel, state) || playsAnswer(state) ? nothing : editRunButton(props)}`,
+    html`<span class="spring"></span>${undo}${screenOf(state).isWholePage && !playsAnswer(state) ? serverCount(props) : nothing}${flowButton(props)}${askButton(props)}${showsOnlyOpening(viewModel, state) || playsAnswer(state) ? nothing : editRunButton(props)}`,
   );
 }
 
@@ -94,9 +97,25 @@ function picture(props: PageProps, said: Sentence): TemplateResult {
   const { pictures } = state.scene;
   if (pictures && !panel) return drawChosen({ ...props, viewModel: shown }, pictures);
   return stagePicture(
-    { ...props, viewModel: shown },
-    screenOf(state).isWholePage ? { shapes: STORY_SHAPES, panel } : { panel },
+    { ...props, viewModel: withPointedRound(shown, state) },
+    screenOf(state).isWholePage ? { shapes: STORY_SHAPES, panel, flow: flowPlace(props) } : { panel },
   );
+}
+
+function flowPlace(props: PageProps): FlowPlace {
+  const { viewModel, state } = props;
+  const control = flowSwitch(props);
+  if (!isFlowOpen(viewModel, state)) return { place: null, hasCard: false, control };
+  const place = hasRoomForFlow(state) ? 'beside' : 'instead';
+  return { place, hasCard: hasCard(state) && selectedRound(state.scene) !== undefined, control };
+}
+
+/** The row of the message flow under the pointer takes the highlights from the sentence. */
+function withPointedRound(viewModel: ViewModel, state: State): ViewModel {
+  if (state.pointedRound === null || state.scene.selection?.type === 'message') return viewModel;
+  const { names, first, terms } = state.pointedRound;
+  const entries: Mark = (server, { index, term }) => names.includes(server) && terms[index - first] === term;
+  return { ...viewModel, ui: { ...viewModel.ui, spotlight: { ...viewModel.ui.spotlight, names, entries } } };
 }
 
 function sentence(props: PageProps, said: Sentence): TemplateResult {

@@ -1,0 +1,105 @@
+// The cards that the message flow opens: that of a round, and what a message's card gains when it is opened from a mark.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { type FlowRound, hasReplies, type Trip } from '../../diagrams/flow/types.ts';
+import { outcomeRemarks, partsOf, roundLabels } from '../../diagrams/flow/words.ts';
+import { termOf } from '../../diagrams/transmission.ts';
+import type { Ui } from '../../diagrams/types.ts';
+import { commandText } from '../../engine/engine.ts';
+import { capitalized, time } from '../../explain/format.ts';
+import type { Action } from '../../state/actions.ts';
+import { offersFlow, selectedRound } from '../../state/flow.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import { liveFlow } from '../../trace-queries/flow/live.ts';
+import type { PageProps } from '../card.ts';
+import type { CardContent } from '../cards/parts.ts';
+import { changesOfMark, changesOfRound, type PastChange } from './changes.ts';
+
+/** Lines of a script that do nothing to the cluster. */
+const INERT = new Set(['say', 'note', 'end', 'steer']);
+
+export const roundAt = (viewModel: ViewModel, id: number | undefined): FlowRound | undefined =>
+  viewModel.query((session) => liveFlow(session, viewModel).reader.rows.rounds.get(id ?? -1));
+
+/** From a round's first request to the end of its last message. */
+export function timeOfRound({ first, marks }: FlowRound): Ui['window'] {
+  return {
+    fromUs: first.sent.atUs,
+    toUs: Math.max(...marks.map(({ request, reply }) => (reply ?? request).endUs)),
+  };
+}
+
+/** Opens a message's card, and pauses while the message is halfway, so that the cluster shows it too. */
+export function showingTrip(
+  { id, seq, sentUs, endUs }: Trip,
+  round: FlowRound,
+  { reachedUs }: ViewModel,
+): Action {
+  const selection = { type: 'message', id, seq, round: round.id } as const;
+  return { type: 'flowSelected', selection, atUs: Math.floor((sentUs + endUs) / 2), watchedUs: reachedUs };
+}
+
+export function roundCard(props: PageProps): CardContent | undefined {
+  const round = roundAt(props.viewModel, selectedRound(props.state.scene));
+  if (!round) return undefined;
+  const { first } = round;
+  const term = termOf(first);
+  const outcome = outcomeRemarks({}, round, Infinity).map(({ text }) => text);
+  return {
+    title: `${first.from} sends “${roundLabels({}, round)[0]}”`,
+    body: html`<p class="conclusion"><b>${outcome.length > 0 ? `${capitalized(outcome.join(', '))}.` : nothing}</b>
+        Sent at ${time(first.sent.atUs)}${term === null ? '' : `, in term ${term}`}.</p>
+      <ul>${partsOf({}, round, Infinity).map((part) => html`<li>${part}</li>`)}</ul>`,
+    actions: [],
+    footer: footer(round, changesOfRound(round), nothing, props),
+  };
+}
+
+/** The changes of the past replace the card's actions, which act at the playhead. */
+export function withChanges(card: CardContent, id: number, props: PageProps): CardContent {
+  const { viewModel, state } = props;
+  const round = roundAt(viewModel, selectedRound(state.scene));
+  const mark = round?.marks.find(({ request, reply }) => request.id === id || reply?.id === id);
+  if (!round || !mark) return card;
+  const [selected, other] = mark.reply?.id === id ? [mark.reply, mark.request] : [mark.request, mark.reply];
+  const toOther =
+    other &&
+    link(other === mark.reply ? 'The reply' : 'The request', showingTrip(other, round, viewModel), props);
+  const changes = changesOfMark(round, mark, selected, viewModel.frame.settings);
+  // A held message waits for the reader's decision.
+  const isWaiting = selected.heldSeq < Infinity && selected.endSeq === Infinity;
+  return {
+    ...card,
+    actions: isWaiting ? card.actions : [],
+    footer: footer(round, changes, toOther ?? nothing, props),
+  };
+}
+
+const link = (label: string, action: Action, { dispatch }: PageProps): TemplateResult =>
+  html`<button type="button" class="link" @click=${() => dispatch(action)}>${label}</button>`;
+
+function footer(
+  round: FlowRound,
+  changes: readonly PastChange[],
+  toOther: TemplateResult | typeof nothing,
+  props: PageProps,
+): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const showEach: Action = {
+    type: 'sceneChanged',
+    changes: { selection: { type: 'round', seq: round.id }, messagesOf: round.id },
+  };
+  const fromUs = Math.min(...changes.map(({ atUs }) => atUs));
+  const later = viewModel.scenario.script.filter(
+    ({ atUs, command }) => atUs > fromUs && !INERT.has(command.type),
+  );
+  const button = ({ label, atUs, commands }: PastChange) =>
+    html`<button type="button" class="button" @click=${() => dispatch({ type: 'pastChanged', atUs, commands, returnUs: viewModel.reachedUs })}>${label}</button>`;
+  const [next] = later;
+  return html`<div class="inspect-actions flow-changes" role="group" aria-label="What if…?">
+    <p><b>${changes.length > 0 ? 'What if…?' : nothing}</b>${toOther}
+      ${hasReplies(round) && offersFlow(viewModel, state) ? link('Show each message', showEach, props) : nothing}</p>
+    ${changes.map(button)}
+    ${next ? html`<p class="soft">This discards ${later.length > 1 ? `${later.length} later commands` : `the later command “${commandText(next.command)}”`}.</p>` : nothing}
+  </div>`;
+}

@@ -1,0 +1,21 @@
+// The stage's column *Message flow*. Importing this file loads all of it, with its cards and styles.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { hasRoomForFlow } from '../../state/flow.ts';
+import pictureStyles from '../../style/flow.css?inline';
+import columnStyles from '../../style/flow-column.css?inline';
+import { flowSheet } from '../../style/sheets.ts';
+import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
+import { flowGrid } from './grid.ts';
+
+export { roundAt, roundCard, timeOfRound, withChanges } from './cards.ts';
+
+flowSheet.replaceSync(pictureStyles + columnStyles);
+
+export function flowColumn(props: PageProps): TemplateResult {
+  // The keyboard closes the column with the button in the title row, so that the column is one tab stop.
+  const close = html`<button type="button" class="tool small" tabindex="-1" aria-label="Close the message flow" title="Close"
+    @click=${() => props.dispatch({ type: 'flowToggled', isOpen: false })}>${icons.close}</button>`;
+  return html`${flowGrid(props)}${hasRoomForFlow(props.state) ? close : nothing}`;
+}

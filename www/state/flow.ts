@@ -1,0 +1,29 @@
+// Decides whether the stage shows the message flow, and where.
+
+import type { Scene } from '../scene/scene.ts';
+import { screenOf } from '../scene/screen.ts';
+import { showsOnlyOpening } from './opening.ts';
+import type { State } from './state.ts';
+import type { ViewModel } from './view-model.ts';
+
+/** Whether the flow fits beside the cluster and the logs. Otherwise it takes the place of the logs. */
+export const hasRoomForFlow = ({ page: { width, height } }: State): boolean =>
+  width >= 1200 && height >= 480 && height <= width;
+
+/** Only the built-in Raft notes why it refuses, and what it counts. */
+export function offersFlow(viewModel: ViewModel, state: State): boolean {
+  const { layout, isWholePage } = screenOf(state);
+  const { protocol, program } = viewModel.scenario;
+  if (layout !== 'stage' || !isWholePage || state.scene.pictures !== null) return false;
+  return protocol === 'raft' && program === null && !showsOnlyOpening(viewModel, state);
+}
+
+export const isFlowOpen = (viewModel: ViewModel, state: State): boolean =>
+  offersFlow(viewModel, state) &&
+  (selectedRound(state.scene) !== undefined || (state.scene.hasFlow ?? hasRoomForFlow(state)));
+
+/** The id of the row in which the reader has selected something. */
+export function selectedRound({ selection }: Scene): number | undefined {
+  if (selection?.type === 'round') return selection.seq;
+  return selection?.type === 'message' ? selection.round : undefined;
+}

@@ -1,0 +1,173 @@
+// @vitest-environment happy-dom
+// The message flow on the stage: where it appears, what it shows after a rewind, and how it changes the past.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
+import { liveFlow } from '../../trace-queries/flow/live.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
+import { ENGINE } from '../engine.ts';
+import { sentences } from '../flow.ts';
+
+beforeAll(loadPage);
+
+const linkTo = (text: string, options: string) => `#${ENGINE.linkOf(text)}/view=stage/${options}`;
+
+async function opened(
+  link = linkTo(FRESH_RUN, `at=${FRESH_RUN_US / 1000}ms`),
+  size?: { width: number; height: number },
+) {
+  const page = await drawnPage(link, size);
+  function reader() {
+    for (;;) {
+      const flow = liveFlow(page.session(), page.view());
+      if (!flow.isBehind) return flow.reader;
+    }
+  }
+  async function settle() {
+    await page.settle();
+    reader();
+    await page.settle();
+  }
+  await settle();
+  const cells = (within: ParentNode, name: RegExp) =>
+    [...within.querySelectorAll('.flow-cell')].filter((one) =>
+      name.test(one.getAttribute('aria-label') ?? ''),
+    );
+  return {
+    ...page,
+    reader,
+    rows: () => sentences(reader().rows.lines),
+    has: (selector: string) => page.root.querySelector(selector) !== null,
+    card: () => page.root.querySelector('.inspect-card')?.textContent,
+    async wait(ms: number) {
+      page.dispatch({ type: 'scrubbed', atUs: page.scene().atUs + ms * 1000 });
+      await settle();
+    },
+    async choose(row: RegExp, mark?: RegExp) {
+      const [whole] = cells(page.root, row);
+      const cell = mark && whole?.parentNode ? cells(whole.parentNode, mark).at(-1) : whole;
+      expect(cell).toBeDefined();
+      cell?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      await settle();
+    },
+  };
+}
+
+async function afterWrite() {
+  const page = await opened();
+  await page.click('Write x=2');
+  await page.wait(200);
+  return page;
+}
+
+const from = (rows: string[], first: RegExp) => rows.slice(rows.findIndex((row) => first.test(row)));
+const matching = (...patterns: RegExp[]) => patterns.map((one) => expect.stringMatching(one));
+
+test('the manual’s first experiment takes at most 16 rows, and no command reads the run again', async () => {
+  const page = await opened();
+  const reader = page.reader();
+  for (const label of ['Split', 'Write on each side', 'Heal']) {
+    await page.click(label);
+    await page.wait(450);
+  }
+  const rows = from(page.rows(), /^partition/);
+  expect(rows.join('\n')).toMatch(/leads.*2 of 5.*healed.*S3 steps down.*replaces x=2/s);
+  expect(rows.length).toBeLessThanOrEqual(16);
+  expect(page.reader()).toBe(reader);
+});
+
+test('it gives away no ending, and keeps what was seen after a rewind', async () => {
+  const page = await opened(linkTo(`${FRESH_RUN}@600ms crash S3`, 'at=500ms'));
+  page.session().lookAhead(2e6, 1e6);
+  await page.wait(0);
+  expect(page.rows()).not.toContain('S3 crashed');
+  await page.wait(200);
+  expect(page.has('.is-ahead')).toBe(false);
+  await page.wait(-200);
+  expect(page.has('.flow-band.is-ahead')).toBe(true);
+});
+
+describe('what if', () => {
+  test.each([
+    [
+      'All are lost',
+      matching(/request lost; 1 of 5$/, /heartbeat.*entry 3 is missing/, /append x=2.*committed$/, /done/),
+      true,
+    ],
+    [
+      'All are lost, and S3 crashes',
+      matching(/request lost/, /^S3 crashed/, /leads$/, /no-op.*committed$/),
+      false,
+    ],
+  ])('“%s” takes two clicks, has a link, and is undone at once', async (label, expected, survives) => {
+    const page = await afterWrite();
+    const before = { text: page.view().text, atUs: page.scene().atUs, rows: page.rows() };
+    await page.choose(/append x=2/);
+    await page.click(label);
+    expect(page.scene().playing).toBe(true);
+    await page.wait(900);
+    expect(from(page.rows(), /append x=2/)).toEqual(expect.arrayContaining(expected));
+    const leader = page.view().frame.servers.find(({ up, role }) => up && role === 'leader');
+    expect(leader?.log.some(({ text }) => text === 'x=2')).toBe(survives);
+    expect((await opened(await page.share())).rows()).toEqual(page.rows());
+    await page.click('Undo');
+    expect({ text: page.view().text, atUs: page.scene().atUs, rows: page.rows() }).toEqual(before);
+  });
+
+  test.each([
+    ['The request is lost', /S4: request lost/],
+    ['The reply is lost', /S4: ok, reply lost/],
+    ['It arrives late', /S4: ok, arrives later.*the held message S3 → S4 arrives/],
+    ['S4 crashes first', /S4: request lost.*S4 crashed/],
+  ])('“%s” changes that one message', async (label, expected) => {
+    const page = await afterWrite();
+    await page.choose(/append x=2/, /^S4/);
+    expect(page.view().frame.messages).toContainEqual(expect.objectContaining({ to: 'S4', text: 'x=2' }));
+    await page.click(label);
+    await page.wait(600);
+    expect(from(page.rows(), /append x=2/).join()).toMatch(expected);
+  });
+
+  test('the card warns of later commands, whose rows then go', async () => {
+    const page = await afterWrite();
+    await page.click('Crash S3');
+    await page.wait(50);
+    await page.choose(/append x=2/, /^S4/);
+    expect(page.card()).toContain('This discards the later command “crash S3”.');
+    await page.click('The request is lost');
+    expect(page.rows()).not.toContain('S3 crashed');
+  });
+});
+
+test('a card leads to the reply and to the sequence diagram, and a link restores each', async () => {
+  const page = await afterWrite();
+  await page.choose(/append x=2/, /^S4/);
+  await page.click('The reply');
+  expect(page.card()).toContain('AppendEntriesReply from S4 to S3');
+  const copy = await opened(await page.share());
+  expect([copy.card(), copy.rows()]).toEqual([page.card(), page.rows()]);
+  await page.click('Show each message');
+  for (const { root } of [page, await opened(await page.share())])
+    expect(root.querySelector('svg.sequence')?.textContent).toMatch(/append x=2.*commits entry 3/s);
+});
+
+test('it is open on a wide page and closed on a phone, unless the link says otherwise', async () => {
+  const wide = await opened();
+  expect([wide.has('.flow-rows'), wide.has('.stage-logs')]).toEqual([true, true]);
+  await wide.click('Hide flow');
+  expect((await opened(await wide.share())).has('.stage-flow')).toBe(false);
+  const size = { width: 390, height: 844 };
+  const phone = await opened(undefined, size);
+  expect(phone.has('.stage-flow')).toBe(false);
+  await phone.click('Flow');
+  const copy = await opened(await phone.share(), size);
+  expect([copy.has('.flow-rows'), copy.has('.stage-logs')]).toEqual([true, false]);
+});
+
+test('two-phase commit and embeds keep their layout', async () => {
+  const other = await drawnPage('#raft+1/protocol+two-phase-commit/view=stage');
+  const embed = await opened();
+  embed.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
+  await embed.settle();
+  for (const { root } of [other, embed]) expect(root.querySelector('.stage-flow, .opens-flow')).toBeNull();
+});
