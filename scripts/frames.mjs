@@ -11,8 +11,9 @@
 // `--what-if`           compares a move of What if…? with the same edit in the editor instead
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
+// `--flow`              compares a new row of the message flow after one and after ten simulated minutes instead
 // `--against DIR`       with `--stage` or `--editor`: compares with the site of another build
-// `--rounds N`          with `--stage`, `--editor` or `--what-if`: takes the median of N runs (3)
+// `--rounds N`          with `--stage`, `--flow`, `--editor` or `--what-if`: takes the median of N runs (3)
 // `--cpu-time`          with `--stage`: counts CPU time instead of elapsed time, for a busy machine
 //
 // The tables show CPU time of the main thread, so other programs hardly change the result. `wall` is the elapsed time.
@@ -21,6 +22,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
 import { measureEditor, measureMoves } from './lib/editor-load.mjs';
+import { measureFlow } from './lib/flow-load.mjs';
 import { measureReruns } from './lib/rerun-load.mjs';
 import { serve } from './lib/server.mjs';
 import { measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
@@ -34,6 +36,7 @@ const { values: options } = parseArgs({
     editor: { type: 'boolean' },
     'what-if': { type: 'boolean' },
     stage: { type: 'boolean' },
+    flow: { type: 'boolean' },
     against: { type: 'string' },
     rounds: { type: 'string', default: '3' },
     'cpu-time': { type: 'boolean' },
@@ -89,7 +92,8 @@ const browser = await chromium.launch({
   chromiumSandbox: process.getuid?.() !== 0,
   args: ['--disable-gpu'],
 });
-if (options.rerun || options.editor || options['what-if']) {
+if (options.rerun || options.editor || options['what-if'] || options.flow) {
+  if (options.flow) await measureFlow(browser, address, Number(options.rounds));
   if (options.rerun) await measureReruns(browser, address);
   if (options.editor) {
     const builds = { dist: address };
