@@ -69,6 +69,7 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
     first: (isUsedBy) =>
       isUsedBy('embed/preload.ts', ...PLAIN_FIGURE) ||
       (isUsedBy(...DIAGRAMS) && isUsedBy(...PICTURES, PRESETS)),
+    narrator: (isUsedBy) => isUsedBy('explain/steps.ts'),
     controls: (isUsedBy) => isUsedBy(BUTTONS, SLIDER),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),

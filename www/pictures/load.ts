@@ -37,14 +37,14 @@ export const LOADERS = Object.fromEntries(PICTURE_NAMES.map((name) => [name, loa
   Record<PictureName, Lazy<PictureDefinition>>
 >;
 
-export async function loadPainters(scene: Scene): Promise<Painters> {
+export async function loadPainters(scene: Scene, needsNarrator = true): Promise<Painters> {
   const loading = statedPictures(scene).map(
     async (name) => [name, await (name === 'chart' ? CHART : LOADERS[name]).load()] as const,
   );
-  const [pictures, wording] = await Promise.all([
+  const [pictures, wording, narrator] = await Promise.all([
     Promise.all(loading),
     needsWording(scene) ? WORDING.load() : undefined,
-    NARRATOR.load(), // a file is drawn only once, so its sentence cannot come later
+    needsNarrator ? NARRATOR.load() : undefined, // a file is drawn only once, so its sentence cannot come later
   ]);
-  return Object.assign(new Map([...BUNDLED, ...pictures]), { wording });
+  return Object.assign(new Map([...BUNDLED, ...pictures]), { wording, narrator });
 }

@@ -6,7 +6,8 @@ import { exceptions, settingValue } from '../engine/settings.ts';
 import { mentions } from '../explain/claims.ts';
 import { INVITATION, openingSteps, splitAtFirstPicture } from '../explain/opening.ts';
 import { outcome } from '../explain/outcome.ts';
-import type { Flight, NarrationStep, Narrator } from '../explain/steps.ts';
+import type { ScriptedNarrator as Narrator } from '../explain/scripted-narrator.ts';
+import type { Flight, NarrationStep } from '../explain/steps.ts';
 import type { Frame } from '../generated/engine.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
 import type { Action } from './actions.ts';
@@ -124,7 +125,8 @@ export class NarrationBuilder {
     const teller = this.#teller;
     const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
     const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
-    if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
+    if (isNear && !isLong && teller instanceof Teller && branch === this.#branch && text === this.#text)
+      return teller;
     this.#branch = branch;
     this.#text = text;
     this.#teller = new Teller(session, earlierFrame(session, frame), this.#options.omitsClients);

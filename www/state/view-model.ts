@@ -14,6 +14,7 @@ import { Lazy } from '../engine/lazy.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { indexesOf, type Statement } from '../explain/claims.ts';
 import { NARRATOR } from '../explain/narrator.ts';
+import type { ScriptedNarrator } from '../explain/scripted-narrator.ts';
 import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
@@ -30,6 +31,7 @@ import type {
 import type { Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type EventList, EventListBuilder } from './event-list.ts';
+import { isScripted } from './figure/scripted.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { NarrationBuilder, type NarrationView } from './narration.ts';
 import { OverwrittenEntries } from './overwritten.ts';
@@ -107,7 +109,9 @@ export class ViewModelBuilder {
   readonly session: Session;
   readonly #schedule = new UpdateSchedule();
   readonly #eventList: EventListBuilder;
-  readonly #narration = new NarrationBuilder(() => NARRATOR.request());
+  readonly #narration = new NarrationBuilder(() => this.#scriptedNarrator ?? NARRATOR.request());
+  /** Set while a figure needs no other. */
+  #scriptedNarrator: typeof ScriptedNarrator | undefined;
   readonly #overwritten = new OverwrittenEntries();
   #branch = -1;
   #trace: TraceReader;
@@ -186,6 +190,8 @@ export class ViewModelBuilder {
     const omitsClients = playsAnswer(state) && frame.scenarioEndUs !== null;
     let narration: NarrationView | null = null;
     if (isNarrated) {
+      this.#scriptedNarrator =
+        layout === 'figure' && isScripted(parts.scenario) ? state.figure?.plan.narrator : undefined;
       const tellsFailover = screenOf(state).hasMainControls;
       const options = { playing, builtIn, runsOn: runsOn(state), omitsClients, tellsFailover };
       narration = needsNoNarration(state)

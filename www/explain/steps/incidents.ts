@@ -234,7 +234,6 @@ export class Incidents {
     const packet = this.#narration.packetOf(traceEvent);
     const leader = packet?.type === 'Raft' ? [serverName(packet.message.from)] : [];
     const claim = (names: readonly string[]): Claim => ({ type: 'removed', names, entries: removed });
-    this.#narration.removals.push({ atUs: traceEvent.atUs, claim: claim([server.name]) });
     const say: Say = (names) => ({
       ...sentence(names, `${verb(names, 'removes', 'remove')} ${what} to match the leader’s log.`),
       aside: isHarmless ? `${verb(texts, 'It was', 'They were')} never committed.` : null,

@@ -5,6 +5,7 @@ import type { SessionView } from '../../engine/engine.ts';
 import type { Event, Packet, Setting, TraceEvent } from '../../generated/engine.ts';
 import type { Caption } from '../caption.ts';
 import { type Claim, mentions, type Statement, subjectsOf } from '../claims.ts';
+import { serverName } from '../format.ts';
 import { wordCount } from '../word-count.ts';
 import { Cluster } from './cluster.ts';
 import { endsClaim } from './expiry.ts';
@@ -148,7 +149,7 @@ export class NarrationWriter {
   readonly changedSetting: (seq: number) => Setting | null;
   readonly flights: Flight[] = [];
   /** The entries that servers have removed since the last caption. */
-  readonly removals: { readonly atUs: number; readonly claim: Claim }[] = [];
+  readonly #removals: { readonly atUs: number; readonly claim: Claim }[] = [];
   /** When the latest incident happened. */
   incidentUs = -1;
   /** When the network was last repaired. */
@@ -261,7 +262,9 @@ export class NarrationWriter {
     if (last && last.kind !== 'caption' && !last.isSteered && atUs - last.atUs <= TOGETHER_US)
       this.steps.pop();
     // A caption has no claims of its own. It may speak of what has just gone, and of any server.
-    const removed = this.removals.splice(0).flatMap((one) => (atUs - one.atUs <= RECENT_US ? one.claim : []));
+    const removed = this.#removals
+      .splice(0)
+      .flatMap((one) => (atUs - one.atUs <= RECENT_US ? one.claim : []));
     const claims =
       removed.length > 0 ? [...removed, mentions(...this.cluster.servers.map(({ name }) => name))] : [];
     this.add({ seq, atUs, kind: 'caption', ...caption, aside: null, claims });
@@ -333,6 +336,10 @@ export class NarrationWriter {
           step.claims.some((claim) => endsClaim(event, claim, this.cluster)))
       )
         step.expiresUs = atUs;
+    if (event.type === 'Noted' && event.note.type === 'Truncated' && !this.isRestless) {
+      const names = [serverName(event.server)];
+      this.#removals.push({ atUs, claim: { type: 'removed', names, entries: this.cluster.removed } });
+    }
     if (event.type === 'Sent' && this.script.isSteered(atUs)) this.watch(atUs, event);
     if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
       if (event.type === 'Healed' || event.type === 'LinkMended') this.healedUs = atUs;

@@ -35,7 +35,7 @@ export interface FinishedSweep extends Plan {
 export function allPainters(sweep: FinishedSweep | null): Painters {
   const painters = new Map<FigurePicture, Paintable>(PICTURE_NAMES.map((name) => [name, PICTURES[name]]));
   if (sweep) painters.set('chart', { paint: chartPainter(sweep), styles: CHART_STYLES });
-  return Object.assign(painters, { wording });
+  return Object.assign(painters, { wording, narrator: Narrator });
 }
 
 function chartPainter(sweep: FinishedSweep): Painter {
@@ -62,9 +62,14 @@ export function plannedFigure(
     view: painters ? 'stage' : 'workbench',
     controls: 'none',
   });
-  const plan = planFigure(session, scene, painters ?? Object.assign(new Map(), { wording }), {
-    presets: scene.cases ? systemPresets() : [],
-  });
+  const plan = planFigure(
+    session,
+    scene,
+    painters ?? Object.assign(new Map(), { wording, narrator: Narrator }),
+    {
+      presets: scene.cases ? systemPresets() : [],
+    },
+  );
   if (plan.errors.length > 0) throw new Error(plan.errors.join(' '));
   if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
   return { plan, scene };

@@ -11,6 +11,7 @@ import { likelyNames } from '../../scenario/server-names.ts';
 import { textFields } from '../../scene/figure-text.ts';
 import { expectedScene } from '../../scene/request.ts';
 import { type PageScreen, screenOf } from '../../scene/screen.ts';
+import { hasOtherRuns, looksScripted } from '../../state/figure/scripted.ts';
 import type { Opening } from './link-opener.ts';
 import { CONTROLLERS } from './modes.ts';
 
@@ -38,10 +39,13 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
   const screen = screenOf({ scene, isEmbedded });
   const isOpening =
     source !== undefined && 'name' in source && source.name === OPENING && url.fragment === '';
+  const written = source && 'text' in source && url.fragment === '' ? source.text : text;
+  const isScripted =
+    screen.layout === 'figure' && written !== '' && looksScripted(written) && !hasOtherRuns(scene);
   if (scene.story) STORY.request();
   await Promise.all([
     loadForFirstPicture(screen),
-    loadAll(screen.isNarrated && !isOpening ? [NARRATOR] : []),
+    loadAll(screen.isNarrated && !isOpening && !isScripted ? [NARRATOR] : []),
   ]);
   if (!screen.controllers.includes('figure')) return;
   await loadAll([FIGURE_PARTS]);

@@ -9,6 +9,7 @@ import { isPictureName, type Picture, type PictureName } from '../../diagrams/sh
 import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Sliced } from '../../engine/sliced.ts';
+import type { Narrator } from '../../explain/steps.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 import type { Fork } from './fork.ts';
@@ -138,4 +139,6 @@ export interface Paintable {
 export interface Painters extends ReadonlyMap<FigurePicture, Paintable> {
   /** Loaded for a scene with other labels than the English ones. */
   readonly wording?: typeof Wording | undefined;
+  /** Loaded unless the figure is scripted (scripted.ts). */
+  readonly narrator?: typeof Narrator | undefined;
 }

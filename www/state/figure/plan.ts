@@ -13,6 +13,7 @@ import { type Caption, captionKey } from '../../explain/caption.ts';
 import { type DisabledRule, disabledRules, disabledRulesText } from '../../explain/disabled-rules.ts';
 import { duration, serverName } from '../../explain/format.ts';
 import { sayLineAt, sayLines } from '../../explain/say-lines.ts';
+import { ScriptedNarrator } from '../../explain/scripted-narrator.ts';
 import { stepSentences } from '../../explain/steps/results.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../generated/engine.ts';
 import { withIsolationsAsPartitions } from '../../scenario/partition.ts';
@@ -85,6 +86,8 @@ export interface FigurePlan extends Route {
   readonly results: readonly ShownResult[];
   /** Messages about the fields that do not fit the run. The plan does without those. */
   readonly errors: readonly string[];
+  /** Tells a scripted run. The plan brings it along, so that it downloads with the code of figures. */
+  readonly narrator: typeof ScriptedNarrator;
   /** Frees the sessions of the cases. Afterwards the plan cannot be drawn. */
   free(): void;
 }
@@ -138,13 +141,13 @@ export function* planInSlices(
     }
     const planning = { session, cases, scene, painters, errors };
     plan = yield* withAddedPanels(yield* planRuns(planning, options), planning);
-    return { ...plan, errors: [...errors], free };
+    return { ...plan, errors: [...errors], narrator: ScriptedNarrator, free };
   } finally {
     if (!plan) free(); // the work has failed, or was given up
   }
 }
 
-type RunsPlan = Omit<FigurePlan, 'errors' | 'free'>;
+type RunsPlan = Omit<FigurePlan, 'errors' | 'narrator' | 'free'>;
 
 /** The panels after `what-if-after` come from a second plan, which has the reader's pictures. */
 function* withAddedPanels(plan: RunsPlan, planning: Planning): Sliced<RunsPlan> {
@@ -266,7 +269,7 @@ type Times = Pick<FigurePlan, 'fromUs' | 'toUs' | 'atUs' | 'hasOwnMoment'>;
 
 /** How a figure moves through its times. */
 function* playbackOf(
-  { session, scene }: Planning,
+  { session, scene, painters }: Planning,
   scenarios: Scenarios,
   { fromUs, toUs, atUs, hasOwnMoment }: Times,
   form: FigureForm,
@@ -281,7 +284,7 @@ function* playbackOf(
       hasEnd: toUs !== null,
       hasClip: scene.clip !== null,
       which: scene.stops,
-      searches: hasButtons,
+      narrator: hasButtons ? painters.narrator : undefined,
     }));
   // A sequence or a timeline opens fully drawn, unless its author asks for Back and Next.
   const opensAtFirst = hasButtons && !scene.playing && (!hasOwnMoment || asksForStops(scene));

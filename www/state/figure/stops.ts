@@ -7,7 +7,7 @@ import { type Sliced, simulate } from '../../engine/sliced.ts';
 import { type Caption, withAside } from '../../explain/caption.ts';
 import { sayLines } from '../../explain/say-lines.ts';
 import { isReported, resultSentence } from '../../explain/steps/results.ts';
-import { Narrator } from '../../explain/steps.ts';
+import type { Narrator } from '../../explain/steps.ts';
 import type { Frame, MessageFrame, Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 
@@ -74,16 +74,16 @@ interface RouteRequest {
   readonly hasEnd: boolean;
   readonly hasClip: boolean;
   readonly which: Scene['stops'];
-  /** Whether to search for automatic sentences, which takes a pass over the run. */
-  readonly searches: boolean;
+  /** With a narrator, the run is searched for automatic sentences, which takes a pass over it. */
+  readonly narrator: typeof Narrator | undefined;
 }
 
 export function* routeOf(session: SessionView, scenario: Scenario, request: RouteRequest): Sliced<Route> {
-  const { range, hasEnd, hasClip, which, searches } = request;
+  const { range, hasEnd, hasClip, which, narrator } = request;
   const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
-  if (!hasSteps(scenario) && searches && (stops.length === 0 || !hasEnd)) {
+  if (!hasSteps(scenario) && narrator && (stops.length === 0 || !hasEnd)) {
     const lastUs = stops.at(-1)?.atUs ?? range.fromUs;
-    const automatic = yield* automaticStops(session, { ...range, fromUs: lastUs + 1 });
+    const automatic = yield* automaticStops(session, new narrator(session), { ...range, fromUs: lastUs + 1 });
     // An endless run is over for the reader when there is nothing more to tell.
     stops.push(...(stops.length === 0 ? automatic : automatic.slice(-1)));
   }
@@ -98,8 +98,7 @@ export function* routeOf(session: SessionView, scenario: Scenario, request: Rout
   return { stops: distinct, firstUs: first?.isSaid && second && !hasStart ? first.atUs : range.fromUs };
 }
 
-function* automaticStops(session: SessionView, range: Ui['window']): Sliced<Stop[]> {
-  const teller = new Narrator(session);
+function* automaticStops(session: SessionView, teller: Narrator, range: Ui['window']): Sliced<Stop[]> {
   for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events; ) {
     atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
     yield* simulate(session, atUs);

@@ -41,7 +41,10 @@ export function preloadFigureParts(scene: Scene): void {
 }
 
 /** The result is a function, because the run may be replaced while the parts load. */
-export async function loadFigureParts(scene: Scene): Promise<(session: Session) => Sliced<FigureParts>> {
+export async function loadFigureParts(
+  scene: Scene,
+  needsNarrator = true,
+): Promise<(session: Session) => Sliced<FigureParts>> {
   const errors = new Set<string>();
   function noted(thrown: Error): null {
     errors.add(thrown.message);
@@ -56,7 +59,7 @@ export async function loadFigureParts(scene: Scene): Promise<(session: Session) 
     }
   }
   const [loaded, loadedPresets, ButtonsClass, SliderClass] = await Promise.all([
-    loadPainters(scene).catch(noted),
+    loadPainters(scene, needsNarrator).catch(noted),
     loadPresets(scene).catch(noted),
     scene.buttons && BUTTONS.load().catch(noted),
     scene.slider && SLIDER.load().catch(noted),

@@ -11,6 +11,7 @@ import { problem } from '../../../state/actions.ts';
 import { casesOf } from '../../../state/figure/forms.ts';
 import { keepsMoment } from '../../../state/figure/outline.ts';
 import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
+import { hasOtherRuns, isScripted } from '../../../state/figure/scripted.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
 import { UserChanges } from './changes.ts';
@@ -66,9 +67,10 @@ export class FigurePlanner {
     const { session } = this.#run;
     const planned = { scene, session };
     this.#planned = planned;
+    const needsNarrator = !session || hasOtherRuns(scene) || !isScripted(session.scenario());
     // Without its own code, a story is still drawn as a storyboard.
     const [setUp] = await Promise.all([
-      loadFigureParts(scene),
+      loadFigureParts(scene, needsNarrator),
       scene.story && STORY.load().catch(console.error),
     ]);
     while (this.#run.work) await this.#run.work;
