@@ -7,6 +7,8 @@ import { STAGE_CHUNKS } from './service-worker.mjs';
 
 const ENGINE = 'engine/wasm-url.ts';
 const DECODER = 'engine/xz.ts';
+const NARRATOR = 'explain/steps.ts';
+const VIEW_DETAILS = 'state/view-details.ts';
 const STAGE = ['panels/stage/stage.ts', 'pages/play/shortcuts.ts'];
 /** What every figure needs. */
 const PLAIN_FIGURE = ['panels/figure/live.ts', 'pages/play/figure/controller.ts'];
@@ -47,7 +49,7 @@ type IsUsedBy = (...files: string[]) => boolean;
 export const pageChunks = (): Rolldown.CodeSplittingOptions =>
   chunks({
     first: (isUsedBy) => isUsedBy('../index.html', ENGINE, 'pages/play/places.ts', ...STAGE),
-    narrator: (isUsedBy) => isUsedBy('explain/steps.ts'),
+    narrator: (isUsedBy) => isUsedBy(NARRATOR, VIEW_DETAILS),
     shared: (isUsedBy) =>
       isUsedBy('embed/frame.ts') ||
       (isUsedBy(...FIGURE) && isUsedBy(...FIRST_CLICK, ...PANELS, ...EXTRAS, PRESETS)) ||
@@ -67,9 +69,9 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
     engine: (isUsedBy) => isUsedBy(ENGINE),
     xz: (isUsedBy) => isUsedBy(DECODER),
     first: (isUsedBy) =>
-      isUsedBy('embed/preload.ts', ...PLAIN_FIGURE) ||
+      isUsedBy('embed/preload.ts', VIEW_DETAILS, ...PLAIN_FIGURE) ||
       (isUsedBy(...DIAGRAMS) && isUsedBy(...PICTURES, PRESETS)),
-    narrator: (isUsedBy) => isUsedBy('explain/steps.ts'),
+    narrator: (isUsedBy) => isUsedBy(NARRATOR),
     controls: (isUsedBy) => isUsedBy(BUTTONS, SLIDER),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),
@@ -114,7 +116,7 @@ const OFFLINE_STAGE = [
   'panels/controls/groups.ts',
   'panels/lessons/lessons.ts',
   'state/your-run.ts',
-  'explain/steps.ts',
+  NARRATOR,
   'explain/events.ts',
   'diagrams/appearance/build.ts',
   'diagrams/annotations/annotator.ts',

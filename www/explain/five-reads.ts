@@ -5,7 +5,8 @@ import { capitalized, duration } from './format.ts';
 import { writtenValue } from './operation.ts';
 import { shortened } from './operation-result.ts';
 import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
-import { type StaleAnswer, staleSentence } from './stale-answer.ts';
+import type { StaleAnswer } from './stale-answer.ts';
+import { staleSentence } from './stale-sentence.ts';
 import { WAYS_TO_READ, type Way } from './ways-to-read.ts';
 
 /** What became of a question that was asked in one way. */

@@ -2,7 +2,8 @@
 
 import type { Frame } from '../generated/engine.ts';
 import type { Statement } from './claims.ts';
-import { type StaleAnswer, staleSentence } from './stale-answer.ts';
+import type { StaleAnswer } from './stale-answer.ts';
+import { staleSentence } from './stale-sentence.ts';
 
 /** All properties that one event violated. */
 export interface ViolatingEvent {

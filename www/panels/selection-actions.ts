@@ -16,9 +16,9 @@ import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/i
 import { join, retire } from '../scenario/members.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { isOutsideCluster, possibleActions } from '../scenario/possible-actions.ts';
-import { FAULTS } from '../scenario/vocabulary.ts';
+import { FAULTS, findCommand } from '../scenario/vocabulary.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
-import { findCommand, linesOf } from './controls/panel.ts';
+import { linesOf } from './command-lines.ts';
 
 /** Something that the reader can do now. */
 export interface Item {

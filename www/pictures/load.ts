@@ -6,6 +6,7 @@ import { NARRATOR } from '../explain/narrator.ts';
 import type { Scene } from '../scene/scene.ts';
 import { type FigurePicture, statedPictures } from '../state/figure/outline.ts';
 import type { Painters } from '../state/figure/painters.ts';
+import { VIEW_DETAILS } from '../state/view-details-code.ts';
 import { isChinese } from '../translations/language.ts';
 import cluster from './cluster.ts';
 import type { PictureDefinition } from './definition.ts';
@@ -45,6 +46,7 @@ export async function loadPainters(scene: Scene, needsNarrator = true): Promise<
     Promise.all(loading),
     needsWording(scene) ? WORDING.load() : undefined,
     needsNarrator ? NARRATOR.load() : undefined, // a file is drawn only once, so its sentence cannot come later
+    VIEW_DETAILS.load(),
   ]);
   return Object.assign(new Map([...BUNDLED, ...pictures]), { wording, narrator });
 }

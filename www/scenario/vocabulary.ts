@@ -66,3 +66,10 @@ export const kindsOf = (protocol: Protocol): readonly PacketKind[] =>
 /** Whether servers that run this protocol accept a word of the language. */
 export const isAvailable = (word: { readonly protocol: ProtocolTag }, protocol: Protocol): boolean =>
   word.protocol !== (protocol === 'raft' ? '2pc' : 'raft');
+
+/** The word of a command. */
+export function findCommand(name: string, commands: readonly CommandWord[]): CommandWord {
+  const found = commands.find((one) => one.name === name);
+  if (!found) throw new Error(`No such command: ${name}`);
+  return found;
+}

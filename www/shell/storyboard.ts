@@ -4,7 +4,7 @@ import type { Engine, Session } from '../engine/engine.ts';
 import { TraceReader } from '../engine/trace-reader.ts';
 import { serverName } from '../explain/format.ts';
 import { headline } from '../explain/harm.ts';
-import { entriesAt } from '../explain/steps/cluster.ts';
+import { entriesAt } from '../explain/placed-entries.ts';
 import { type NarrationStep, Narrator, type StepKind } from '../explain/steps.ts';
 import { highlightOf } from '../explain/violation-highlight.ts';
 import { type Highlight, NO_HIGHLIGHT, withSpaces } from '../explain/violations.ts';

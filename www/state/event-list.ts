@@ -15,8 +15,6 @@ export interface EventList {
   readonly more: { readonly before: boolean; readonly after: boolean };
 }
 
-const NO_EVENTS: EventList = { past: [], future: [], more: { before: false, after: false } };
-
 /** How many events the list shows while time stands still, before and after the playhead. */
 const PAST_COUNT = 60;
 const FUTURE_COUNT = 20;
@@ -36,7 +34,7 @@ interface BackwardSearch {
 
 export class EventListBuilder {
   readonly #session: Session;
-  #list = NO_EVENTS;
+  #list: EventList = { past: [], future: [], more: { before: false, after: false } };
   #search: BackwardSearch | null = null;
   /** The event up to which the last search has filled the list. The next search stops there. */
   #searchedTo: { readonly seq: number; readonly level: EventLevel } | null = null;
@@ -56,12 +54,6 @@ export class EventListBuilder {
   reset(): void {
     this.#search = null;
     this.#searchedTo = null;
-  }
-
-  /** For a screen that tells a story instead of listing events. */
-  none(): EventList {
-    this.reset();
-    return NO_EVENTS;
   }
 
   /** The latest events while time runs. The search for them is spread over several frames, so that no frame takes long. */

@@ -6,6 +6,7 @@ import { NARRATOR } from '../explain/narrator.ts';
 import type { StatedScene } from '../scene/scene.ts';
 import { withDefaults } from '../scene/scene.ts';
 import { INITIAL_STATE } from './state.ts';
+import { VIEW_DETAILS } from './view-details-code.ts';
 import { type ViewModel, ViewModelBuilder } from './view-model.ts';
 
 /** The sentence at a time depends on the events just after it. They must be known however slow the machine is. */
@@ -17,7 +18,7 @@ export async function momentOf(
   stated: StatedScene,
   preset: string | null = null,
 ): Promise<ViewModel> {
-  const [{ open }] = await Promise.all([engine(), NARRATOR.load()]);
+  const [{ open }] = await Promise.all([engine(), NARRATOR.load(), VIEW_DETAILS.load()]);
   const scene = withDefaults({ view: 'stage', ...stated });
   const { atUs } = scene;
   try {

@@ -3,7 +3,7 @@
 import type { RemovedEntry } from '../diagrams/spotlight.ts';
 import type { Session } from '../engine/engine.ts';
 import { isWithoutEffect } from '../engine/scenario.ts';
-import { entriesAt } from '../explain/steps/cluster.ts';
+import { entriesAt } from '../explain/placed-entries.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
 
 export class OverwrittenEntries {

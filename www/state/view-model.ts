@@ -15,8 +15,7 @@ import { TraceReader } from '../engine/trace-reader.ts';
 import { indexesOf, type Statement } from '../explain/claims.ts';
 import { NARRATOR } from '../explain/narrator.ts';
 import type { ScriptedNarrator } from '../explain/scripted-narrator.ts';
-import { type StaleAnswer, staleAnswerIn } from '../explain/stale-answer.ts';
-import { highlightOf } from '../explain/violation-highlight.ts';
+import type { StaleAnswer } from '../explain/stale-answer.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
 import type {
   BranchComparison,
@@ -30,18 +29,18 @@ import type {
 } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
-import { type EventList, EventListBuilder } from './event-list.ts';
+import type { EventList, EventListBuilder } from './event-list.ts';
 import { isScripted } from './figure/scripted.ts';
 import type { Inspection, Inspector } from './inspection.ts';
 import { NarrationBuilder, type NarrationView } from './narration.ts';
 import { OverwrittenEntries } from './overwritten.ts';
-import { NO_NARRATION, needsNoNarration, shownNarration } from './own-narration.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
+import { VIEW_DETAILS } from './view-details-code.ts';
 
 /** Everything that a render needs, as plain data. */
 export interface ViewModel extends EventList {
@@ -91,6 +90,7 @@ const LONGEST_CHAIN = 300;
 /** The stage gets at most this many entries of each log. */
 const MOST_ENTRIES = 100;
 
+const NO_EVENTS: EventList = { past: [], future: [], more: { before: false, after: false } };
 const NO_ARROWS = new Float64Array();
 const NO_MESSAGES: ReadonlySet<number> = new Set();
 const NO_LANES: Lanes = { spans: [], marks: [], commits: [], ops: [], walls: [], writes: [], thinned: false };
@@ -108,7 +108,7 @@ type ScenarioParts = Pick<ViewModel, 'scenario' | 'text' | 'lastCommands' | 'bra
 export class ViewModelBuilder {
   readonly session: Session;
   readonly #schedule = new UpdateSchedule();
-  readonly #eventList: EventListBuilder;
+  #eventList: EventListBuilder | undefined;
   readonly #narration = new NarrationBuilder(() => this.#scriptedNarrator ?? NARRATOR.request());
   /** Set while a figure needs no other. */
   #scriptedNarrator: typeof ScriptedNarrator | undefined;
@@ -149,7 +149,6 @@ export class ViewModelBuilder {
   constructor(session: Session) {
     this.session = session;
     this.#trace = new TraceReader(session);
-    this.#eventList = new EventListBuilder(session);
   }
 
   /** Makes the next view model update all parts. Called after each action of the reader. */
@@ -185,20 +184,7 @@ export class ViewModelBuilder {
     const playsOnStage = playing && isOnStage;
     const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
-    const builtIn = isOwnRun(undoable) ? null : state.preset;
-    // An answer about logs needs a client only to create entries. The user's first command removes the end.
-    const omitsClients = playsAnswer(state) && frame.scenarioEndUs !== null;
-    let narration: NarrationView | null = null;
-    if (isNarrated) {
-      this.#scriptedNarrator =
-        layout === 'figure' && isScripted(parts.scenario) ? state.figure?.plan.narrator : undefined;
-      const tellsFailover = screenOf(state).hasMainControls;
-      const options = { playing, builtIn, runsOn: runsOn(state), omitsClients, tellsFailover };
-      narration = needsNoNarration(state)
-        ? NO_NARRATION
-        : this.#narration.build(this.session, frame, parts.text, options);
-    }
-    narration &&= shownNarration(narration, state, frame, parts.scenario);
+    const narration = isNarrated ? this.#narrate(state, frame, parts, undoable) : null;
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
@@ -240,11 +226,42 @@ export class ViewModelBuilder {
       trace: this.#trace,
       query: (read) => read(this.session),
       procedures: () => this.session.procedures(),
-      ...(isOnStage && narration ? this.#eventList.none() : this.#events(state, frame, violation)),
+      ...this.#events(state, frame, violation),
     };
   }
 
+  #narrate(
+    state: State,
+    frame: Frame,
+    { scenario, text }: ScenarioParts,
+    undoable: string | null,
+  ): NarrationView {
+    const { layout, hasMainControls } = screenOf(state);
+    this.#scriptedNarrator =
+      layout === 'figure' && isScripted(scenario) ? state.figure?.plan.narrator : undefined;
+    const options = {
+      playing: state.scene.playing,
+      builtIn: isOwnRun(undoable) ? null : state.preset,
+      runsOn: runsOn(state),
+      // An answer about logs needs a client only to create entries. The user's first command removes the end.
+      omitsClients: playsAnswer(state) && frame.scenarioEndUs !== null,
+      tellsFailover: hasMainControls,
+    };
+    const details = VIEW_DETAILS.request();
+    const automatic = details?.needsNoNarration(state)
+      ? details.NO_NARRATION
+      : this.#narration.build(this.session, frame, text, options);
+    return details?.shownNarration(automatic, state, frame, scenario) ?? automatic;
+  }
+
   #events(state: State, frame: Frame, violation: ShownViolation | null): EventList {
+    const details = VIEW_DETAILS.request();
+    // A screen that tells a story lists no events.
+    if (details === null || screenOf(state).isNarrated) {
+      this.#eventList?.reset();
+      return NO_EVENTS;
+    }
+    this.#eventList ??= new details.EventListBuilder(this.session);
     if (state.scene.playing)
       return this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule);
     return this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace);
@@ -258,7 +275,7 @@ export class ViewModelBuilder {
     this.#branch = branch;
     this.#trace = new TraceReader(this.session);
     this.#causes = { selection: null, messages: NO_MESSAGES };
-    this.#eventList.reset();
+    this.#eventList?.reset();
     this.#scenario = null;
   }
 
@@ -348,7 +365,9 @@ export class ViewModelBuilder {
     const violation = step?.violation ?? violationAt(frame);
     if (violation === null || violation.seq === dismissedViolation) return null;
     const key = `${frame.branch} ${violation.seq}`;
-    if (key !== this.#violation.key) {
+    const details = VIEW_DETAILS.request();
+    if (details && key !== this.#violation.key) {
+      const { staleAnswerIn, highlightOf } = details;
       const context = this.session.violationContext(violation.seq);
       const stale = staleAnswerIn(context, this.#trace, this.session, frame);
       this.#violation = { key, events: context.events, highlight: highlightOf(context, this.#trace), stale };

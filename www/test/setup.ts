@@ -2,6 +2,7 @@
 
 import { afterAll, vi } from 'vitest';
 import { NARRATOR } from '../explain/narrator.ts';
+import { VIEW_DETAILS } from '../state/view-details-code.ts';
 
 // The text editor needs a real browser.
 vi.mock('../editor/editor.ts', () => ({}));
@@ -10,8 +11,8 @@ globalThis.CSSStyleSheet ??= class {
   replaceSync(): void {}
 } as unknown as typeof CSSStyleSheet;
 
-// The page loads it before it opens a run.
-await NARRATOR.load();
+// The page loads these before it opens a run.
+await Promise.all([NARRATOR.load(), VIEW_DETAILS.load()]);
 
 // The files share a process, because a new one for each would take a second longer. The next file gets new modules and the real globals.
 afterAll(() => {

@@ -12,24 +12,10 @@ import type {
 } from '../../generated/engine.ts';
 import type { PlacedEntry } from '../claims.ts';
 import { isServer, serverName, serverNumber } from '../format.ts';
-import { isInitialEntry } from '../operation.ts';
+import { entriesAt } from '../placed-entries.ts';
 import { reachOf } from '../quorum.ts';
 
 export type Groups = readonly (readonly string[])[];
-
-/** The entries of a server just before an event, as sentences name them. */
-export const entriesAt = (
-  session: SessionView,
-  seq: number,
-  server: number,
-  from: number,
-  through: number,
-): PlacedEntry[] =>
-  session.logAt(seq, server, from, through - from + 1).map((cell) => {
-    const { index, term, kind, text } = cell;
-    if (isInitialEntry(cell)) return { index, term, text: `entry ${index}` };
-    return { index, term, text: kind === 'configuration' ? 'a configuration' : text };
-  });
 
 /** What has happened to data on disks that Raft does not survive. */
 const DISK_FAILURES: Partial<Record<Event['type'], string>> = {

@@ -8,7 +8,8 @@ import { committedSentence } from '../commit-reasons.ts';
 import { allServers, clientName, inWords, list, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, queuedOperation, wanted, writtenValue } from '../operation.ts';
 import { isMajority, shareOf } from '../quorum.ts';
-import { type StaleCause, staleCause, staleSentence } from '../stale-answer.ts';
+import { type StaleCause, staleCause } from '../stale-answer.ts';
+import { staleSentence } from '../stale-sentence.ts';
 import type { NarrationWriter } from './narration.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;

@@ -3,7 +3,7 @@
 import type { RemovedEntry } from '../../diagrams/spotlight.ts';
 import type { Session } from '../../engine/engine.ts';
 import { serverName } from '../../explain/format.ts';
-import { entriesAt } from '../../explain/steps/cluster.ts';
+import { entriesAt } from '../../explain/placed-entries.ts';
 
 /** An index beyond the end of any log. */
 const END = 2 ** 31;

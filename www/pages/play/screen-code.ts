@@ -12,6 +12,7 @@ import { textFields } from '../../scene/figure-text.ts';
 import { expectedScene } from '../../scene/request.ts';
 import { type PageScreen, screenOf } from '../../scene/screen.ts';
 import { hasOtherRuns, looksScripted } from '../../state/figure/scripted.ts';
+import { VIEW_DETAILS } from '../../state/view-details-code.ts';
 import type { Opening } from './link-opener.ts';
 import { CONTROLLERS } from './modes.ts';
 
@@ -45,6 +46,7 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
   if (scene.story) STORY.request();
   await Promise.all([
     loadForFirstPicture(screen),
+    loadAll(isOpening ? [] : [VIEW_DETAILS]),
     loadAll(screen.isNarrated && !isOpening && !isScripted ? [NARRATOR] : []),
   ]);
   if (!screen.controllers.includes('figure')) return;

@@ -5,7 +5,8 @@ import type { Load, Operation, ReadMode } from '../../generated/engine.ts';
 import { type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
 import { MOST_CLIENTS } from '../../scenario/instructive.ts';
 import { giving } from '../../state/actions.ts';
-import { type Content, type ControlsProps, field, linesOf, preview, selectField } from './panel.ts';
+import { linesOf } from '../command-lines.ts';
+import { type Content, type ControlsProps, field, preview, selectField } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 import { textField } from './text-field.ts';
 

@@ -5,14 +5,13 @@ import { downReason } from '../../explain/server-down.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
 import { fault } from '../../scenario/commands.ts';
-import { FAULTS } from '../../scenario/vocabulary.ts';
+import { FAULTS, findCommand } from '../../scenario/vocabulary.ts';
 import { serverActions } from '../selection-actions.ts';
 import {
   type ButtonOptions,
   type ControlsProps,
   commandWithHelp,
   field,
-  findCommand,
   selectField,
   targetRow,
 } from './panel.ts';

@@ -8,8 +8,9 @@ import type { Command, Frame, Handling } from '../../generated/engine.ts';
 import { HEAL, partition } from '../../scenario/commands.ts';
 import { moveCommand } from '../../scenario/partition.ts';
 import { kindsOf } from '../../scenario/vocabulary.ts';
+import { linesOf } from '../command-lines.ts';
 import { linkRow, linksOf } from './links.ts';
-import { type Content, type ControlsProps, field, linesOf, selectField, withExplanation } from './panel.ts';
+import { type Content, type ControlsProps, field, selectField, withExplanation } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 
 export function network(panel: ControlsProps): TemplateResult {

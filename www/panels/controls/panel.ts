@@ -9,6 +9,7 @@ import type { CommandWord } from '../../scenario/vocabulary.ts';
 import { type Dispatch, giving } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { linesOf } from '../command-lines.ts';
 
 export type Content = TemplateResult | typeof nothing;
 
@@ -30,9 +31,6 @@ export interface ButtonOptions {
   /** The name for screen readers, if the visible text is not enough without its surroundings. Begins with the visible text. */
   readonly label?: string;
 }
-
-/** Commands as in a scenario, for a tooltip. */
-export const linesOf = (commands: readonly Command[]): string => commands.map(commandText).join('\n');
 
 /** A button that gives commands. Its tooltip shows them. */
 export const commandButton = (
@@ -84,13 +82,6 @@ export function commandWithHelp(
   const button = html`<button type="button" class="button ${options.kind ?? ''}" aria-describedby="says-${id}" aria-label=${options.label ?? nothing}
     ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
   return withExplanation(id, button, description, options.disabled ? [] : commands, panel);
-}
-
-/** The word of a command. */
-export function findCommand(name: string, commands: readonly CommandWord[]): CommandWord {
-  const found = commands.find((one) => one.name === name);
-  if (!found) throw new Error(`No such command: ${name}`);
-  return found;
 }
 
 /** Chooses the servers to which the controls apply. `none` is the label for no choice. */

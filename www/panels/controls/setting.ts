@@ -17,7 +17,7 @@ import type { Command, Scenario, Scope, TimeRange, Value } from '../../generated
 import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
 import { COMMANDS, canBeRare, SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { nearestStep, sliderSteps, VALUE_FIELDS } from '../../scenario/slider-steps.ts';
-import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
+import { findCommand, type Group, isAvailable } from '../../scenario/vocabulary.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { icons } from '../icons.ts';
@@ -28,7 +28,6 @@ import {
   type Content,
   type ControlsProps,
   commandWithHelp,
-  findCommand,
   withExplanation,
 } from './panel.ts';
 

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { runRows } from '../../diagrams/timeline/run-rows.ts';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
-import { readClaims } from '../../explain/stale-answer.ts';
+import { readClaims } from '../../explain/stale-sentence.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
