@@ -71,8 +71,8 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
     first: (isUsedBy) =>
       isUsedBy('embed/preload.ts', VIEW_DETAILS, ...PLAIN_FIGURE) ||
       (isUsedBy(...DIAGRAMS) && isUsedBy(...PICTURES, PRESETS)),
-    narrator: (isUsedBy) => isUsedBy(NARRATOR),
-    controls: (isUsedBy) => isUsedBy(BUTTONS, SLIDER),
+    // The controls are small, and never load without the narrator.
+    narrator: (isUsedBy) => isUsedBy(NARRATOR, BUTTONS, SLIDER),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),
     presets: (isUsedBy) => isUsedBy(PRESETS),
@@ -116,6 +116,7 @@ const OFFLINE_STAGE = [
   'panels/controls/groups.ts',
   'panels/lessons/lessons.ts',
   'state/your-run.ts',
+  'scenario/run-title.ts',
   NARRATOR,
   'explain/events.ts',
   'diagrams/appearance/build.ts',

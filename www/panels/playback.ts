@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { labelOf } from '../diagrams/appearance.ts';
-import { deedOfClick } from '../scenario/run-title.ts';
+import { Lazy } from '../engine/lazy.ts';
 import { screenOf } from '../scene/screen.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../scene/speed.ts';
 import { isOwnRun } from '../state/state.ts';
@@ -105,11 +105,14 @@ export function playOf(
   return { label, icon, key, press, isDisabled: state.phase === 'loading' };
 }
 
+/** The words for commands need the whole table of the language, and nothing can be undone at first. */
+const RUN_TITLE = new Lazy(() => import('../scenario/run-title.ts'));
+
 /** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. */
 function undoLabel({ viewModel: { undoable, lastCommands }, state }: PageProps): string {
   if (undoable === null) return 'Nothing to undo';
   if (!screenOf(state).isOnStage || !isOwnRun(undoable)) return `Undo ${undoable}`;
-  const deed = deedOfClick(lastCommands);
+  const deed = RUN_TITLE.request()?.deedOfClick(lastCommands);
   return deed ? `Undo “${deed}”` : 'Undo your last command';
 }
 

@@ -33,6 +33,9 @@ test.afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
+/** Entries of the service worker's list. Most tests store the website twice, and one answer is enough for them. */
+const SPARED_FILES = /\{url:["`](?![^}]*up-to-date-vote)(questions|start)\/[^}]*\.(html|svg)["`][^}]*\},/g;
+
 /** Replaces all files by the built page with another name and content for each script, as if every script had changed. */
 function publish(release: number): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
@@ -50,7 +53,12 @@ function publish(release: number): void {
     let content = readFileSync(join(SITE, name));
     if (/\.(js|html)$/.test(name)) content = Buffer.from(renamed(content.toString()));
     if (name === 'sw.js')
-      content = Buffer.from(content.toString().replace(/revision:["`]\w+["`]/g, `revision:"${release}"`));
+      content = Buffer.from(
+        content
+          .toString()
+          .replace(SPARED_FILES, '')
+          .replace(/revision:["`]\w+["`]/g, `revision:"${release}"`),
+      );
     if (name.endsWith('.js'))
       content = Buffer.from(`${content};(globalThis.releases??=new Set).add(${release});`);
     writeFileSync(join(folder, renamed(name)), content);
