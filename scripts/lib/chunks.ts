@@ -113,6 +113,7 @@ const OFFLINE_STAGE = [
   'panels/stage/',
   'panels/overlays.ts',
   'panels/reads.ts',
+  'pages/play/read-comparison.ts',
   'panels/controls/groups.ts',
   'panels/lessons/lessons.ts',
   'state/your-run.ts',

@@ -1,7 +1,9 @@
-// The parts of the view model that the opening never needs: an author's narration, the list of events, and the evidence of a violation.
-// view-details-code.ts loads them.
+// The parts of the view model that the opening never needs: the narration of other runs, the list of events, overwritten entries, and the
+// evidence of a violation. view-details-code.ts loads them.
 
 export { staleAnswerIn } from '../explain/stale-answer.ts';
 export { highlightOf } from '../explain/violation-highlight.ts';
 export { EventListBuilder } from './event-list.ts';
+export { NarrationBuilder } from './narration-builder.ts';
+export { OverwrittenEntries } from './overwritten.ts';
 export { NO_NARRATION, needsNoNarration, shownNarration } from './own-narration.ts';

@@ -32,8 +32,9 @@ import { screenOf } from '../scene/screen.ts';
 import type { EventList, EventListBuilder } from './event-list.ts';
 import { isScripted } from './figure/scripted.ts';
 import type { Inspection, Inspector } from './inspection.ts';
-import { NarrationBuilder, type NarrationView } from './narration.ts';
-import { OverwrittenEntries } from './overwritten.ts';
+import { type NarrationView, withoutNarrator } from './narration.ts';
+import type { NarrationBuilder } from './narration-builder.ts';
+import type { OverwrittenEntries } from './overwritten.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
@@ -109,10 +110,10 @@ export class ViewModelBuilder {
   readonly session: Session;
   readonly #schedule = new UpdateSchedule();
   #eventList: EventListBuilder | undefined;
-  readonly #narration = new NarrationBuilder(() => this.#scriptedNarrator ?? NARRATOR.request());
+  #narration: NarrationBuilder | undefined;
   /** Set while a figure needs no other. */
   #scriptedNarrator: typeof ScriptedNarrator | undefined;
-  readonly #overwritten = new OverwrittenEntries();
+  #overwritten: OverwrittenEntries | undefined;
   #branch = -1;
   #trace: TraceReader;
   #frame: Frame | null = null;
@@ -211,10 +212,7 @@ export class ViewModelBuilder {
         // The stage chooses its own columns, so only it knows how far they can scroll.
         logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
-        overwritten:
-          layout === 'stage'
-            ? this.#overwritten.at(this.session, frame, parts.scenario, reached.revision)
-            : [],
+        overwritten: layout === 'stage' ? this.#overwrittenAt(frame, parts.scenario, reached.revision) : [],
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
@@ -248,10 +246,12 @@ export class ViewModelBuilder {
       tellsFailover: hasMainControls,
     };
     const details = VIEW_DETAILS.request();
-    const automatic = details?.needsNoNarration(state)
+    if (details === null) return withoutNarrator(frame, text, options);
+    this.#narration ??= new details.NarrationBuilder(() => this.#scriptedNarrator ?? NARRATOR.request());
+    const automatic = details.needsNoNarration(state)
       ? details.NO_NARRATION
       : this.#narration.build(this.session, frame, text, options);
-    return details?.shownNarration(automatic, state, frame, scenario) ?? automatic;
+    return details.shownNarration(automatic, state, frame, scenario);
   }
 
   #events(state: State, frame: Frame, violation: ShownViolation | null): EventList {
@@ -265,6 +265,13 @@ export class ViewModelBuilder {
     if (state.scene.playing)
       return this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule);
     return this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace);
+  }
+
+  #overwrittenAt(frame: Frame, scenario: Scenario, revision: number): ReturnType<OverwrittenEntries['at']> {
+    const details = VIEW_DETAILS.request();
+    if (details === null) return [];
+    this.#overwritten ??= new details.OverwrittenEntries();
+    return this.#overwritten.at(this.session, frame, scenario, revision);
   }
 
   #rowCount(): number {

@@ -19,7 +19,7 @@ import type { FigurePicture } from '../../state/figure/outline.ts';
 import type { Paintable, Painter, Painters } from '../../state/figure/painters.ts';
 import { planFigure } from '../../state/figure/plan.ts';
 import * as wording from '../../state/figure/wording.ts';
-import { NarrationBuilder } from '../../state/narration.ts';
+import { NarrationBuilder } from '../../state/narration-builder.ts';
 import { ownNarration } from '../../state/own-narration.ts';
 import { invalidField } from '../../state/problems.ts';
 import type { ToldMoment } from '../../state/sentence.ts';

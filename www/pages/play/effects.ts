@@ -9,6 +9,7 @@ import {
   parseScenario,
   type ScenarioChanges,
 } from '../../engine/engine.ts';
+import { Lazy } from '../../engine/lazy.ts';
 import { prepare } from '../../engine/prepare.ts';
 import { startUsOf } from '../../engine/scenario.ts';
 import { PARTS } from '../../panels/on-demand.ts';
@@ -32,7 +33,7 @@ import { exportRun } from './files.ts';
 import { LinkOpener } from './link-opener.ts';
 import { Modes } from './modes.ts';
 import { endOf, navigate } from './navigation.ts';
-import { ReadComparison } from './read-comparison.ts';
+import type { ReadComparison } from './read-comparison.ts';
 
 /** An edited scenario runs after a pause in typing of this length. */
 const TYPING_PAUSE_MS = 300;
@@ -42,28 +43,24 @@ const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
 
 const NO_URL = { query: '', fragment: '' };
 
+export const READ_COMPARISON = new Lazy(() => import('./read-comparison.ts'));
+
 export class Effects {
   readonly run: Run;
   readonly opener: LinkOpener;
-  /** Compares the read modes. */
-  readonly reads: ReadComparison;
   readonly #store: Store;
   readonly #modes: Modes;
   /** The choice of a scenario that waits for a download. */
   #waiting: Action | null = null;
   #typing: ReturnType<typeof setTimeout> | undefined;
   #isSettling = false;
+  #reads: ReadComparison | undefined;
 
   constructor(engine: Engine, store: Store) {
     this.#store = store;
     this.run = new Run(engine, store);
     this.#modes = new Modes(store, this.run);
     this.opener = new LinkOpener(store, this.run, this.#modes);
-    this.reads = new ReadComparison({
-      open: (text) => engine.compareReads(text),
-      tell: (table, running) => store.apply({ type: 'readsCompared', table, running }),
-      broke: this.run.broke,
-    });
     store.perform = (action) => this.#perform(action);
     store.subscribe(({ type }) => {
       if (type === 'scenarioOpened') this.#waiting = null;
@@ -71,6 +68,18 @@ export class Effects {
       this.#isSettling = true;
     });
     store.apply({ type: 'engineLoaded' });
+  }
+
+  /** Compares the read modes of this scenario. `null` stops that. */
+  compareReads(text: string | null): void {
+    const code = text === null ? null : READ_COMPARISON.request();
+    if (code)
+      this.#reads ??= new code.ReadComparison({
+        open: (compared) => this.run.engine.compareReads(compared),
+        tell: (table, running) => this.#store.apply({ type: 'readsCompared', table, running }),
+        broke: this.run.broke,
+      });
+    this.#reads?.follow(text);
   }
 
   /** Captures the run and its scene, or the figure; the function that it returns makes their link. `null` while they load. */
@@ -327,7 +336,7 @@ export class Effects {
   #openReadMode({ mode, stale }: Action & { type: 'readModeChosen' }): void {
     const { state, apply } = this.#store;
     const { run } = this;
-    const text = this.reads.text(mode);
+    const text = this.#reads?.text(mode) ?? null;
     if (text === null) return;
     // The numbers of events are those of the run without captions.
     const isShown =

@@ -180,7 +180,7 @@ export class RaftPlayground extends HTMLElement {
     window.removeEventListener('keydown', this.#keyPressed);
     for (const type of SCENARIO_EVENTS) window.removeEventListener(type, this.#scenarioReceived);
     this.#player.stop();
-    this.#effects?.reads.stop();
+    this.#effects?.compareReads(null);
     if (this.#requestedFrame !== null) cancelAnimationFrame(this.#requestedFrame);
     this.#requestedFrame = null;
     void this.#suspendIfRemoved();
@@ -478,7 +478,7 @@ export class RaftPlayground extends HTMLElement {
   #compareReads({ scenario, text }: ViewModel): void {
     const seen =
       this.#isVisible && document.visibilityState === 'visible' && this.#root.querySelector('.reads-card');
-    this.#effects?.reads.follow(seen && hasReads(scenario) ? text : null);
+    this.#effects?.compareReads(seen && hasReads(scenario) ? text : null);
   }
 
   /** Measures the areas of the diagrams, which exist only after the first rendering. Each diagram is drawn at the size of its area. */

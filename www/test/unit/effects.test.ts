@@ -1,6 +1,7 @@
 // The effects of actions, with the real engine and with one that fails.
 
 import { beforeAll, expect, test, vi } from 'vitest';
+import { READ_COMPARISON } from '../../pages/play/effects.ts';
 import { scenarioText } from '../../scenario/catalog.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
@@ -321,7 +322,8 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   const { dispatch, state, frame, session, effects } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'four-ways-to-read' });
   dispatch({ type: 'scrubbed', atUs: 1_000_000 });
-  effects.reads.follow(session().text());
+  await READ_COMPARISON.load();
+  effects.compareReads(session().text());
   const done = { running: false, table: { ways: [{ stale: 82 }, {}, {}, {}, {}] } };
   await until(() => expect(state().reads).toMatchObject(done));
   const stale = state().reads.table?.ways[0]?.staleReads[4] ?? null;
@@ -339,5 +341,5 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   dispatch({ type: 'undoRequested' });
   expect(state().preset).toBe('four-ways-to-read');
   expect(frame().atUs).toBe(1_000_000);
-  effects.reads.stop();
+  effects.compareReads(null);
 });

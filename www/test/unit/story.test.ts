@@ -5,13 +5,8 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
 import { Narrator } from '../../explain/steps.ts';
 import { loadedText, OPENING } from '../../scenario/catalog.ts';
-import {
-  continueNarration,
-  isLatest,
-  NarrationBuilder,
-  type NarrationView,
-  rewindNarration,
-} from '../../state/narration.ts';
+import { continueNarration, isLatest, type NarrationView, rewindNarration } from '../../state/narration.ts';
+import { NarrationBuilder } from '../../state/narration-builder.ts';
 import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { withScene } from '../unrendered-page.ts';
