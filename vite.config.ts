@@ -13,6 +13,7 @@ import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
 import {
   answerTitles,
+  barePresets,
   compressedEngine,
   engineFile,
   framePage,
@@ -252,7 +253,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
 
 export default defineConfig(({ mode }) => ({
   ...(BUILDS[mode] ?? page),
-  plugins: [(BUILDS[mode] ?? page).plugins, answerTitles],
+  plugins: [(BUILDS[mode] ?? page).plugins, answerTitles, barePresets],
   optimizeDeps: { entries: ['index.html'] }, // not the examples, nor a website that another command is writing
   server: {
     host: '127.0.0.1',

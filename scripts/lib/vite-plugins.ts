@@ -269,3 +269,16 @@ export const answerTitles: Plugin = {
     },
   },
 };
+
+/** Imports a preset without its comments, which are most of its size: `scenarios/systems/etcd.raft?raw&bare`. */
+export const barePresets: Plugin = {
+  name: 'bare-presets',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\.raft\?(.*&)?bare\b/ },
+    handler(id) {
+      const [file = ''] = id.split('?');
+      return `export default ${JSON.stringify(readFileSync(file, 'utf8').replace(/\s*#.*/g, ''))};`;
+    },
+  },
+};

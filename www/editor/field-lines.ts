@@ -5,6 +5,7 @@ import { outlineOf } from '../engine/outline.ts';
 import { FIELD_HELP } from '../generated/field-help.ts';
 import { SETTINGS } from '../scenario/language.ts';
 import { type ServerNames, serverId } from '../scenario/server-names.ts';
+import { systemNotes } from '../scenario/system-notes.ts';
 import { systemPresets } from '../scenario/system-presets.ts';
 import { fieldLineOf } from '../scene/field-entries.ts';
 import { FIELDS, type Field } from '../scene/fields.ts';
@@ -172,10 +173,10 @@ function commandCompletions(
   const last = commands.slice(open?.from ?? commands.length);
   const system = /^preset\s+(\S*)$/.exec(last)?.[1];
   if (system !== undefined) {
-    const options = systemPresets().map(({ id, name, summary }) => ({
+    const options = systemPresets().map(({ id, name }) => ({
       label: id,
       detail: name,
-      description: summary,
+      description: systemNotes({ id }).summary,
     }));
     return { from: typed.length - system.length, options, isRequired: true };
   }

@@ -1,9 +1,11 @@
 // How faithful a preset is to its real system. Shown wherever a preset can be chosen.
 
 import { html, type TemplateResult } from 'lit-html';
+import { systemNotes } from '../scenario/system-notes.ts';
 import type { SystemPreset } from '../scenario/system-presets.ts';
 
-export function presetNotes({ summary, notes }: SystemPreset): TemplateResult {
+export function presetNotes(system: SystemPreset): TemplateResult {
+  const { summary, notes } = systemNotes(system);
   return html`<details class="soft preset-notes"><summary>${summary} <u>What is left out?</u></summary>
     ${notes.map((paragraph) => html`<p>${paragraph}</p>`)}
   </details>`;

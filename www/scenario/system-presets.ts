@@ -1,6 +1,5 @@
 // The default settings of well-known systems, as far as the scenario language has them. Each system is a file in `scenarios/systems/`: a
-// scenario without commands, which the command line and tests read too. The comment at its top has a one-line summary, and then the
-// notes in paragraphs. The comment after each setting says where its value was found.
+// scenario without commands, which the command line and tests read too. Figures do not show its comments, so system-notes.ts has those.
 
 import order from '../../scenarios/systems/order?raw';
 import { parseScenario } from '../engine/engine.ts';
@@ -15,16 +14,10 @@ export interface SystemPreset {
   readonly id: string;
   readonly name: string;
   readonly settings: Settings;
-  /** Where the value of each setting was found, in the same order. */
-  readonly sources: readonly string[];
-  /** Whether the preset was compared with the real system, and which values are fitted. */
-  readonly summary: string;
-  /** Paragraphs: what was compared, how the system works, what is not modelled, and how long a failover takes. */
-  readonly notes: readonly string[];
 }
 
 const TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../scenarios/systems/*.raft', {
-  query: '?raw',
+  query: '?raw&bare',
   import: 'default',
   eager: true,
 });
@@ -35,11 +28,7 @@ let presets: readonly SystemPreset[] | undefined;
 export function systemPresets(): readonly SystemPreset[] {
   presets ??= Array.from(order.matchAll(/^(\S+) +(.+)$/gm), ([, file = '', name = '']) => {
     const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? '';
-    const comments = (part: string, place: RegExp) =>
-      Array.from(part.matchAll(place), ([, words = '']) => words);
-    const [summary = '', ...notes] = text.split(/^#$/m).map((part) => comments(part, /^# (.+)$/gm).join(' '));
-    const sources = comments(text, /^[^#\n]+# (.+)$/gm);
-    return { id: file, name, settings: parseScenario(text).settings, sources, summary, notes };
+    return { id: file, name, settings: parseScenario(text).settings };
   });
   return presets;
 }

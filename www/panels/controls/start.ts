@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { commandText } from '../../engine/engine.ts';
 import { HEADERS } from '../../scenario/language.ts';
+import { systemNotes } from '../../scenario/system-notes.ts';
 import { applySystem, type SystemPreset, systemPresets } from '../../scenario/system-presets.ts';
 import { lines } from '../icons.ts';
 import { presetNotes } from '../preset-notes.ts';
@@ -114,7 +115,8 @@ function presetPicker(panel: ControlsProps): TemplateResult {
 }
 
 function presetDetails(system: SystemPreset, panel: ControlsProps): TemplateResult {
-  const { settings, sources } = system;
+  const { settings } = system;
+  const { sources } = systemNotes(system);
   const { frame } = panel.viewModel;
   const lines = settings.map((setting) => commandText({ type: 'set', setting }));
   const words = frame.atUs === 0 ? 'Start with these settings' : 'Apply these settings';

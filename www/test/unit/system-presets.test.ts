@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Session } from '../../engine/engine.ts';
 import { settingValue } from '../../engine/settings.ts';
+import { systemNotes } from '../../scenario/system-notes.ts';
 import { runLike, systemLike, systemPresets } from '../../scenario/system-presets.ts';
 import { ENGINE, presetContext, settingsOf, startEngine } from '../engine.ts';
 
@@ -33,7 +34,8 @@ test('every file is a scenario with a title and notes, and has a source beside e
       .map(({ name }) => name)
       .sort(),
   ).toEqual(FILES.map(([, text]) => ENGINE.open(text).frame(1, 0).title).sort());
-  for (const { name, summary, notes, sources, settings } of systemPresets()) {
+  for (const { id, name, settings } of systemPresets()) {
+    const { summary, notes, sources } = systemNotes({ id });
     expect(summary, name).toMatch(/^(Not compared|Compared) .*fitted/);
     expect(summary.endsWith('No fitted values.'), name).toBe(
       !sources.some((source) => source.startsWith('fitted')),
@@ -50,7 +52,8 @@ test('every file is a scenario with a title and notes, and has a source beside e
   );
   expect(settings.filter((line) => !/ {2}# .*\w/.test(line))).toEqual([]);
   expect(systemPresets().flatMap((system) => system.settings)).toHaveLength(settings.length);
-  for (const system of systemPresets()) expect(system.sources).toHaveLength(system.settings.length);
+  for (const system of systemPresets())
+    expect(systemNotes(system).sources).toHaveLength(system.settings.length);
 });
 
 test.each(systemPresets())('$name: the settings apply to a running cluster', ({ settings }) => {
@@ -133,7 +136,7 @@ test('TiKV: commits go on while the leader’s disk hangs, and the notes say tha
   const session = open(text, '@0s timeout S1\n@1s stall S1 60s\n@2s C1 put x=1 via S1');
   const committed = (us: number) => leaderOf(runTo(session, us))?.commitIndex;
   expect([committed(1_900_000), committed(3_000_000)]).toEqual([1, 2]);
-  expect(systemPresets().find(({ name }) => name === 'TiKV')?.notes).toContainEqual(
+  expect(systemNotes({ id: 'tikv' }).notes).toContainEqual(
     expect.stringMatching(/disk hangs; this preset does not reproduce/),
   );
 });
