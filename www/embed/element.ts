@@ -82,7 +82,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   readonly #content = document.createElement('slot');
   readonly #open = createLink(OPEN);
   readonly #remix = createLink('Remix');
-  #links: LinkMaker | null = null;
+  #links: Record<'open' | 'remix', LinkMaker> | null = null;
   /** The scene that the links lead to. */
   #linked: Scene | null = null;
   #isFigure = false;
@@ -397,30 +397,36 @@ export class EmbeddedPlayground extends RaftPlayground {
   }
 
   /** Points the links at what the element shows. Most changes wait until the reader is about to use one. */
-  readonly #setLinks = async (): Promise<void> => {
+  readonly #setLinks = async (approach?: Event): Promise<void> => {
     const { scene } = this.state;
     const home = this.state.playgroundUrl ?? '';
     const link = home === '' ? null : this.currentLink();
     this.#linked = link && scene;
     if (home === '') this.#open.hidden = this.#remix.hidden = true;
     if (link === null || this.#reported.text === '') return;
-    this.#links ??= new LinkMaker(await engine());
+    const loaded = await engine();
+    this.#links ??= { open: new LinkMaker(loaded), remix: new LinkMaker(loaded) };
     // The playground may be another release than this script, so it gets the whole text.
     const run = link.run && { text: link.run.text };
-    const whole = this.#links.uncompressed(run ?? { text: this.#reported.text });
+    const whole = this.#links.remix.uncompressed(run ?? { text: this.#reported.text });
     // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
     const { view, speed: _, playing: __, ...shown } = link.scene;
     const stage = view === 'stage' ? { view, ...shown } : shown;
     const hasAuthor = isFigure(scene) || (scene.mode.type === 'play' && hasFigureFields(scene));
-    const url = await urlOf(hasAuthor ? this.#onStage() : { run, scene: stage }, this.#links, false);
-    const remixed = run && (await this.#links.make(run, {}, false));
-    if (this.#linked !== scene) return;
-    this.#open.href = scene.chart
-      ? `${home}?experiments=${encodeURIComponent(scene.chart)}`
-      : joinUrl(home, url ?? { query: '', fragment: whole });
-    this.#remix.href = `${home}?edit#${remixed ?? whole}`;
-    this.#open.hidden = false;
-    this.#remix.hidden = scene.mode.type === 'logs';
+    let opened: SceneLink = { run, scene: stage };
+    if (hasAuthor) opened = scene.variations ? link : this.#onStage();
+    // A fingerprint needs the whole run, so only a link that is about to be used gets one.
+    for (const withFingerprint of approach ? [false, true] : [false]) {
+      const url = await urlOf(opened, this.#links.open, withFingerprint);
+      const remixed = run && (await this.#links.remix.make(run, {}, false));
+      if (this.#linked !== scene) return;
+      this.#open.href = scene.chart
+        ? `${home}?experiments=${encodeURIComponent(scene.chart)}`
+        : joinUrl(home, url ?? { query: '', fragment: whole });
+      this.#remix.href = `${home}?edit#${remixed ?? whole}`;
+      this.#open.hidden = false;
+      this.#remix.hidden = scene.mode.type === 'logs';
+    }
   };
 
   /** The run that the reader of a figure sees, with their changes. Of several cases, that is the one whose tab is open. A whole story opens as one. */

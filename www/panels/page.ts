@@ -5,6 +5,7 @@ import { ENGINE } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Dispatch } from '../state/actions.ts';
+import { noticeOf } from '../state/problems.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { styled, withPart } from './on-demand.ts';
@@ -52,12 +53,17 @@ export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): Te
 export const loadingPage = (): TemplateResult =>
   html`<div class="page centred"><p class="soft" role="status">Starting the cluster…</p></div>`;
 
-/** Shown if the first scenario has errors, so that there is no run to show. */
-export const unreadableScenario = ({ errors, draft }: State): TemplateResult =>
-  html`<div class="page centred"><div class="card trouble" role="alert">
-    <h2>This scenario has errors</h2>
-    ${errors.map(({ line, message }) => html`<p>${message}</p><pre class="mono">${(draft ?? '').split('\n')[line - 1]?.slice(0, LONGEST_LINE)}</pre>`)}
+/** Shown if the first scenario has errors or its link is damaged, so that there is no run to show. */
+export function unreadableScenario({ errors, draft, problem, home }: State): TemplateResult {
+  const isCut = problem?.type === 'linkCutOff';
+  const isDamaged = isCut || problem?.type === 'linkInvalid' || problem?.type === 'linkUnreadable';
+  return html`<div class="page centred"><div class="card trouble" role="alert">
+    <h2>${isDamaged ? `This link ${isCut ? 'is' : 'looks'} incomplete` : 'This scenario has errors'}</h2>
+    ${isDamaged ? html`<p>${isCut ? 'It was cut off or changed on its way.' : noticeOf(problem)} Copy the whole link, or ask its sender for it.</p>` : nothing}
+    ${(isCut ? [] : errors).map(({ line, message }) => html`<p>${message}</p><pre class="mono">${(draft ?? '').split('\n')[line - 1]?.slice(0, LONGEST_LINE)}</pre>`)}
+    ${home && draft && location.hash ? html`<a class="button" href="?editor${location.hash}">Open it in the editor</a>` : nothing}
   </div></div>`;
+}
 
 /** Shown if the engine has failed or did not load. */
 export function engineFailure(state: State, dispatch: Dispatch): TemplateResult {

@@ -5,9 +5,9 @@ import { prepareInSlices } from '../engine/prepare.ts';
 import type { Scenario } from '../generated/engine.ts';
 import { scenarioText } from './catalog.ts';
 import { compress, decompress } from './link-compression.ts';
-import { escaped, unescaped } from './link-escapes.ts';
+import { unescaped } from './link-escapes.ts';
+import { type EncodedRun, hasAllNotes, LINK_FORMAT, type LinkNotes, writeLink } from './link-format.ts';
 
-const FORMAT = 'raft+1';
 /** Longer links are compressed. */
 const LONGEST_UNCOMPRESSED = 1500;
 /** The maximum length of a link. Some programs do not accept longer ones. */
@@ -15,14 +15,10 @@ const LONGEST_LINK = 8000;
 /** How long the search for a fingerprint may take, and how long one slice of it is. */
 const SEARCH_MS = 2000;
 const SLICE_MS = 40;
-/** How many digits of the fingerprint a link contains. */
-const DIGITS = 8;
+/** A variation of release 0.10.0. Its link had no checks, but always ended in notes. */
+const UNCHECKED_VARIATION = /^raft 1\ntitle (What if |如果).*\nsay ""\n(try|wait) /s;
 
-/**
- * The `name=value` lines of a link: the fields of its scene, the release that made it (`by`), the first digits of the fingerprint (`is`),
- * and the built-in scenario that it stands for (`scenario`) or equals (`from`).
- */
-export type LinkNotes = Readonly<Record<string, string | undefined>>;
+const INCOMPLETE = 'This link is damaged: its scenario is incomplete.';
 
 export interface LinkedRun {
   readonly text: string;
@@ -35,7 +31,7 @@ export interface OpenedLink {
   /** Empty if the link names a built-in scenario that this release does not have. */
   readonly text: string;
   readonly notes: LinkNotes;
-  /** False if the text has another length than the link says. Older links say none. */
+  /** False if the link was cut off. Older links do not state their lengths, so they mostly count as whole. */
   readonly isWhole: boolean;
 }
 
@@ -50,12 +46,19 @@ export async function openLink(
   const read = engine.readLink(link);
   if (read === null) return null;
   const notes: LinkNotes = Object.fromEntries(read.notes.map(([name, value]) => [name, unescaped(value)]));
-  const { deflate, length, scenario, from } = notes;
-  if (scenario !== undefined) return { text: (await builtInText(scenario)) ?? '', notes, isWhole: true };
+  const { by, deflate, length, scenario, from } = notes;
+  const hasNotes = hasAllNotes(read.notes);
+  if (scenario !== undefined) {
+    const text = await builtInText(scenario);
+    if (text === null && !hasNotes) throw new Error(INCOMPLETE);
+    return { text: text ?? '', notes, isWhole: hasNotes };
+  }
   const text = deflate === undefined ? read.text : await decompress(deflate, Number(length));
-  if (text === null) throw new Error('This link is damaged: its scenario is incomplete.');
+  // A link that ends within its checks would otherwise open the default cluster.
+  if (text === null || (by !== undefined && text.trim() === 'raft 1')) throw new Error(INCOMPLETE);
   await prepareInSlices(text);
-  const isWhole = length === undefined || Number(length) === byteLength(text);
+  const hasText = length === undefined || Number(length) === byteLength(text);
+  const isWhole = read.notes.length > 0 ? hasText && hasNotes : !UNCHECKED_VARIATION.test(text);
   try {
     const own = from === undefined ? null : await builtInText(from);
     if (own !== null && engine.linkOf(own) === engine.linkOf(text)) return { text: own, notes, isWhole };
@@ -75,13 +78,6 @@ const builtInText = (name: string): Promise<string | null> =>
     throw new Error('This link’s scenario could not be loaded. Are you offline?');
   });
 
-function written(notes: LinkNotes): string {
-  let lines = '';
-  for (const [name, value] of Object.entries(notes))
-    if (value !== undefined) lines += `/${name}=${escaped(value)}`;
-  return lines;
-}
-
 /** The release that made links without a `by`. */
 export const FIRST_RELEASE = '0.1.0';
 
@@ -95,13 +91,26 @@ export const titleSourceOf = ({ title }: Scenario): 'author' | 'page' =>
   title === '' || title.startsWith(YOUR_RUN) ? 'page' : 'author';
 
 /** The functions of the engine that links need. */
-type LinkEngine = Pick<Engine, 'linkOf' | 'readLink' | 'open' | 'version'>;
+export type LinkEngine = Pick<Engine, 'linkOf' | 'readLink' | 'open' | 'version'>;
+
+function encodeRun(engine: LinkEngine, text: string): EncodedRun {
+  const fragment = engine.linkOf(text);
+  const length = byteLength(engine.readLink(fragment)?.text ?? '');
+  return { lines: fragment.slice(LINK_FORMAT.length), release: engine.version(), length };
+}
+
+/** A link of any length, for a caller that cannot wait for compression or for a fingerprint. */
+export const immediateLink = (engine: LinkEngine, text: string, notes?: LinkNotes): string =>
+  writeLink(encodeRun(engine, text), notes);
 
 /** Makes links. It keeps the compressed text and the fingerprint of the latest scenario. */
 export class LinkMaker {
   readonly #engine: LinkEngine;
-  #latest: { readonly text: string; readonly encoded: Promise<Encoded>; fingerprint?: string | null } | null =
-    null;
+  #latest: {
+    readonly text: string;
+    readonly encoded: Promise<EncodedRun>;
+    fingerprint?: string | null;
+  } | null = null;
 
   constructor(engine: LinkEngine) {
     this.#engine = engine;
@@ -115,36 +124,30 @@ export class LinkMaker {
   ): Promise<string | null> {
     if (text !== this.#latest?.text) this.#latest = { text, encoded: this.#encode(text) };
     const made = this.#latest;
-    const { fragment, length } = await made.encoded;
+    const encoded = await made.encoded;
     if (withFingerprint && made.fingerprint === undefined)
       made.fingerprint = await fingerprintOf(this.#engine, text);
-    const is = made.fingerprint?.slice(0, DIGITS);
-    const proof = { by: this.#engine.version(), is };
-    if (builtIn) return FORMAT + written({ ...proof, scenario: nameInLink(builtIn), ...notes });
-    // The length comes first. So if a program cuts the end of a link off, the page notices it.
-    const link =
-      FORMAT + written(is ? { ...proof, length } : {}) + fragment.slice(FORMAT.length) + written(notes);
+    const { fingerprint } = made;
+    if (builtIn)
+      return writeLink(
+        { lines: '', release: encoded.release, fingerprint },
+        { scenario: nameInLink(builtIn), ...notes },
+      );
+    const link = writeLink({ ...encoded, fingerprint }, notes);
     return link.length > LONGEST_LINK ? null : link;
   }
 
-  /** A link of any length, for a caller that cannot wait. */
+  /** Like {@link immediateLink}, with the name of a built-in scenario. */
   uncompressed({ text, builtIn }: LinkedRun): string {
-    return this.#engine.linkOf(text) + written(builtIn ? { from: nameInLink(builtIn) } : {});
+    return immediateLink(this.#engine, text, builtIn ? { from: nameInLink(builtIn) } : {});
   }
 
-  async #encode(text: string): Promise<Encoded> {
-    const fragment = this.#engine.linkOf(text);
-    const compressed =
-      fragment.length > LONGEST_UNCOMPRESSED ? `${FORMAT}/${await compress(text)}` : fragment;
-    if (compressed.length < fragment.length) return { fragment: compressed, length: undefined };
-    return { fragment, length: String(byteLength(this.#engine.readLink(fragment)?.text ?? '')) };
+  async #encode(text: string): Promise<EncodedRun> {
+    const plain = encodeRun(this.#engine, text);
+    if (LINK_FORMAT.length + plain.lines.length <= LONGEST_UNCOMPRESSED) return plain;
+    const lines = `/${await compress(text)}`;
+    return lines.length < plain.lines.length ? { lines, release: plain.release } : plain;
   }
-}
-
-/** A scenario in a link, and the length of its text. A compressed scenario has its length already. */
-interface Encoded {
-  readonly fragment: string;
-  readonly length: string | undefined;
 }
 
 /** Whether a link with these first digits of a fingerprint shows the same run as `text` does now. `null` if that takes too long. */

@@ -3,7 +3,8 @@
 //   #raft+1/servers+3/view=stage/at=600ms     free play and figures: all of it follows the `#`, which no server sees
 //   ?lesson=02-elections&step=3               other modes: the scene is the query, and a run follows only if it is needed
 
-import type { LinkedRun, LinkMaker, LinkNotes } from '../scenario/links.ts';
+import type { LinkNotes } from '../scenario/link-format.ts';
+import type { LinkedRun, LinkMaker } from '../scenario/links.ts';
 import { FLAG } from './formats.ts';
 import { withoutEnding } from './query-ending.ts';
 import { ALL_FIELDS, isGuided, type SceneText, type StatedScene, writeScene } from './scene.ts';

@@ -32,6 +32,7 @@ const NOTICES = {
   noScenarioInLink: 'This URL does not contain a scenario: the part after the # must begin with “raft+1”.',
   linkTooLong: 'This link is too long. The current run is unchanged.',
   linkCutOff: 'This link was cut off or changed, so you may not see what its author saw.',
+  linkInvalid: 'The scenario in this link has an error. The link may have been cut off.',
   momentTooFar:
     'Reaching the linked moment was taking too long, so the run stopped early. You can play on from here.',
   answerTooLong: 'This takes more steps than a scenario allows, so it cannot be played.',

@@ -7,6 +7,7 @@ import { prepareWorkers } from '../../engine/worker-module.ts';
 import { headline } from '../../explain/harm.ts';
 import { RULES } from '../../generated/rules.ts';
 import { answerStory } from '../../scenario/answer-stories.ts';
+import { LinkMaker } from '../../scenario/links.ts';
 import { oneOf } from '../../scene/formats.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -68,10 +69,12 @@ class BreakPage extends Page {
 
   protected override async shared(): Promise<Shared> {
     const { run } = this.#shown ?? {};
+    const fragment =
+      run && this.#engine && (await new LinkMaker(this.#engine).make({ text: run.text }, {}, true));
     return {
       link: location.href,
       about: this.#off === null ? 'It opens this page.' : 'It opens this page with the same rule off.',
-      ...(run && this.#engine && { run: { title: headline(run), fragment: this.#engine.linkOf(run.text) } }),
+      ...(fragment && { run: { title: headline(run), fragment } }),
     };
   }
 

@@ -1,13 +1,15 @@
 // The addresses at which the playground opens a run.
 
-import type { Engine } from '../../engine/engine.ts';
+import { immediateLink, type LinkEngine } from '../../scenario/links.ts';
 
 export interface RunLinks {
   readonly play: string;
   readonly edit: string;
 }
 
-export function linksTo({ linkOf }: Pick<Engine, 'linkOf'>, text: string): RunLinks {
-  const link = linkOf(text);
-  return { play: `./#${link}/view=stage`, edit: `./?editor&steps#${link}` };
+export function linksTo(engine: LinkEngine, text: string): RunLinks {
+  return {
+    play: `./#${immediateLink(engine, text, { view: 'stage' })}`,
+    edit: `./?editor&steps#${immediateLink(engine, text)}`,
+  };
 }

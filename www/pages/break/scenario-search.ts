@@ -1,7 +1,7 @@
 // The card *Your own scenario*: looks for seeds and faults that break a scenario of the reader, or shortens a run that violates a property.
 
 import { type Engine, isParseError, isRefusal } from '../../engine/engine.ts';
-import { openLink } from '../../scenario/links.ts';
+import { immediateLink, openLink } from '../../scenario/links.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { type StoryboardPanel, tellCounterexample } from '../../shell/storyboard.ts';
@@ -83,7 +83,7 @@ export class ScenarioSearch {
     this.#update({ ...IDLE, asked, isSearching: true });
     try {
       const scenario = await checked(this.#view.text, engine);
-      this.#update({ fragment: engine.linkOf(scenario) });
+      this.#update({ fragment: immediateLink(engine, scenario) });
       this.#stop = startSearch(
         { type: asked, scenario },
         {

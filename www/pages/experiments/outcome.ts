@@ -5,7 +5,7 @@ import { rankOf } from '../../diagrams/chart/distribution.ts';
 import { meaning, measureOf } from '../../diagrams/chart/measures.ts';
 import { caseName, chartCaption, chartData, formsOf } from '../../diagrams/chart/model.ts';
 import { type ChartData, type Form, lookOf, type Mark, type Published } from '../../diagrams/chart/types.ts';
-import type { Engine } from '../../engine/engine.ts';
+import { immediateLink, type LinkEngine } from '../../scenario/links.ts';
 import { BUILT_IN } from './catalog.ts';
 import { isSameCluster, PUBLICATIONS, type Publication, publishedFor } from './published.ts';
 import type { Results } from './results.ts';
@@ -19,12 +19,12 @@ export class OutcomeBuilder {
   readonly #results: Results;
   readonly #published: readonly Published[];
   readonly #publication: Publication | null;
-  readonly #engine: Pick<Engine, 'linkOf'>;
+  readonly #engine: LinkEngine;
   #chart: { readonly key: string; readonly data: ChartData; readonly chart: Chart } | null = null;
   #rows: readonly Row[] | null = null;
   readonly #links = new Map<string, string>();
 
-  constructor(results: Results, engine: Pick<Engine, 'linkOf'>) {
+  constructor(results: Results, engine: LinkEngine) {
     this.#results = results;
     const publication = PUBLICATIONS.find(({ experiment }) => {
       const builtIn = BUILT_IN.find(({ name }) => name === experiment);
@@ -104,8 +104,8 @@ export class OutcomeBuilder {
     const key = `${index} ${run} ${beginsMs}`;
     const known = this.#links.get(key);
     if (known !== undefined) return known;
-    const scenario = this.#engine.linkOf(this.#results.scenario(index, run));
-    const link = `./#${scenario}/view=stage${beginsMs > 0 ? `/at=${beginsMs}ms` : ''}`;
+    const scene = { view: 'stage', at: beginsMs > 0 ? `${beginsMs}ms` : undefined };
+    const link = `./#${immediateLink(this.#engine, this.#results.scenario(index, run), scene)}`;
     this.#links.set(key, link);
     return link;
   }

@@ -230,7 +230,7 @@ const carryOn: ViewerHost['carryOn'] = async (replay, continuation) => {
   if (loaded === null) return 'The simulation could not be loaded. Are you offline?';
   const answer = answerTo(loaded, replay, continuation);
   if (typeof answer === 'string') return answer;
-  const fragment = await new LinkMaker(loaded).make(continuation, {}, false);
+  const fragment = await new LinkMaker(loaded).make(continuation, {}, true);
   return { continuation, answer, link: fragment && new URL(`./#${fragment}`, location.href).href };
 };
 

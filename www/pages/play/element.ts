@@ -422,7 +422,7 @@ export class RaftPlayground extends HTMLElement {
   #template(): TemplateResult {
     if (this.state.phase === 'broken') return engineFailure(this.state, this.act);
     if (this.#viewModel === null)
-      return this.state.errors.length > 0
+      return this.state.errors.length > 0 || this.state.problem?.type === 'linkUnreadable'
         ? unreadableScenario(this.state)
         : html`<slot name="first-picture">${loadingPage()}</slot>`;
     return this.draw(this.#viewModel);

@@ -8,7 +8,8 @@ import { isSameRun } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import { fetchText } from '../../scenario/fetch-text.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
-import { FIRST_RELEASE, isRunOf, type LinkNotes, openLink, titleSourceOf } from '../../scenario/links.ts';
+import type { LinkNotes } from '../../scenario/link-format.ts';
+import { FIRST_RELEASE, isRunOf, openLink, titleSourceOf } from '../../scenario/links.ts';
 import type { ServerNames } from '../../scenario/server-names.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
 import { figureTextOf, serverNamesIn } from '../../scene/figure-link.ts';
@@ -17,6 +18,7 @@ import { requestedScene, type SceneRequest } from '../../scene/request.ts';
 import {
   hasFigureFields,
   isFigure,
+  isGuided,
   NO_FIGURE,
   playsByDefault,
   readScene,
@@ -105,9 +107,11 @@ export class LinkOpener {
       const stated = requestedScene({ ...opening, names }, isEmbedded, fields, inText);
       const isLink = url.fragment !== '';
       const isLost = text === undefined && found.problem !== undefined;
-      // An unreadable link must not cost the reader their run.
-      const keepsRun = isLost && isLink && found.notes === undefined && this.#run.session !== null;
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
+      // An unreadable link must not cost the reader their run, and the default run must not pass for that of a damaged link.
+      const isDamaged = found.problem?.type === 'linkUnreadable' && !isGuided(stated.mode);
+      const keepsRun =
+        isLost && isLink && found.notes === undefined && (isDamaged || this.#run.session !== null);
       const opens =
         !keepsRun && this.#openRun(isLesson ? undefined : isLost ? DEFAULT_TEXT : text, isLink, stated);
       if (opens) {
@@ -125,6 +129,7 @@ export class LinkOpener {
       const invalid =
         `${lineErrorsText(readFigureText(text ?? '').errors)} ${invalidAttributes(attributes, names)}`.trim();
       if (found.problem) apply(problem(found.problem));
+      else if (isLink && !opens && notes.length === undefined) apply(problem({ type: 'linkInvalid' }));
       else if (invalid !== '') apply(problem({ type: 'fieldsInvalid', reason: invalid }));
       else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
       // Nobody can change a built-in scenario, or the run that a link has recorded.
@@ -174,11 +179,10 @@ export class LinkOpener {
     }
   }
 
-  /** Returns false if the text has errors. Those of a link are shown next to a running scenario. */
+  /** Returns false if the text has errors. */
   #openRun(text: string | undefined, isLink: boolean, stated: StatedScene): boolean {
     const run = this.#run;
-    const needsDefault = text === undefined || (isLink && !isScenario(text));
-    if (needsDefault && run.session === null) run.open(DEFAULT_TEXT);
+    if (text === undefined && run.session === null) run.open(DEFAULT_TEXT);
     if (text === undefined) return true;
     // The previous run may have other sentences, which matter in a figure.
     if (!isLink || hasAuthor(withDefaults(stated)) || !this.#isPrevious(text)) return run.open(text);

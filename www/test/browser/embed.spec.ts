@@ -100,8 +100,8 @@ freshTest('an embedded element sends events to its page and links to the playgro
   const open = there.getByRole('link', { name: 'Open in the playground' });
   expect(decodeURIComponent((await open.getAttribute('href')) ?? '')).toContain('title+An+election');
   const remix = there.getByRole('link', { name: 'Remix' });
-  await expect(remix).toHaveAttribute('href', /\?edit#raft\+1\/title\+An\+election[\w+/.=-]*$/);
-  await expect(open).toHaveAttribute('href', /\/#raft\+1\/title\+An\+election/);
+  await expect(remix).toHaveAttribute('href', /\?edit#raft\+1\/by=\S+\/title\+An\+election[\w+/.=-]*$/);
+  await expect(open).toHaveAttribute('href', /\/#raft\+1\/by=\S+\/title\+An\+election/);
   close();
 });
 

@@ -91,19 +91,24 @@ test('the address contains the reader’s commands, and Back returns to the prev
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
 });
 
-test('errors in a link are reported with their position, and the current run continues', async ({ page }) => {
-  await page.goto('./#raft+1/servers+3/1s+crahs+S1');
-  await ready(page);
+test('errors in a link are reported with their position, beside the current run or none', async ({
+  page,
+}) => {
+  const wrong = './#raft+1/servers+3/1s+crahs+S1';
+  const damaged = './#raft+1/deflate=AAAA/length=9';
+  await page.goto(damaged);
+  await expect(page.getByRole('alert')).toContainText(/looks incomplete.*damaged/s);
+  await page.goto(wrong);
+  await expect(page.getByRole('alert')).toContainText(/may have been cut off.*found "crahs"/s);
+  await expect(page.getByRole('link', { name: 'Open it in the editor' })).toBeVisible();
+  await expect(server(page, /^S\d, /)).toHaveCount(0);
+  await page.goto('./#raft+1/servers+4');
+  await expect(server(page, /^S\d, /)).toHaveCount(4);
+  await page.goto(wrong);
   await expect(page.getByRole('list', { name: 'Errors' })).toContainText('found "crahs"');
-  await expect(server(page, /^S\d, /)).toHaveCount(5);
-  await page.evaluate(() => {
-    location.hash = 'raft+1/deflate=AAAA/length=9';
-  });
+  await page.goto(damaged);
   await expect(page.getByRole('alert')).toContainText('damaged');
-  await page.evaluate(() => {
-    location.hash = 'raft+1/servers+3';
-  });
-  await expect(server(page, /^S\d, /)).toHaveCount(3);
+  await expect(server(page, /^S\d, /)).toHaveCount(4);
 });
 
 test('a link whose run differs today leads to the build that gives its fingerprint', async ({ page }) => {

@@ -42,7 +42,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   for (const key of ['n', 's']) await page.keyboard.press(key);
   await expect(dialog.getByRole('radio', { name: 'This moment' })).toBeChecked();
   await expect(toCopy(page)).toHaveValue(
-    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/scenario=first-value\/at=[\d.]+ms\/since=0ms$/,
+    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/rest=\d+\/scenario=first-value\/at=[\d.]+ms\/since=0ms$/,
   );
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);

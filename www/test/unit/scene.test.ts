@@ -34,7 +34,9 @@ describe('an unchanged built-in scenario', () => {
   test('has a short link with its release', async () => {
     const page = await drawnPage('?scenario=figure-8&view=stage&at=500ms');
     expect(page.scene()).toMatchObject({ view: 'stage', atUs: 500_000, playing: false });
-    expect(await page.url()).toBe(`#raft+1/by=${ENGINE.version()}/scenario=figure-8/view=stage/at=500ms`);
+    expect(await page.url()).toBe(
+      `#raft+1/by=${ENGINE.version()}/rest=38/scenario=figure-8/view=stage/at=500ms`,
+    );
   });
 
   test.each(['figure-8', 'since-removed'])('names its release if %s runs differently today', async (name) => {

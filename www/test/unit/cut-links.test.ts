@@ -1,0 +1,46 @@
+// A link that has lost its end says so.
+
+import { beforeAll, expect, test } from 'vitest';
+import { type LinkedRun, LinkMaker, openLink } from '../../scenario/links.ts';
+import { ENGINE, startEngine } from '../engine.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
+
+beforeAll(startEngine);
+
+const STORY = 'raft 1\nservers A B C\nleader A\nsay "Café."\n';
+const NOTES = { caption: 'Où?', variations: 'at 0 90006 crash S2 heal', at: '1500ms' };
+
+async function seemsWhole(link: string): Promise<boolean> {
+  try {
+    const opened = await openLink(ENGINE, link);
+    ENGINE.linkOf(opened?.text ?? ''); // throws if the scenario has an error
+    return opened?.isWhole === true;
+  } catch {
+    return false;
+  }
+}
+
+test.each<[string, LinkedRun]>([
+  ['plain', { text: STORY }],
+  ['compressed', { text: STORY + 'say "One of many captions, which are all alike."\n'.repeat(40) }],
+  ['built-in', { text: STORY, builtIn: 'figure-8' }],
+])('a %s link is noticed wherever it is cut', async (_, run) => {
+  const link = (await new LinkMaker(ENGINE).make(run, NOTES, true)) ?? '';
+  for (const whole of [link, `${link}/live=1`, `${link}).`, link.replaceAll('+', '%20')])
+    expect(await seemsWhole(whole), whole).toBe(true);
+  for (let end = 'raft+1/b'.length; end < link.length; end++)
+    expect(await seemsWhole(link.slice(0, end)), link.slice(0, end)).toBe(false);
+});
+
+const RELEASED = 'raft+1/title+What+if+B+crashes.w/servers+A+B+C/leader+A/say+.q.q/try+crash+B/say';
+
+test.each([
+  [RELEASED, 'was cut off', true],
+  [`${RELEASED}/wait+1500`, 'was cut off', false],
+  ['raft+1/servers+3/1s+cra', 'may have been cut off', false],
+])('the older link %s says that it %s', async (link, notice, hasRun) => {
+  const page = unrenderedPage();
+  await page.open(link);
+  expect(page.notice()).toContain(notice);
+  expect(page.session() !== null).toBe(hasRun);
+});
