@@ -41,6 +41,8 @@ export const WHAT_IF_LABELS = {
   'What if #?': '如果 #，会怎样？',
   'What if #, and #?': '如果 #，然后 #，会怎样？',
   'What if #, #, and #?': '如果 #，#，然后 #，会怎样？',
+  'What if #, …, and #?': '如果 #，……，最后 #，会怎样？',
+  'What if … and then #?': '如果……最后 #，会怎样？',
 
   // What is still in force.
   '#’s messages to # are still delayed.': '# 发给 # 的消息仍被延迟。',
@@ -55,13 +57,16 @@ export const WHAT_IF_LABELS = {
   'More…': '更多…',
   Undo: '撤销',
   Close: '关闭',
-  'Copy link': '复制链接',
-  Copied: '已复制',
+  Share: '分享',
   Edit: '编辑',
   'Show the original ending': '显示原来的结局',
   'Hide the original ending': '隐藏原来的结局',
   'A story has at most # panels.': '一个故事最多有 # 幅图。',
   'Continue in the editor': '在编辑器中继续',
+
+  // No longer shown, but published figures may have them in `labels`.
+  'Copy link': '复制链接',
+  Copied: '已复制',
   'This story is too long for a link.': '这个故事太长，无法生成链接。',
 };
 

@@ -45,17 +45,22 @@ export class MoveWording {
     return label.startsWith('#') ? text : capitalized(text);
   }
 
-  /** It names as many of the first moves as fit. */
+  /** If not all moves fit, the title keeps the last one, which is usually the reader's question. */
   title(moves: readonly Move[]): string {
     const clauses = moves
       .filter(([kind]) => kind !== 'run')
       .map(([kind, ...values]) => phraseOf(MOVES[kind].label, values));
-    const titles = TITLES.slice(clauses.length > 0 ? 1 : 0, clauses.length + 1).map((label) => [
-      ...this.#text([label, clauses]).replace(/[;；#]/g, ''),
-    ]);
-    const [shortest = []] = titles;
-    const fitting = titles.findLast(({ length }) => length <= LONGEST_TITLE);
-    return (fitting ?? [...shortest.slice(0, LONGEST_TITLE - 1), '…']).join('');
+    const last = clauses.slice(-1);
+    const complete = TITLES[clauses.length];
+    const candidates: Phrase[] = complete ? [[complete, clauses]] : [];
+    if (clauses.length > 2) candidates.push(['What if #, …, and #?', [...clauses.slice(0, 1), ...last]]);
+    if (clauses.length > 1) candidates.push(['What if … and then #?', last]);
+    let letters: string[] = [];
+    for (const candidate of candidates) {
+      letters = [...this.#text(candidate).replace(/[;；#]/g, '')];
+      if (letters.length <= LONGEST_TITLE) return letters.join('');
+    }
+    return `${letters.slice(0, LONGEST_TITLE - 1).join('')}…`;
   }
 
   #text(phrase: Phrase): string {

@@ -220,14 +220,17 @@ test('a story without captions keeps its stops, even the one at which its run st
   expect(text).toMatch(/crash A\nsay\ntry elect C\nsay\n.*restart A\nwait 1500ms\nsay\n$/s);
 });
 
-test('a title names the first moves, within the limits of the language', () => {
+test('a title always names the last move, within the limits of the language', () => {
   const title = (name: string, moves: Move[], lang: string | null = null) =>
     new MoveWording({ ...INITIAL_SCENE, lang }, new Map([['S2', name]])).title(moves);
   const moves: Move[] = [['crash', 'S2'], ['run', '1s'], ['heal']];
   expect(title('B', moves)).toBe('What if B crashes, and the network heals?');
   expect(title('B', moves, 'zh')).toBe('如果 B 宕机，然后网络恢复，会怎样？');
   expect(title('node #2;', Array(3).fill(['cut', 'S1', 'S2']))).toBe(
-    'What if the link between S1 and node 2 fails?',
+    'What if … and then the link between S1 and node 2 fails?',
+  );
+  expect(title('B', [...moves, ['restart', 'S2'], ['pause', 'S2']])).toBe(
+    'What if B crashes, …, and B pauses?',
   );
   expect(title('B', [['write', 'C1', `${'k'.repeat(32)}=${'1'.repeat(32)}`]])).toHaveLength(80);
 });
