@@ -16,10 +16,12 @@ export function answerHtml(answer, story, links, { headerHtml }) {
   const { slug, subject, title, lead } = answer;
   const text = storyTextOf(answer);
   const trail = `<a href="./">Questions</a> › <a href="./#${anchorOf(subject)}">${escaped(subject)}</a>`;
+  const data = { slug, title, alt: story?.alt ?? title, ...story?.sharing };
+  const attributes = Object.entries(data).map(([name, value]) => `data-${name}="${escaped(String(value))}"`);
   return `<main class="answer">
 <div class="story-page">
 ${headerHtml(title, trail, proseHtml(lead), editorUrl(text, `questions/${slug}.html`))}
-<pre id="story" hidden data-slug="${slug}" data-alt="${escaped(story?.alt ?? title)}">${escaped(text)}</pre>
+<pre id="story" hidden ${attributes.join(' ')}>${escaped(text)}</pre>
 ${readerModeImage(slug, story?.alt ?? title)}
 <div id="stills">${story?.html ?? ''}</div>
 </div>

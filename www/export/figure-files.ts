@@ -46,6 +46,8 @@ export interface FigureRequest {
   readonly carriedText?: string;
   /** Whether an SVG leaves room for the controls of the live figure that replaces it. */
   readonly isLive?: boolean;
+  /** The website that a story's picture names. The default is this page. */
+  readonly home?: string;
   readonly signal: AbortSignal;
   /** Gets the progress of a GIF or of all stops, from 0 to 1. */
   report(progress: number): void;
@@ -138,9 +140,27 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
     const drawn = request.isLive
       ? livePictureSvg(renderer, figure, moment, width, figure.scenario)
       : figureSvg(renderer, figure, moment, width);
-    const svg = figure.scene.story ? withAddress(drawn, location.href) : drawn;
+    const svg = figure.scene.story ? withAddress(drawn, request.home ?? location.href) : drawn;
     if (format === 'png') return pngOf(svg);
     return svgBlob(carriedText === undefined ? svg : withText(svg, carriedText));
+  });
+}
+
+/**
+ * An SVG document of a moment that is on the screen. A time alone could not name it: the playhead may be between the events of one time, or
+ * past the scenario's end.
+ */
+export function momentSvg(
+  text: string,
+  stated: StatedScene,
+  { frame, narration, violation, ui: { atUs, highlight } }: ToldMoment,
+  request: Pick<FigureRequest, 'width' | 'theme' | 'signal'>,
+): Promise<string> {
+  return withRenderer(text, stated, request, async (figure, renderer) => {
+    const own = figure.momentAt(atUs);
+    const ui = { ...own.ui, atUs, highlight, motion: undefined, flights: null };
+    const moment = { frame, ui, narration: narration ?? own.narration, violation };
+    return figureSvg(renderer, figure, moment, request.width);
   });
 }
 

@@ -13,8 +13,7 @@ import type { Answered, LogsAddress } from '../state/ask/asking.ts';
 import { exerciseOf, promptsIn } from '../state/ask/start.ts';
 import { tableOf } from '../state/ask/table.ts';
 import { summaryOf } from '../state/ask/words.ts';
-import { pngOf, svgBlob } from './download.ts';
-import type { ExportedFile } from './export.ts';
+import type { Theme } from '../state/export-request.ts';
 import { OffscreenRenderer } from './offscreen.ts';
 
 const MARGIN = 20;
@@ -22,12 +21,8 @@ const NARROWEST = 640;
 const ANY_SIZE = { width: Infinity, height: Infinity };
 const TYPE = { text: 18, aside: 15 };
 
-/** With `ask`, the picture has these questions and no answers. A PNG is light, because most are printed. */
-export async function questionFile(
-  answered: Answered,
-  format: 'svg' | 'png',
-  ask: LogsAddress['ask'],
-): Promise<ExportedFile> {
+/** With `ask`, the picture has these questions and no answers. */
+export function questionSvg(answered: Answered, theme: Theme, ask: LogsAddress['ask']): string {
   const own = answered.source === 'puzzle' ? answered.exercise?.prompts : undefined;
   const prompts = ask === null ? [] : (own ?? promptsIn(ask));
   const shown: Answered = { ...answered, exercise: exerciseOf(prompts), cursor: null, field: null };
@@ -53,11 +48,9 @@ export async function questionFile(
   const picture = svg`<svg class="picture logs log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
     <g transform="translate(${MARGIN} ${MARGIN})">${tableContent(table, layout, () => {})}${lines}</g></svg>`;
   const description = `${logsAsLines(shown.asked).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
-  const renderer = new OffscreenRenderer(format === 'png' ? 'light' : 'both');
+  const renderer = new OffscreenRenderer(theme);
   try {
-    const text = renderer.picture(picture, { title: 'Ask the logs', description });
-    const content = format === 'png' ? await pngOf(text) : svgBlob(text);
-    return { name: `logs.${ask === null ? 'answers' : 'question'}.${format}`, content, remark: null };
+    return renderer.picture(picture, { title: 'Ask the logs', description });
   } finally {
     renderer.remove();
   }

@@ -61,10 +61,9 @@ export function storyHeader(header: StoryHeader): TemplateResult {
     <div class="story-buttons">
       ${play && html`<button type="button" class="story-button primary" data-story="play" @click=${play}>${labelOf(ui, isPlayerOpen ? 'Show all steps' : 'Play')}</button>`}
       ${edit && editButton}
-      ${share && html`<button type="button" class="story-button" data-story="share" aria-expanded="false" @click=${share}>${labelOf(ui, 'Share')}</button>`}
+      ${share && html`<button type="button" class="story-button" data-story="share" aria-haspopup="dialog" @click=${share}>${labelOf(ui, 'Share')}</button>`}
       <span class="story-status" role="status" lang="en"></span>
     </div>
-    <div class="story-share" lang="en" hidden></div>
   </div>`;
 }
 

@@ -1,10 +1,13 @@
 // The dialogs above the page: help, properties, export, sharing, scenarios, lessons and branches.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { Lazy } from '../engine/lazy.ts';
+import type { SceneLink } from '../scene/url.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { branches } from './branches.ts';
+import type { PageProps } from './card.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import { dialog } from './dialog.ts';
 import { exportSheet } from './export.ts';
@@ -12,12 +15,26 @@ import { runFigures } from './figures.ts';
 import { gallery } from './gallery/gallery.ts';
 import { help } from './help.ts';
 import { lessonList } from './lessons/list.ts';
+import { placeholder } from './placeholder.ts';
 import { withServerNames } from './renamed.ts';
 import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
 import { whyAndWhatHelps } from './stage/why.ts';
 import { propertyList } from './violations.ts';
+
+const FIGURE_SHARE = new Lazy(() => import('./share/figure.ts'));
+
+function shareContent(props: PageProps, shown: SceneLink): unknown {
+  const { scene, asking, playgroundUrl } = props.state;
+  if (scene.mode.type === 'figure') {
+    const code = FIGURE_SHARE.request();
+    return code ? shareForm(code.shareableFigure(props)) : placeholder(FIGURE_SHARE);
+  }
+  if (scene.mode.type === 'logs' && asking)
+    return shareForm({ ...shareableQuestion(asking, shown), playgroundUrl });
+  return shareForm({ ...shareableRun(props, shown), playgroundUrl });
+}
 
 export function overlay(
   viewModel: ViewModel,
@@ -33,14 +50,7 @@ export function overlay(
     dialog(title, body, close, look, state.isEmbedded ? 'embed' : scope);
   const showOfRun: typeof show = (title, body, look) =>
     show(title, withServerNames(body, viewModel.ui), look);
-  if (state.sharing !== null) {
-    const question = state.scene.mode.type === 'logs' ? state.asking : null;
-    const { playgroundUrl } = state;
-    const form = question
-      ? shareForm({ ...shareableQuestion(props, question, state.sharing), playgroundUrl })
-      : shareForm({ ...shareableRun(props, state.sharing), playgroundUrl });
-    return show(SHARE_TITLE, html`${form}`, 'share');
-  }
+  if (state.sharing !== null) return show(SHARE_TITLE, html`${shareContent(props, state.sharing)}`, 'share');
   switch (state.scene.overlay) {
     case null:
       return nothing;

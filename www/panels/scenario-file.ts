@@ -86,13 +86,3 @@ function opening(text: string): Action {
   // A code block is often copied with its fences.
   return { type: 'figurePasted', text: text.replace(/^[ \t]*```.*\r?\n?/gm, '') };
 }
-
-/** The file name for a scenario with this title. */
-export const fileName = (title: string): string =>
-  `${
-    title
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]+/gu, '-')
-      .replace(/^-|-$/g, '')
-      .slice(0, 40) || 'scenario'
-  }.raft`;

@@ -1,9 +1,7 @@
 // The buttons of an answer's page, which scripts/lib/answer-page.mjs writes.
 
-import { withAddress } from '../export/svg-text.ts';
-import type { SharedStory } from '../panels/share/story-options.ts';
-import { toggleShare } from '../panels/share/story-toggle.ts';
 import { offerWhatIf } from '../panels/what-if/answer-page.ts';
+import { type EncodedRun, LINK_FORMAT } from '../scenario/link-format.ts';
 import { loadElement } from './load-element.ts';
 
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
@@ -11,6 +9,12 @@ const playButton = find('[data-story=play]');
 const status = find('.story-status');
 const source = find('#story');
 const stills = find('#stills');
+const editLink = find<HTMLAnchorElement>('a.story-button');
+const story: EncodedRun = {
+  lines: editLink.hash.slice(`#${LINK_FORMAT}`.length),
+  release: source.dataset.release ?? '',
+  fingerprint: source.dataset.fingerprint,
+};
 
 let live: Promise<HTMLElement> | null = null;
 
@@ -60,22 +64,15 @@ async function togglePlayer(): Promise<void> {
   playButton.parentElement?.scrollIntoView();
 }
 
-function sharedAnswer(): SharedStory {
-  const { slug = '', alt = '' } = source.dataset;
-  const link = new URL(`${slug}.html`, location.href).href;
-  const home = new URL('../', link).href;
-  async function image(column: 'wide' | 'narrow'): Promise<string> {
-    const response = await fetch(`pictures/${column === 'wide' ? '' : 'narrow/'}${slug}.svg`).catch(
-      () => null,
-    );
-    if (!response?.ok)
-      throw new Error('The image could not be loaded. Check your connection, and try again.');
-    return withAddress(await response.text(), home);
-  }
-  const fullLink = link + find<HTMLAnchorElement>('a.story-button').hash;
-  return { home, link, fullLink, text: source.textContent, alt, stem: slug, image };
+async function share(): Promise<void> {
+  // Once the element has replaced the panels, only it knows what the screen shows.
+  if (stills.hidden)
+    return (await live)?.shadowRoot?.querySelector<HTMLElement>('[data-story=share]')?.click();
+  const code = await import('./share.ts').catch(() => null);
+  status.textContent = code ? '' : 'Share could not be loaded. Check your connection, and reload the page.';
+  code?.shareAnswer(source, story);
 }
 
 playButton.addEventListener('click', togglePlayer);
-find('[data-story=share]').addEventListener('click', (event) => toggleShare(event, sharedAnswer));
-offerWhatIf(stills, find<HTMLAnchorElement>('a.story-button').hash, goLive);
+find('[data-story=share]').addEventListener('click', share);
+offerWhatIf(stills, story, editLink, goLive);

@@ -38,7 +38,7 @@ export abstract class Page extends HTMLElement {
   protected readonly share = async (): Promise<void> => {
     try {
       const [{ showShareDialog }, shared] = await Promise.all([SHARE_DIALOG.load(), this.shared?.()]);
-      if (shared) showShareDialog(shared, this.root);
+      if (shared) showShareDialog(shared);
     } catch (thrown) {
       const notice = showNotice(`Sharing failed. ${messageOf(thrown)}`);
       window.addEventListener('pointerdown', () => notice.remove(), { once: true });

@@ -1,10 +1,8 @@
 // The dialog *Share or embed* of the pages beside the playground: a link to what the page shows, and a frame with its run.
 
-import { html, nothing, render, type TemplateResult } from 'lit-html';
-import { dialog } from '../panels/dialog.ts';
-import { SHARE_TITLE, shareForm } from '../panels/share/form.ts';
+import type { TemplateResult } from 'lit-html';
+import { openShare } from '../panels/share/window.ts';
 import { splitUrl } from '../scene/url.ts';
-import '../style/later-sheets.ts';
 
 /** What a page shares. */
 export interface Shared {
@@ -18,24 +16,16 @@ export interface Shared {
   readonly embedding?: TemplateResult;
 }
 
-/** Opens the dialog beside `root`, in its shadow tree. */
-export function showShareDialog({ link, about, run, embedding }: Shared, root: HTMLElement): void {
-  const form = shareForm({
-    formats: run ? ['link', 'markdown', 'frame'] : ['link', 'markdown'],
-    about,
+export function showShareDialog({ link, about, run, embedding }: Shared): void {
+  openShare({
+    embeds: run ? ['frame'] : [],
+    about: ({ tab }) => (tab === 'embed' ? 'A live playground for a blog or a course.' : about),
     ifTooLong: about,
-    async snippet({ format }) {
-      if (run && format === 'frame')
+    async snippet({ tab }) {
+      if (run && tab === 'embed')
         return { title: run.title, url: { query: '', fragment: run.fragment }, scene: { view: 'stage' } };
       return { title: document.title, url: link === null ? null : splitUrl(link), scene: {} };
     },
-    options: () => embedding,
+    footer: embedding,
   });
-  const place = document.createElement('div');
-  const close = () => {
-    render(nothing, place);
-    place.remove();
-  };
-  root.after(place);
-  render(dialog(SHARE_TITLE, html`${form}`, close, 'share'), place);
 }

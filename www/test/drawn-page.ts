@@ -80,6 +80,7 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
   async function share() {
     app.dispatch({ type: 'shareRequested' });
     await settle();
+    if (!root.querySelector('.share-text')) await settle(); // a figure's form loads when it is first drawn
     const text = await vi.waitUntil(() => root.querySelector<HTMLTextAreaElement>('.share-text')?.value, {
       timeout: 30_000,
       interval: 1,

@@ -1,6 +1,6 @@
 // A story up to one of its stops, and the texts that continue it with a reader's moves.
 
-import { editScenario, openSession } from '../engine/engine.ts';
+import { editScenario, isRefusal, openSession } from '../engine/engine.ts';
 import { serverNames, startUsOf } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import { valuesIn } from '../explain/caption.ts';
@@ -14,7 +14,7 @@ import { stopsOfCase } from '../state/figure/fork.ts';
 import { PRESETS } from '../state/figure/presets.ts';
 import { type Stop, stopsOfSteps } from '../state/figure/stops.ts';
 import { linesToContinue, withReadersSteps } from '../state/figure/variation.ts';
-import type { ForkPoint } from './attempts.ts';
+import { type ForkPoint, readAttempts } from './attempts.ts';
 import { inPanels, lineOf, type Move } from './moves.ts';
 import { MoveWording } from './wording.ts';
 
@@ -84,6 +84,17 @@ export function withMoves({ text }: CutStory, moves: readonly Move[]): string {
 export function variationText(cut: CutStory, moves: readonly Move[]): string {
   const text = editScenario(withMoves(cut, moves), { title: cut.wording.title(moves) });
   return asFigureText(text, writeScene(cut.scene));
+}
+
+/** The text of the variation that a story shows with this field `variations`. `null` if there is no move, or a damaged one. */
+export function shownVariationText(story: string, variations: string | null): string | null {
+  try {
+    const attempt = readAttempts(variations ?? '').at(-1);
+    return attempt?.moves.length ? variationText(cutStory(story, attempt), attempt.moves) : null;
+  } catch (thrown) {
+    if (isRefusal(thrown)) return null; // the page then shows the original story, and says why
+    throw thrown;
+  }
 }
 
 /** One for each case, or the only one. */

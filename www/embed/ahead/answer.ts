@@ -12,6 +12,7 @@ import { svgLines } from '../../export/svg.ts';
 import { withText } from '../../export/svg-text.ts';
 import { type FigurePanel, panelsOf } from '../../figure/panels.ts';
 import { storyHeader } from '../../figure/story.ts';
+import { storyHeight } from '../../figure/story-height.ts';
 import { type StoryPicture, svgOf } from '../../figure/story-pictures.ts';
 import { storyAlt } from '../../figure/story-text.ts';
 import { type AnswerFile, storyTextOf } from '../../scenario/answer-file.mjs';
@@ -30,6 +31,8 @@ export interface DrawnStory {
   /** Its panels, legend and footnotes. They need {@link styleSheet}. */
   readonly html: string;
   readonly alt: string;
+  /** What *Share* needs without an engine: the checks of a link, and the height of an iframe. */
+  readonly sharing: { readonly release: string; readonly fingerprint: string; readonly height: number };
   /** The shared ones, and then those of each case. */
   readonly stills: readonly DrawnStill[];
   /** The whole story as SVG files. */
@@ -82,7 +85,7 @@ export async function drawStory(answer: Pick<AnswerFile, 'slug' | 'title' | 'sto
     const untitled = await momentOf(text, { logFrom: figure.scene.logFrom });
     const moment = { ...untitled, frame: { ...untitled.frame, title } };
     const { panels } = panelsOf(plan, moment);
-    const { wide, body } = prerenderedPanels(figure, panels, '../');
+    const { wide, narrow, body } = prerenderedPanels(figure, panels, '../');
     const fileAt = (width: number) =>
       withText(
         figureSvg(new PictureRenderer('light', fileCanvas), figure, moment, width),
@@ -91,11 +94,26 @@ export async function drawStory(answer: Pick<AnswerFile, 'slug' | 'title' | 'sto
     return {
       html: withRawHtml((raw) => body((picture) => raw(inline(picture)))),
       alt: storyAlt(title, plan, panels),
+      sharing: {
+        ...(await linkChecks(storyTextOf(answer))),
+        height: storyHeight(plan, moment, { ...figure.scene, source: answer.slug }, narrow),
+      },
       stills: panels.map((panel) => stillOf(figure.plan, panel, wide.get(panel) as StoryPicture)),
       files: { wide: fileAt(IMAGE_WIDTHS.wide), narrow: fileAt(IMAGE_WIDTHS.narrow) },
     };
   } finally {
     plan?.free();
+    session.free();
+  }
+}
+
+async function linkChecks(text: string): Promise<{ release: string; fingerprint: string }> {
+  const { open, version } = await engine();
+  const session = open(text);
+  try {
+    session.seek(session.scenario().endUs);
+    return { release: version(), fingerprint: session.fingerprint() };
+  } finally {
     session.free();
   }
 }

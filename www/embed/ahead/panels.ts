@@ -29,5 +29,5 @@ export function prerenderedPanels(
         return pictures[0] && { svg: pictures.map(draw), description: pictures[0].description };
       },
     });
-  return { wide, body };
+  return { wide, narrow, body };
 }

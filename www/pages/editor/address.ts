@@ -1,7 +1,7 @@
 // The address of the page *Editor*, which is a link to its text.
 
 import { outlineOf } from '../../engine/outline.ts';
-import { snippetOf } from '../../panels/share/run.ts';
+import { snippetOf } from '../../panels/share/link-snippet.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 

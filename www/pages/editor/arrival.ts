@@ -22,6 +22,7 @@ import {
 import { exampleText, FIRST_EXAMPLE, namedText } from './examples.ts';
 import { surveyRun } from './options/survey.ts';
 import { entryBeforeReload, readTabEntry } from './tab-entry.ts';
+import { variationOf } from './variation.ts';
 
 export interface Arrival extends EditorEntry {
   /** Where the link's playhead was. */
@@ -86,6 +87,8 @@ async function linked(fragment: string, parameters: URLSearchParams): Promise<Ar
   const text = isFigure(withDefaults(stated))
     ? figureTextOf(run, figureFields(new Map(), fields, true, false))
     : run;
+  const variation = isWhole && (await variationOf(text, stated.variations));
+  if (variation) return { text: variation };
   const draft = draftWithSameLink(await engine(), text);
   return {
     text: draft?.text ?? text,

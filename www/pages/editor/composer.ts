@@ -7,7 +7,7 @@ import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../editor
 import { outlineOf } from '../../engine/outline.ts';
 import { time } from '../../explain/format.ts';
 import { sayLineAt } from '../../explain/say-lines.ts';
-import { toggle } from '../../panels/share/form.ts';
+import { toggle } from '../../panels/share/inputs.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { LONGEST_NAME, NAMES } from '../../scene/figure-formats.ts';
 import { TIME } from '../../scene/formats.ts';

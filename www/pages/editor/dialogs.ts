@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { time } from '../../explain/format.ts';
 import { icons } from '../../panels/icons.ts';
-import { copyBox } from '../../panels/share/copy-box.ts';
-import { checkbox } from '../../panels/share/form.ts';
+import { CopyBox } from '../../panels/share/copy-box.ts';
+import { checkbox } from '../../panels/share/inputs.ts';
 import { TOO_LONG } from '../../panels/share/run.ts';
 import type { AnswerStory } from '../../scenario/answer-stories.ts';
 import { draftNames } from './draft-names.ts';
@@ -169,17 +169,18 @@ export function exportDialog(
     seen = isOn && here ? { seenUs: here.seenUs } : undefined;
     redraw();
   };
-  const copying = (isEmbedded: boolean) =>
-    copyBox({
+  const copyBox = new CopyBox(redraw);
+  const copying = (isEmbedded: boolean) => [
+    copyBox.render({
       key: isEmbedded || (seen ?? false),
       formats: isEmbedded ? ['block', 'tag', 'frame'] : ['link', 'markdown'],
       ifTooLong: TOO_LONG,
       playgroundUrl: null,
       snippet: (withFingerprint) =>
         figureSnippet(text, isEmbedded, withFingerprint, isEmbedded ? undefined : seen),
-      after: () =>
-        here && !isEmbedded ? checkbox(`Open at ${here.label}`, seen !== undefined, openHere) : nothing,
-    });
+    }),
+    here && !isEmbedded ? checkbox(`Open at ${here.label}`, seen !== undefined, openHere) : nothing,
+  ];
   const view =
     () => html`<div class="share-buttons" role="group" aria-label="Export as">${exclusive(EXPORT_TABS, tab, choose)}
       <a class="link" download="${stem}.raft" href="data:text/plain;charset=utf-8,${encodeURIComponent(text.toWellFormed())}">Save the text</a></div>

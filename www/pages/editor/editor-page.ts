@@ -19,8 +19,10 @@ import { loadFailure } from '../../shell/load-failure.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { notStored } from '../../shell/storage.ts';
 import { NARROW } from '../../state/figure/outline.ts';
+import { linkedFigure } from '../../state/state.ts';
 import { falseCaptionNotice } from './false-captions.ts';
 import { linkedText, storyFields } from './story-fields.ts';
+import { variationOf } from './variation.ts';
 import '../../style/later-sheets.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -452,7 +454,9 @@ export const create = (): HTMLElement => createPage('raft-editor', EditorPage);
 
 /** Adds the history entry in which the editor has what a playground shows. */
 export async function enterFrom(props: PageProps, leave: () => Promise<void>): Promise<void> {
+  const variation = await variationOf(linkedFigure(props.state), props.state.scene.variations);
   await leave();
   inheritsFocus = true;
-  if (!editorHistory.isCurrent) editorHistory.push('?editor', firstEntry(props));
+  if (!editorHistory.isCurrent)
+    editorHistory.push('?editor', variation ? { text: variation } : firstEntry(props));
 }

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { classes } from '../../diagrams/selectable.ts';
-import { toggle } from '../../panels/share/form.ts';
+import { toggle } from '../../panels/share/inputs.ts';
 import type { TextPane } from './text-pane.ts';
 
 export class PhoneBar {

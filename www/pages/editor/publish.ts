@@ -1,31 +1,22 @@
-// What an author copies: the figure's text without what readers never see, its link, its alt text, and the room that it needs.
+// What an author copies: the figure's text without what readers never see, its link, and the names of its files.
 
-import { captionText, withNames } from '../../diagrams/appearance.ts';
-import { isPictureName } from '../../diagrams/show.ts';
+import { captionText } from '../../diagrams/appearance.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { serverNames, startUsOf } from '../../engine/scenario.ts';
 import { stepSentences } from '../../explain/steps/results.ts';
 import { fileStemOf } from '../../export/download.ts';
-import { figureSentence } from '../../export/figure.ts';
-import { withFigure } from '../../export/figure-files.ts';
 import { publishingChanges } from '../../export/published.ts';
 import { hashedName } from '../../export/scope.ts';
-import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../figure/height.ts';
-import { panelsOf } from '../../figure/panels.ts';
-import { altText, storyAlt, UNTITLED } from '../../figure/story-text.ts';
-import { snippetOf } from '../../panels/share/run.ts';
+import { embedSnippet, linkSnippet, titleOf } from '../../panels/share/figure-snippet.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
-import { PICTURES } from '../../pictures/table.ts';
 import { asFigureText } from '../../scene/edit-figure-text.ts';
-import { figureLinkOf, figureSceneOf } from '../../scene/figure-link.ts';
+import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
 import type { LiveText } from './live-text.ts';
 import { sentencesOf, withScript } from './sentences.ts';
 import { linkedText } from './story-fields.ts';
-
-export const titleOf = (text: string): string => parseScenario(text).title || UNTITLED;
 
 /**
  * The title, or else the first sentence: the author's own, or the result of the first step. Many figures begin alike, so that gets a hash.
@@ -79,40 +70,7 @@ export async function figureSnippet(
   withFingerprint: boolean,
   changes?: StatedScene['history'],
 ): Promise<Snippet> {
-  let text = whole; // a link to one stop opens the player there
-  if (isEmbedded) text = publishedText(whole);
-  else if (!changes) text = linkedText(whole);
-  const link = figureLinkOf(text, changes);
-  const { theme, alt } = link.scene;
-  const title = titleOf(text);
-  const snippet = await snippetOf(link, title, withFingerprint);
-  const drawn = await withFigure(text, link.scene, async (figure) => {
-    const { plan, scene } = figure;
-    const moment = figure.momentAt(scene.atUs);
-    const room = {
-      height: elementHeight(plan, moment, scene, USUAL_WIDTHS.wide),
-      style: reservedStyle(plan, moment, scene),
-    };
-    if (plan.story && plan.form.kind === 'stills')
-      return { room, alt: storyAlt(title, plan, panelsOf(plan, moment).panels) };
-    const shown = plan.pictures.filter(isPictureName).map((name) => PICTURES[name].about);
-    const facts = plan.paintings.flatMap(({ description }) => description ?? []);
-    let { sentences } = plan;
-    if (sentences.length === 0 && plan.toUs !== null) {
-      await figure.simulateTo(plan.toUs);
-      sentences = [figureSentence(figure, figure.momentAt(plan.toUs)).replace('\n', ' ')];
-    }
-    const parts = [...sentences, ...facts].filter(Boolean);
-    return {
-      room,
-      alt: altText(withNames(plan, title), parts.length > 0 ? parts : [`It shows ${shown.join('; and ')}.`]),
-    };
-  }).catch(() => null); // the preview says what is wrong
-  return {
-    ...snippet,
-    ...drawn,
-    ...(alt && { alt }),
-    ...(theme && theme !== 'page' && { theme }),
-    figureText: text,
-  };
+  if (isEmbedded) return embedSnippet(publishedText(whole), withFingerprint, changes);
+  // A link to one stop opens the player there.
+  return linkSnippet(changes ? whole : linkedText(whole), withFingerprint, changes);
 }

@@ -11,7 +11,7 @@ import {
   stopPictures,
 } from '../../export/figure-files.ts';
 import { copyField, copyImage } from '../../panels/clipboard.ts';
-import { checkbox } from '../../panels/share/form.ts';
+import { checkbox } from '../../panels/share/inputs.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { isTimeless } from '../../state/figure/outline.ts';

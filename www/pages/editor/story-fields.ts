@@ -5,7 +5,7 @@ import { timeOf } from '../../diagrams/show.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import type { Scenario } from '../../generated/engine.ts';
-import { checkbox } from '../../panels/share/form.ts';
+import { checkbox } from '../../panels/share/inputs.ts';
 import { PICTURES } from '../../pictures/table.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';

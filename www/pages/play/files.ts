@@ -9,7 +9,7 @@ import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
 const reading = new Lazy(() => import('../../panels/scenario-file.ts'));
-export const exporting = new Lazy(() => import('../../export/export.ts'));
+const exporting = new Lazy(() => import('../../export/export.ts'));
 
 export async function openPasted(given: File | string, store: Store): Promise<void> {
   const files = await reading.load().catch(() => null);

@@ -1,10 +1,9 @@
 // Keeps the answers of *Ask the logs* up to date with its logs, and plays them on the stage.
 
 import type { Session } from '../../engine/engine.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import { type Answers, answers } from '../../engine/outlook.ts';
 import type { AskedLogs } from '../../explain/logs/table.ts';
-import type { LogsQuestion, Origin } from '../../generated/outlook.ts';
+import type { LogsQuestion } from '../../generated/outlook.ts';
 import type { Field } from '../../scene/fields.ts';
 import type { ModeOf, StatedScene, View } from '../../scene/scene.ts';
 import { modeOf } from '../../scene/scene.ts';
@@ -19,11 +18,6 @@ import { updateAsking } from '../../state/ask/update.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
-import { exporting } from './files.ts';
-
-const NOT_SAVED = 'The picture could not be created. Are you offline?';
-
-const pictures = new Lazy(() => import('../../export/question.ts'));
 
 const questionOf = ({ logs, learners, term }: AskedLogs): LogsQuestion => ({ logs, learners, term });
 
@@ -38,11 +32,7 @@ class LogsController implements Controller {
   /** The position at which the view has opened, until the reader does something. */
   #untouched: ModeOf<'logs'> | null = null;
   /** The search for the story of the logs. */
-  #search: {
-    readonly key: string;
-    readonly stop: AbortController;
-    readonly found: Promise<Origin | null>;
-  } | null = null;
+  #search: { readonly key: string; readonly stop: AbortController } | null = null;
   /** The run that plays an answer, and the view that the reader had before. */
   #played: { readonly session: Session | null; readonly view: View } | null = null;
 
@@ -121,7 +111,6 @@ class LogsController implements Controller {
     if (session === null || answered === null) return;
     this.#untouched = null;
     if (command.type === 'shown') this.#play(command, answered);
-    else if (command.type === 'pictureSaved') void this.#save(command, answered);
     else if (command.type === 'runChosen')
       this.#show({ ...fromRun(session.diskLogs()), puzzle: answered.puzzle });
     else this.#show(updateAsking(answered, command));
@@ -144,19 +133,17 @@ class LogsController implements Controller {
   #searchOrigin(question: LogsQuestion, key: string): void {
     this.#search?.stop.abort();
     const stop = new AbortController();
-    const found = this.#answers.origin(question, stop.signal).then(
+    this.#answers.origin(question, stop.signal).then(
       (origin) => {
-        if (stop.signal.aborted || this.#answered === null) return null;
+        if (stop.signal.aborted || this.#answered === null) return;
         this.#answered = { ...this.#answered, origin };
         this.#store.apply({ type: 'logsAnswered', asking: this.#answered, mode: positionIn(this.#answered) });
-        return origin;
       },
       (thrown) => {
         if (!stop.signal.aborted) this.#run.broke(thrown);
-        return null;
       },
     );
-    this.#search = { key, stop, found };
+    this.#search = { key, stop };
   }
 
   #play({ what, reign }: AskCommand & { type: 'shown' }, { asked }: Answered): void {
@@ -174,19 +161,5 @@ class LogsController implements Controller {
       type: 'sceneChanged',
       changes: { mode, view: 'stage', editing: false, playing: !state.prefersStill },
     });
-  }
-
-  async #save({ format, ask }: AskCommand & { type: 'pictureSaved' }, answered: Answered): Promise<void> {
-    const tell = (status: string) => this.#store.apply({ type: 'exportProgressed', status });
-    try {
-      const [{ questionFile }, { saveExport }, origin] = await Promise.all([
-        pictures.load(),
-        exporting.load(),
-        ask === null ? this.#search?.found : null,
-      ]);
-      await saveExport(questionFile({ ...answered, origin: origin ?? null }, format, ask), null, tell);
-    } catch {
-      tell(NOT_SAVED);
-    }
   }
 }

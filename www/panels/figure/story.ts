@@ -1,7 +1,6 @@
 // A story in an element: its header, and below it all panels or the player.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { keyed } from 'lit-html/directives/keyed.js';
 import { labelOf } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { Lazy } from '../../engine/lazy.ts';
@@ -16,7 +15,8 @@ import type { FigurePlan } from '../../state/figure/plan.ts';
 import { PLAIN_PAGE } from '../../state/figure/surroundings.ts';
 import type { State } from '../../state/state.ts';
 import { openDialog } from '../on-demand.ts';
-import { toggleShare } from '../share/story-toggle.ts';
+import { shareStory } from '../share/open-story.ts';
+import { isOwnPage } from '../share/website.ts';
 import { hasWhatIf, pressWhatIf, shownVariation } from '../what-if/load.ts';
 import { type FigureProps, problemNotice } from './figure.ts';
 import { livePanels } from './story-panels.ts';
@@ -69,18 +69,18 @@ export function liveStory(
       isWholePage ? exploreButton(props) : nothing,
     ];
   }
-  // Another text gets another header, because *Share* keeps what it has offered.
   return html`<div class=${classes('story-page', isWholePage && 'whole-page', surroundings.hasCard && 'on-card')}
     role=${isWholePage ? 'main' : nothing} lang=${scene.lang || nothing} data-theme=${(isWholePage && scene.theme) || nothing}>
-    ${keyed(state.figureText, header(props, plan))}${content}${isWholePage ? openDialog(props) : nothing}
+    ${header(props, plan)}${content}${isWholePage ? openDialog(props) : nothing}
   </div>`;
 }
 
 const exploreButton = ({ dispatch }: FigureProps): TemplateResult =>
   html`<div class="story-buttons"><button type="button" class="link" lang="en" @click=${() => dispatch({ type: 'modeLeft' })}>Explore this run</button></div>`;
 
-function header({ viewModel, state, dispatch }: FigureProps, plan: FigurePlan): TemplateResult {
-  const { scene, figureText } = state;
+function header(props: FigureProps, plan: FigurePlan): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { scene } = state;
   const { isWholePage: isPage, hasPlayback } = screenOf(state);
   const title = viewModel.frame.title || (isPage ? UNTITLED : '');
   const isPlayerOpen = plan.form.kind !== 'stills';
@@ -92,8 +92,8 @@ function header({ viewModel, state, dispatch }: FigureProps, plan: FigurePlan): 
     // The player fills the screen below these buttons.
     if (!isPlayerOpen) (currentTarget as Element).parentElement?.scrollIntoView();
   }
-  const share = (event: Event) =>
-    toggleShare(event, async () => (await import('../share/story.ts')).sharedStory(figureText ?? ''));
+  // An answer hides this header, and passes on the presses of its own *Share*.
+  const hasShare = state.isEmbedded ? isOwnPage(state) : isPage;
   return storyHeader({
     ui: plan,
     isPage,
@@ -102,7 +102,8 @@ function header({ viewModel, state, dispatch }: FigureProps, plan: FigurePlan): 
     paragraph: scene.caption,
     isPlayerOpen,
     play: hasBothForms && hasPlayback ? play : undefined,
-    ...(isPage && { share, edit: () => dispatch({ type: 'editorRequested' }) }),
+    ...(hasShare && { share: () => shareStory(props) }),
+    ...(isPage && { edit: () => dispatch({ type: 'editorRequested' }) }),
   });
 }
 

@@ -1,9 +1,8 @@
 // The text to copy, with a button for each of its formats.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { AsyncDirective, directive } from 'lit-html/async-directive.js';
+import { download, fileName, svgBlob } from '../../export/download.ts';
 import { copyField } from '../clipboard.ts';
-import { fileName } from '../scenario-file.ts';
 import {
   isEmbedding,
   isLocalUrl,
@@ -11,12 +10,14 @@ import {
   type Snippet,
   scriptTag,
   snippetText,
+  USUAL_FOLDER,
 } from './snippets.ts';
 
 const LABELS: Readonly<Record<ShareFormat, string>> = {
   link: 'Copy link',
   markdown: 'Copy Markdown link',
   block: 'Copy Markdown',
+  picture: 'Copy live picture',
   tag: 'Copy HTML',
   frame: 'Copy iframe',
 };
@@ -33,72 +34,92 @@ interface Copyable {
   readonly playgroundUrl: string | null;
   /** A fingerprint takes time, so the snippet is first made without one. */
   snippet(withFingerprint: boolean): Promise<Snippet>;
-  /** What follows the buttons. */
-  after?(snippet: Snippet | null): unknown;
 }
 
-class CopyBox extends AsyncDirective {
-  #given: Copyable | null = null;
+export class CopyBox {
+  readonly #redraw: () => void;
+  #key: unknown;
   #format: ShareFormat | null = null;
   #made: { readonly key: unknown; readonly snippet: Snippet } | null = null;
   #copied = { text: '', status: '' };
 
+  constructor(redraw: () => void) {
+    this.#redraw = redraw;
+  }
+
+  /** The latest one. It stays while the next is being made. */
+  get snippet(): Snippet | undefined {
+    return this.#made?.snippet;
+  }
+
   render(given: Copyable): TemplateResult {
     const { key, formats, ifTooLong } = given;
-    if (key !== this.#given?.key) void this.#make(given);
-    this.#given = given;
+    if (key !== this.#key) void this.#make(given);
     const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
     const page = given.playgroundUrl ?? location.href.replace(/[?#].*$/s, '');
     const made = this.#made;
     if (page === '')
-      return html`<p class="share-warning">This page does not name a playground that links could open. Share a picture or a file instead.</p>${given.after?.(made?.snippet ?? null)}`;
+      return html`<p class="share-warning">This page does not name a playground that links could open. Share an image or a file instead.</p>`;
     const textOf = (one: ShareFormat) =>
       made && made.key === key ? snippetText(one, made.snippet, page) : '';
     const text = textOf(format);
     const status = text && this.#copied.text === text ? this.#copied.status : '';
     const button = (one: ShareFormat) =>
       html`<button type="button" class="share-button ${one === format ? 'primary' : ''}" ?disabled=${!textOf(one)}
-        @click=${(event: Event) => this.#copy(one, event.target as Element)}>${LABELS[one]}</button>`;
+        @click=${(event: Event) => this.#copy(one, textOf(one) ?? '', event.target as Element)}>${LABELS[one]}</button>`;
     return html`<div class="share-copy">
-      ${text === null ? nothing : html`<textarea class="mono share-text" aria-label="Text to copy" readonly rows=${isEmbedding(format) ? 7 : 4} .value=${text} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>`}
+      <textarea class="mono share-text" ?hidden=${text === null} aria-label="Text to copy" readonly rows=${isEmbedding(format) ? 7 : 4} .value=${text ?? ''} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>
       <div class="share-buttons">${formats.map(button)}
         <span class="soft" role="status">${status || (formats.map(textOf).includes(null) ? ifTooLong : '')}</span></div>
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
+      ${text && format === 'picture' && made?.snippet.livePicture ? this.#saveHint(made.snippet.livePicture, text) : nothing}
       ${made && isEmbedding(format) ? hints(format, made.snippet, page).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
       ${isLocalUrl(page) ? localWarning(format) : nothing}
-    </div>${given.after?.(made?.snippet ?? null)}`;
+    </div>`;
   }
 
-  async #copy(format: ShareFormat, button: Element): Promise<void> {
+  async #copy(format: ShareFormat, text: string, button: Element): Promise<void> {
     this.#format = format;
     this.#redraw();
     const field = button.closest('.share-copy')?.querySelector('textarea') as HTMLTextAreaElement;
-    this.#copied = { text: field.value, status: await copyField(field) };
+    field.value = text; // the redraw may wait for a frame, but Safari copies only within the click
+    this.#copied = { text, status: await copyField(field) };
     this.#redraw();
   }
 
   async #make({ key, snippet: make }: Copyable): Promise<void> {
+    this.#key = key;
     for (const withFingerprint of [false, true]) {
       const snippet = await make(withFingerprint);
-      if (key !== this.#given?.key) return;
+      if (key !== this.#key) return;
       this.#made = { key, snippet };
       this.#redraw();
     }
   }
 
-  #redraw(): void {
-    if (this.isConnected && this.#given) this.setValue(this.render(this.#given));
+  #saveHint({ file, draw }: NonNullable<Snippet['livePicture']>, text: string): TemplateResult {
+    const save = async () => {
+      try {
+        download(file, svgBlob(await draw()));
+        this.#copied = { text, status: `Saved ${file}.` };
+      } catch (thrown) {
+        this.#copied = { text, status: (thrown as Error).message };
+      }
+      this.#redraw();
+    };
+    return html`<p>This line needs its picture, which also shows on GitHub and in feeds.
+      <button type="button" class="link" @click=${save}>Save the SVG</button>, and put it where your site serves <code class="mono">${USUAL_FOLDER}</code>.</p>`;
   }
 }
 
 /** What an author must know before they paste an embed. */
 function hints(format: ShareFormat, { figureText, theme }: Snippet, page: string): unknown[] {
   const all: unknown[] = [];
-  if (format === 'block') {
+  if (format === 'block' || format === 'picture') {
     const guide = new URL('docs/embedding.html#where-the-script-goes', page).href;
     all.push(html`Add this script to your site once (<a class="link" target="_blank" rel="noopener" href=${guide}>where it goes</a>):
       <code class="mono share-script">${scriptTag('markdown.js', page)}</code>`);
-    if (/\{[{%]/.test(figureText ?? ''))
+    if (format === 'block' && /\{[{%]/.test(figureText ?? ''))
       all.push(
         html`In Jekyll, put the block between <code>{% raw %}</code> and <code>{% endraw %}</code>, because it contains template syntax.`,
       );
@@ -118,12 +139,10 @@ function hints(format: ShareFormat, { figureText, theme }: Snippet, page: string
 export function localWarning(format: ShareFormat): TemplateResult {
   if (format === 'block')
     return html`<p class="share-warning">Others cannot load this script, because the playground is running on your computer. Run <code>npm run build</code>, copy <code>dist/</code> to your host, and load the script from there.</p>`;
-  return html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share a picture or a file instead, or publish the playground: run <code>npm run releases</code>, deploy it as the manual’s “Publish a release” describes, and share from there.</p>`;
+  return html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share an image or a file instead, or publish the playground: run <code>npm run releases</code>, deploy it as the manual’s “Publish a release” describes, and share from there.</p>`;
 }
 
 function lengthWarning({ length }: string, { title, text }: Snippet): TemplateResult {
   return html`<p class="share-warning">This link has ${length} characters, which is too long for Discord (at most ${LONGEST_MESSAGE}).
     ${text && html`<a class="link" download=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(text)}">Download the scenario file</a> and attach it instead.`}</p>`;
 }
-
-export const copyBox = directive(CopyBox);

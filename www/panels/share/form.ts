@@ -1,102 +1,90 @@
-// The content of the dialog *Share*, on every page: its tabs, the text to copy, and the options of what is shared.
+// The content of the dialog *Share*, on every page: its tabs, what to copy or save, the options, and a preview. It needs no engine.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
-import { copyBox } from './copy-box.ts';
-import { isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
+import { CopyBox } from './copy-box.ts';
+import { ImageBox, type SharedImage } from './image-box.ts';
+import { toggle } from './inputs.ts';
+import type { ShareFormat, Snippet } from './snippets.ts';
 
 export const SHARE_TITLE = 'Share';
 
-const TABS = { link: 'Link', embed: 'Embed' };
-type ShareTab = keyof typeof TABS;
+export type ShareTab = 'link' | 'image' | 'embed';
 
-const TAB_FORMATS: Readonly<Record<ShareTab, readonly ShareFormat[]>> = {
-  link: ['link', 'markdown'],
-  embed: ['tag', 'frame'],
-};
+const TAB_NAMES: Readonly<Record<ShareTab, string>> = { link: 'Link', image: 'Image', embed: 'Embed' };
 
 /** What the sender has chosen. An option that they have not touched is missing, because its default can depend on the others. */
-export type Chosen<Options> = Partial<Options> & { readonly format: ShareFormat };
+export type Chosen<Options> = Partial<Options> & { readonly tab: ShareTab };
 
 export interface Shareable<Options> {
-  /** The default is all of them. */
-  readonly formats?: readonly ShareFormat[];
+  /** The formats of the tab *Embed*. */
+  readonly embeds: readonly ShareFormat[];
   /** The default is this page. */
   readonly playgroundUrl?: string | null;
-  /** What the link opens. */
-  readonly about: string;
   /** What to do if there is no link. */
   readonly ifTooLong: string;
-  /** All formats of a tab use the snippet of the first one. */
+  /** One sentence about what the recipient gets. */
+  about(chosen: Chosen<Options>): string;
   snippet(chosen: Chosen<Options>, withFingerprint: boolean): Promise<Snippet>;
-  /** What follows the text to copy. */
-  options?(
-    chosen: Chosen<Options>,
-    choose: (change: Partial<Options>) => void,
-    snippet: Snippet | null,
-  ): unknown;
-  /** What stands beside the tabs. */
-  readonly besideTabs?: unknown;
+  image?(chosen: Chosen<Options>): SharedImage;
+  /** The inputs above the buttons. */
+  options?(chosen: Chosen<Options>, choose: (change: Partial<Options>) => void): unknown;
+  /** The inputs that few senders need, below the buttons. */
+  moreOptions?(chosen: Chosen<Options>, choose: (change: Partial<Options>) => void): unknown;
+  /** The preview of a link or an embed. The default is the image. */
+  preview?(chosen: Chosen<Options>, snippet: Snippet): unknown;
+  readonly footer?: unknown;
 }
 
 /** Keeps the sender's choices for as long as the dialog is open. */
 class ShareForm<Options> extends AsyncDirective {
   #shared: Shareable<Options> | null = null;
-  #tab: ShareTab = 'link';
-  #chosen = { format: 'link' } as Chosen<Options>;
+  #chosen = { tab: 'link' } as Chosen<Options>;
+  readonly #redraw = (): void => {
+    if (this.isConnected && this.#shared) this.setValue(this.render(this.#shared));
+  };
+  readonly #text = new CopyBox(this.#redraw);
+  readonly #image = new ImageBox(this.#redraw);
 
   render(shared: Shareable<Options>): TemplateResult {
     this.#shared = shared;
-    const tab = this.#tab;
-    const formatsOf = (one: ShareTab) =>
-      TAB_FORMATS[one].filter((format) => shared.formats?.includes(format) ?? true);
-    const tabs = (Object.keys(TABS) as ShareTab[]).filter((one) => formatsOf(one).length > 0);
-    const open = (one: ShareTab) => {
-      this.#tab = one;
-      this.#choose({ format: formatsOf(one)[0] ?? 'link' });
-    };
-    return html`<div class="share-tabs share-buttons" role="group" aria-label="Share as">${tabs.map((one) => toggle(TABS[one], one === tab, () => open(one)))}${shared.besideTabs}</div>
-      ${this.#plainForm(shared, formatsOf(tab))}`;
-  }
-
-  #plainForm(shared: Shareable<Options>, formats: readonly ShareFormat[]): TemplateResult {
     const chosen = this.#chosen;
-    return html`<p class="soft">${isEmbedding(chosen.format) ? 'For a blog or a course: a live playground inside your page.' : shared.about}</p>
-      ${copyBox({
-        key: chosen,
-        formats,
-        playgroundUrl: shared.playgroundUrl ?? null,
-        ifTooLong: shared.ifTooLong,
-        snippet: (withFingerprint) => shared.snippet(chosen, withFingerprint),
-        after: (snippet) => shared.options?.(chosen, this.#choose, snippet),
-      })}`;
+    const tabs: ShareTab[] = ['link'];
+    if (shared.image) tabs.push('image');
+    if (shared.embeds.length > 0) tabs.push('embed');
+    const tabButton = (tab: ShareTab) =>
+      toggle(TAB_NAMES[tab], tab === chosen.tab, () => this.#choose({ tab }));
+    const image = chosen.tab === 'image' || !shared.preview ? shared.image?.(chosen) : undefined;
+    const actions = image && chosen.tab === 'image' ? this.#image.buttons(image) : this.#copyBox(shared);
+    const { snippet } = this.#text;
+    const preview = image ? this.#image.preview(image) : snippet && shared.preview?.(chosen, snippet);
+    return html`<div class="share-tabs" role="group" aria-label="Share as">${tabs.map(tabButton)}</div>
+      <div class="share-form">
+        <div class="share-main"><p>${shared.about(chosen)}</p>${shared.options?.(chosen, this.#choose)}${actions}
+          ${shared.moreOptions?.(chosen, this.#choose)}${shared.footer}</div>
+        ${shared.image ? html`<div class="share-side"><h3>Preview</h3>${preview}</div>` : nothing}
+      </div>`;
   }
 
-  readonly #choose = (change: Partial<Options> | { format: ShareFormat }): void => {
+  protected override disconnected(): void {
+    this.#image.stop();
+  }
+
+  #copyBox(shared: Shareable<Options>): TemplateResult {
+    const chosen = this.#chosen;
+    return this.#text.render({
+      key: chosen,
+      formats: chosen.tab === 'embed' ? shared.embeds : ['link', 'markdown'],
+      playgroundUrl: shared.playgroundUrl ?? null,
+      ifTooLong: shared.ifTooLong,
+      snippet: (withFingerprint) => shared.snippet(chosen, withFingerprint),
+    });
+  }
+
+  readonly #choose = (change: Partial<Options> | { tab: ShareTab }): void => {
     this.#chosen = { ...this.#chosen, ...change };
-    if (this.isConnected && this.#shared) this.setValue(this.render(this.#shared));
+    this.#redraw();
   };
 }
 
 export const shareForm = directive(ShareForm) as <Options>(shared: Shareable<Options>) => unknown;
-
-export function selectOption<Value>(
-  label: string,
-  chosen: Value,
-  options: readonly (readonly [value: Value, label: string])[],
-  choose: (value: Value) => void,
-): TemplateResult {
-  const changed = ({ target }: Event) => {
-    const option = options[(target as HTMLSelectElement).selectedIndex];
-    if (option) choose(option[0]);
-  };
-  return html`<label class="share-choice">${label} <select class="field" @change=${changed}>${options.map(
-    ([value, text]) => html`<option value=${value ?? ''} .selected=${value === chosen}>${text}</option>`,
-  )}</select></label>`;
-}
-
-export const checkbox = (label: string, isOn: boolean, choose: (isOn: boolean) => void): TemplateResult =>
-  html`<label class="share-check"><input type="checkbox" .checked=${isOn} @change=${(event: Event) => choose((event.target as HTMLInputElement).checked)} /> ${label}</label>`;
-
-export const toggle = (label: string, isOn: boolean, press: () => void): TemplateResult =>
-  html`<button type="button" class="share-button" aria-pressed=${isOn} @click=${press}>${label}</button>`;

@@ -1,6 +1,7 @@
 // Shares a question about logs, with its answers or without them.
 
 import { html, nothing } from 'lit-html';
+import { Lazy } from '../../engine/lazy.ts';
 import { PROMPT_NAMES, promptWords } from '../../explain/logs/prompts.ts';
 import { modeOf } from '../../scene/scene.ts';
 import type { SceneLink } from '../../scene/url.ts';
@@ -8,27 +9,33 @@ import type { Answered } from '../../state/ask/asking.ts';
 import { positionIn } from '../../state/ask/position.ts';
 import { isAboutRun } from '../../state/ask/query.ts';
 import { sharedAddress } from '../../state/ask/start.ts';
-import type { PageProps } from '../card.ts';
-import { checkbox, type Shareable, selectOption } from './form.ts';
-import { snippetOf } from './run.ts';
+import type { Shareable, ShareTab } from './form.ts';
+import { imageNotLoaded } from './image-box.ts';
+import { checkbox, selectOption } from './inputs.ts';
+import { snippetOf } from './link-snippet.ts';
+
+const IMAGE = new Lazy(() => import('../../export/question.ts'));
+
+const ABOUT: Readonly<Record<ShareTab, string>> = {
+  link: 'A link to these logs, for a chat or an email. Nothing is uploaded.',
+  image: 'An image of these logs, for a slide or a worksheet.',
+  embed: 'Put these logs into a blog or a course.',
+};
 
 interface Options {
   readonly hasAnswers: boolean;
   readonly prompts: string;
 }
 
-export function shareableQuestion(
-  { state, dispatch }: PageProps,
-  answered: Answered,
-  shown: SceneLink,
-): Shareable<Options> {
+export function shareableQuestion(answered: Answered, shown: SceneLink): Shareable<Options> {
   const { exercise, source, asked, address } = answered;
   const usual: Options = { hasAnswers: exercise?.phase !== 'open', prompts: address.ask ?? 'all' };
   const questions = new Map([['all', 'All three questions']]);
   for (const about of PROMPT_NAMES) questions.set(about, promptWords({ about }, asked).text);
   if (!questions.has(usual.prompts)) questions.set(usual.prompts, 'The same questions');
   return {
-    about: 'For chats, emails and slides.',
+    embeds: ['tag', 'frame'],
+    about: ({ tab }) => ABOUT[tab],
     ifTooLong: 'This run is too long for a link. Change an entry to share the logs alone.',
     snippet(chosen, withFingerprint) {
       const { hasAnswers, prompts } = { ...usual, ...chosen };
@@ -41,18 +48,26 @@ export function shareableQuestion(
         : { run: null, scene: { mode } };
       return snippetOf(link, 'Ask the logs', withFingerprint);
     },
-    options(chosen, choose) {
+    image(chosen) {
       const { hasAnswers, prompts } = { ...usual, ...chosen };
       const ask = hasAnswers ? null : prompts;
-      const save = (format: 'svg' | 'png') =>
-        html`<button type="button" class="button" @click=${() => dispatch({ type: 'askCommanded', command: { type: 'pictureSaved', format, ask } })}>Save as ${format.toUpperCase()}</button>`;
+      const draw = async (theme: 'light' | 'both') =>
+        (await IMAGE.load().catch(imageNotLoaded)).questionSvg(answered, theme, ask);
+      return {
+        key: String(ask),
+        stem: hasAnswers ? 'logs.answers' : 'logs.question',
+        // A PNG is light, because most are printed.
+        draw: hasAnswers && !answered.origin ? null : () => draw('light'),
+        svgFile: () => draw('both'),
+      };
+    },
+    options(chosen, choose) {
+      const { hasAnswers, prompts } = { ...usual, ...chosen };
       return html`<div class="share-choices">
           ${checkbox('With the answers', hasAnswers, (hasAnswers) => choose({ hasAnswers }))}
           ${hasAnswers || source === 'puzzle' ? nothing : selectOption('Ask', prompts, [...questions], (prompts) => choose({ prompts }))}
         </div>
-        <p class="soft">${hasAnswers ? 'Readers see the answers, and can change the logs.' : 'Readers answer first, and the page checks them. A picture shows no answers.'}</p>
-        <h3>As a picture</h3>
-        <div class="row wrap">${save('svg')}${save('png')}<span class="soft" role="status">${state.exportStatus}</span></div>`;
+        <p class="soft">${hasAnswers ? 'Readers see the answers. In a link or an embed, they can change the logs.' : 'Readers answer first, and the page checks them. The image shows no answers.'}</p>`;
     },
   };
 }

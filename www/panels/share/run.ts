@@ -1,36 +1,30 @@
-// Shares a run or a lesson. By default a link shows the sender's screen, and an embed tells the story on the stage.
+// Shares a run or a lesson. By default the link, the image and the embed show the sender's moment.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { ENGINE, engine } from '../../engine/engine.ts';
-import { LinkMaker } from '../../scenario/links.ts';
+import { ENGINE } from '../../engine/engine.ts';
+import { Lazy } from '../../engine/lazy.ts';
+import { fileName, fileStemOf } from '../../export/download.ts';
+import { immediateLink } from '../../scenario/links.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { PANES } from '../../scene/fields.ts';
-import { figureLinkOf } from '../../scene/figure-link.ts';
-import {
-  isFigure,
-  isGuided,
-  modeOf,
-  NO_FIGURE,
-  playsByDefault,
-  type Scene,
-  type StatedScene,
-  type View,
-  withDefaults,
-} from '../../scene/scene.ts';
+import { isGuided, modeOf, type StatedScene, type View, withDefaults } from '../../scene/scene.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
-import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
+import { joinUrl, type SceneLink } from '../../scene/url.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
-import { linkedFigure, readersChanges, stagePanelOf } from '../../state/state.ts';
+import { stagePanelOf } from '../../state/state.ts';
 import { sharedText, sharedTitle } from '../../state/your-run.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
-import { fileName, readFile } from '../scenario-file.ts';
-import { type Chosen, checkbox, type Shareable, selectOption } from './form.ts';
-import { isArticle, isEmbedding, type ShareFormat, type Snippet } from './snippets.ts';
+import { readFile } from '../scenario-file.ts';
+import type { Chosen, Shareable, ShareTab } from './form.ts';
+import { imageNotLoaded } from './image-box.ts';
+import { checkbox, radioGroup, selectOption } from './inputs.ts';
+import { snippetOf } from './link-snippet.ts';
+import { isArticle, type Snippet } from './snippets.ts';
 
 interface Options {
-  readonly format: ShareFormat;
+  readonly tab: ShareTab;
   /** `story` is just before the sender's first command. */
   readonly start: 'moment' | 'story' | 'start';
   readonly view: View;
@@ -39,6 +33,9 @@ interface Options {
   readonly plays: boolean;
   /** Whether an embedded stage has the five controls, instead of one button. */
   readonly explores: boolean;
+  /** The look of the image. */
+  readonly isNarrow: boolean;
+  readonly isDark: boolean;
 }
 
 const VIEW_OPTIONS: readonly (readonly [View, string])[] = [
@@ -54,40 +51,45 @@ export const THEMES = [
 
 export const TOO_LONG = 'This scenario is too long for a link. Save it as a file, or embed it as HTML.';
 
-/** It keeps the last fingerprint, so that an option does not run the scenario again. */
-let links: LinkMaker | undefined;
+const ABOUT: Readonly<Record<ShareTab, string>> = {
+  link: 'A link to this run, for a chat or an email. Nothing is uploaded.',
+  image: 'An image of this moment, for a comment or a slide.',
+  embed: 'Put this run into a blog or a course, where readers can play it.',
+};
 
-export async function snippetOf(link: SceneLink, title: string, withFingerprint: boolean): Promise<Snippet> {
-  links ??= new LinkMaker(await engine());
-  const { controls, playing, ...others } = link.scene;
-  // Only the link of a figure says which controls it has.
-  const rest = { ...others, ...(controls && others.mode?.type === 'figure' && { controls }) };
-  const isUsual = playing === undefined || playing === playsByDefault(withDefaults(rest));
-  const url = await urlOf({ ...link, scene: isUsual ? rest : { ...rest, playing } }, links, withFingerprint);
-  return { title, url, scene: link.scene, text: link.run?.text };
-}
+const IMAGE = new Lazy(() => import('./stage-image.ts'));
 
 export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
   const title = sharedTitle(props.viewModel, props.state);
-  const figure = linkedFigure(props.state);
   return {
-    about: 'For chats, emails and bookmarks. Nothing is uploaded.',
+    embeds: ['tag', 'frame'],
+    about: ({ tab }) => ABOUT[tab],
     ifTooLong: TOO_LONG,
-    besideTabs: editorButton(props, shown),
     async snippet(chosen, withFingerprint) {
-      if (figure && !isEmbedding(chosen.format))
-        return snippetOf(figureLinkOf(figure, readersChanges(props.state)), title, withFingerprint);
       const options = withDefaultOptions(chosen, props);
       return {
         ...(await snippetOf(linkWith(options, shown, props), title, withFingerprint)),
         theme: options.theme,
       };
     },
-    options(chosen, choose, snippet) {
-      if (figure && !isEmbedding(chosen.format)) return nothing;
-      const options = withDefaultOptions(chosen, props);
-      return html`${starts(options, choose, props)}${looks(options, choose, props)}${snippet && preview(snippet, options)}${asFile(title, props)}`;
+    image(chosen) {
+      const { isNarrow, isDark } = withDefaultOptions(chosen, props);
+      const look = { column: isNarrow ? 'narrow' : 'wide', theme: isDark ? 'dark' : 'light' } as const;
+      return {
+        key: JSON.stringify(look),
+        stem: fileStemOf(title),
+        draw: async (signal) =>
+          (await IMAGE.load().catch(imageNotLoaded)).stageImage(props, { ...look, signal }),
+      };
     },
+    options(chosen, choose) {
+      const options = withDefaultOptions(chosen, props);
+      return chosen.tab === 'image' ? imageLooks(options, choose) : starts(options, choose, props);
+    },
+    moreOptions: (chosen, choose) =>
+      chosen.tab === 'image' ? nothing : looks(withDefaultOptions(chosen, props), choose, props),
+    preview: ({ tab }, snippet) => preview(snippet, tab),
+    footer: html`<div class="share-footer">${editorButton(props, shown)}${asFile(title, props)}</div>`,
   };
 }
 
@@ -95,15 +97,14 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
 function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): TemplateResult | typeof nothing {
   const { scene, isEmbedded, playgroundUrl } = state;
   if (scene.mode.type === 'logs') return nothing;
-  const label = isFigure(scene) ? 'Edit this figure' : EDIT_RUN;
   if (!isEmbedded)
-    return html`<button type="button" class="share-button" @click=${() => dispatch({ type: 'editorRequested' })}>${label}</button>`;
-  if (!playgroundUrl || run === null) return nothing;
+    return html`<button type="button" class="link" @click=${() => dispatch({ type: 'editorRequested' })}>${EDIT_RUN}</button>`;
+  if (!playgroundUrl || run === null || !ENGINE.value) return nothing;
   const href = joinUrl(playgroundUrl, {
     query: 'editor&steps',
-    fragment: ENGINE.value?.linkOf(run.text) ?? '',
+    fragment: immediateLink(ENGINE.value, run.text),
   });
-  return html`<a class="link" target="_blank" rel="noopener" href=${href}>${label}</a>`;
+  return html`<a class="link" target="_blank" rel="noopener" href=${href}>${EDIT_RUN}</a>`;
 }
 
 /** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
@@ -112,17 +113,11 @@ export function storyUsOf({ viewModel, state }: PageProps): number {
   return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
 }
 
-/** The whole playground embeds a figure as the run that it shows. */
-const sharedScene = ({ state: { scene } }: PageProps): Scene =>
-  isFigure(scene) ? { ...scene, mode: modeOf('play') } : scene;
-
 function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options {
-  const { view, speed, mode } = sharedScene(props);
+  const { view, speed, mode } = props.state.scene;
   const panel = stagePanelOf(props.state);
-  const embeds = isEmbedding(chosen.format);
-  // A comparison of reads is about this moment.
-  const isNarrated = embeds && mode.type === 'play' && panel !== 'reads';
-  const { start = !isNarrated ? 'moment' : storyUsOf(props) > 0 ? 'story' : 'start' } = chosen;
+  const embeds = chosen.tab === 'embed';
+  const { start = 'moment' } = chosen;
   return {
     start,
     view: embeds && view === 'workbench' ? 'stage' : view,
@@ -130,20 +125,18 @@ function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options 
     speed,
     plays: start !== 'moment' && !embeds && mode.type === 'play',
     explores: panel !== null,
+    isNarrow: props.state.layout === 'narrow',
+    isDark: false,
     ...chosen,
   };
 }
 
 function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLink {
-  const { format, start, view, speed, plays, explores } = options;
-  const { mode, atUs } = sharedScene(props);
-  const embeds = isEmbedding(format);
+  const { tab, start, view, speed, plays, explores } = options;
+  const { mode, atUs } = props.state.scene;
+  const embeds = tab === 'embed';
   const storyUs = storyUsOf(props);
   const { view: _, ...moment } = shown.scene;
-  if (isFigure(props.state.scene)) {
-    for (const key of Object.keys(NO_FIGURE)) delete moment[key as keyof typeof NO_FIGURE];
-    moment.mode = mode;
-  }
   const look: StatedScene = {
     ...(view !== withDefaults({ mode }).view && { view }),
     ...(embeds && explores && view === 'stage' && { controls: 'explore' }),
@@ -162,7 +155,10 @@ function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLi
     return { run: { text: sharedText(props.viewModel, props.state), builtIn }, scene };
   }
   const run = { text: shown.run.text, builtIn };
-  if (embeds && isArticle(look)) return { run, scene: { ...look, atUs } };
+  if (embeds && isArticle(look)) {
+    const { seq = null, isPastEnd = null } = moment.history ?? {};
+    return { run, scene: { ...look, atUs, history: { seq, isPastEnd } } };
+  }
   const offersReplay = !embeds && !plays && atUs > 0;
   return { run, scene: { ...moment, ...look, sinceUs: !offersReplay ? null : storyUs < atUs ? storyUs : 0 } };
 }
@@ -171,22 +167,26 @@ type Choose = (change: Partial<Options>) => void;
 
 function starts(options: Options, choose: Choose, props: PageProps): TemplateResult {
   const { mode } = props.state.scene;
-  const storyUs = storyUsOf(props);
-  const radio = (start: Options['start'], label: string) =>
-    html`<label class="share-check"><input type="radio" name="start" .checked=${options.start === start} @change=${() => choose({ start })} /> ${label}</label>`;
-  return html`<div class="share-choices" role="radiogroup" aria-label="Where it opens">
-    ${radio('moment', mode.type === 'lesson' ? 'This step' : 'This moment')}
-    ${storyUs > 0 ? radio('story', 'From your first command') : nothing}
-    ${radio('start', 'From the start')}
-  </div>`;
+  const all: [Options['start'], string][] = [
+    ['moment', mode.type === 'lesson' ? 'This step' : 'This moment'],
+  ];
+  if (storyUsOf(props) > 0) all.push(['story', 'From your first command']);
+  all.push(['start', 'From the start']);
+  return radioGroup('Where it opens', options.start, all, (start) => choose({ start }));
 }
 
+const imageLooks = ({ isNarrow, isDark }: Options, choose: Choose): TemplateResult =>
+  html`<div class="share-choices">
+    ${checkbox('One column, for phones', isNarrow, (isNarrow) => choose({ isNarrow }))}
+    ${checkbox('Dark', isDark, (isDark) => choose({ isDark }))}
+  </div>`;
+
 function looks(
-  { format, view, theme, speed, plays, explores }: Options,
+  { tab, view, theme, speed, plays, explores }: Options,
   choose: Choose,
   { state }: PageProps,
 ): TemplateResult {
-  const embeds = isEmbedding(format);
+  const embeds = tab === 'embed';
   const isFreePlay = !isGuided(state.scene.mode);
   const fixed = SPEEDS.map((_, at) => [at, speedLabel(at)] as const);
   const speeds = view === 'stage' ? [[null, 'Adapted to the story'] as const, ...fixed] : fixed;
@@ -200,12 +200,12 @@ function looks(
 }
 
 /** A live playground that shows what others will see. */
-function preview({ url, scene, theme }: Snippet, { format }: Options): TemplateResult | typeof nothing {
+function preview({ url, scene, theme }: Snippet, tab: ShareTab): TemplateResult | typeof nothing {
   if (url === null) return nothing;
   const link = joinUrl('', url);
   const hasPanel = scene.view === 'stage' && scene.mode?.type === 'play' && scene.mode.panel !== null;
-  const controls = hasPanel ? 'explore' : isEmbedding(format) && isArticle(scene) ? 'play' : 'none';
-  return html`<h3>Preview</h3>${keyed(
+  const controls = hasPanel ? 'explore' : tab === 'embed' && isArticle(scene) ? 'play' : 'none';
+  return html`${keyed(
     `${link} ${theme} ${controls}`,
     html`<raft-playground class="share-preview ${hasPanel || scene.mode?.type === 'lesson' ? 'tall' : ''}" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
   )}`;
@@ -216,8 +216,6 @@ function asFile(title: string, { viewModel, state, dispatch }: PageProps): Templ
     const [file] = (event.target as HTMLInputElement).files ?? [];
     if (file) dispatch(await readFile(file));
   };
-  return html`<h3>As a file</h3>
-    <div class="row wrap"><a class="button" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">Save as a file</a>
-      <label class="button share-file">Open a file<input type="file" class="visually-hidden" accept=".raft,.svg,.txt,text/plain" @change=${open} /></label>
-      <span class="soft">You can also drop or paste a file or its text anywhere on the page.</span></div>`;
+  return html`<a class="link" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">Save as a file</a>
+      <label class="link share-file" title="You can also drop or paste a file anywhere on the page">Open a file<input type="file" class="visually-hidden" accept=".raft,.svg,.txt,text/plain" @change=${open} /></label>`;
 }

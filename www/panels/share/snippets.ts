@@ -1,4 +1,4 @@
-// The texts with which something is shared: a link, a Markdown link, a code block, an iframe or a tag.
+// The texts with which something is shared: a link, a Markdown link, a code block, a live picture, an iframe or a tag.
 
 import { expectedScene } from '../../scene/request.ts';
 import { type StatedScene, writeScene } from '../../scene/scene.ts';
@@ -12,7 +12,7 @@ const VIEW_HEIGHT = 580;
 /** MDX refuses a `style` that is a string, but passes this spelling on. HTML ignores the case. */
 const STYLE = 'Style';
 
-export type ShareFormat = 'link' | 'markdown' | 'block' | 'frame' | 'tag';
+export type ShareFormat = 'link' | 'markdown' | 'block' | 'picture' | 'frame' | 'tag';
 
 export const isEmbedding = (format: ShareFormat): boolean => format !== 'link' && format !== 'markdown';
 
@@ -20,6 +20,8 @@ export interface Snippet {
   readonly title: string;
   /** `null` if it would be too long. */
   readonly url: UrlParts | null;
+  /** A page that shows the same, such as an answer. Links then lead there. */
+  readonly ownPage?: string;
   /** The rest is for embeds. */
   readonly scene: StatedScene;
   readonly text?: string | undefined;
@@ -31,6 +33,8 @@ export interface Snippet {
   readonly theme?: string;
   /** The room that a figure needs: in pixels, and as a `style` attribute that suits phones too. */
   readonly room?: { readonly height: number; readonly style: string };
+  /** The SVG that `markdown.js` replaces with the figure. */
+  readonly livePicture?: { readonly file: string; draw(): Promise<string> };
 }
 
 /** Whether a URL works only on this computer. */
@@ -47,12 +51,17 @@ export const isArticle = (stated: StatedScene): boolean => {
 
 /** The text to copy; `null` if it needs a URL or a figure, and has none. `page` is the URL of the playground. */
 export function snippetText(format: ShareFormat, snippet: Snippet, page: string): string | null {
-  const { title, url } = snippet;
+  const { title, url, alt, ownPage, livePicture } = snippet;
   if (format === 'block') return snippet.figureText === undefined ? null : codeBlock(snippet.figureText);
   if (format === 'tag') return tag(snippet, page);
   if (url === null) return null;
   if (format === 'frame') return frame(snippet, url, page);
-  return format === 'link' ? joinUrl(page, url) : `[${markdownText(title)}](${joinUrl(page, url)})`;
+  if (format === 'picture')
+    return livePicture
+      ? livePictureLine(alt ?? title, USUAL_FOLDER + livePicture.file, joinUrl(ownPage ?? page, url))
+      : null;
+  const link = ownPage ?? joinUrl(page, url);
+  return format === 'link' ? link : `[${markdownText(title)}](${link})`;
 }
 
 export const markdownText = (text: string): string => text.replace(/[\\[\]*_~`<!&{]/g, '\\$&');

@@ -1,39 +1,65 @@
-// Makes the link and the image of a story with the engine. An answer has both from the build.
+// What *Share* offers for an answer, a story, a variation or a figure. It needs no engine.
 
-import { parseScenario } from '../../engine/engine.ts';
-import { fileStemOf } from '../../export/download.ts';
-import { figureFile, withFigure } from '../../export/figure-files.ts';
-import { hashedName } from '../../export/scope.ts';
-import { IMAGE_WIDTHS } from '../../export/story.ts';
-import { panelsOf } from '../../figure/panels.ts';
-import { storyAlt, UNTITLED } from '../../figure/story-text.ts';
-import { figureLinkOf } from '../../scene/figure-link.ts';
-import { joinUrl } from '../../scene/url.ts';
-import { snippetOf } from './run.ts';
-import type { SharedStory } from './story-options.ts';
+import { nothing } from 'lit-html';
+import type { Chosen, Shareable, ShareTab } from './form.ts';
+import { checkbox, radioGroup } from './inputs.ts';
+import type { Snippet } from './snippets.ts';
 
-export async function sharedStory(text: string): Promise<SharedStory> {
-  const home = location.href.replace(/[?#].*$/s, '');
-  const title = parseScenario(text).title || UNTITLED;
-  const { run, scene } = figureLinkOf(text);
-  const { url } = await snippetOf({ run, scene }, title, true);
-  const link = url && joinUrl(home, url);
-  const alt = await withFigure(text, scene, ({ plan, momentAt }) =>
-    storyAlt(title, plan, panelsOf(plan, momentAt(0)).panels),
-  );
-  async function image(column: keyof typeof IMAGE_WIDTHS): Promise<string> {
-    const file = await figureFile(text, scene, {
-      format: 'svg',
-      width: IMAGE_WIDTHS[column],
-      theme: 'light',
-      atUs: 0,
-      carriedText: text,
-      signal: new AbortController().signal,
-      report() {},
-    });
-    return file.text();
-  }
-  // Variations of one story can have the same title.
-  const stem = `${fileStemOf(title)}-${hashedName(text).slice(-6)}`;
-  return { home, link, fullLink: link, text, alt: scene.alt || alt, stem, image };
+export type ImageColumn = 'wide' | 'narrow';
+
+/** One thing that the sender can choose to share. */
+export interface StoryVersion {
+  /** Such as “Your variation”. */
+  readonly label: string;
+  /** The name of its files, without the extension. */
+  readonly stem: string;
+  /** Says why the image shows less than the link. */
+  readonly aboutImage?: string;
+  snippet(isEmbedded: boolean, withFingerprint: boolean): Promise<Snippet>;
+  /** An SVG document. */
+  image(column: ImageColumn, signal: AbortSignal): Promise<string>;
+}
+
+export interface StoryOptions {
+  readonly position: number;
+  readonly isNarrow: boolean;
+}
+
+const ABOUT: Readonly<Record<ShareTab, (subject: string) => string>> = {
+  link: (subject) => `A link to ${subject}, for a chat or an email. Nothing is uploaded.`,
+  image: (subject) => `An image of ${subject}, for a comment or a slide.`,
+  embed: (subject) => `Put ${subject} into a blog or a course, where readers can play it.`,
+};
+
+/** The first version is what the screen shows. */
+export function shareableStory(
+  versions: readonly [StoryVersion, ...StoryVersion[]],
+  playgroundUrl: string,
+): Shareable<StoryOptions> {
+  const isOnPhone = matchMedia('(width < 560px)').matches;
+  const versionOf = ({ position = 0 }: Chosen<StoryOptions>) => versions[position] ?? versions[0];
+  const labels = versions.map(({ label }, position) => [position, label] as const);
+  return {
+    playgroundUrl,
+    embeds: ['block', 'picture', 'tag', 'frame'],
+    ifTooLong: 'This story is too long for a link. Share its image, or embed it as Markdown or HTML.',
+    about(chosen) {
+      const { label, aboutImage } = versionOf(chosen);
+      return (chosen.tab === 'image' && aboutImage) || ABOUT[chosen.tab](label.toLowerCase());
+    },
+    snippet: (chosen, withFingerprint) => versionOf(chosen).snippet(chosen.tab === 'embed', withFingerprint),
+    image(chosen) {
+      const { label, stem, image } = versionOf(chosen);
+      const column = (chosen.isNarrow ?? isOnPhone) ? 'narrow' : 'wide';
+      return { key: `${label} ${column}`, stem, draw: (signal) => image(column, signal) };
+    },
+    options: ({ tab, position = 0, isNarrow = isOnPhone }, choose) => [
+      versions.length > 1
+        ? radioGroup('What to share', position, labels, (position) => choose({ position }))
+        : nothing,
+      tab === 'image'
+        ? checkbox('One column, for phones', isNarrow, (isNarrow) => choose({ isNarrow }))
+        : nothing,
+    ],
+  };
 }

@@ -1,14 +1,14 @@
 // *What if…?* on an answer's page: hands a press to the element, and keeps the reader's variations in the URL.
 
-import { escaped, unescaped } from '../../scenario/link-escapes.ts';
+import { unescaped } from '../../scenario/link-escapes.ts';
+import { type EncodedRun, hasAllNotes, writeLink } from '../../scenario/link-format.ts';
 import { whileLoading } from './while-loading.ts';
 
-const VARIATIONS = '/figure=1/variations=';
-
-/** `storyHash` is the fragment of a link to the answer's story. */
+/** `editLink` opens the answer's `story` in the editor, and gets the variations too. */
 export function offerWhatIf(
   stills: HTMLElement,
-  storyHash: string,
+  story: EncodedRun,
+  editLink: HTMLAnchorElement,
   goLive: () => Promise<HTMLElement | null>,
 ): void {
   const buttons = [...stills.querySelectorAll<HTMLElement>('.what-if')];
@@ -33,16 +33,23 @@ export function offerWhatIf(
       buttons[position]?.scrollIntoView({ block: 'center' });
       return press(position);
     }
-    const [story, variations] = location.hash.split(VARIATIONS);
+    const { hash } = location;
+    if (!hash.startsWith('#raft')) return;
+    const notes = new Map<string, string>();
+    for (const [, name = '', value = ''] of hash.matchAll(/\/([a-z]+)=([^/]*)/g)) notes.set(name, value);
+    const variations = notes.get('variations');
+    // The story page reports a cut link. If the answer has changed since, it shows the text that the reader had.
+    if (!hasAllNotes(notes) || (variations !== undefined && !hash.includes(`${story.lines}/`)))
+      return location.replace(`../${hash}`);
     if (variations === undefined) return;
-    // The answer has changed since, so the story page shows the text that the reader had.
-    if (story !== storyHash) return location.replace(`../${location.hash}`);
     (await goLive())?.setAttribute('variations', unescaped(variations));
   }
 
   for (const [position, button] of buttons.entries()) button.addEventListener('click', () => press(position));
-  const keep = ({ detail }: CustomEventInit<string | null>) =>
-    setHash(detail ? storyHash + VARIATIONS + escaped(detail) : '');
+  function keep({ detail }: CustomEventInit<string | null>): void {
+    editLink.hash = writeLink(story, detail ? { figure: '1', variations: detail } : {});
+    setHash(detail ? editLink.hash : '');
+  }
   document.addEventListener('variations-change', keep, { capture: true });
   window.addEventListener('hashchange', followHash);
   void followHash();

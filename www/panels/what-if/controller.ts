@@ -20,10 +20,11 @@ import {
 import { type Continuation, continuationOf } from '../../what-if/continuation.ts';
 import { cutStory, runsOf, variationText } from '../../what-if/cut-story.ts';
 import type { PageProps } from '../card.ts';
-import { Clipboard } from '../clipboard.ts';
 import type { LivePanels } from '../figure/story-panels.ts';
+import { shareStory } from '../share/open-story.ts';
+import { isOwnPage, websiteOf } from '../share/website.ts';
 import { foldOf, stillAt } from './fold.ts';
-import { editorLink, isOwnPage, linkTo, visit, websiteOf } from './links.ts';
+import { editorLink, linkTo, visit } from './links.ts';
 import {
   damageNotice,
   serverButtons,
@@ -55,12 +56,9 @@ class WhatIfController {
   #latest: { forkKey: string; movesKey: string; continuation: Continuation } | undefined;
   #menu: VariationProps['menu'] = 'suggested';
   #showsOriginal = false;
-  /** The latest link; `null` if it was too long. */
-  #link: string | null | undefined;
   #pressed: HTMLElement | undefined;
   #section: Element | undefined;
   readonly #redraw = (): void => this.props.dispatch({ type: 'sceneChanged', changes: {} });
-  readonly #clipboard = new Clipboard(this.#redraw);
 
   constructor(props: PageProps) {
     this.props = props;
@@ -113,8 +111,6 @@ class WhatIfController {
         showsOriginal: this.#showsOriginal,
         hasEarlier: this.#attempts.length > 1,
         hasWebsite: websiteOf(state) !== '',
-        copied: this.#clipboard.copied,
-        link: this.#link,
         actions: this.#actions,
       };
       const isLatest = ([first]: readonly PlacedPicture[]) =>
@@ -170,11 +166,7 @@ class WhatIfController {
         (first ?? this.#section?.firstElementChild)?.scrollIntoView({ block: 'nearest' }),
       );
     },
-    copyLink: async ({ cut, moves }) => {
-      this.#link = await linkTo(this.props.state, figureLinkOf(variationText(cut, moves)));
-      if (this.#link) await this.#clipboard.copy(this.#link);
-      else this.#redraw();
-    },
+    share: () => shareStory(this.props),
     edit: async ({ cut, moves }) =>
       visit(this.props.state, await editorLink(this.props.state, variationText(cut, moves))),
   };
@@ -182,7 +174,6 @@ class WhatIfController {
   #change(attempts: Attempts, focused?: string): void {
     this.#attempts = attempts;
     this.#menu = 'suggested';
-    this.#link = undefined;
     this.props.dispatch({ type: 'sceneChanged', changes: { variations: writeAttempts(attempts) || null } });
     if (attempts.length > 0) this.#reveal(focused);
     else requestAnimationFrame(() => this.#pressed?.focus());

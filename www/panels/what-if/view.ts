@@ -17,13 +17,12 @@ import type { WhatIfLabel } from '../../translations/what-if.ts';
 import type { AddedPanel, Continuation } from '../../what-if/continuation.ts';
 import type { Move } from '../../what-if/moves.ts';
 import { type MoveOffer, suggested } from '../../what-if/offers.ts';
-import type { Clipboard } from '../clipboard.ts';
 import { serverButton } from '../figure/server-buttons.ts';
 
 storySheet.replaceSync(storyStyle); // a plain player has not loaded it
 whatIfSheet.replaceSync(style);
 
-export interface VariationProps extends Continuation, Pick<Clipboard, 'copied'> {
+export interface VariationProps extends Continuation {
   /** That of the original story, and its panel at the fork. */
   readonly plan: FigurePlan;
   readonly fork: Still | undefined;
@@ -34,7 +33,6 @@ export interface VariationProps extends Continuation, Pick<Clipboard, 'copied'> 
   /** Whether *Undo* can return to another variation. */
   readonly hasEarlier: boolean;
   readonly hasWebsite: boolean;
-  readonly link: string | null | undefined;
   readonly actions: VariationActions;
 }
 
@@ -44,7 +42,7 @@ export interface VariationActions {
   undo(): void;
   openMenu(menu: VariationProps['menu']): void;
   toggleOriginal(): void;
-  copyLink(continuation: Continuation): void;
+  share(): void;
   edit(continuation: Continuation): void;
 }
 
@@ -60,9 +58,9 @@ export function variationSection(props: VariationProps): TemplateResult {
   return html`<section class="variation" lang=${props.lang || nothing} ${ref(actions.attach)} @keydown=${(event: KeyboardEvent) => keyPressed(props, event)}>
     <div class="variation-header"><h2 dir="auto">${title}</h2>
       ${hasFolded ? html`<button type="button" class="variation-link" @click=${actions.toggleOriginal}>${toggle}</button>` : nothing}</div>
-    <div class="story-grid">${panels.map((one) => addedPanel(props, one))}</div>
     <div class="figure-spoken" role="status">${latest?.panel.caption?.text}</div>
-    ${movesBox(props)}${legend && legendOf({ ...legend, svg: svgOf(legend) })}
+    <div class="variation-body"><div class="story-grid">${panels.map((one) => addedPanel(props, one))}</div>${movesBox(props)}</div>
+    ${legend && legendOf({ ...legend, svg: svgOf(legend) })}
   </section>`;
 }
 
@@ -96,7 +94,7 @@ export function serverButtons({ cut, actions }: VariationProps, pictures: readon
 }
 
 function movesBox(props: VariationProps): TemplateResult {
-  const { cut, panels, plan, fork, menu, warnings, link, copied, actions } = props;
+  const { cut, panels, plan, fork, menu, warnings, actions } = props;
   const { wording } = cut;
   const isFull = cut.stops + panels.length >= maxStills(true);
   const isOfServer = menu !== 'suggested' && menu !== 'all';
@@ -110,24 +108,16 @@ function movesBox(props: VariationProps): TemplateResult {
     </div>
     <div class="moves-list">${warnings.map((text) => html`<p class="story-warning">${text}</p>`)}${isFull ? full : moveRows(props)}</div>
     <div class="moves-tools">${tools(props)}</div>
-    ${link === null ? html`<p class="story-warning" role="alert">${wording.label('This story is too long for a link.')}</p>` : nothing}
-    ${link && copied === 'no' ? html`<input readonly aria-label=${wording.label('Copy link')} .value=${link} @focus=${selectAll} />` : nothing}
   </div>`;
 }
 
-const selectAll = ({ target }: Event): void => (target as HTMLInputElement).select();
-
 function tools(props: VariationProps): unknown[] {
-  const { cut, moves, hasEarlier, hasWebsite, link, copied, actions } = props;
+  const { cut, moves, hasEarlier, hasWebsite, actions } = props;
   const tool = (name: string, label: WhatIfLabel, press: () => void) =>
     html`<button type="button" class="variation-link" data-action=${name} @click=${press}>${cut.wording.label(label)}</button>`;
   const undo = tool('undo', moves.length > 0 || hasEarlier ? 'Undo' : 'Close', actions.undo);
   if (moves.length === 0 || !hasWebsite) return [undo];
-  return [
-    undo,
-    tool('copy', link && copied === 'yes' ? 'Copied' : 'Copy link', () => actions.copyLink(props)),
-    tool('edit', 'Edit', () => actions.edit(props)),
-  ];
+  return [undo, tool('share', 'Share', actions.share), tool('edit', 'Edit', () => actions.edit(props))];
 }
 
 function moveRows({ cut: { wording }, offers, menu, actions }: VariationProps): TemplateResult {

@@ -85,5 +85,4 @@ export type AskCommand =
   | AskEdit
   | { readonly type: 'runChosen' }
   /** Plays an answer on the stage, from its start or from the election at this position. */
-  | { readonly type: 'shown'; readonly what: Showing; readonly reign?: number }
-  | { readonly type: 'pictureSaved'; readonly format: 'svg' | 'png'; readonly ask: LogsAddress['ask'] };
+  | { readonly type: 'shown'; readonly what: Showing; readonly reign?: number };

@@ -78,9 +78,10 @@ test('a question without its answers is a picture, a link, a frame and an elemen
   await page.goto('./?logs=figure-8');
   await button(page, 'Play from here').waitFor();
   await page.keyboard.press('s');
+  await button(page, 'Image').click();
   const saved = async () => {
     const download = page.waitForEvent('download');
-    await button(page, 'Save as SVG').click();
+    await button(page, 'Save SVG').click();
     return readFileSync(await (await download).path(), 'utf8');
   };
   expect(await saved()).toMatch(/cannot win.*Term 3: S5 wins/s);
@@ -88,7 +89,10 @@ test('a question without its answers is a picture, a link, a frame and an elemen
   const question = await saved();
   expect(question).toContain('Who can win the next election?');
   expect(question).not.toMatch(/cannot win|can be lost|Term 3/);
-  const link = await page.getByRole('textbox', { name: 'Text to copy' }).inputValue();
+  await page.getByRole('button', { name: 'Link', exact: true }).click();
+  const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
+  await expect(toCopy).toHaveValue(/ask=/);
+  const link = await toCopy.inputValue();
   for (const address of [link, link.replace('?', '?embed&')]) {
     await page.goto(address);
     await page.getByRole('checkbox', { name: 'S4 can win' }).click();

@@ -24,8 +24,8 @@ test('an answer is found in the index, plays in place, and can be embedded @main
   await button(page, 'Show all steps').click();
   await expect(page.locator('raft-playground .story-panel').first()).toBeVisible();
   await button(page, 'Share').click();
-  await button(page, 'Copy code block').click();
-  await expect(page.getByLabel('Markdown')).toHaveValue(/^```raft\n.*off up-to-date-vote/s);
+  await button(page, 'Embed').click();
+  await expect(page.getByLabel('Text to copy')).toHaveValue(/^```raft\n.*off up-to-date-vote/s);
 });
 
 test('reader mode keeps an answer’s text, and a picture that nobody else downloads', async ({ page }) => {
@@ -58,8 +58,8 @@ freshTest('the editor’s link opens the story under its own title', async ({ pa
   await expect(page).toHaveTitle(/^Is <b> up\? · A shared story/);
   await expect(page.locator('.story-header')).toContainText(/compare logs\?\s+Is <b> up\?\s+My words\./);
   await button(page, 'Share').click();
-  await button(page, 'Copy image').click();
-  await expect(page.locator('.story-share')).toContainText('Copied');
+  for (const name of ['Image', 'Copy image']) await button(page, name).click();
+  await expect(page.getByRole('dialog')).toContainText('Copied');
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
@@ -80,14 +80,14 @@ freshTest('Share needs no engine, and Escape returns to its button', async ({ pa
   await page.goto(URL_OF_ONE);
   await page.route(/\/(assets|embed)\//, (route) => route.abort());
   await button(page, 'Share').click();
-  await expect(page.getByLabel('Link')).toHaveValue(page.url());
-  await button(page, 'Copy image').click();
-  await expect(page.locator('.story-share')).toContainText('Copied');
+  await expect(page.getByLabel('Text to copy')).toHaveValue(page.url());
+  for (const name of ['Image', 'Copy image']) await button(page, name).click();
+  await expect(page.getByRole('dialog')).toContainText('Copied');
   expect(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)).toEqual([
     'image/png',
   ]);
   await page.keyboard.press('Escape');
-  await expect(page.locator('.story-share')).toBeHidden();
+  await expect(page.getByRole('dialog')).toBeHidden();
   await expect(button(page, 'Share')).toBeFocused();
 });
 

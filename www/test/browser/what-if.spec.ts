@@ -65,6 +65,17 @@ for (const [n, [slug, panel, moves, answer]] of QUESTIONS.entries())
     }
   });
 
+test('on a phone held sideways, the next moves stand beside the new panel', async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await page.goto(`${PARTITION}#what-if-3`);
+  for (const move of ['B crashes', 'The network heals']) {
+    await button(page, move).click();
+    await rendered(page);
+    await expect(captions(page).last()).toBeInViewport();
+    await expect(page.locator('.moves')).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('the keyboard reaches a server’s moves, and the original ending keeps the variation', async ({
   page,
 }) => {
@@ -158,8 +169,10 @@ for (const [place, url] of Object.entries({
       }
     }
     await move();
-    await page.locator('[data-action=copy]').click();
-    await expect(button(page, 'Copied')).toBeVisible();
+    await page.locator('[data-action=share]').click();
+    await button(page, 'Copy link').click();
+    await expect(page.getByRole('dialog')).toContainText('Copied');
+    await page.keyboard.press('Escape');
     const recipient = await browser.newPage({ serviceWorkers: 'block' });
     await recipient.goto(await page.evaluate(() => navigator.clipboard.readText()));
     await expect.poll(() => addedPanels(recipient)).toEqual(history.at(-1));

@@ -59,8 +59,11 @@ async function visit(page) {
 async function vary(page) {
   await page.goto(`${HOME}#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1`);
   await page.locator('.what-if:visible').nth(1).click();
-  await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2', 'Copy link');
-  await page.getByRole('button', { name: 'Copied' }).waitFor();
+  await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2');
+  // In release 0.10.0, *Copy link* stands below the moves.
+  for (const share of await page.locator('[data-action=share]').all()) await share.click();
+  await press(page, 'Copy link');
+  await page.getByText('Copied').waitFor();
   await page.waitForURL(/variations=.*crash.*2/);
   const links = [page.url(), await page.evaluate(() => navigator.clipboard.readText())];
   const recorded = [];

@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { modules } from '../../engine/compiled.ts';
 import { downloadEngine } from '../../engine/download.ts';
+import { pngRatioOf } from '../../export/download.ts';
 
 test.each([
   [async () => new Response('', { status: 404 }), ': status 404.'],
@@ -17,4 +18,12 @@ test.each([
   await expect(downloadEngine('https://your.host/assets/engine.bin')).rejects.toThrow(
     `engine.bin could not be loaded${reason}`,
   );
+});
+
+test('a PNG gets fewer pixels to fit a canvas, until its text would be too small', () => {
+  const fit = (width: number, height: number) => pngRatioOf(`<svg width="${width}" height="${height}">`);
+  expect(fit(650, 900)).toEqual({ ratio: 2, isReduced: false });
+  expect(fit(650, 19_177)).toEqual({ ratio: expect.closeTo(1.16), isReduced: true });
+  expect(fit(358, 30_000)?.ratio).toBeCloseTo(1.09);
+  expect(fit(650, 26_000)).toBeNull();
 });

@@ -62,7 +62,7 @@ test('a link from the first command has the title and the same run, without the 
     { viewModel: page.view(), state: page.state(), dispatch: page.dispatch },
     shown,
   );
-  const { url } = await shareable.snippet({ format: 'link', start: 'story' }, true);
+  const { url } = await shareable.snippet({ tab: 'link', start: 'story' }, true);
   expect(url?.fragment).toContain('/is=');
   const text = (await openLink(ENGINE, `#${url?.fragment}`))?.text ?? '';
   expect(parseScenario(text).title).toBe('Your run: crash S3');

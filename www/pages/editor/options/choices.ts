@@ -16,7 +16,7 @@ import { withServerCount, withSwitch } from '../../../editor/line-edits.ts';
 import { parseScenario } from '../../../engine/engine.ts';
 import { settingValue } from '../../../engine/settings.ts';
 import { WAYS_TO_READ } from '../../../explain/ways-to-read.ts';
-import { toggle } from '../../../panels/share/form.ts';
+import { toggle } from '../../../panels/share/inputs.ts';
 import { THEMES } from '../../../panels/share/run.ts';
 import type { PictureButton } from '../../../pictures/definition.ts';
 import { PICTURES } from '../../../pictures/table.ts';

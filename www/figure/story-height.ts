@@ -1,0 +1,79 @@
+// The height of an iframe that shows a story without scrolling. The sizes are those of style/story.css. Fonts differ, so the estimate is generous.
+
+import { labelOf } from '../diagrams/appearance.ts';
+import { wrapped } from '../diagrams/text-size.ts';
+import { finish } from '../engine/sliced.ts';
+import type { Scene } from '../scene/scene.ts';
+import { HEIGHTS, offersWhatIf } from '../state/figure/outline.ts';
+import type { FigurePlan } from '../state/figure/plan.ts';
+import { ON_CARD, USUAL_WIDTHS } from '../state/figure/surroundings.ts';
+import type { ToldMoment } from '../state/sentence.ts';
+import { elementHeight } from './height.ts';
+import { type FigurePanel, panelsOf } from './panels.ts';
+import { drawPanels, PANEL_WIDTHS, partsOf, type StoryPictures } from './story-pictures.ts';
+import { footnotesOf, panelsOfCase } from './story-text.ts';
+
+const WIDTH = USUAL_WIDTHS.wide - 32;
+const COLUMN = (WIDTH - 40) / 2;
+/** The room that each part takes besides its text and its picture. */
+const AROUND = {
+  card: 24,
+  origin: 28,
+  buttons: 58,
+  paragraph: 12,
+  panel: 28,
+  whatIf: 37,
+  case: 27,
+  part: 16,
+};
+const NUMBER_WIDTH = 33;
+
+/** `size` is in em. A bold text counts as a tenth larger. */
+function textHeight(text: string, width: number, size = 1): number {
+  const pixels = size * ON_CARD.textSize;
+  return wrapped(text, width, pixels).length * 1.5 * pixels;
+}
+
+/** For a column of the usual width. `drawn` are the story's narrow pictures, if the caller has them. */
+export function storyHeight(
+  plan: FigurePlan,
+  moment: ToldMoment,
+  scene: Scene,
+  drawn?: StoryPictures,
+): number {
+  let height = AROUND.card + AROUND.buttons + textHeight(moment.frame.title, WIDTH, 1.375);
+  if (scene.source) height += AROUND.origin;
+  if (scene.caption) height += AROUND.paragraph + textHeight(scene.caption, WIDTH);
+  if (plan.form.kind !== 'stills')
+    return Math.ceil(height + AROUND.part + elementHeight(plan, moment, scene, USUAL_WIDTHS.wide, ON_CARD));
+  const pictures = drawn ?? finish(drawPanels(plan, panelsOf(plan, moment).panels, PANEL_WIDTHS.narrow));
+  const footnotes = footnotesOf(plan, scene, partsOf(pictures)).map(([sentence, term = '']) =>
+    labelOf(plan, sentence, term),
+  );
+  for (const text of [plan.rulesOff, footnotes.join(' ')])
+    if (text) height += AROUND.part + textHeight(text, WIDTH, 0.875);
+  const legend = pictures.get('legend');
+  if (legend) height += AROUND.part + legend.height;
+  return Math.ceil(height + gridHeight(plan, scene, pictures) + HEIGHTS.link);
+}
+
+/** The shared panels stand in pairs, and so do the cases below them. */
+function gridHeight({ headings }: FigurePlan, scene: Scene, pictures: StoryPictures): number {
+  const panels = [...pictures.keys()].filter((one) => one !== 'legend');
+  let height = 0;
+  function addRow(row: readonly FigurePanel[]): void {
+    height += AROUND.panel + (offersWhatIf(scene) ? AROUND.whatIf : 0);
+    height += Math.max(...row.map(({ caption }) => textHeight(caption?.text || '1', COLUMN - NUMBER_WIDTH)));
+    height += (Math.max(...row.map((one) => pictures.get(one)?.height ?? 0)) * COLUMN) / PANEL_WIDTHS.narrow;
+  }
+  const shared = panelsOfCase(panels, null);
+  for (let i = 0; i < shared.length; i += 2) addRow(shared.slice(i, i + 2));
+  for (let i = 0; i < headings.length; i += 2) {
+    const labels = headings.slice(i, i + 2).map(({ label }) => textHeight(label, COLUMN, 1.25));
+    height += AROUND.case + Math.max(...labels);
+    const pair = [panelsOfCase(panels, i), panelsOfCase(panels, i + 1)];
+    for (let row = 0; pair.some((own) => row < own.length); row++)
+      addRow(pair.flatMap((own) => own[row] ?? []));
+  }
+  return height;
+}

@@ -1,0 +1,19 @@
+// Gives the editor a reader's variation in place of the story that it continues.
+
+import { loadPainters } from '../../pictures/load.ts';
+import { figureSceneOf } from '../../scene/figure-link.ts';
+import { withDefaults } from '../../scene/scene.ts';
+import { loadPresets } from '../../state/figure/presets.ts';
+
+/** `null` if the reader has made no move. */
+export async function variationOf(story: string | null, variations?: string | null): Promise<string | null> {
+  if (!story || !variations) return null;
+  const scene = withDefaults(figureSceneOf(story));
+  // The title needs the story's translations, which load with its painters.
+  const [{ shownVariationText }] = await Promise.all([
+    import('../../what-if/cut-story.ts'),
+    loadPainters(scene),
+    loadPresets(scene),
+  ]);
+  return shownVariationText(story, variations);
+}

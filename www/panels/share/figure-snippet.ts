@@ -1,0 +1,67 @@
+// The snippet of a figure: its link, its alt text, and the room that it needs.
+
+import { withNames } from '../../diagrams/appearance.ts';
+import { isPictureName } from '../../diagrams/show.ts';
+import { parseScenario } from '../../engine/engine.ts';
+import { figureSentence } from '../../export/figure.ts';
+import { withFigure } from '../../export/figure-files.ts';
+import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../figure/height.ts';
+import { panelsOf } from '../../figure/panels.ts';
+import { storyHeight } from '../../figure/story-height.ts';
+import { altText, storyAlt, UNTITLED } from '../../figure/story-text.ts';
+import { PICTURES } from '../../pictures/table.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
+import type { StatedScene } from '../../scene/scene.ts';
+import { snippetOf } from './link-snippet.ts';
+import type { Snippet } from './snippets.ts';
+
+export const titleOf = (text: string): string => parseScenario(text).title || UNTITLED;
+
+export function linkSnippet(
+  text: string,
+  withFingerprint: boolean,
+  changes?: StatedScene['history'],
+): Promise<Snippet> {
+  return snippetOf(figureLinkOf(text, changes), titleOf(text), withFingerprint);
+}
+
+export async function embedSnippet(
+  text: string,
+  withFingerprint: boolean,
+  changes?: StatedScene['history'],
+): Promise<Snippet> {
+  const snippet = await linkSnippet(text, withFingerprint, changes);
+  const { title } = snippet;
+  const { theme, alt } = snippet.scene;
+  const drawn = await withFigure(text, snippet.scene, async (figure) => {
+    const { plan, scene } = figure;
+    const moment = figure.momentAt(scene.atUs);
+    const room = {
+      height: scene.story
+        ? storyHeight(plan, moment, scene)
+        : elementHeight(plan, moment, scene, USUAL_WIDTHS.wide),
+      style: reservedStyle(plan, moment, scene),
+    };
+    if (plan.story && plan.form.kind === 'stills')
+      return { room, alt: storyAlt(title, plan, panelsOf(plan, moment).panels) };
+    const shown = plan.pictures.filter(isPictureName).map((name) => PICTURES[name].about);
+    const facts = plan.paintings.flatMap(({ description }) => description ?? []);
+    let { sentences } = plan;
+    if (sentences.length === 0 && plan.toUs !== null) {
+      await figure.simulateTo(plan.toUs);
+      sentences = [figureSentence(figure, figure.momentAt(plan.toUs)).replace('\n', ' ')];
+    }
+    const parts = [...sentences, ...facts].filter(Boolean);
+    return {
+      room,
+      alt: altText(withNames(plan, title), parts.length > 0 ? parts : [`It shows ${shown.join('; and ')}.`]),
+    };
+  }).catch(() => null); // the preview says what is wrong
+  return {
+    ...snippet,
+    ...drawn,
+    ...(alt && { alt }),
+    ...(theme && theme !== 'page' && { theme }),
+    figureText: text,
+  };
+}

@@ -1,0 +1,119 @@
+// The image of *Share*: its preview, the buttons that copy or save it, and their progress.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { download, kB, pngOf, pngRatioOf, svgBlob, svgUrl, TOO_LARGE } from '../../export/download.ts';
+import { copyImage } from '../clipboard.ts';
+
+export interface SharedImage {
+  /** The image is drawn again when this changes. */
+  readonly key: string;
+  /** The name of its files, without the extension. */
+  readonly stem: string;
+  /** Resolves to an SVG document, or rejects with a message for the sender. `null` while the page still computes what it shows. */
+  readonly draw: ((signal: AbortSignal) => Promise<string>) | null;
+  /** The document for *Save SVG*, if that is another. */
+  svgFile?(): Promise<string>;
+}
+
+const REDUCED = 'This image is very large, so its PNG has a lower resolution. The SVG stays sharp.';
+
+/** Drawing blocks the page, so the progress bar must be on the screen first. */
+const painted = (): Promise<void> =>
+  new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+const progress = (label: string): TemplateResult =>
+  html`<label class="share-progress soft"><progress></progress>${label}</label>`;
+
+export class ImageBox {
+  readonly #redraw: () => void;
+  #key: string | null = null;
+  #drawing = new AbortController();
+  #drawn: { readonly svg: string; readonly url: string } | null = null;
+  #failure = '';
+  #isBusy = false;
+  #status = '';
+
+  constructor(redraw: () => void) {
+    this.#redraw = redraw;
+  }
+
+  stop(): void {
+    this.#drawing.abort();
+    this.#key = null;
+  }
+
+  preview(image: SharedImage): TemplateResult {
+    void this.#follow(image);
+    const retry = () => {
+      this.stop();
+      this.#redraw();
+    };
+    let content = progress('Drawing the image…');
+    if (this.#drawn) content = html`<img alt="What the recipient sees" src=${this.#drawn.url} />`;
+    else if (this.#failure)
+      content = html`<p class="share-warning" role="alert">${this.#failure} <button type="button" class="link" @click=${retry}>Try again</button></p>`;
+    return html`<div class="share-preview share-image" role="group" aria-label="Preview" tabindex="0">${content}</div>`;
+  }
+
+  buttons(image: SharedImage): TemplateResult {
+    void this.#follow(image);
+    const svg = this.#drawn?.svg ?? '';
+    const fit = pngRatioOf(svg);
+    const png = () => painted().then(() => pngOf(svg));
+    const save = (extension: string, file: Blob) => {
+      download(`${image.stem}.${extension}`, file);
+      return `Saved ${image.stem}.${extension}, ${kB(file)}.`;
+    };
+    const copy = async () => {
+      const making = png();
+      const [isCopied, file] = await Promise.all([copyImage(making), making]);
+      return isCopied ? 'Copied' : `This browser cannot copy an image. ${save('png', file)}`;
+    };
+    const button = (label: string, isPrimary: boolean, work: () => Promise<string>) =>
+      html`<button type="button" class="share-button ${isPrimary ? 'primary' : ''}" aria-disabled=${!svg || this.#isBusy} @click=${() => this.#run(work)}>${label}</button>`;
+    return html`<div class="share-copy">
+      ${!fit || fit.isReduced ? html`<p class="share-warning">${fit ? REDUCED : TOO_LARGE}</p>` : nothing}
+      <div class="share-buttons">
+        ${fit && [button('Copy image', true, copy), button('Save PNG', false, async () => save('png', await png()))]}
+        ${button('Save SVG', !fit, async () => save('svg', svgBlob((await image.svgFile?.()) ?? svg)))}
+      </div>
+      <div class="soft" role="status">${this.#isBusy ? progress('Creating the file…') : this.#status}</div>
+    </div>`;
+  }
+
+  async #follow({ key, draw }: SharedImage): Promise<void> {
+    if (key === this.#key) return;
+    this.stop();
+    this.#drawn = null;
+    this.#failure = this.#status = '';
+    if (draw === null) return;
+    this.#key = key;
+    this.#drawing = new AbortController();
+    const { signal } = this.#drawing;
+    try {
+      await painted();
+      signal.throwIfAborted();
+      const svg = await draw(signal);
+      signal.throwIfAborted();
+      this.#drawn = { svg, url: svgUrl(svg) };
+    } catch (thrown) {
+      if (signal.aborted) return;
+      this.#failure = (thrown as Error).message;
+    }
+    this.#redraw();
+  }
+
+  /** `work` starts within the click, as Safari requires for copying, and returns what to tell the sender. */
+  async #run(work: () => Promise<string>): Promise<void> {
+    if (this.#isBusy || !this.#drawn) return;
+    this.#isBusy = true;
+    this.#redraw();
+    this.#status = await work().catch((thrown: Error) => thrown.message);
+    this.#isBusy = false;
+    this.#redraw();
+  }
+}
+
+export function imageNotLoaded(): never {
+  throw new Error('The image could not be loaded. Check your connection.');
+}

@@ -1,0 +1,15 @@
+// Loads and opens *Share* for the story or the variation that an element shows.
+
+import { Lazy } from '../../engine/lazy.ts';
+import { problem } from '../../state/actions.ts';
+import type { PageProps } from '../card.ts';
+
+const CODE = new Lazy(() => Promise.all([import('./window.ts'), import('./figure.ts')]));
+
+export async function shareStory(props: PageProps): Promise<void> {
+  props.dispatch({ type: 'paused' });
+  const code = await CODE.load().catch(() => null);
+  if (code === null) return props.dispatch(problem({ type: 'partNotLoaded' }));
+  const [{ openShare }, { shareableFigure }] = code;
+  openShare(shareableFigure(props));
+}

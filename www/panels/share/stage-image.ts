@@ -1,0 +1,53 @@
+// The image of a run at the playhead: the stage's pictures above its sentence.
+
+import { hasWindow, type Picture } from '../../diagrams/show.ts';
+import { momentSvg } from '../../export/figure-files.ts';
+import { IMAGE_WIDTHS } from '../../export/story.ts';
+import { withText } from '../../export/svg-text.ts';
+import { figureTextOf } from '../../scene/figure-link.ts';
+import { type StatedScene, writeScene } from '../../scene/scene.ts';
+import { shownScreen } from '../../state/lesson-screen.ts';
+import { stagePanelOf } from '../../state/state.ts';
+import type { PageProps } from '../card.ts';
+import type { ImageColumn } from './story.ts';
+
+/** These pictures are HTML, which an SVG cannot hold. */
+const TABLES: readonly Picture[] = ['reads', 'costs'];
+
+/** The words of `show` for what is on the screen. */
+function picturesOnStage({ state, viewModel }: PageProps): readonly Picture[] {
+  const { view } = state.scene;
+  if (stagePanelOf(state) === 'reads') return ['cluster', 'compare'];
+  if (view === 'cluster' || view === 'logs' || view === 'space-time') return [view];
+  const chosen = (state.scene.pictures ?? shownScreen(state)?.screen.pictures)?.filter(
+    (word) => !TABLES.includes(word),
+  );
+  if (chosen?.length) return chosen;
+  const hasValues = viewModel.frame.clients.some(({ last }) => last);
+  return hasValues ? ['cluster', 'values', 'logs'] : ['cluster', 'logs'];
+}
+
+/** An SVG document, which the editor can open again. */
+export async function stageImage(
+  props: PageProps,
+  { column, theme, signal }: { column: ImageColumn; theme: 'light' | 'dark'; signal: AbortSignal },
+): Promise<string> {
+  const { state, viewModel } = props;
+  const pictures = picturesOnStage(props);
+  const { mode, atUs, names, logFrom, window } = state.scene;
+  const scene: StatedScene = {
+    mode: { type: 'figure', read: 'read' in mode ? mode.read : {} },
+    pictures,
+    clip: pictures.some(hasWindow) ? window : null,
+    names: names ?? (mode.type === 'play' ? mode.clientNames : null),
+    atUs,
+    logFrom,
+  };
+  const { text } = viewModel;
+  const svg = await momentSvg(text, scene, viewModel, {
+    width: IMAGE_WIDTHS[column],
+    theme,
+    signal,
+  });
+  return withText(svg, figureTextOf(text, writeScene(scene)));
+}

@@ -1,0 +1,210 @@
+// Whatever a reader has done, the link, the image and the embed of *Share* show what is on their screen.
+
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import sharp from 'sharp';
+import { type Pick, picker } from '../sample.ts';
+import { button, expectText } from './editor-page.ts';
+import { hosts } from './hosts.ts';
+import { expect, freshTest, rendered, test } from './page.ts';
+
+const STORY =
+  './#raft+1/servers+A+B+C/leader+A/say+.qOne.q/put+x=1/say+.qTwo.q/crash+C/say+.qThree.q/figure=1/story=1';
+const PARTITION = './questions/partition.html';
+const ROUNDS = process.env.SWEEP ? 6 : 2;
+
+const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
+const choose = (page: Page, name: string) => dialog(page).getByRole('button', { name, exact: true }).click();
+const toCopy = (page: Page) => page.getByRole('textbox', { name: 'Text to copy' });
+
+/** The captions of the visible panels, or else the sentence and the state of each server. */
+async function screenOf(page: Page): Promise<{ words: string[]; servers: unknown[] }> {
+  const captions = await page
+    .locator('.story-panel:not([data-fold]) .story-caption:visible')
+    .allTextContents();
+  const sentence = await page.locator('.figure-sentence, .stage-text').allTextContents();
+  const pictures = captions.length > 0 ? '.story-panel.added [role=img]' : '.server[aria-label]';
+  return {
+    words: (captions.length > 0 ? captions : sentence.map((text) => text.split(/(?<=\.)\s/)[0] ?? '')).map(
+      (text) => text.trim(),
+    ),
+    // The stage and a figure list the same facts in different orders.
+    servers: await page
+      .locator(pictures)
+      .evaluateAll((all) => all.map((one) => one.ariaLabel?.split(', ').sort())),
+  };
+}
+
+async function saved(page: Page, label: string): Promise<Buffer> {
+  const [download] = await Promise.all([page.waitForEvent('download'), choose(page, label)]);
+  return readFileSync(await download.path());
+}
+
+async function copiedFrame(page: Page): Promise<{ src: string; height: number }> {
+  await choose(page, 'Embed');
+  await choose(page, 'Copy iframe');
+  await expect(toCopy(page)).toHaveValue(/^<iframe .*\/is=/);
+  const [, src = '', height] = /src="(.*?)".* height="(\d+)"/.exec(await toCopy(page).inputValue()) ?? [];
+  return { src: src.replaceAll('&amp;', '&'), height: Number(height) };
+}
+
+async function command(page: Page, pick: Pick): Promise<void> {
+  await page
+    .getByRole('button', { name: pick([/^Write/, /^(Crash|Restart)/]) })
+    .first()
+    .click();
+  for (let steps = pick([1, 2, 3]); steps > 0; steps--) await page.keyboard.press('ArrowRight');
+}
+
+async function move(page: Page, pick: Pick): Promise<void> {
+  if ((await page.locator('.moves').count()) === 0)
+    await page
+      .locator('.what-if:visible')
+      .nth(pick([1, 2]))
+      .click();
+  await button(page, 'More…').click();
+  await page.locator('.moves-more').first().waitFor();
+  await pick(await page.locator('.moves-row > button:not([aria-expanded])').all()).click();
+}
+
+async function step(page: Page): Promise<void> {
+  if ((await page.locator('.figure').count()) === 0) await button(page, 'Play').click();
+  await page.locator('.figure-stops button:not([aria-disabled=true], :disabled)').last().click();
+}
+
+const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
+  ['the stage', './#raft+1/0ms+timeout+S1/view=stage/at=100ms', command, '.site-share'],
+  ['an answer', './questions/majority-down.html', move, '[data-story=share]:visible'],
+  ['an answer’s player', PARTITION, step, '[data-story=share]:visible'],
+  ['a story', STORY, move, '[data-story=share]'],
+  ['a variation', PARTITION, move, '[data-action=share]'],
+];
+
+for (const [seed, [name, url, act, share]] of PLACES.entries())
+  freshTest(`a random walk on ${name} shares what the screen shows`, async ({ page, context }) => {
+    const pick = picker(seed);
+    const recipient = await context.newPage();
+    await page.goto(url);
+    for (let round = 0; round < ROUNDS; round++) {
+      for (let count = pick([1, 2]); count > 0; count--) await act(page, pick);
+      await rendered(page);
+      const screen = await screenOf(page);
+      expect([screen.words.length, screen.servers.length]).not.toContain(0);
+      await page.locator(share).click();
+      await expect(toCopy(page)).toHaveValue(/\/by=.*\/is=.*\/length=/);
+      const link = await toCopy(page).inputValue();
+      await choose(page, 'Image');
+      const drawn = String(await saved(page, 'Save SVG')).replace(/<desc.*?<\/desc>|<[^>]*>|\s/gs, '');
+      for (const text of screen.words) expect(drawn).toContain(text.replace(/\s/g, ''));
+      const { src } = await copiedFrame(page);
+      await choose(page, 'Close');
+      for (const address of [link, src]) {
+        await recipient.goto('about:blank');
+        await recipient.goto(address);
+        await expect.poll(() => screenOf(recipient), address).toEqual(screen);
+        await expect(recipient.getByRole('alert')).toHaveCount(0);
+      }
+    }
+  });
+
+for (const [name, url] of Object.entries({ 'an answer': PARTITION, 'a story': STORY }))
+  test(`Edit in the header of ${name} opens the variation`, async ({ page }) => {
+    await page.goto(url);
+    await page.locator('.what-if:visible').nth(1).click();
+    await button(page, 'More…').click();
+    await button(page, 'B crashes').click();
+    await page.locator('.story-buttons').getByText('Edit').click();
+    await expectText(page).toContain('title What if B crashes?');
+  });
+
+freshTest('in a post, Share and Open in the playground send the variation', async ({ page }) => {
+  const { empty, close } = await hosts();
+  await page.goto(empty);
+  await page.evaluate(() => {
+    const text = 'servers A B C\nleader A\nput x=1 to B\ncrash A\ntry elect C';
+    document.body.innerHTML = `<raft-playground story><pre>${text}</pre></raft-playground>`;
+  });
+  await page.locator('.what-if').nth(1).click();
+  for (const name of ['A crashes', 'Let it run', 'Share']) await button(page, name).click();
+  await expect(toCopy(page)).toHaveValue(/title\+What\+if\+A\+crashes/);
+  await expect(dialog(page).getByRole('img')).toBeVisible();
+  await page.getByRole('radio', { name: 'The original story' }).check();
+  await expect(toCopy(page)).toHaveValue(/elect\+C/);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Share')).toBeFocused();
+  const screen = await screenOf(page);
+  const link = page.getByRole('link', { name: 'Open in the playground' });
+  await link.hover();
+  await expect(link).toHaveAttribute('href', /\/is=/);
+  await page.goto((await link.getAttribute('href')) ?? '');
+  await expect.poll(() => screenOf(page)).toEqual(screen);
+  close();
+});
+
+test('an answer’s address that has lost a move says so', async ({ page }) => {
+  await page.goto(`${PARTITION}#what-if-3`);
+  for (const name of ['B crashes', 'The network heals']) await button(page, name).click();
+  await page.waitForURL(/\+heal$/);
+  await page.goto(page.url().replace(/\+heal$/, ''));
+  await expect(page.getByRole('alert')).toContainText('cut off');
+});
+
+for (const [name, url] of Object.entries({
+  'an answer': PARTITION,
+  'an answer with cases': './questions/up-to-date-vote.html',
+  'a link': STORY,
+}))
+  freshTest(`the iframe of ${name} is as high as its story`, async ({ page }) => {
+    await page.goto(url);
+    await button(page, 'Share').click();
+    const { src, height } = await copiedFrame(page);
+    await page.setViewportSize({ width: 680, height });
+    await page.goto(src);
+    await page.locator('.story-body:not([aria-busy])').waitFor();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    const needed = await page.locator('raft-playground').evaluate((one) => {
+      one.style.height = 'auto';
+      return one.clientHeight;
+    });
+    expect(height).toBeGreaterThanOrEqual(needed);
+    expect(height).toBeLessThan(1.15 * needed);
+  });
+
+async function openImageOf(page: Page, stops: number): Promise<void> {
+  await page.goto(
+    `./#raft+1/servers+5/leader+S1/start${'/put+x=1/say'.repeat(stops)}/play=0/figure=1/story=1`,
+  );
+  await button(page, 'Share').click();
+  await choose(page, 'Image');
+}
+
+test('the PNG of a long story fits Safari’s canvas', async ({ page }) => {
+  await openImageOf(page, 16);
+  await expect(dialog(page)).toContainText('lower resolution');
+  const { width, height } = await sharp(await saved(page, 'Save PNG')).metadata();
+  expect(width * height).toBeLessThanOrEqual(4096 * 4096);
+  expect(width).toBeGreaterThan(650);
+});
+
+test('a story with too many stops for one image offers its current stop', async ({ page }) => {
+  await openImageOf(page, 40);
+  await expect(dialog(page)).toContainText('40 stops, too many for one image');
+  expect(String(await saved(page, 'Save SVG'))).toContain('S1 wins term 1');
+});
+
+freshTest('the preview and the main button are in sight on a laptop and on a phone', async ({ page }) => {
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
+  await page.locator('.site-share').click();
+  for (const [width, height] of [
+    [1366, 768],
+    [844, 390],
+    [390, 844],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    for (const tab of ['Link', 'Image', 'Embed']) {
+      await choose(page, tab);
+      await expect(page.locator('.share-button.primary')).toBeInViewport({ ratio: 0.99 });
+      if (width > height) await expect(page.locator('.share-preview')).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+});
