@@ -56,16 +56,17 @@ test('a long log scrolls with keys, wheel and pointer, and follows new entries a
   expect(await first(page)).toBe(end);
 });
 
-for (const [width, height, entries] of [
-  [1366, 768, 10],
-  [390, 844, 6],
+for (const [width, height, entries, flow] of [
+  [1366, 768, 10, 0],
+  [1366, 768, 8, 1],
+  [390, 844, 6, 0],
 ] as const)
   test(`the stage shows ${entries} entries at ${width} px, and scrolls to the earlier ones`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
     await page.goto(
-      './#raft+1/0ms+timeout+S1/200ms+load+C1+put+every+20ms/2s+load+C1+stop/view=stage/at=2500ms',
+      `./#raft+1/0ms+timeout+S1/200ms+load+C1+put+every+20ms/2s+load+C1+stop/view=stage/flow=${flow}/at=2500ms`,
     );
     const cells = entry(page, /^S2 entry /);
     await expect(cells).toHaveCount(entries);

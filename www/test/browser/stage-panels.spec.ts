@@ -9,7 +9,7 @@ test.use({ isFirstVisit: true, viewport: { width: 1280, height: 720 } });
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 async function openPanel(page: Page, name: string) {
-  await page.goto('./?scenario=five-servers&view=stage');
+  await page.goto('./?scenario=five-servers&view=stage&flow=0'); // as on a projector
   await expect(server(page, /^S1, /)).toBeVisible();
   await page.keyboard.press('End');
   await expect(server(page, /^S3, term 1, leader/)).toBeVisible();

@@ -287,7 +287,7 @@ test('a shared stage opens as a stage', async ({ page }) => {
   await expect(story(page)).toBeVisible();
 });
 
-test('no text is smaller than 16 px on a projector', async ({ page }) => {
+test('without the message flow, no text is smaller than 16 px on a projector', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const isReadableWith = async (selector: string) => {
     await expect(page.locator(selector).first()).toBeVisible();
@@ -296,7 +296,7 @@ test('no text is smaller than 16 px on a projector', async ({ page }) => {
   for (const servers of sample([9, 5, 3, 101], 4)) {
     await page.goto('about:blank');
     await page.goto(
-      `./#raft+1/servers+${servers}/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=120ms`,
+      `./#raft+1/servers+${servers}/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/flow=0/at=120ms`,
     );
     await isReadableWith('.message .content');
     await page.keyboard.press('1');
