@@ -52,6 +52,7 @@ export const FLOW_LABELS = {
   'links restored': '链路恢复',
   '# more pre-votes': '另有 # 次预投票',
   '1 more pre-vote': '另有 1 次预投票',
+  'this repeats': '如此反复',
   '# more writes': '另有 # 次写入',
   '# more reads': '另有 # 次读取',
   '# more rounds': '另有 # 轮',

@@ -22,8 +22,7 @@ export function flowDiagram(
   const { ui, layout, seq } = view;
   const tops = topsOf(lines, layout).map((top) => top + HEAD_HEIGHT);
   const height = (tops.at(-1) ?? 0) + FOOT_HEIGHT;
-  // The count of a fold would give away how long the repeats go on.
-  const past = lines.filter((line) => (line.type === 'fold' ? (line.rows.at(-1) ?? line) : line).seq < seq);
+  const past = lines.filter((line) => line.seq < seq);
   const description = past.map((line) => `${lineText(ui, line, seq)}.`).join(' ');
   return {
     height,

@@ -53,7 +53,7 @@ export function drawRound(row: FlowRound, view: FlowView): TemplateResult {
   const sender = countsItself(row, seq)
     ? pill(answerText(ui, row, false), layout)
     : svg`<circle r="5" cy="-4" />`;
-  return svg`<path class="flow-rule" d="M${layout.right + 3} 0.5H${layout.width}" /><path class="flow-arcs" d=${arcs.join('')} />
+  return svg`<path class="flow-rule" d="M${layout.isStacked ? GUTTER : layout.right + 3} 0.5H${layout.width}" /><path class="flow-arcs" d=${arcs.join('')} />
     <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT / 2}l-3 -5h6z`).join('')} />
     <g class="flow-sender" transform="translate(${from} ${y})">${sender}</g>
     ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === 'counted' ? 'has it' : 'not sent'), x, y, layout))}

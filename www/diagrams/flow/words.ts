@@ -268,7 +268,9 @@ function foldText(ui: Styled, { counts, rows }: FlowFold): string {
 /** All that a line says. For a round, this is the sentence for screen readers. */
 export function lineText(ui: Styled, line: FlowLine, seq: number): string {
   if (line.type === 'band') return bandText(ui, line);
-  if (line.type === 'fold') return foldText(ui, line);
+  // While a figure plays through a fold, its count would give away how long the repeats go on.
+  if (line.type === 'fold')
+    return (line.rows.at(-1)?.seq ?? 0) < seq ? foldText(ui, line) : labelOf(ui, 'this repeats');
   if (line.type === 'aside') {
     const { content } = line;
     const text = resultText(ui, content);

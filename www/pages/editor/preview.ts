@@ -241,7 +241,7 @@ export class FigurePreview extends RaftPlayground {
     const scale = Number(this.style.getPropertyValue('--scale') || 1);
     const plan = this.figure?.plan;
     let share = LEAST_WHOLE / scale;
-    if (plan?.form.kind === 'stills' || plan?.pictures.includes('sequence'))
+    if (plan?.form.kind === 'stills' || plan?.pictures.some((name) => name === 'sequence' || name === 'flow'))
       share = page.width < NARROW ? LEAST_NARROW : 1 / scale;
     const least = height * (this.#isPresenting ? LEAST_PRESENTED : share);
     this.style.setProperty('--least-height', `${least > page.height ? height : least}px`);

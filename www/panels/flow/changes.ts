@@ -46,7 +46,7 @@ export function changesOfMark(
       handle('deliver', selected),
     );
   const receiver = selected === request ? mark.to : round.first.from;
-  if (!isClient(receiver) && round.lifelines.get(receiver) !== 'down')
+  if (selected.heldSeq === Infinity && !isClient(receiver) && round.lifelines.get(receiver) !== 'down')
     offer(`${receiver} crashes first`, selected, fault('crash', [receiver]));
   return changes;
 }

@@ -52,6 +52,7 @@ class FlowGrid extends AsyncDirective {
   /** What the last drawing depends on. Most events are heartbeats, and change nothing. */
   #drawn = '';
   #revision = -1;
+  #measuredHeight = 0;
   #isBehind = false;
   /** The top of the viewport, in the units of the drawing. */
   #top = 0;
@@ -77,6 +78,9 @@ class FlowGrid extends AsyncDirective {
     [this.#props, this.#rows, this.#revision] = [props, rows, scenarioRevision];
 
     const size = ui.size['space-time'];
+    // While the column changes its size, the browser scrolls it.
+    if (size.height !== this.#measuredHeight)
+      [this.#measuredHeight, this.#hasScrolledAway] = [size.height, false];
     const seq = Math.min(frame.seq, rows.changedSeq + 1);
     const drawn = JSON.stringify([
       seq,
@@ -215,10 +219,11 @@ class FlowGrid extends AsyncDirective {
   }
 
   readonly #scrolled = (): void => {
-    const top = (this.#scroller.value?.scrollTop ?? 0) / this.#zoom;
+    const { scrollTop = 0, scrollHeight = 0, clientHeight = 0 } = this.#scroller.value ?? {};
+    const top = scrollTop / this.#zoom;
     if (Math.abs(top - this.#top) < 2) return; // the column has scrolled itself
     this.#top = top;
-    this.#hasScrolledAway = top + this.#viewport < this.#height - FOOT_HEIGHT;
+    this.#hasScrolledAway = scrollTop + clientHeight < scrollHeight - FOOT_HEIGHT;
     this.setValue(this.#template());
   };
 

@@ -36,7 +36,7 @@ const LOGS_TO_CLUSTER = 1.5;
 const FEW = 5;
 
 /** Beside the message flow: the sizes of the cluster, and the width of a page whose logs have eight entries without scaling. */
-const BESIDE_FLOW = { few: { width: 338, height: 290 }, many: { width: 410, height: 340 }, pageWidth: 1270 };
+const BESIDE_FLOW = { few: { width: 338, height: 290 }, many: { width: 360, height: 330 }, pageWidth: 1270 };
 
 interface Options {
   /** The shapes of the first picture. Without them, each diagram has the shape of its area. */

@@ -121,6 +121,7 @@ for (const show of [
   'cluster quorums',
   'cluster voters terms indexes',
   'sequence heartbeats numbers',
+  'flow',
 ])
   test(`a busy figure of ${show}`, async ({ page }) => {
     await page.goto('./?embed');

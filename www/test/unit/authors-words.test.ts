@@ -22,7 +22,7 @@ servers 3
 @300ms put lock=A as "<b>小安</b>; #1" via S1
 @900ms end`;
 
-test.each(['logs', 'cluster', 'cluster disks', 'sequence', 'timeline', 'space-time'])(
+test.each(['logs', 'cluster', 'cluster disks', 'flow', 'sequence', 'timeline', 'space-time'])(
   'the picture %s has the words in place of the command, as text',
   (show) => {
     const { root } = figure(TIMED, { show, clip: '290ms..400ms' }).draw(400, 680);

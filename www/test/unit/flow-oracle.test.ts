@@ -1,6 +1,7 @@
 // The message flow of all built-in scenarios, and of seeded runs with faults, against an independent oracle.
 
 import { beforeAll, expect, test } from 'vitest';
+import { changesOfMark, changesOfRound } from '../../panels/flow/changes.ts';
 import { FlowReader } from '../../trace-queries/flow/reader.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { readFlow, sentences, unfolded } from '../flow.ts';
@@ -50,6 +51,35 @@ const BUILT_IN = [...scenarioTexts(), ...brokenScenarioTexts()].filter(
 
 test.each(BUILT_IN)('$name agrees with its trace, in at most 60 rows', ({ text }) => {
   expect(check(text)).toBeLessThanOrEqual(60);
+});
+
+test.each(BUILT_IN)('in $name, each change of the past does what its button says', ({ text }) => {
+  const session = ENGINE.open(text);
+  const { endUs } = session.scenario();
+  session.seek(endUs);
+  const early = [...readFlow(session).rows.rounds.values()].filter(({ atUs }) => atUs < endUs).slice(0, 20);
+  const pick = picker(text.length);
+  const round = pick(early);
+  const mark = pick(round.marks);
+  const ofMark = changesOfMark(round, mark, mark.request, session.frame(1, 0).settings);
+  for (const change of [...ofMark, ...changesOfRound(round)]) {
+    const { label, atUs, commands } = change;
+    session.seek(atUs);
+    const fromSeq = session.seq();
+    session.branchWith(commands);
+    const wait = commands.find((command) => command.type === 'wait');
+    session.seek(Math.max(atUs, mark.request.endUs) + (wait?.us ?? 0) + 2000);
+    const first = ofMark.includes(change)
+      ? mark
+      : round.marks.find(({ request }) => !request.isLost && request.sentUs === atUs);
+    const trip = (label === 'The reply is lost' && mark.reply) || first?.request;
+    const fates = session
+      .events(fromSeq, 1e5)
+      .flatMap(({ event }) => ('message' in event && event.message === trip?.id ? event.type : []));
+    expect(fates.join(), label).toMatch(wait ? /^Held,Hastened/ : /^Lost$/);
+    session.undo();
+  }
+  session.free();
 });
 
 // biome-ignore format: a list of lines

@@ -101,7 +101,7 @@ ${text}`);
 });
 
 describe('hide', () => {
-  test.each(['cluster', 'logs', 'terms', 'roles', 'timeline', 'sequence', 'space-time'])(
+  test.each(['cluster', 'logs', 'terms', 'roles', 'timeline', 'flow', 'sequence', 'space-time'])(
     'leaves a server out of %s',
     (show) => {
       expect(figure(TIMED, { show }).draw(200).markup).toContain('Bob');
@@ -111,13 +111,19 @@ describe('hide', () => {
     },
   );
 
-  test.each(['cluster', 'timeline', 'sequence', 'space-time'])('leaves a client out of %s', (show) => {
-    const text = TIMED.replace('\n', '\nclients 2\n').replace('@200ms', '@100ms C2 put y=2 via Ann\n@200ms');
-    expect(figure(text, { show }).draw(200).markup).toContain('C1');
-    const { markup } = figure(text, { show, hide: 'C1' }).draw(200);
-    expect(markup).toContain('C2');
-    expect(markup).not.toContain('C1');
-  });
+  test.each(['cluster', 'timeline', 'flow', 'sequence', 'space-time'])(
+    'leaves a client out of %s',
+    (show) => {
+      const text = TIMED.replace('\n', '\nclients 2\n').replace(
+        '@200ms',
+        '@100ms C2 put y=2 via Ann\n@200ms',
+      );
+      expect(figure(text, { show }).draw(200).markup).toContain('C1');
+      const { markup } = figure(text, { show, hide: 'C1' }).draw(200);
+      expect(markup).toContain('C2');
+      expect(markup).not.toContain('C1');
+    },
+  );
 
   test.each([3, 12])('takes the messages with the lane, among %i servers', (servers) => {
     const text = TIMED.replace('Ann Bob Cy', String(servers)).replaceAll('Ann', 'S1');
