@@ -153,12 +153,12 @@ export function figureFile(text: string, stated: StatedScene, request: FigureReq
 export function momentSvg(
   text: string,
   stated: StatedScene,
-  { frame, narration, violation, ui: { atUs, highlight } }: ToldMoment,
+  { frame, narration, violation, ui: { atUs, highlight, overwritten = [] } }: ToldMoment,
   request: Pick<FigureRequest, 'width' | 'theme' | 'signal'>,
 ): Promise<string> {
   return withRenderer(text, stated, request, async (figure, renderer) => {
     const own = figure.momentAt(atUs);
-    const ui = { ...own.ui, atUs, highlight, motion: undefined, flights: null };
+    const ui = { ...own.ui, atUs, highlight, overwritten, motion: undefined, flights: null };
     const moment = { frame, ui, narration: narration ?? own.narration, violation };
     return figureSvg(renderer, figure, moment, request.width);
   });

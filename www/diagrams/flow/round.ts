@@ -53,7 +53,7 @@ export function drawRound(row: FlowRound, view: FlowView): TemplateResult {
   const sender = countsItself(row, seq)
     ? pill(answerText(ui, row, false), layout)
     : svg`<circle r="5" cy="-4" />`;
-  return svg`<path class="flow-rule" d="M${layout.isStacked ? GUTTER : layout.right + 3} 0.5H${layout.width}" /><path class="flow-arcs" d=${arcs.join('')} />
+  return svg`<path class="flow-arcs" d=${arcs.join('')} />
     <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT / 2}l-3 -5h6z`).join('')} />
     <g class="flow-sender" transform="translate(${from} ${y})">${sender}</g>
     ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === 'counted' ? 'has it' : 'not sent'), x, y, layout))}
@@ -149,11 +149,16 @@ function remarksBeside(row: FlowRound, view: FlowView, most: number): TemplateRe
   const { layout } = view;
   const remarks = remarksOf(row, view).slice(0, most);
   const bottom = heightOf(row, layout) - (remarks.length > 1 ? 3 : MARK_OFFSET - 4);
-  return remarks.map((remark, i) => {
+  const lines = remarks.map((remark, i) => {
     const words = fitted([remark.text], layout.width - layout.right - 3, SMALL_SIZE, isBold(remark));
     return text(remark.look, layout.right + 3, bottom - 12 * (remarks.length - 1 - i), words, SMALL_SIZE);
   });
+  // Three lines leave no gap to those of the row above.
+  return lines.length > 2 ? [rule(layout.right + 3, layout), ...lines] : lines;
 }
+
+const rule = (x: number, { width }: FlowLayout): TemplateResult =>
+  svg`<path class="flow-rule" d="M${x} 0.5H${width}" />`;
 
 function textsBeside(row: FlowRound, view: FlowView): TemplateResult {
   const { ui, layout } = view;
@@ -182,7 +187,7 @@ function textsAbove(row: FlowRound, label: string, view: FlowView): TemplateResu
     remarks.push(text(`${remark.look} at-end`, x, 14, remark.text, SMALL_SIZE));
     x -= width;
   }
-  return svg`${text('flow-label', GUTTER, 14, fitted(labels, x - GUTTER, TEXT_SIZE))}${remarks}`;
+  return svg`${rule(GUTTER, layout)}${text('flow-label', GUTTER, 14, fitted(labels, x - GUTTER, TEXT_SIZE))}${remarks}`;
 }
 
 /** Clients have no lifelines. Their messages are straight arrows between the label and the server. */

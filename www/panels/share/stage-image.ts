@@ -5,9 +5,11 @@ import { momentSvg } from '../../export/figure-files.ts';
 import { IMAGE_WIDTHS } from '../../export/story.ts';
 import { withText } from '../../export/svg-text.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
-import { type StatedScene, writeScene } from '../../scene/scene.ts';
+import { type Scene, type StatedScene, writeScene } from '../../scene/scene.ts';
+import { isFlowOpen } from '../../state/flow.ts';
 import { shownScreen } from '../../state/lesson-screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
+import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
 import type { ImageColumn } from './story.ts';
 
@@ -27,18 +29,32 @@ function picturesOnStage({ state, viewModel }: PageProps): readonly Picture[] {
   return hasValues ? ['cluster', 'values', 'logs'] : ['cluster', 'logs'];
 }
 
+/** About as many rows as the column shows. */
+const FLOW_ROWS = 12;
+
+/** The time of the message flow's latest rows; `null` if none are on the screen. */
+function clipOfFlow({ state, viewModel }: PageProps): Scene['clip'] {
+  if (!isFlowOpen(viewModel, state) || stagePanelOf(state) !== null) return null;
+  const { seq, atUs, scenarioEndUs } = viewModel.frame;
+  const { lines } = viewModel.query((session) => liveFlow(session, viewModel).reader.rows);
+  const [first] = lines.filter((line) => line.seq < seq).slice(-FLOW_ROWS);
+  const toUs = Math.min(atUs, scenarioEndUs ?? Infinity);
+  return first && first.atUs < toUs ? { fromUs: first.atUs, toUs } : null;
+}
+
 /** An SVG document, which the editor can open again. */
 export async function stageImage(
   props: PageProps,
   { column, theme, signal }: { column: ImageColumn; theme: 'light' | 'dark'; signal: AbortSignal },
 ): Promise<string> {
   const { state, viewModel } = props;
-  const pictures = picturesOnStage(props);
+  const flowClip = clipOfFlow(props);
+  const pictures = picturesOnStage(props).concat(flowClip ? 'flow' : []);
   const { mode, atUs, names, logFrom, window } = state.scene;
   const scene: StatedScene = {
     mode: { type: 'figure', read: 'read' in mode ? mode.read : {} },
     pictures,
-    clip: pictures.some(hasWindow) ? window : null,
+    clip: pictures.some(hasWindow) ? window : flowClip,
     names: names ?? (mode.type === 'play' ? mode.clientNames : null),
     atUs,
     logFrom,
