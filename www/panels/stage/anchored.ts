@@ -8,20 +8,23 @@ import { Popup, type PopupOptions } from '../popup.ts';
 interface Options extends PopupOptions {
   /** What the menu must not cover, in pixels from the corner of its parent. */
   readonly anchor: Box;
+  /** The selector of the ancestor within which the menu stays. */
+  readonly inside: string;
 }
 
 class Anchored extends Popup<Options> {
   #anchor = '';
   #sizes: ResizeObserver | null = null;
 
-  protected override rendered(menu: HTMLElement, { anchor }: Options): void {
+  protected override rendered(menu: HTMLElement, options: Options): void {
+    const { anchor } = options;
     // Measuring in every frame would slow down playback.
     if (JSON.stringify(anchor) === this.#anchor) return;
     this.#anchor = JSON.stringify(anchor);
     const parent = menu.parentElement as HTMLElement;
     this.#sizes?.disconnect();
     // A new observer reports once before the next paint.
-    this.#sizes = new ResizeObserver(() => void place(menu, parent, anchor));
+    this.#sizes = new ResizeObserver(() => void place(menu, parent, options));
     this.#sizes.observe(menu);
     this.#sizes.observe(parent);
   }
@@ -34,7 +37,7 @@ class Anchored extends Popup<Options> {
 
 export const anchored = directive(Anchored);
 
-async function place(menu: HTMLElement, parent: HTMLElement, anchor: Box): Promise<void> {
+async function place(menu: HTMLElement, parent: HTMLElement, { anchor, inside }: Options): Promise<void> {
   const area = parent.getBoundingClientRect();
   const scale = area.width / parent.offsetWidth; // slides scale their content
   const box = new DOMRect(
@@ -43,8 +46,7 @@ async function place(menu: HTMLElement, parent: HTMLElement, anchor: Box): Promi
     anchor.width * scale,
     anchor.height * scale,
   );
-  // The two ends of a link can span the whole cluster, so the menu may use the rest of the stage.
-  const boundary = parent.closest('.stage-main') ?? parent;
+  const boundary = parent.closest(inside) ?? parent;
   const within = { boundary, rootBoundary: boundary.getBoundingClientRect() };
   const { x, y } = await computePosition({ getBoundingClientRect: () => box }, menu, {
     placement: 'right',

@@ -22,9 +22,11 @@ export function stageMenu(
   const { frame } = viewModel;
   const menu = menuOf(selection, frame);
   const anchor = anchorOf(selection, frame, ui, viewModel.ui.size.cluster);
+  // The two ends of a link can span the whole cluster, so its menu may use the rest of the stage.
+  const inside = selection.type === 'link' ? '.stage-main' : '.stage-cluster';
   const button = (item: Item) =>
     html`<button type="button" class="menu-item ${item.kind ?? ''}" @click=${() => dispatch(actionOf(item))}><span>${item.label}</span>${item.key ? html`<kbd>${item.key}</kbd>` : nothing}</button>`;
-  return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" ${anchored({ anchor, isEmbedded: state.isEmbedded })}>
+  return html`<div class="stage-menu" role="group" aria-label=${menu.title} tabindex="-1" ${anchored({ anchor, inside, isEmbedded: state.isEmbedded })}>
     <div class="titled"><h2>${menu.title}</h2>
       <button type="button" class="tool small" aria-label="Close the menu" title="Close (Esc)" @click=${() => dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${menu.items.map((item) => (isPossible(item) ? button(item) : nothing))}
