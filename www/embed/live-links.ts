@@ -1,6 +1,6 @@
-// What markdown.js and the element both know about pictures that come alive (live-pictures.ts).
+// What markdown.js, the element and the remark plugin know about pictures that come alive (live-pictures.ts).
 
-/** The link around such a picture. `raft markdown --live` and the editor write the mark. */
+/** The link around such a picture. `raft markdown --live`, the editor and the remark plugin write the mark. */
 export const LIVE_LINK = 'a[href*="/live=1"]';
 
 /** markdown.js sends this to the document when the element has loaded, and whenever such links may have changed. */
@@ -8,3 +8,6 @@ export const PICTURES_CHANGED = 'raft-pictures-changed';
 
 /** Sent to a figure that the reader has asked for. It may still be waiting behind its picture. */
 export const FIGURE_WANTED = 'raft-figure-wanted';
+
+/** A picture that is scaled down further has no room for the figure's sentence and controls. */
+export const LEAST_SCALE = 0.9;

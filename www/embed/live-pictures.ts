@@ -6,14 +6,12 @@ import { engine, parseScenario } from '../engine/engine.ts';
 import { openLink } from '../scenario/links.ts';
 import { readScene } from '../scene/scene.ts';
 import { fieldsIn } from '../scene/url.ts';
-import { FIGURE_WANTED, LIVE_LINK } from './live-links.ts';
+import { FIGURE_WANTED, LEAST_SCALE, LIVE_LINK } from './live-links.ts';
 import { ancestorsOf } from './page-colours.ts';
 import type { RaftPlaygroundElement } from './raft-playground.d.ts';
 
 /** Marks what this module has added. */
 const MARK = 'data-raft-picture';
-/** A picture that is scaled down further has no room for the figure's sentence and controls. */
-const LEAST_SCALE = 0.9;
 /** A narrower image has not loaded yet, or is the placeholder of a lazy one. */
 const NARROWEST_PICTURE = 200;
 const UNNOTICED_PX = 2;
@@ -50,6 +48,17 @@ const isMarkedPicture = (link: HTMLAnchorElement): boolean =>
 const hasFailed = (image: HTMLImageElement): boolean =>
   image.complete && image.naturalWidth === 0 && Boolean(image.getAttribute('src'));
 
+/** The height of each box around a link, and its distance from the next one. In a column that is stretched, only the distances change. */
+function layoutAround(link: Element): number[] {
+  const lengths: number[] = [];
+  for (const box of ancestorsOf(link)) {
+    if (box === link || getComputedStyle(box).display === 'inline') continue;
+    const { height, bottom } = box.getBoundingClientRect();
+    lengths.push(height, (box.nextElementSibling?.getClientRects()[0]?.top ?? bottom) - bottom);
+  }
+  return lengths;
+}
+
 class LivePicture {
   readonly #link: HTMLAnchorElement;
   readonly #fragment: string;
@@ -57,7 +66,8 @@ class LivePicture {
   readonly #button = document.createElement('button');
   readonly added: readonly HTMLElement[] = [this.#figure, this.#button];
   readonly #changes = new MutationObserver(updateLivePictures);
-  readonly #sizes = new ResizeObserver(() => this.#replaceIfUnnoticed());
+  /** Resizing within the callback would raise an error event, which development servers show over the page. */
+  readonly #sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#replaceIfUnnoticed()));
   readonly #sight = new IntersectionObserver(() => this.#replaceIfUnnoticed());
   readonly #waiting = new AbortController();
   #plays = false;
@@ -97,6 +107,7 @@ class LivePicture {
     this.#plays = playing === true;
     figure.setAttribute('figure', '');
     figure.setAttribute('link', this.#fragment);
+    if (link.dataset.raftHome) figure.setAttribute('home', link.dataset.raftHome);
     this.#hideFigure();
     link.after(figure);
     await figure.pause(); // resolves when the run is open
@@ -151,6 +162,7 @@ class LivePicture {
   }
 
   #replaceIfUnnoticed(): void {
+    if (this.#waiting.signal.aborted) return;
     const image = this.#image;
     if (image && hasFailed(image)) this.#replace();
     else if (!image || image.offsetWidth === 0 || image.naturalWidth < NARROWEST_PICTURE)
@@ -171,12 +183,9 @@ class LivePicture {
     const figure = this.#figure;
     const leastWidth = LEAST_SCALE * image.naturalWidth;
     if (image.offsetWidth < leastWidth) return false;
-    const around = ancestorsOf(this.#link).filter((one) => getComputedStyle(one).display !== 'inline');
-    const heights = () =>
-      around.filter((one) => one !== this.#link).map((one) => one.getBoundingClientRect().height);
-    const [before, hadFocus] = [heights(), this.#hasFocus()];
+    const [before, hadFocus] = [layoutAround(this.#link), this.#hasFocus()];
     this.#showFigure(`${image.offsetHeight}px`);
-    const hasMoved = heights().some((height, i) => Math.abs(height - (before[i] ?? 0)) > UNNOTICED_PX);
+    const hasMoved = layoutAround(this.#link).some((px, i) => Math.abs(px - (before[i] ?? 0)) > UNNOTICED_PX);
     const width = figure.offsetWidth;
     if (hasMoved || width < leastWidth) {
       this.#hideFigure();
@@ -214,15 +223,19 @@ class LivePicture {
     const image = this.#image;
     if (!image) return;
     const wrappers = ancestorsOf(image).filter((one) => this.#link.contains(one));
-    const isBlock = wrappers.some((one) => !getComputedStyle(one).display.startsWith('inline'));
-    const { verticalAlign, marginTop, marginBottom, marginLeft, cssFloat } = getComputedStyle(image);
+    const blocks = wrappers.filter((one) => !getComputedStyle(one).display.startsWith('inline'));
+    const isBlock = blocks.length > 0;
+    // Tailwind's typography gives the margins to the `picture` element. Nested margins collapse into the largest.
+    const margin = (side: 'marginTop' | 'marginBottom') =>
+      Math.max(...[image, ...blocks].map((one) => Number.parseFloat(getComputedStyle(one)[side]) || 0));
+    const { verticalAlign, marginLeft, cssFloat } = getComputedStyle(image);
     // A picture that its column has scaled down may get its full width later.
     let width = Math.max(image.offsetWidth, image.hasAttribute('width') ? 0 : image.naturalWidth);
     if (hasFailed(image)) width = 0; // its box is that of the alt text
     const sides = isBlock && marginLeft !== '0px' ? 'auto' : '0';
     this.#figure.style.cssText = `display:${isBlock ? 'block' : 'inline-block'};overflow:hidden;box-sizing:border-box;
       width:${width < NARROWEST_PICTURE ? '100%' : `${width}px`};max-width:100%;height:${height};
-      margin:${marginTop} ${sides} ${marginBottom};vertical-align:${verticalAlign};float:${cssFloat}`;
+      margin:${margin('marginTop')}px ${sides} ${margin('marginBottom')}px;vertical-align:${verticalAlign};float:${cssFloat}`;
     this.#setLinkHidden(true);
   }
 
