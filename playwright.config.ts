@@ -26,8 +26,8 @@ export default defineConfig({
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },
   ],
-  // Some tests import this bundle of several megabytes, which Babel need not transform.
-  build: { external: ['**/embed/first-picture.js'] },
+  // Some tests import these bundles of several megabytes, which Babel need not transform.
+  build: { external: ['**/embed/first-picture.js', '**/embed/remark.js'] },
   outputDir: 'test-results',
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,

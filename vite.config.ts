@@ -213,13 +213,14 @@ const drawingAhead = (name: string): UserConfig => ({
     emptyOutDir: false,
     rolldownOptions: {
       input: `www/embed/ahead/${name}.ts`,
+      external: /^node:/,
       preserveEntrySignatures: 'strict',
       output: { codeSplitting: false, entryFileNames: '[name].js' },
     },
   },
 });
 
-/** For what `npm start` draws before the other WebAssembly modules exist. */
+/** For modules that draw no charts or programs. `npm start` can bundle them before the other WebAssembly modules exist. */
 const engineOnly = [withoutCharts, withoutPrograms, inlineEngine, plainImports];
 
 /** The script that shows or removes the first picture of the page. */
@@ -249,6 +250,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
   host: inQuickjs('host'),
   story: { ...drawingAhead('story'), plugins: engineOnly },
   ahead: withNotices(drawingAhead('first-picture')),
+  remark: withNotices({ ...drawingAhead('remark'), ...published, css: headlessCss, plugins: engineOnly }),
 };
 
 export default defineConfig(({ mode }) => ({

@@ -114,6 +114,7 @@ export async function buildEmbeds({ folder }) {
     await bundle('the element as one file', 'whole', embed);
     await bundle('the script for code blocks', 'markdown', embed);
     await bundle('the prerenderer for other websites', 'ahead', embed);
+    await bundle('the remark plugin', 'remark', embed);
     await bundle('the page as one file', 'single', folder);
   });
 }

@@ -25,8 +25,9 @@ test('the package contains both forms of the element, its types and the files th
       'raft-playground.d.ts',
       'raft-playground.js',
       'raft-playground.whole.js',
+      'remark.js',
       'server.js',
-      ...['first-picture', 'preact', 'react', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
+      ...['first-picture', 'preact', 'react', 'remark', 'solid', 'vue'].map((name) => `types/${name}.d.ts`),
     ].sort(),
   );
 });

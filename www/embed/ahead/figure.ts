@@ -1,24 +1,21 @@
 // Prerenders a figure, once for a wide column and once for a narrow one. A style sheet shows the one that fits.
 
 import { html, type TemplateResult } from 'lit-html';
-import { engine, isRefusal } from '../../engine/engine.ts';
 import { finish } from '../../engine/sliced.ts';
 import { USUAL_WIDTHS } from '../../figure/height.ts';
 import { panelsOf } from '../../figure/panels.ts';
 import { storyHeader } from '../../figure/story.ts';
 import { svgOf } from '../../figure/story-pictures.ts';
-import { type FigureParts, loadFigureParts } from '../../pages/play/figure/parts.ts';
 import { figureCard } from '../../panels/figure/figure.ts';
 import { PICTURE_STYLES } from '../../pictures/styles.ts';
-import { type StatedScene, withDefaults, withEndOf } from '../../scene/scene.ts';
+import type { StatedScene } from '../../scene/scene.ts';
 import { hasControls, NARROW } from '../../state/figure/outline.ts';
-import { withinClip } from '../../state/figure/plan.ts';
-import { momentOf } from '../../state/moment.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import figure from '../../style/figure.css?inline';
 import lettering from '../../style/figure-lettering.css?inline';
 import story from '../../style/story.css?inline';
 import timeSlider from '../../style/time-slider.css?inline';
+import { withOpenedFigure } from './opened-figure.ts';
 import { prerenderedPanels } from './panels.ts';
 
 /**
@@ -48,24 +45,12 @@ export const figureStyles = [
 ].join('');
 
 /** Throws an error for the author if the scenario or a field is invalid. */
-export async function prerenderedFigure(
+export function prerenderedFigure(
   text: string,
   given: StatedScene,
   textSize: number,
 ): Promise<{ drawn: TemplateResult; hasControls: boolean }> {
-  const session = await openRun(text);
-  let parts: FigureParts | undefined;
-  try {
-    const stated = withEndOf(given, () => session.scenario().endUs);
-    const scene = withDefaults(stated);
-    session.seek(scene.atUs);
-    parts = finish((await loadFigureParts(scene))(session));
-    const { plan, buttons, slider, error } = parts;
-    if (error !== '') throw new Error(error);
-    for (const painting of plan.paintings) painting.work?.(Infinity);
-    const atUs = withinClip(plan, stated.atUs ?? plan.atUs);
-    session.seek(atUs);
-    const moment = await momentOf(text, { ...stated, atUs, playing: false });
+  return withOpenedFigure(text, given, ({ session, scene, plan, buttons, slider, moment }) => {
     if (scene.story && plan.form.kind === 'stills') {
       const { title } = moment.frame;
       const header = storyHeader({
@@ -93,16 +78,5 @@ export async function prerenderedFigure(
     };
     const drawn = html`${figureCard(props, shown, USUAL_WIDTHS.wide)}${figureCard(props, shown, USUAL_WIDTHS.narrow)}`;
     return { drawn, hasControls: hasControls(scene) };
-  } finally {
-    parts?.plan.free();
-    session.free();
-  }
-}
-
-async function openRun(text: string) {
-  try {
-    return (await engine()).open(text);
-  } catch (thrown) {
-    throw isRefusal(thrown) ? new Error(`This scenario cannot be prerendered. ${thrown.message}`) : thrown;
-  }
+  });
 }

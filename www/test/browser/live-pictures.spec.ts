@@ -1,4 +1,4 @@
-// markdown.js replaces the pictures of `raft markdown --live`, and those of the editor, with live figures.
+// markdown.js replaces the pictures of `raft markdown --live`, the editor and the remark plugin with live figures.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
+import { remarkHtml } from '../../../scripts/lib/remark-html.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { openEditor, press, saved, sentence, write } from './editor-page.ts';
 import { expect, expectProblems, freshTest, test } from './page.ts';
@@ -68,6 +69,7 @@ freshTest('a figure replaces its picture at the same moment, and the text stays 
     plain: IMAGE,
     large: IMAGE,
     block: `<picture>${IMAGE}</picture>`,
+    prose: `<picture>${IMAGE}</picture>`,
     middle: `<span>${IMAGE}</span>`,
   };
   const withQuery = url.replace('#', '?src=other.raft&scenario=figure-8#');
@@ -80,7 +82,8 @@ freshTest('a figure replaces its picture at the same moment, and the text stays 
           `<div class="${id}">${picture(id, markup, withQuery)}<p class="text">Text</p></div>`,
       )
       .join(''),
-    '.large{font:22px/2 serif} .block img{display:block;margin:2em auto} .middle{font:13px/1 serif} .middle img{vertical-align:middle}',
+    `.prose :is(picture,img){display:block} .prose picture{margin:2em 0}
+    .large{font:22px/2 serif} .block img{display:block;margin:2em auto} .middle{font:13px/1 serif} .middle img{vertical-align:middle}`,
   );
   const before = await topsOf(page, '.text');
   await addScript(page);
@@ -98,8 +101,37 @@ freshTest('a figure replaces its picture at the same moment, and the text stays 
   // A framework removes only its own nodes, and a live preview edits them.
   await page.locator('#large > a').evaluate((link) => link.remove());
   await page.locator('#block > a').evaluate((link) => link.setAttribute('href', 'other.html'));
-  await expect(page.locator('raft-playground')).toHaveCount(2);
+  await expect(page.locator('raft-playground')).toHaveCount(3);
   await expect(image(page, 'block')).toBeVisible();
+});
+
+for (const [screen, column] of [
+  [1280, 720],
+  [390, 358],
+  [360, 328],
+] as const)
+  test(`the README’s figure from the remark plugin comes alive in place at ${screen} px`, async ({
+    page,
+  }) => {
+    const [, text = ''] = /^```raft\n(.*?)^```/ms.exec(readFileSync('README.md', 'utf8')) ?? [];
+    await page.setViewportSize({ width: screen, height: 720 });
+    await openPost(page, column, `<div id="one">${await remarkHtml(SITE, text, { home: HOME })}</div><hr>`);
+    await expect(page.locator('#one img')).toHaveAttribute('src', /prefers-color-scheme%3Adark/);
+    await page.evaluate(() => addEventListener('error', ({ message }) => console.error(message)));
+    const [before = 0] = await topsOf(page, 'hr');
+    await addScript(page);
+    await expect(figure(page, 'one').getByRole('button', { name: 'Next' })).toBeVisible();
+    await expect(figure(page, 'one').getByRole('link')).toHaveAttribute('href', new RegExp(`^${HOME}#`));
+    expect(await topsOf(page, 'hr')).toEqual([expect.closeTo(before, 0)]);
+  });
+
+test('a playing figure whose picture shows the end starts from the beginning', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openPost(page, 680, await remarkHtml(SITE, `${STORY}\n#| playing: true\n#| speed: 1/1000`));
+  await expect(page.getByRole('img', { name: 'Two.' })).toBeVisible();
+  await addScript(page);
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(page.locator('.figure-sentence')).not.toHaveText('Two.');
 });
 
 test('in a narrow column, only a picture below the viewport is replaced unasked', async ({ page }) => {
@@ -127,6 +159,15 @@ test('in a narrow column, only a picture below the viewport is replaced unasked'
     .locator('#lazy')
     .evaluate((one) => scrollBy(0, one.getBoundingClientRect().top - innerHeight - 200));
   await expect(figure(page, 'lazy')).toBeVisible();
+});
+
+test('a picture stays if its figure would move the text within a column of fixed height', async ({
+  page,
+}) => {
+  const css = 'main{height:900px} img{display:block} raft-playground{margin-bottom:40px!important}';
+  await openPost(page, 680, `${picture('one')}<p>Text</p>`, css);
+  await addScript(page);
+  await expect(page.getByRole('button', { name: 'Make interactive' })).toBeVisible();
 });
 
 test('a story takes over at its own height, unasked only if no text in sight moves', async ({ page }) => {

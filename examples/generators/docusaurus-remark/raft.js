@@ -1,0 +1,1 @@
+import 'raft-playground/markdown';

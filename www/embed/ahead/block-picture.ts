@@ -1,0 +1,125 @@
+// Checks a code block and draws its live picture, for the remark plugin.
+
+import { engine, parseScenario } from '../../engine/engine.ts';
+import { hasSteps } from '../../engine/scenario.ts';
+import { AT_END } from '../../scene/formats.ts';
+import { CaptionRenderer } from '../../export/caption.ts';
+import { figurePicture } from '../../export/figure.ts';
+import { HeadlessCanvas } from '../../export/headless/canvas.ts';
+import { livePictureSvg } from '../../export/live-picture.ts';
+import { panelsOf } from '../../figure/panels.ts';
+import { storyAlt, UNTITLED } from '../../figure/story-text.ts';
+import { LinkMaker } from '../../scenario/links.ts';
+import { fieldEntries } from '../../scene/field-entries.ts';
+import { figureLinkOf } from '../../scene/figure-link.ts';
+import { readFigureText } from '../../scene/figure-text.ts';
+import { type StatedScene, withDefaults } from '../../scene/scene.ts';
+import { layoutOf } from '../../scene/screen.ts';
+import { urlOf } from '../../scene/url.ts';
+import { USUAL_WIDTHS } from '../../state/figure/surroundings.ts';
+import { invalidField } from '../../state/problems.ts';
+import { checkRun, type LineProblems, startingAt, syntaxErrors } from './mistakes.ts';
+import { type OpenedFigure, withOpenedFigure } from './opened-figure.ts';
+
+export interface BlockLook {
+  readonly width: number;
+  readonly theme: 'page' | 'light' | 'dark';
+}
+
+export interface SizedSvg {
+  readonly svg: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface BlockPicture {
+  /** The part of the link after `#`. */
+  readonly fragment: string;
+  readonly alt: string;
+  readonly wide: SizedSvg;
+  readonly narrow: SizedSvg;
+}
+
+/** Without a picture, an error or a warning says why. */
+export interface DrawnBlock extends LineProblems {
+  readonly picture?: BlockPicture;
+}
+
+/** These fields show something other than the block's own run. */
+const OTHER_CONTENT = ['chart', 'lesson', 'logs'];
+
+/** A valid block that only the element can draw. */
+class NeedsBrowser extends Error {
+  constructor(reason: string) {
+    super(`This block is drawn only in the browser, because ${reason}.`);
+  }
+}
+
+const canvas = new HeadlessCanvas();
+
+/** `fenceLine` is the line of the file at which the block opens. */
+export async function drawBlock(code: string, fenceLine: number, look: BlockLook): Promise<DrawnBlock> {
+  await engine();
+  if (code.trim() === '')
+    return { errors: [{ line: fenceLine, message: 'This block is empty. Expected a scenario.' }], warnings: [] };
+  const text = startingAt(fenceLine + 1, code);
+  let problems: LineProblems = { errors: syntaxErrors(text), warnings: [] };
+  if (problems.errors.length > 0) return problems;
+  try {
+    requireOwnRun(text);
+    problems = checkRun(text);
+    if (problems.errors.length > 0) return problems;
+    return { ...problems, picture: await pictureOf(code, look) };
+  } catch (thrown) {
+    const { message } = thrown as Error;
+    if (thrown instanceof NeedsBrowser)
+      return { errors: [], warnings: [{ line: fenceLine, message }, ...problems.warnings] };
+    return { ...problems, errors: [{ line: lineOfField(text, message) ?? fenceLine, message }] };
+  }
+}
+
+function requireOwnRun(text: string): void {
+  const other = OTHER_CONTENT.find((name) => readFigureText(text).fields.has(name));
+  if (other) throw new NeedsBrowser(`it has the field “${other}”. Only its syntax was checked`);
+  if (parseScenario(text).program !== null)
+    throw new NeedsBrowser('it runs a program. Only its syntax was checked');
+}
+
+/** A plan reports a field that does not fit the run only as a message. */
+const lineOfField = (text: string, message: string): number | undefined =>
+  fieldEntries(text.split('\n')).findLast(({ field }) => field && message.startsWith(invalidField(field)))?.line;
+
+async function pictureOf(text: string, { width, theme }: BlockLook): Promise<BlockPicture> {
+  const link = figureLinkOf(text);
+  const scene: StatedScene = { ...(theme !== 'page' && { theme }), ...link.scene };
+  if (layoutOf(withDefaults(scene)) !== 'figure') throw new NeedsBrowser('it has the field “view”');
+  // Steps begin with an empty cluster. A figure that plays by itself rewinds anyway, so its picture can show what they lead to.
+  const showsEnd = scene.playing && scene.atUs === undefined && hasSteps(parseScenario(text));
+  const shown: StatedScene = { view: 'stage', controls: 'play', ...scene, ...(showsEnd && { atUs: AT_END }) };
+  const { seenUs, ...drawn } = await withOpenedFigure(text, shown, (figure) => {
+    const { tables, story } = figure.plan;
+    if (tables.length > 0) throw new NeedsBrowser(`“${tables[0]}” is a table`);
+    if (story?.isTooLong) throw new NeedsBrowser('its story has too many stops for one picture');
+    return { seenUs: figure.moment.frame.atUs, alt: altOf(figure, width), wide: svgOf(figure, width), narrow: svgOf(figure, Math.min(width, USUAL_WIDTHS.narrow)) };
+  });
+  const linked = showsEnd ? { ...scene, history: { seenUs } } : scene;
+  const url = await urlOf({ ...link, scene: linked }, new LinkMaker(await engine()), true);
+  if (url === null) throw new NeedsBrowser('it is too long for a link');
+  return { ...drawn, fragment: `${url.fragment}/live=1` };
+}
+
+function svgOf(figure: OpenedFigure, width: number): SizedSvg {
+  const { scene, moment, session } = figure;
+  const theme = scene.theme === 'light' || scene.theme === 'dark' ? scene.theme : 'both';
+  const renderer = new CaptionRenderer(theme, canvas, scene);
+  const svg = livePictureSvg(renderer, figure, moment, width, session.scenario());
+  return { svg, width, height: Math.round(Number(/ height="(.*?)"/.exec(svg)?.[1])) };
+}
+
+function altOf(figure: OpenedFigure, width: number): string {
+  const { scene, plan, moment } = figure;
+  if (scene.alt) return scene.alt;
+  const title = moment.frame.title || UNTITLED;
+  if (plan.form.kind === 'stills') return storyAlt(title, plan, panelsOf(plan, moment).panels);
+  return figurePicture(figure, moment, width).texts.description || title;
+}

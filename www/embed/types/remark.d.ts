@@ -1,0 +1,34 @@
+// A remark plugin that draws `raft` code blocks while a site is built.
+
+export interface RemarkRaftOptions {
+  /** The URL of the playground that pictures and figures link to. Default: the project's website. */
+  home?: string | undefined;
+  /** The width of your column in pixels, from 320 to 2000. Phones get a narrower picture. Default: 680. */
+  width?: number | undefined;
+  /** The colours of blocks without a `#| theme:` line. Default: `page`, which follows your page's `color-scheme`. */
+  theme?: 'page' | 'light' | 'dark' | undefined;
+}
+
+/** What the plugin uses of an mdast node. */
+export interface MarkdownNode {
+  type: string;
+  lang?: string | null | undefined;
+  value?: string | undefined;
+  children?: MarkdownNode[] | undefined;
+  position?: { start: { line: number } } | undefined;
+  data?: object | undefined;
+}
+
+/** What the plugin uses of a vfile. */
+export interface MarkdownFile {
+  readonly path?: string | undefined;
+  readonly value?: unknown;
+}
+
+/**
+ * Turns each `raft` block into a picture, which `raft-playground/markdown` makes interactive in the browser.
+ * The transformer rejects, naming the file and line, if a block is invalid or an `expect` fails.
+ */
+export default function remarkRaft(
+  options?: Readonly<RemarkRaftOptions> | null,
+): (tree: MarkdownNode, file: MarkdownFile) => Promise<undefined>;
