@@ -6,6 +6,7 @@
 // `--slower N`   how many times slower than this machine the phone computes (4)
 // `--against DIR` compares `dist/` with the `dist/` of another checkout, on slow 4G. Their visits alternate.
 // `--blog`       measures only the blog, with 3 visits
+// `--mermaid`    instead compares the README's figure from the remark plugin with a Mermaid diagram, on slow 4G. Mermaid comes from npm.
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -17,12 +18,14 @@ import { chromium, devices } from '@playwright/test';
 import { readAnswers } from './lib/answers.mjs';
 import { requireBrowser } from './lib/browser.mjs';
 import { editorUrl } from './lib/live-figures.mjs';
+import { compareWithMermaid, writeComparedPosts } from './lib/mermaid-comparison.mjs';
 import { serve } from './lib/server.mjs';
 
 const { values: options } = parseArgs({
   options: {
     visits: { type: 'string' },
     blog: { type: 'boolean', default: false },
+    mermaid: { type: 'boolean', default: false },
     slower: { type: 'string', default: '4' },
     against: { type: 'string' },
   },
@@ -54,16 +57,44 @@ const MEASURES = {
 // An earlier release may not understand today's block, so both draw the one from its checkout.
 const README = join(options.against ?? 'dist', '..', 'README.md');
 const [BLOCK, TEXT] = /^```raft\n(.*?)^```/ms.exec(readFileSync(README, 'utf8'));
-const PICTURE = markedPicture();
 const { story } = readAnswers().find(({ slug }) => slug === 'own-term-commit');
 const STORY = `${editorUrl(story, '').replace('?editor', '')}/figure=1/play=0/story=1`;
 
-const sites = await Promise.all(['dist', ...(options.against ? [options.against] : [])].map(publish));
+const published = [];
 const browser = await chromium.launch({
   executablePath: await requireBrowser(),
   chromiumSandbox: process.getuid?.() !== 0,
 });
 try {
+  await (options.mermaid ? measureAgainstMermaid() : measureSites());
+} finally {
+  await browser.close();
+  for (const { close, folder } of published) {
+    close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function measureAgainstMermaid() {
+  const { address } = await serveCompressed(compressed(await writeComparedPosts('dist', TEXT)));
+  const visits = [];
+  for (let n = 0; n < VISITS; n += 1)
+    visits.push(await compareWithMermaid((post) => open(address + post, NETWORKS['slow 4G'])));
+  console.log(`\n${VISITS} alternating visits on slow 4G:`);
+  printRow('', ['median', 'min', 'max']);
+  for (const label of Object.keys(visits[0])) {
+    const all = visits.map((visit) => visit[label]);
+    printRow(
+      label,
+      [median(all), Math.min(...all), Math.max(...all)].map((number) => number.toFixed(2)),
+    );
+  }
+}
+
+async function measureSites() {
+  const marked = markedPicture();
+  const folders = ['dist', ...(options.against ? [options.against] : [])];
+  const sites = await Promise.all(folders.map((folder) => publish(folder, marked)));
   for (const [name, network] of Object.entries(NETWORKS)) {
     if (options.against && name !== 'slow 4G') continue;
     const visits = sites.map(() => []);
@@ -94,12 +125,6 @@ try {
     }
     if (options.against && !options.blog) console.log("  The answer is compared with dist's own stage.");
   }
-} finally {
-  await browser.close();
-  for (const { close, folder } of sites) {
-    close();
-    rmSync(folder, { recursive: true });
-  }
 }
 
 function printRow(label, cells) {
@@ -122,17 +147,23 @@ function markedPicture() {
 }
 
 /** Serves a compressed copy of a website, with a post for each form of the README's figure. */
-async function publish(site) {
+function publish(site, picture) {
   const folder = compressed(site);
   const head = `<!doctype html><meta charset="utf-8"><meta name="viewport" content="width=device-width"><link rel="icon" href="data:,">
     <script type="module" src="embed/markdown.js"></script>`;
   const files = {
     'post.html': `${head}<pre><code class="language-raft">${TEXT}</code></pre>`,
-    'picture.html': `${head}<p><a href="${PICTURE.url}"><img src="post.svg" alt="" style="max-width:100%" elementtiming="picture"></a></p>`,
-    'post.svg': PICTURE.svg,
+    'picture.html': `${head}<p><a href="${picture.url}"><img src="post.svg" alt="" style="max-width:100%" elementtiming="picture"></a></p>`,
+    'post.svg': picture.svg,
   };
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), gzipSync(content));
-  return { folder, ...(await serve(folder, '0', { 'Content-Encoding': 'gzip' })) };
+  return serveCompressed(folder);
+}
+
+async function serveCompressed(folder) {
+  const site = { folder, ...(await serve(folder, '0', { 'Content-Encoding': 'gzip' })) };
+  published.push(site);
+  return site;
 }
 
 /** Begins to load a page on a phone with an empty cache. */
