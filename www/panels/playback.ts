@@ -2,10 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { labelOf } from '../diagrams/appearance.ts';
-import { Lazy } from '../engine/lazy.ts';
 import { screenOf } from '../scene/screen.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../scene/speed.ts';
-import { isOwnRun } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
 
@@ -103,25 +101,6 @@ export function playOf(
   // A figure may have another language.
   const key = state.figure ? undefined : 'Space';
   return { label, icon, key, press, isDisabled: state.phase === 'loading' };
-}
-
-/** The words for commands need the whole table of the language, and nothing can be undone at first. */
-const RUN_TITLE = new Lazy(() => import('../scenario/run-title.ts'));
-
-/** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. */
-function undoLabel({ viewModel: { undoable, lastCommands }, state }: PageProps): string {
-  if (undoable === null) return 'Nothing to undo';
-  if (!screenOf(state).isOnStage || !isOwnRun(undoable)) return `Undo ${undoable}`;
-  const deed = RUN_TITLE.request()?.deedOfClick(lastCommands);
-  return deed ? `Undo “${deed}”` : 'Undo your last command';
-}
-
-export function undoButton(props: PageProps): TemplateResult {
-  const { dispatch } = props;
-  const { undoable } = props.viewModel;
-  const label = undoLabel(props);
-  return html`<button type="button" class="tool undo" aria-label=${label} title="${label} (Z)" aria-disabled=${undoable === null}
-    @click=${() => undoable !== null && dispatch({ type: 'undoRequested' })}>${icons.undo}<span>Undo</span></button>`;
 }
 
 /** Only the stage can choose the speed itself, because it knows the story. */

@@ -24,12 +24,13 @@ import { branchButton, checkResults, clock, editButton, helpButton, viewList } f
 import { helpLink } from './help-link.ts';
 import { problemButtons, replayButton } from './notice.ts';
 import { openDialog, openWithoutRule } from './on-demand.ts';
-import { eventSteps, playback, speedList, undoButton } from './playback.ts';
+import { eventSteps, playback, speedList } from './playback.ts';
 import { rulesOffLine } from './rules-off.ts';
 import { panelSentence, stagePanel } from './stage/panel.ts';
 import { isLow } from './stage/shapes.ts';
 import { tabs } from './tabs.ts';
 import { scenarioTitle, titleRow } from './title-row.ts';
+import { undoButton } from './undo-button.ts';
 import { violationNote } from './violations.ts';
 
 type Content = TemplateResult | typeof nothing;

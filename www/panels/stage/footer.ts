@@ -24,7 +24,8 @@ import { bottomBar, mainControls } from '../bottom-bar.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
-import { playback, playOf, type StepButton, speedList, undoButton } from '../playback.ts';
+import { playback, playOf, type StepButton, speedList } from '../playback.ts';
+import { undoButton } from '../undo-button.ts';
 import { progressDots } from './parts.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */
