@@ -248,7 +248,8 @@ class LivePicture {
   /** A theme's rules would win over the attribute `hidden`. */
   #setLinkHidden(isHidden: boolean): void {
     const { style } = this.#link;
-    if (isHidden) style.setProperty('display', 'none', 'important');
+    // Reader mode drops the figure, and would drop the picture too if its style said just `none`.
+    if (isHidden) style.setProperty('display', 'var(--raft-unset, none)', 'important');
     else if (style.getPropertyPriority('display')) style.removeProperty('display');
   }
 

@@ -11,6 +11,7 @@ import { remarkHtml } from '../../../scripts/lib/remark-html.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { openEditor, press, saved, sentence, write } from './editor-page.ts';
 import { expect, expectProblems, freshTest, test } from './page.ts';
+import { inReaderMode } from './reader-mode.ts';
 
 const HOME = 'https://playground.example/';
 const STORY = 'raft 1\nservers A B C\nleader A\nput x=1\nsay "One."\ncrash A\nelect B\nsay "Two."';
@@ -260,4 +261,12 @@ test('the editor’s live picture opens at the first stop, unless its author cho
   await expect(figure(page, 'first').getByRole('button', { name: 'Next' })).toBeEnabled();
   await expect(figure(page, 'last')).toBeVisible();
   await expect(figure(page, 'last').locator('.figure-sentence')).toHaveText('Two.');
+});
+
+test('reader mode keeps a picture that has come alive', async ({ page }) => {
+  await openPost(page, 680, `<p>${'Some words about our cluster. '.repeat(20)}</p>${picture('one')}`);
+  await addScript(page);
+  await expect(figure(page, 'one')).toBeVisible();
+  await expect(image(page, 'one')).toBeHidden();
+  expect((await inReaderMode(page)).content).toContain('post.1.svg');
 });
