@@ -169,8 +169,9 @@ for (const { size, query } of CARD_PAGES)
     await page.setViewportSize(size);
     await visit(page, `./${query}${REFUSED_VOTE}/view=stage/at=18ms`);
     await server(page, /^S2 to S1/).click();
-    await expectCardClear(page, /^Why S2 refused/);
+    // The search for collisions tries a narrow font, which resets the card's scrolling.
     await expect(page.locator('.stops').first()).toBeInViewport({ ratio: 0.95 });
+    await expectCardClear(page, /^Why S2 refused/);
     await expect(page.locator('.entry.marked')).toHaveCount(2);
     await page.getByRole('button', { name: /^S2 entry 3/ }).click();
     await expectCardClear(page, /^Entry 3 of S2/);
