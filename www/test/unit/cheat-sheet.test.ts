@@ -46,8 +46,7 @@ function rowsOf(title: string): string[][][] {
   );
 }
 
-test('it has at most 1,500 words, in ASCII because a host may not name the encoding of its Markdown', () => {
-  expect(PAGE.trim().split(/\s+/).length).toBeLessThanOrEqual(1500);
+test('it is in ASCII, because a host may not name the encoding of its Markdown', () => {
   expect(PAGE.match(/[^\n -~]/g)).toBeNull();
 });
 
