@@ -112,6 +112,8 @@ const OFFLINE_STAGE = [
   CATALOG,
   'panels/stage/',
   'panels/overlays.ts',
+  'panels/share/stage-image.ts',
+  'pictures/on-demand/flow.ts',
   'panels/reads.ts',
   'pages/play/read-comparison.ts',
   'panels/controls/groups.ts',
