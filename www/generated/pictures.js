@@ -57,14 +57,14 @@ var pictures = (function(exports) {
 	var serverNames = ({ names }) => new Map(names.map((name, i) => [`S${i + 1}`, name]));
 	// www/translations/phrase.ts
 	/** The parts of a label, with a value in place of each `#`. `#2` stands for the second value. */
-	function partsOf$2(label, values) {
+	function partsOf$3(label, values) {
 		let next = 0;
 		return label.split(/(#[1-9]?)/).map((part, i) => {
 			if (i % 2 === 0) return part;
 			return values[part === "#" ? next++ : Number(part[1]) - 1] ?? part;
 		});
 	}
-	var filledIn = (label, ...values) => values.length === 0 ? label : partsOf$2(label, values).join("");
+	var filledIn = (label, ...values) => values.length === 0 ? label : partsOf$3(label, values).join("");
 	/** Quotations, keys and values are matched so that they are skipped. After "write", a help text quotes a line of the scenario. */
 	var ID = /(?<![Ww]rite )“.*?”|\bas "(?:\\.|[^"\\])*"|=?\b[SC]\d+\b=?/g;
 	/** For a text without typed values, such as a line of a scenario. The author's words, as in `x=S1`, stay. */
@@ -108,7 +108,7 @@ var pictures = (function(exports) {
 		}
 		const [label, values] = phrase;
 		const runs = [];
-		for (const part of partsOf$2(labels?.get(label) ?? label, values)) {
+		for (const part of partsOf$3(labels?.get(label) ?? label, values)) {
 			const next = runsOf(part, labels);
 			if (labels?.size) closeUp(runs, next);
 			runs.push(...next);
@@ -561,7 +561,7 @@ var pictures = (function(exports) {
 	var isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
 	var hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
 	/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
-	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
+	var isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority$1(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
 	/** The members of the cluster. Single servers may know others. */
 	var currentConfiguration = (frame) => frame.configuration;
 	/** For each set of voters that must agree in a server's configuration: which of them are in `ids`. Joint consensus has two sets. */
@@ -576,7 +576,7 @@ var pictures = (function(exports) {
 		}).filter(({ voters }) => voters.length > 0);
 	}
 	/** Whether every set of voters has a majority. */
-	var isMajority = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
+	var isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
 	/** How many of the voters are counted: `two of five votes`. During joint consensus, `two of three old and one of three new voters`. */
 	function shareOf(sets, noun = "") {
 		const [current = "", old] = sets.map(({ counted, voters }) => `${inWords$1(counted.length)} of ${inWords$1(voters.length)}`);
@@ -835,7 +835,7 @@ var pictures = (function(exports) {
 		};
 	};
 	/** A circle around the origin, drawn clockwise from the top. Only the given fraction of it is drawn. */
-	var arc = (r, fraction) => {
+	var arc$1 = (r, fraction) => {
 		if (fraction <= 0) return "";
 		const angle = Math.min(fraction, 1) * 2 * Math.PI;
 		const [x, y] = [round$1(r * Math.sin(angle)), round$1(-r * Math.cos(angle))];
@@ -854,7 +854,7 @@ var pictures = (function(exports) {
 		y: box.y + box.height / 2
 	}, target);
 	/** Boxes that only touch do not overlap, even after rounding errors. */
-	var overlap$1 = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
+	var overlap$2 = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
 	/** The nearest point that is at least `margin` from the edges of an area of this size. */
 	var within$1 = (size, { x, y }, margin) => ({
 		x: clamp$1(x, margin, size.width - margin),
@@ -986,7 +986,7 @@ var pictures = (function(exports) {
 	/** Whether no servers overlap and, for large circles, enough of the links between them is visible. */
 	function hasEnoughSpace(points, look) {
 		const least = isSpacious(look) ? look.r * (points.length > 6 ? 2.9 : 3.5) : 0;
-		return points.every((a, i) => points.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least && !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap$1(part, other)))));
+		return points.every((a, i) => points.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least && !boxesOf(a, look).some((part) => boxesOf(b, look).some((other) => overlap$2(part, other)))));
 	}
 	// www/diagrams/cluster/ring.ts
 	/** With more servers than this, using the available space matters more than a round shape. */
@@ -2054,7 +2054,7 @@ var pictures = (function(exports) {
 		dispatch(action);
 	};
 	/** Whether this server or client is selected. */
-	var isSelected = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
+	var isSelected$1 = (selection, id) => (selection?.type === "server" || selection?.type === "client") && selection.id === id;
 	/** The value of a class attribute, made of the names that apply. */
 	var classes = (...names) => names.filter(Boolean).join(" ");
 	/**
@@ -2062,7 +2062,7 @@ var pictures = (function(exports) {
 	*/
 	var sortedByLook = (looks) => [...looks].sort(([a], [b]) => a < b ? -1 : 1);
 	/** The selected server, if it is a leader. The diagrams then show what it knows about its followers. */
-	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected(ui.selection, s.id));
+	var selectedLeader = (frame, ui) => frame.servers.find((s) => s.up && s.role === "leader" && isSelected$1(ui.selection, s.id));
 	// www/diagrams/text-direction.ts
 	var MARKS$2 = {
 		leftToRight: "‎",
@@ -2071,11 +2071,20 @@ var pictures = (function(exports) {
 	var STRONG = /[\p{L}\u200e\u200f]/u;
 	/** The right-to-left mark, and the blocks that Unicode reserves for Hebrew, Arabic and other such scripts. */
 	var RIGHT_TO_LEFT = /[\u200f\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
-	var isRightToLeft = (text) => RIGHT_TO_LEFT.test(STRONG.exec(text)?.[0] ?? "");
+	/** Unlike a name such as `A` or `Ann`, or a value such as `x=1`, such a word tells the language of its sentence. */
+	var ORDINARY_WORD = /^\p{P}*[\p{Ll}\p{Lo}][^\d=]*$/u;
+	/** The rule of browsers, for `dir="auto"` and in pictures. */
+	var beginsRightToLeft = (text) => RIGHT_TO_LEFT.test(STRONG.exec(text)?.[0] ?? "");
+	/** An Arabic or Hebrew caption often begins with a server's Latin name, so most of its words can overrule its first letter. */
+	function isRightToLeft(text) {
+		if (!RIGHT_TO_LEFT.test(text) || text.startsWith(MARKS$2.leftToRight)) return false;
+		const words = text.split(/\s+/).filter((word) => ORDINARY_WORD.test(word));
+		return beginsRightToLeft(text) || words.filter(beginsRightToLeft).length > words.length / 2;
+	}
 	/** Gives `text` the direction of `model`, with an invisible mark if its own first letter has the other one. */
 	function inDirectionOf(model, text) {
 		const isReversed = isRightToLeft(model);
-		if (isReversed === isRightToLeft(text)) return text;
+		if (isReversed === beginsRightToLeft(text)) return text;
 		return (isReversed ? MARKS$2.rightToLeft : MARKS$2.leftToRight) + text;
 	}
 	var withoutDirectionMark = (text) => text.replace(/^[\u200e\u200f]/, "");
@@ -2438,7 +2447,7 @@ var pictures = (function(exports) {
 			...set,
 			counted: [...set.voters, id].filter((_, voter) => (confirmed[i]?.[voter] ?? 0) >= entry.index)
 		}));
-		const wasCommittedByOtherVoters = entry.index <= commitIndex && !isMajority(sets);
+		const wasCommittedByOtherVoters = entry.index <= commitIndex && !isMajority$1(sets);
 		return entry.index > leader.syncedIndex && sets.every(({ counted }) => counted.length === 0) || wasCommittedByOtherVoters ? null : {
 			leader: id,
 			entry,
@@ -2676,7 +2685,7 @@ var pictures = (function(exports) {
 			texts: protocol === "raft" ? ["not known to be committed", "unconfirmed"] : ["not on disk"]
 		}]
 	};
-	var isSelectedRow = ({ id }, { selection }) => isSelected(selection, id) || selection?.type === "entry" && selection.server === id;
+	var isSelectedRow = ({ id }, { selection }) => isSelected$1(selection, id) || selection?.type === "entry" && selection.server === id;
 	var STORAGE_NAMES = {
 		"on-disk": "on disk",
 		claimed: "relied on, but not on disk",
@@ -2823,11 +2832,12 @@ var pictures = (function(exports) {
 	// www/diagrams/cluster/partition-sides.ts
 	var isCut = ({ from, to }, { cuts }) => cuts.some((cut) => cut.from === from && cut.to === to);
 	/** Whether no message gets from `from` to `to`. */
-	var isBlocked = (from, to, frame) => {
-		if (isCut({
-			from,
-			to
-		}, frame)) return true;
+	var isBlocked = (from, to, frame) => isCut({
+		from,
+		to
+	}, frame) || areSplit(from, to, frame);
+	/** Whether a partition separates the two. */
+	var areSplit = (from, to, frame) => {
 		const [a, b] = [sideOf$1(from, frame), sideOf$1(to, frame)];
 		return a >= 0 && b >= 0 && a !== b;
 	};
@@ -3744,7 +3754,7 @@ var pictures = (function(exports) {
 	function freePlace(path, wanted, shape, boxes, area) {
 		const isFree = (at) => {
 			const box = boxAround(at, shape);
-			return box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height && !boxes.some((other) => overlap$1(box, other));
+			return box.x >= 0 && box.y >= 0 && box.x + box.width <= area.width && box.y + box.height <= area.height && !boxes.some((other) => overlap$2(box, other));
 		};
 		const best = pointOnPath(path, wanted);
 		if (isFree(best)) return best;
@@ -3857,8 +3867,8 @@ var pictures = (function(exports) {
 	/** An arrow starts and ends beyond the texts that are in the way of its ends. */
 	function clearPart(path, texts) {
 		const points = SAMPLES$1.map((t) => pointOnPath(path, t));
-		const last = points.findLastIndex((at) => !texts.some((box) => overlap$1(box, boxAround(at, TIP))));
-		const hidesStart = (at) => texts.some((box) => !box.isOnArrow && overlap$1(box, boxAround(at, {
+		const last = points.findLastIndex((at) => !texts.some((box) => overlap$2(box, boxAround(at, TIP))));
+		const hidesStart = (at) => texts.some((box) => !box.isOnArrow && overlap$2(box, boxAround(at, {
 			width: 2,
 			height: 2
 		})));
@@ -4195,7 +4205,7 @@ var pictures = (function(exports) {
 			case "InstallSnapshot": return request(square(10), LETTER_S);
 			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
 			case "Vote": return reply(hexagon(8), success);
-			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$3);
+			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$4);
 			case "Uncertain": return {
 				...request(circle(7), QUESTION_MARK),
 				solid: false
@@ -4218,7 +4228,7 @@ var pictures = (function(exports) {
 	var reply = (body, accepts) => ({
 		solid: false,
 		body,
-		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$3, 0]]
+		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$4, 0]]
 	});
 	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
 	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
@@ -4228,7 +4238,7 @@ var pictures = (function(exports) {
 	};
 	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
 	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
-	var CROSS$3 = "m-2.5 -2.5l5 5m0 -5l-5 5";
+	var CROSS$4 = "m-2.5 -2.5l5 5m0 -5l-5 5";
 	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
 	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
 	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
@@ -4283,7 +4293,7 @@ var pictures = (function(exports) {
 	};
 	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
 	var FADE_US = 3e4;
-	var CROSS$2 = {
+	var CROSS$3 = {
 		width: 11,
 		height: 11
 	};
@@ -4292,7 +4302,7 @@ var pictures = (function(exports) {
 	/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
 	var lostMessage = (m, path, texts, { layout, ui, dispatch }, atUs) => {
 		const share = lossOf(m, path);
-		const at = freePlace(path, share, CROSS$2, texts, layout.size) ?? pointOnPath(path, share);
+		const at = freePlace(path, share, CROSS$3, texts, layout.size) ?? pointOnPath(path, share);
 		const trail = () => lineWithGaps([...[
 			0,
 			.25,
@@ -4447,7 +4457,7 @@ var pictures = (function(exports) {
 	var extraForNames = (clients, ui) => Math.max(0, ...clients.map((one) => Math.ceil(nameWidth(one, ui)) - USUAL_NAME_WIDTH));
 	var isLost$2 = ({ op }, { spotlight }) => spotlight?.lostWrites?.some((write) => write.op === op) ?? false;
 	/** What the operation is about, and its state as a word and as a sign. */
-	function partsOf$1(op, ui) {
+	function partsOf$2(op, ui) {
 		const { operation, outcome, value, stale } = op;
 		const [{ key }, written] = [operation, writtenValue(operation)];
 		const subject = isRead(operation) && !operation.words ? `${key}?` : operationText(ui, operation);
@@ -4496,7 +4506,7 @@ var pictures = (function(exports) {
 	function clientLines(client, room, ui = {}) {
 		const op = shownOp(client);
 		if (!op) return [labelOf(ui, "idle")];
-		const [subject, state, sign] = partsOf$1(op, ui);
+		const [subject, state, sign] = partsOf$2(op, ui);
 		const word = labelOf(ui, state);
 		const whole = room.width - PADDING$5;
 		const besideName = whole - nameWidth(client, ui);
@@ -4533,7 +4543,7 @@ var pictures = (function(exports) {
 			-height / 2,
 			Math.min(ONE_LINE, height) / 2
 		];
-		const selected = isSelected(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
+		const selected = isSelected$1(ui.selection, c.id) || (ui.partitionChoice ?? ui.site ?? []).includes(c.id);
 		const select = dispatching(dispatch, {
 			type: "clientSelected",
 			id: c.id,
@@ -4711,7 +4721,7 @@ var pictures = (function(exports) {
 						type: "siteChosen",
 						names
 					},
-					hint: `${namesOrCount(names)}: split off, or far away?`
+					hint: `${namesOrCount(names)}: split off or move away`
 				};
 			}
 		}
@@ -4825,7 +4835,7 @@ var pictures = (function(exports) {
 		const [count = ""] = words;
 		const ofVoters = sets.some(({ voters }) => voters.length < frame.servers.length) ? labelOf(ui, "# voters", count) : count;
 		const [long, short] = sets.length > 1 ? [up(joint(words)), joint(fractions)] : [up(ofVoters), up(count)];
-		const isEnough = isMajority(sets);
+		const isEnough = isMajority$1(sets);
 		const [yes, no] = isRaft ? ["a majority", "no majority"] : ["everybody", "needs all"];
 		return {
 			counts: [
@@ -4945,7 +4955,8 @@ var pictures = (function(exports) {
 	}
 	/**
 	* Draws a line for every pair of servers that no partition separates, in the leader's colour if one follows the other. Only the links of
-	* the selected server are in the tab order. On the stage, an idle link shows only when the reader points at it.
+	* the selected server are in the tab order. On the stage, an idle link shows only while the reader points at the cluster,
+	* or has selected one of its servers.
 	*/
 	var links = ({ frame, layout, ui, dispatch }, texts) => frame.servers.flatMap((one, i) => frame.servers.slice(i + 1).flatMap((other) => {
 		const { selection, isOnStage } = ui;
@@ -4958,7 +4969,7 @@ var pictures = (function(exports) {
 		const cutState = (isBlocked(from, to, frame) ? 1 : 0) + (isBlocked(to, from, frame) ? 2 : 0);
 		const isChosen = selection?.type === "link" && joins(selection, from, to);
 		const isLed = cutState === 0 && (leads(one, other) || leads(other, one));
-		const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !frame.messages.some((m) => joins(m, from, to));
+		const isIdle = hasLinkLayer(ui) || isOnStage && cutState === 0 && !isMarked && !isNear && !frame.messages.some((m) => joins(m, from, to));
 		const select = dispatching(dispatch, {
 			type: "linkSelected",
 			from,
@@ -5013,7 +5024,7 @@ var pictures = (function(exports) {
 			y: height - HEAL_BUTTON.height,
 			...HEAL_BUTTON
 		};
-		return [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap$1(one, box)) ? void 0 : box;
+		return [...layout.clients, ...layout.servers.flatMap((p) => boxesOf(p, layout))].some((one) => overlap$2(one, box)) ? void 0 : box;
 	}
 	var healButton = (frame, layout, ui, dispatch) => {
 		const box = healBox(frame, layout, ui);
@@ -5430,6 +5441,17 @@ var pictures = (function(exports) {
 	};
 	/** Nobody reads the words of more messages than this. */
 	var MOST_WORDED = 16;
+	/** With less of the diagram's area for each label, in square pixels, labels push each other off their links. */
+	var AREA_PER_LABEL = 12e3;
+	/**
+	* Whether the stage has no room for this many labels. One broadcast always fits. The answer ignores where the messages are, so that
+	* labels do not flicker while they move. A figure keeps its labels, because it may be a still picture.
+	*/
+	function isCrowded$1(labelCount, { layout, ui }) {
+		const room = layout.size.width * layout.size.height / AREA_PER_LABEL;
+		return !ui.appearance && labelCount > Math.max(layout.servers.length, Math.min(room, MOST_WORDED));
+	}
+	var isSelected = ({ id }, { selection }) => selection?.type === "message" && selection.id === id;
 	/**
 	* The messages to draw, each with the number of messages that wait in its place. On the stage, the oldest message that has reached a
 	* paused server stands for all others on its link, because they pile up without limit.
@@ -5446,7 +5468,7 @@ var pictures = (function(exports) {
 				waiting: 0
 			};
 			if (waits) queue.waiting += 1;
-			if (ui.selection?.type === "message" && ui.selection.id === id) queue.message = message;
+			if (isSelected(message, ui)) queue.message = message;
 			drawn.set(key, queue);
 		}
 		return [...drawn.values()];
@@ -5468,7 +5490,8 @@ var pictures = (function(exports) {
 			} : [];
 		});
 		const worded = /* @__PURE__ */ new Map();
-		const speaking = ui.isOnStage ? flying.filter(({ words }) => words !== "") : [];
+		let speaking = ui.isOnStage ? flying.filter(({ words }) => words !== "") : [];
+		if (isCrowded$1(speaking.length, scene)) speaking = speaking.filter(({ message, isWaiting }) => isWaiting || message.heldUs !== null || isSelected(message, ui));
 		for (const { message, path, progress, words } of speaking.slice(0, MOST_WORDED)) {
 			const { width, height } = sizeOf(message, words);
 			const room = {
@@ -5493,19 +5516,20 @@ var pictures = (function(exports) {
 				const size = sizeOf(message, words);
 				const at = own?.at ?? freePlace(path, progress, size, avoided, layout.size) ?? freePlace(path, progress, size, lettering, layout.size) ?? pointOnPath(path, progress);
 				const others = own ? texts.filter((box) => box !== own.box) : texts;
+				const hidden = own && !ui.appearance ? size.width / 2 * Math.cos(at.turn * Math.PI / 180) ** 2 : 0;
 				return {
 					message,
 					at,
 					size,
 					words,
-					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at), others),
+					tailLength: freeLength(at, at.turn + 180, longestTail(message, path, at, hidden), others),
 					isWaiting
 				};
 			}).sort((a, b) => Number(a.words !== "") - Number(b.words !== "")),
 			texts
 		};
 	}
-	var longestTail = ({ kind }, { start }, at) => Math.min(Math.hypot(at.x - start.x, at.y - start.y), kind === "Heartbeat" ? 16 : 26);
+	var longestTail = ({ kind }, { start }, at, extra = 0) => Math.min(Math.hypot(at.x - start.x, at.y - start.y), extra + (kind === "Heartbeat" ? 16 : 26));
 	function sizeOf({ kind, heldUs, copy }, words) {
 		const isBulky = kind === "InstallSnapshot";
 		if (words !== "") return {
@@ -5703,7 +5727,7 @@ var pictures = (function(exports) {
 		const emphasis = emphasisOf(s.id, ui.spotlight);
 		const isHighlighted = emphasis === "marked" && frame.servers.some(({ id }) => emphasisOf(id, ui.spotlight) !== "marked");
 		const isTarget = ui.gesture?.type === "line" && ui.gesture.to === s.id;
-		const isMarked = isSelected(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
+		const isMarked = isSelected$1(ui.selection, s.id) || isTarget || (ui.partitionChoice ?? ui.site ?? []).includes(s.id);
 		const select = dispatching(dispatch, {
 			type: "serverSelected",
 			id: s.id
@@ -5819,7 +5843,7 @@ var pictures = (function(exports) {
 		const angle = left * 2 * Math.PI;
 		const end = `${round$1((r + RING_DISTANCE) * Math.sin(angle))} ${round$1(-(r + RING_DISTANCE) * Math.cos(angle))}`;
 		return b`<circle class="timer-hit" r=${r + RING_DISTANCE}><title>Election timer: drag its end back to the top to let it fire</title></circle><circle class="timer-track" r=${r + RING_DISTANCE} />
-    <path class=${classes("timer", (left < .25 || dragged !== null) && "soon")} d=${arc(r + RING_DISTANCE, left)} />
+    <path class=${classes("timer", (left < .25 || dragged !== null) && "soon")} d=${arc$1(r + RING_DISTANCE, left)} />
     <polyline class=${classes("timer-grip", dragged !== null && "held")} points="${end} ${end}" />`;
 	};
 	/** With more voters than this, an arc shows the share of the votes. */
@@ -5841,7 +5865,7 @@ var pictures = (function(exports) {
 		const all = [.../* @__PURE__ */ new Set([...outgoing, ...voters])].sort();
 		if (all.length > MOST_DOTS) {
 			const given = all.filter((id) => s.votes.includes(id)).length;
-			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc(distance - 4, given / all.length)} />`;
+			return b`<circle class="votes" r=${distance - 4} /><path class="votes given" d=${arc$1(distance - 4, given / all.length)} />`;
 		}
 		return b`${all.map((id, i) => {
 			const angle = (isLeader ? i + 2 : i - (all.length - 1) / 2) * dotDistance / distance;
@@ -6411,7 +6435,7 @@ var pictures = (function(exports) {
 				y: 4
 			};
 			const others = [...labels].filter(([note]) => showTogether(note, item.note)).map(([, other]) => other);
-			for (const other of others.sort((a, b) => a.y - b.y)) if (overlap$1({
+			for (const other of others.sort((a, b) => a.y - b.y)) if (overlap$2({
 				...label,
 				height: label.height + 4
 			}, other)) label.y = other.y + other.height + 4;
@@ -6486,7 +6510,7 @@ var pictures = (function(exports) {
 				y: box.y + box.height
 			}, bounds);
 			const hidden = points.filter((point) => isInBox(point, box)).length / points.length;
-			if (!isInside || hidden > MOST_HIDDEN$1 || obstacles.some((one) => overlap$1(grown(box, 1), one))) continue;
+			if (!isInside || hidden > MOST_HIDDEN$1 || obstacles.some((one) => overlap$2(grown(box, 1), one))) continue;
 			const covered = (segments) => segments.filter((one) => crosses(one, box)).length;
 			const cost = (size.lines.length - 1) * COSTS$1.line + covered(lines) * COSTS$1.link + covered(noted) * COSTS$1.noted + Math.abs(2 * share - 1) * COSTS$1.along + (hidden > 0 ? hidden * COSTS$1.hidden : Math.abs(2 * dx * dy) * COSTS$1.corner);
 			if (cost < (best?.cost ?? 1e400)) best = {
@@ -6565,7 +6589,7 @@ var pictures = (function(exports) {
 	/** Infinite if the place is not free. */
 	function costOf(box, anchor, { area, solids, reserved, lines }) {
 		const padded = grown(box, CLEARANCE);
-		const isCovered = (other) => overlap$1(padded, other);
+		const isCovered = (other) => overlap$2(padded, other);
 		if (solids.some(isCovered) || reserved.some(isCovered)) return 1e400;
 		const start = pointerStart(box, anchor);
 		const pointer = [start, anchor];
@@ -6589,7 +6613,7 @@ var pictures = (function(exports) {
 	var NARROWEST_ON_ARROW = 58;
 	/** A note stands in the way of messages only if that shortens its line by this much. */
 	var OVER_LINK_COST = 25;
-	var MOST_LINES$3 = 3;
+	var MOST_LINES$4 = 3;
 	/** How far a server's timer reaches beyond its circle. */
 	var TIMER = 7;
 	/** Where the servers, the clients and their layers end. Legends follow. */
@@ -6677,7 +6701,7 @@ var pictures = (function(exports) {
 		const ways = [];
 		for (const width of widths) {
 			const label = annotationLabel(text, Math.min(width, room));
-			if (ways.length > 0 && (label.lines.length > MOST_LINES$3 || breaksWord(label, text))) break;
+			if (ways.length > 0 && (label.lines.length > MOST_LINES$4 || breaksWord(label, text))) break;
 			if (label.lines.length !== ways.at(-1)?.lines.length) ways.push(label);
 		}
 		return ways;
@@ -6977,7 +7001,7 @@ var pictures = (function(exports) {
 	}
 	var WIDEST_LABEL = 260;
 	var USUAL_COLUMN = 60;
-	var MOST_LINES$2 = 3;
+	var MOST_LINES$3 = 3;
 	/** A note on a server points at its name, which stands before the first entry. */
 	var rangeOf = ({ target }) => target.kind === "entries" ? target : {
 		first: 0,
@@ -7029,7 +7053,7 @@ var pictures = (function(exports) {
 			if (widthOf(note) > share) {
 				const text = withNames(ui, note.text);
 				let label = annotationLabel(text, share);
-				if (label.lines.length > MOST_LINES$2 || breaksWord(label, text)) {
+				if (label.lines.length > MOST_LINES$3 || breaksWord(label, text)) {
 					const number = freeNumber(note, keyed);
 					keyed.push({
 						note,
@@ -7319,83 +7343,7 @@ var pictures = (function(exports) {
 		if ("message" in packet) return serverName(packet.message.from);
 		return packet.type === "Request" || packet.type === "Query" ? clientName(packet.from) : serverName(packet.from);
 	}
-	// www/engine/causes.ts
-	/** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
-	function sendingOf(cause, lookup) {
-		for (let seq = cause; seq !== null;) {
-			const earlier = lookup.event(seq);
-			if (earlier?.event.type === "Sent") return earlier;
-			seq = earlier?.event.type === "Delivered" || earlier?.event.type === "Duplicated" ? earlier.cause : null;
-		}
-		return null;
-	}
-	/** The packet that an event is about, found by the event's cause. */
-	var packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
-	// www/explain/stale-answer.ts
-	/** The cause of an old value that a server gave without asking the others. */
-	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
-		const self = servers.find(({ id }) => id === server);
-		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
-		const leader = leaderOf({ servers });
-		const sideOf = (id = "") => groups?.find((group) => group.includes(id));
-		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
-		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
-		const successor = leader && ahead.includes(leader) ? leader.id : null;
-		if (way === "stale" || successor === null && !isItsMajority(ahead.map(({ id }) => id))) return {
-			kind: "behind",
-			leader: leader && isCutOff ? leader.id : null
-		};
-		if (way !== "lease") return {
-			kind: "replaced",
-			successor,
-			isCutOff
-		};
-		const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
-		return {
-			kind: "lease",
-			successor,
-			isClockBehind: clocks.some((other) => other.clockAheadUs > aheadUs)
-		};
-	}
-	/** The stale read that a violation is about. `null` if it is about something else, or if the two values do not show it. */
-	function staleAnswerIn({ stale, events }, trace, run, frame) {
-		const read = stale === null ? null : trace.operation(stale);
-		const involved = events.flatMap((seq) => trace.event(seq) ?? []);
-		const last = involved.at(-1);
-		const sent = last && sendingOf(last.event.type === "Sent" ? last.seq : last.cause, trace);
-		const packet = sent?.event.packet;
-		if (!read || !sent || packet?.type !== "Response" || packet.op !== stale || packet.reply.type !== "Done") return null;
-		const { value } = packet.reply;
-		const current = involved.flatMap((event) => valuesTold(event, read.key, trace)).findLast((other) => other !== value);
-		if (current === void 0) return null;
-		const server = serverName(packet.from);
-		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
-		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
-		const isItsMajority = (ids) => isMajority(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
-		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
-		return {
-			client: clientName(packet.to),
-			server,
-			key: read.key,
-			value,
-			current,
-			cause
-		};
-	}
-	/** The value of a key that a client learns with this event, if any. */
-	function valuesTold({ event }, key, trace) {
-		if (event.type !== "Returned" || event.outcome.type !== "Ok") return [];
-		const operation = trace.operation(event.op);
-		if (operation?.key !== key) return [];
-		return [isRead(operation) ? event.outcome.value : writtenValue(operation)];
-	}
-	var standingIn = ({ spans, walls }) => ({
-		servers: [...new Map(spans.map((span) => [span.server, {
-			...span,
-			id: span.server
-		}])).values()],
-		groups: walls.at(-1)?.groups ?? null
-	});
+	// www/explain/stale-sentence.ts
 	var STALE_ANSWERS = {
 		behind: "stale-read",
 		replaced: "read-round",
@@ -7522,6 +7470,10 @@ var pictures = (function(exports) {
 			"time": "window",
 			"hasFinePrint": true
 		},
+		"flow": {
+			"layers": [],
+			"time": "clip"
+		},
 		"sequence": {
 			"layers": [
 				"heartbeats",
@@ -7551,7 +7503,7 @@ var pictures = (function(exports) {
 		}
 	};
 	/** For error messages. */
-	var PICTURE_LIST = "cluster, logs, terms, roles, timeline, sequence, space-time or compare";
+	var PICTURE_LIST = "cluster, logs, terms, roles, timeline, flow, sequence, space-time or compare";
 	// www/diagrams/show.ts
 	var PICTURE_NAMES = Object.keys(PICTURE_WORDS);
 	var isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
@@ -7852,15 +7804,20 @@ var pictures = (function(exports) {
 	var SELECTION = {
 		expected: "something in this run, such as S2, or S2.3 for an entry",
 		read(text, names = []) {
-			const [word = "", first, second] = text.split(".");
+			const [word = "", first, second, round] = text.split(".");
+			if (/^round\.\d{1,9}$/.test(text)) return {
+				type: "round",
+				seq: Number(first)
+			};
 			if (/^event\.\d{1,9}$/.test(text)) return {
 				type: "event",
 				seq: Number(first)
 			};
-			if (/^message(\.\d{1,9}){2}$/.test(text)) return {
+			if (/^message(\.\d{1,9}){2,3}$/.test(text)) return {
 				type: "message",
 				id: Number(first),
-				seq: Number(second)
+				seq: Number(second),
+				...round && { round: Number(round) }
 			};
 			const id = serverId(word, names);
 			const withId = id + text.slice(word.length);
@@ -7885,8 +7842,9 @@ var pictures = (function(exports) {
 				case "client": return selection.id;
 				case "entry": return `${selection.server}.${selection.index}`;
 				case "link": return `${selection.from}-${selection.to}`;
-				case "event": return `event.${selection.seq}`;
-				case "message": return `message.${selection.id}.${selection.seq}`;
+				case "event":
+				case "round": return `${selection.type}.${selection.seq}`;
+				case "message": return `message.${selection.id}.${selection.seq}${selection.round === void 0 ? "" : `.${selection.round}`}`;
 			}
 		}
 	};
@@ -8185,9 +8143,13 @@ var pictures = (function(exports) {
 			speed: optional("speed", SPEED),
 			/** Offers a replay from this time to `at`. */
 			sinceUs: optional("since", TIME),
-			/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). */
+			/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
 			selection: optional("select", SELECTION),
-			/** Opens the sequence diagram of one operation. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
+			/** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
+			hasFlow: optional("flow", FLAG),
+			/** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
+			watchedUs: optional("watched", TIME),
+			/** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
 			messagesOf: optional("messages", OPERATION),
 			/** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
 			window: field("zoom", TIME_RANGE, {
@@ -8693,2770 +8655,6 @@ isOn: optional("figure", FLAG) },
 		if (latest && latest.atUs >= (said?.atUs ?? 0)) return latest;
 		return said?.phrases ? said : null;
 	}
-	// www/engine/trace-reader.ts
-	/** The number of events that are cached. The oldest chunks are dropped first. */
-	var MOST_CACHED$1 = 32768;
-	/** How many events the search for a message's fate reads, from the event that sent it. */
-	var FATE_SEARCH_LIMIT = 8e3;
-	/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
-	var SEARCH_LIMIT = 100;
-	var VOTE_NOTES = [
-		"VoteGranted",
-		"VoteRefused",
-		"VoteCounted"
-	];
-	/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
-	var TraceReader = class {
-		#source;
-		#chunkSize;
-		#chunks = /* @__PURE__ */ new Map();
-		/** The scenario when so many events were known. Each command of the reader adds events. */
-		#known = {
-			events: -1,
-			scenario: NO_SCENARIO
-		};
-		/** Larger chunks are faster for a reader that needs every event. */
-		constructor(source, chunkSize = 16) {
-			this.#source = source;
-			this.#chunkSize = chunkSize;
-		}
-		event(seq) {
-			if (seq < 0) return null;
-			return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
-		}
-		operation(op) {
-			return this.#source.operation(op);
-		}
-		purpose(seq) {
-			return this.#source.messages(seq, 1)[0]?.purpose;
-		}
-		scenario() {
-			const events = this.#source.eventCount();
-			if (events !== this.#known.events) this.#known = {
-				events,
-				scenario: this.#source.scenario()
-			};
-			return this.#known.scenario;
-		}
-		/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
-		fateOf(message, seq) {
-			for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
-				const event = this.event(at);
-				if (event === null) return null;
-				const { type } = event.event;
-				if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
-			}
-			return null;
-		}
-		/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
-		before(seq, level, count, first = 0) {
-			const found = [];
-			const isLarge = () => isLargeCluster(this.event(0));
-			const last = Math.min(seq, this.#source.eventCount()) - 1;
-			for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
-				const event = this.event(at);
-				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-			}
-			return found.reverse();
-		}
-		/** At most `count` known events of a level, from `seq` on. */
-		from(seq, level, count) {
-			const found = [];
-			const isLarge = () => isLargeCluster(this.event(0));
-			const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
-			for (let at = seq; at < end && found.length < count; at++) {
-				const event = this.event(at);
-				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
-			}
-			return found;
-		}
-		#chunk(number) {
-			const cached = this.#chunks.get(number);
-			if (cached?.length === this.#chunkSize) return cached;
-			if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
-			const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
-			this.#chunks.delete(number);
-			this.#chunks.set(number, chunk);
-			const oldest = this.#chunks.keys().next();
-			if (this.#chunks.size * this.#chunkSize > MOST_CACHED$1 && !oldest.done) this.#chunks.delete(oldest.value);
-			return chunk;
-		}
-	};
-	/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
-	var isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
-	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
-	function isShownAt(event, level, isLarge = () => false) {
-		const rank = {
-			story: 0,
-			messages: 1,
-			everything: 2
-		};
-		return rank[isRoutine$1(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
-	}
-	/** Whether nearly every server has such an event, for each entry or each election. */
-	var isRoutine$1 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
-	/** The first level that shows an event. */
-	function levelOf(event) {
-		switch (event.type) {
-			case "TimerFired": return event.timer === "election" ? "story" : "everything";
-			case "ReminderSet":
-			case "ReminderFired":
-			case "TimerSet":
-			case "TimerStopped":
-			case "Written":
-			case "Kept":
-			case "Synced":
-			case "Applied":
-			case "Steered": return "everything";
-			case "Sent":
-			case "Duplicated":
-			case "Delivered":
-			case "Queued": return "messages";
-			case "Lost": return event.because === "suppressed" ? "everything" : "messages";
-			case "Said": return event.text === "" ? "everything" : "story";
-			case "Noted": return levelOfNote(event.note);
-			default: return "story";
-		}
-	}
-	function levelOfNote(note) {
-		switch (note.type) {
-			case "Progress":
-			case "Ignored": return "everything";
-			case "LeaderKnown": return "messages";
-			default: return "story";
-		}
-	}
-	// www/explain/claims.ts
-	/** A sentence in which these servers or clients act or wait. */
-	var sentence$1 = (names, predicate) => ({
-		...stateSentence(names, predicate),
-		actors: names
-	});
-	/** A sentence about the state of these servers, which can be true while they are down or paused. */
-	function stateSentence(names, predicate) {
-		const name = list$1(names);
-		const text = `${name} ${predicate}`;
-		return names.length === 1 ? {
-			text,
-			subject: {
-				name,
-				withPronoun: `It ${predicate}`
-			}
-		} : { text };
-	}
-	/** The servers and clients that these claims are about. */
-	var subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
-	var mentions$1 = (...names) => ({
-		type: "mentions",
-		names
-	});
-	/** These servers have this role, and perhaps this term. */
-	var hasRole = (names, is, term) => [{
-		type: "role",
-		names,
-		is
-	}, ...term === void 0 ? [] : [{
-		type: "term",
-		names,
-		term
-	}]];
-	// www/explain/rules-off.ts
-	var ALL_ON = /* @__PURE__ */ new Set();
-	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
-	function switchOf({ name, scope, value }) {
-		if (name === "sync-every") return [{
-			rule: name,
-			isOff: value !== 0
-		}];
-		return name === "rule" ? [{
-			rule: String(scope),
-			isOff: value === "off"
-		}] : [];
-	}
-	/** The rules that are off at the time of a frame. */
-	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
-	var known$1 = /* @__PURE__ */ new WeakMap();
-	var losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
-	function breachesOf(scenario) {
-		let breaches = known$1.get(scenario);
-		if (!breaches) {
-			const settings = timedSettings(scenario);
-			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
-				atUs,
-				...one
-			})));
-			breaches = {
-				switches,
-				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
-			};
-			known$1.set(scenario, breaches);
-		}
-		return breaches;
-	}
-	/** The rules that were off when an event happened. At equal times, commands come first. */
-	function rulesOffAt(event, lookup) {
-		const { switches } = breachesOf(lookup.scenario());
-		if (switches.length === 0) return ALL_ON;
-		const off = /* @__PURE__ */ new Set();
-		for (const { atUs, rule, isOff } of switches) {
-			if (atUs > event.atUs) break;
-			if (isOff) off.add(rule);
-			else off.delete(rule);
-		}
-		return off;
-	}
-	/**
-	* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
-	* no majority is given up.
-	*/
-	var isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
-	// www/explain/summary.ts
-	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
-	function summary(frame) {
-		const { servers, protocol } = frame;
-		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
-		const stopped = [
-			sentence(idsOf(({ up }) => !up), "is down", "are down"),
-			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
-			sentence(idsOf((server) => waitsForDisk(server, frame)), "is waiting for its disk", "are waiting for their disks")
-		];
-		return (protocol === "raft" ? [
-			...leaders(frame),
-			...stopped,
-			...minorities(frame),
-			...unansweredLeaders(frame)
-		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
-	}
-	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list$1(ids)} ${ids.length === 1 ? singular : plural}.`;
-	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
-	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
-	function leaders(frame) {
-		const acting = leadersOf(frame);
-		const off = rulesOffIn(frame);
-		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
-		const powerless = acting.filter(isPowerless).map(({ id }) => id);
-		const others = acting.filter(({ id }) => !powerless.includes(id));
-		const term = leaderOf({
-			...frame,
-			servers: others
-		})?.term;
-		const current = others.filter((server) => server.term === term).map(({ id }) => id);
-		return [
-			term === void 0 ? noLeader$1(frame) : leading(current, term),
-			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
-			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
-		];
-	}
-	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list$1(ids)} are all leaders in term ${term}.`;
-	function noLeader$1({ servers }) {
-		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
-		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
-	}
-	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
-	function unansweredLeaders(frame) {
-		const sentences = [];
-		for (const leader of leadersOf(frame)) {
-			const { id, paused, configuration } = leader;
-			const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
-			if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
-			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
-			const reached = reachedBy(frame, id);
-			if (isMajority(majorities(configuration, reached, "commit"))) continue;
-			sentences.push(`${id} gets ${reached.length > 1 ? "too few" : "no"} replies, so it cannot commit new entries.`);
-		}
-		return sentences;
-	}
-	/** A sentence for each group of servers that can reach each other and have no majority. */
-	function minorities(frame) {
-		const grouped = frame.groups?.flat() ?? [];
-		return frame.sides.map((side, i) => {
-			const group = frame.groups?.[i] ?? [];
-			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
-			return members.some((server) => isDeposed(server, frame)) ? "" : minority(side, members.map(({ id }) => id));
-		});
-	}
-	function minority({ hasMajority, canElect, canCommit }, ids) {
-		if (hasMajority) return "";
-		const possible = [];
-		if (canElect) possible.push("win a new election");
-		if (canCommit) possible.push("commit new entries");
-		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because that rule is off`, `have no majority, but can ${possible.join(" and ")}, because that rule is off`);
-	}
-	// www/explain/timing.ts
-	function badTiming(settings) {
-		if (exceptions(settings, "election-timeout").length > 0) return null;
-		const timeout = settingValue(settings, "election-timeout");
-		const latency = settingValue(settings, "latency");
-		const heartbeatUs = settingValue(settings, "heartbeat");
-		const doLeadersLast = timeout.maxUs >= heartbeatUs;
-		const whyDeposed = doLeadersLast ? null : `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`;
-		let cause = whyDeposed;
-		if (timeout.maxUs < 2 * latency.minUs) cause = "The timeout expires before a vote can come back.";
-		else if (timeout.maxUs - timeout.minUs < latency.minUs) cause = "The timeouts are so similar that the votes split.";
-		else if (!doLeadersLast && (timeout.minUs + timeout.maxUs) / 2 <= 2 * latency.maxUs) cause = "Servers often time out before an election can finish.";
-		return cause === null ? null : {
-			doLeadersLast,
-			cause,
-			whyDeposed
-		};
-	}
-	// www/explain/outcome.ts
-	var idsOf = (all) => all.map(({ id }) => id);
-	/** While the cluster is not settled, this leaves out what would come and go with each write. */
-	function outcome$1(frame, isSettled = true) {
-		const { servers, clients } = frame;
-		if (!isAboutSides(frame)) return {
-			text: summary(frame),
-			aside: null,
-			claims: []
-		};
-		const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
-		return {
-			aside: null,
-			...words,
-			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
-		};
-	}
-	/** Whether the sides of the network say who reaches whom. */
-	var isAboutSides = ({ protocol, servers, cuts }) => protocol === "raft" && cuts.length === 0 && !servers.some(({ up, paused }) => up && paused);
-	/** The outcome, if it names a problem. */
-	var problemOf = (frame) => isAboutSides(frame) ? stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) : null;
-	/** The leader that can commit. */
-	var ableLeader = (frame) => leaderOf({
-		...frame,
-		servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
-	});
-	var areDown = ({ servers }) => ({
-		type: "process",
-		names: idsOf(servers.filter(({ up }) => !up)),
-		is: "down"
-	});
-	/** A leader has a client's write, and too few servers for it. */
-	function stuckWrite(frame) {
-		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
-		for (const server of leadersOf(frame)) {
-			const { id, log, commitIndex, configuration } = server;
-			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
-			if (!entry || hasMajority(frame, id)) continue;
-			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)), "servers");
-			const able = ableLeader(frame);
-			const other = able && able.term > server.term ? able.id : void 0;
-			return {
-				text: `${id} reaches only ${reached}, so it cannot commit ${entry.text}.`,
-				aside: other ? `${other} leads the majority.` : null,
-				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
-					type: "entry",
-					names: [id],
-					index: entry.index,
-					is: "open"
-				}]
-			};
-		}
-		return null;
-	}
-	/** Too few servers run, or too few on each side of a split. */
-	function noMajority(frame) {
-		const { servers } = frame;
-		const running = idsOf(servers.filter(({ up }) => up));
-		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
-		if (ableLeader(frame) || servers.some(canElect)) return null;
-		if (running.length === 0) return {
-			text: "No server is running.",
-			claims: [areDown(frame)]
-		};
-		const sets = majorities(frame.configuration, running);
-		const voters = sets.flatMap(({ counted }) => counted);
-		const leaders = idsOf(leadersOf(frame));
-		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
-		return {
-			text: isMajority(sets) ? unreached : `Only ${shareOf(sets, "servers")} ${verb(voters, "is", "are")} up: not a majority.`,
-			aside: leaders.length > 0 ? `${list$1(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
-			claims: [areDown(frame), ...hasRole(leaders, "leader")]
-		};
-	}
-	/** A majority could elect a leader, but has none, or none that lasts. */
-	function noLeader(frame) {
-		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
-		const leader = ableLeader(frame);
-		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
-		if (timing?.doLeadersLast === false && !isBusy) return {
-			text: "There is no stable leader.",
-			aside: timing.cause
-		};
-		if (leader) return null;
-		return {
-			text: `${frame.groups === null ? "There is" : "The majority has"} no leader yet.`,
-			aside: timing?.cause ?? "A server whose timer runs out starts an election."
-		};
-	}
-	function led(frame, isSettled) {
-		const { servers } = frame;
-		const leader = ableLeader(frame);
-		const text = `${leader.id} is the leader in term ${leader.term}.`;
-		const leads = hasRole([leader.id], "leader", leader.term);
-		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
-		if (old.length > 0) return {
-			text,
-			aside: `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
-			claims: [...leads, ...hasRole(old, "leader")]
-		};
-		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
-			text,
-			aside: `${allServers(servers.length)} have the same log.`,
-			claims: [...leads, {
-				type: "sameLogs",
-				names: idsOf(servers)
-			}]
-		};
-		const reached = reachedBy(frame, leader.id);
-		const sets = majorities(leader.configuration, reached);
-		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
-		const aside = `${capitalized(shareOf(sets, "servers"))} are still a majority.`;
-		return {
-			text,
-			aside: !isAll && isMajority(sets) ? aside : null,
-			claims: [...leads, areDown(frame)]
-		};
-	}
-	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
-	function haveSameLog(servers) {
-		const cells = ({ log }) => log.map(({ index, term, text }) => [
-			index,
-			term,
-			text
-		]).join();
-		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
-		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
-	}
-	// www/explain/failover.ts
-	/** `null` unless a new leader has taken over, and has no write of its own yet. The reasons hold only in a run that `isSound`. */
-	function failoverOutcome(frame) {
-		const [leader, rival] = leadersOf(frame);
-		if (frame.protocol !== "raft" || !leader || rival || !hasTakenOver(leader, frame)) return null;
-		const crashed = frame.servers.filter(({ id, up, removed, votedFor, term }) => !up && !removed && votedFor === id && term < leader.term);
-		if (crashed.length === 0) return null;
-		const latest = [leader, ...crashed].flatMap(({ log }) => log.filter(isWrite)).sort((a, b) => a.term - b.term || a.index - b.index).at(-1);
-		const said = latest ? fateOf$1(latest, leader, crashed) : withoutData(leader, frame);
-		if (said === null) return null;
-		const everybody = mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id));
-		return {
-			...said,
-			claims: [
-				...hasRole([leader.id], "leader"),
-				...said.claims ?? [],
-				everybody
-			]
-		};
-	}
-	/** Whether it has committed an entry of its own term, which decides the fate of all earlier ones. */
-	function hasTakenOver(leader, frame) {
-		const { id, paused, term, lastTerm, lastIndex, commitIndex, log } = leader;
-		if (paused || lastTerm !== term || commitIndex < lastIndex || log.at(-1)?.index !== lastIndex) return false;
-		return hasMajority(frame, id) && problemOf(frame) === null;
-	}
-	var isWrite = (cell) => cell.operation !== void 0 && !isRead(cell.operation) && !isInitialEntry(cell);
-	var shownOn = ({ id }, index) => ({
-		type: "entry",
-		names: [id],
-		index,
-		is: "present"
-	});
-	function fateOf$1({ index, term, text }, leader, crashed) {
-		if (term === leader.term || index < (leader.log[0]?.index ?? 0)) return null;
-		const hasIt = ({ log }) => log.some((cell) => cell.index === index && cell.term === term);
-		const holders = crashed.filter(hasIt);
-		if (hasIt(leader)) {
-			const wasCommitted = holders.some(({ unpowered, committedAtStop = 0 }) => !unpowered && committedAtStop >= index);
-			return {
-				text: `${leader.id} now leads, and ${text} survives.`,
-				aside: wasCommitted ? "It was committed, so no server could win without it." : `It reached ${leader.id} before the election, and is now committed.`,
-				claims: [shownOn(leader, index)],
-				explainedIn: wasCommitted ? "up-to-date-vote" : "leader-dies-mid-write"
-			};
-		}
-		if (leader.log.some((cell) => cell.text === text)) return null;
-		return {
-			text: `${leader.id} now leads, and ${text} is lost.`,
-			aside: `It was never committed, so ${leader.id} could win without it.`,
-			claims: holders.map((holder) => shownOn(holder, index)),
-			explainedIn: "leader-dies-mid-write"
-		};
-	}
-	function withoutData({ id, log, lastIndex, configuration }, frame) {
-		if (log.length < lastIndex || log.some(({ kind }) => kind !== "noop")) return null;
-		const next = isMajority(majorities(configuration, reachedBy(frame, id).filter((other) => other !== id))) ? ` Write a value, then crash ${id}.` : "";
-		return {
-			text: `${id} now leads, and has added a no-op.`,
-			aside: `There is no data to lose yet.${next}`,
-			claims: [{
-				type: "entry",
-				names: [id],
-				index: lastIndex,
-				is: "committed"
-			}],
-			explainedIn: "no-op"
-		};
-	}
-	// www/explain/refusals.ts
-	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
-	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
-	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
-		kind,
-		ofOne,
-		ofSeveral
-	});
-	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
-	function briefRefusal(because, off, candidate, term) {
-		switch (because.type) {
-			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
-			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
-			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It believes the leader is alive.", "They believe the leader is alive.");
-			case "StaleTerm":
-			case "NoVote":
-			case "LogTooShort":
-			case "TermMismatch": return null;
-		}
-	}
-	/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
-	function sharedRefusal(reasons) {
-		const [first] = reasons;
-		if (first && reasons.every(({ kind }) => kind === first.kind)) return reasons.length === 1 ? first.ofOne : first.ofSeveral;
-		return reasons.every(({ kind }) => kind === "laterTerm" || kind === "longer") ? "Their logs are more up to date." : null;
-	}
-	/** Why a server refuses a leader's message, as a clause. */
-	function appendRefusal(because, refusers = []) {
-		switch (because.type) {
-			case "StaleTerm": return `it is from term ${because.theirs}`;
-			case "LogTooShort": return `${verb(refusers, "it lacks", "they lack")} entry ${because.prevLogIndex}`;
-			case "TermMismatch": return `${verb(refusers, "its", "their")} entry ${because.prevLogIndex} is different`;
-		}
-	}
-	// www/explain/steps/defeats.ts
-	/** Candidates that lose for the same reason within this time share a sentence. */
-	var TOGETHER_US$1 = 2e4;
-	var Defeats = class {
-		#narration;
-		/** By candidate. */
-		#campaigns = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		/** Follows a new candidate. Returns whether its previous election has timed out undecided. */
-		follow(name, term) {
-			const last = this.#campaigns.get(name);
-			this.#campaigns.set(name, {
-				term,
-				answers: /* @__PURE__ */ new Map(),
-				refusers: /* @__PURE__ */ new Set()
-			});
-			return last?.term === term - 1 && last.lostUs === void 0;
-		}
-		read(traceEvent) {
-			if (this.#campaigns.size === 0) return;
-			const { event } = traceEvent;
-			if (event.type === "Delivered") this.#delivered(traceEvent);
-			else if (event.type === "Noted") this.#noted(traceEvent, event);
-			else if (event.type === "Crashed" || event.type === "PoweredOff") this.#campaigns.delete(serverName(event.server));
-		}
-		#campaign(id, term) {
-			const campaign = this.#campaigns.get(serverName(id));
-			return campaign?.term === term ? campaign : void 0;
-		}
-		#messageOf(traceEvent) {
-			const packet = this.#narration.packetOf(traceEvent);
-			return packet?.type === "Raft" ? packet.message : null;
-		}
-		#noted(traceEvent, { server, note }) {
-			const name = serverName(server);
-			if (note.type === "VoteGranted" || note.type === "VoteRefused") {
-				const request = this.#messageOf(traceEvent);
-				if (request?.body.type !== "RequestVote") return;
-				const answer = note.type === "VoteGranted" ? "granted" : note.because.type;
-				this.#campaign(request.from, request.term)?.answers.set(name, answer);
-			} else if (note.type === "Became" && note.role === "leader") this.#campaigns.delete(name);
-			else if (note.type === "Became" && note.role === "follower") this.#gaveUp(traceEvent, server);
-		}
-		#delivered(traceEvent) {
-			const reply = this.#messageOf(traceEvent);
-			if (reply?.body.type !== "RequestVoteReply" || reply.body.granted) return;
-			const campaign = this.#campaign(reply.to, reply.term);
-			if (!campaign || campaign.lostUs !== void 0) return;
-			const { cluster, lookup } = this.#narration;
-			const { answers, refusers } = campaign;
-			const name = serverName(reply.to);
-			refusers.add(serverName(reply.from));
-			const { unreachable } = cluster.sideOf(name);
-			const possible = cluster.servers.map((server) => server.name).filter((one) => answers.get(one) === "granted" || !(refusers.has(one) || unreachable.includes(one)));
-			if (isMajority(cluster.count(possible, name)) || rulesOffAt(traceEvent, lookup).size > 0) return;
-			campaign.lostUs = traceEvent.atUs;
-			this.#tell(traceEvent, name, campaign, refusalReason(campaign));
-		}
-		#gaveUp(traceEvent, id) {
-			const { cluster } = this.#narration;
-			const { name, term } = cluster.server(id);
-			const campaign = this.#campaign(id, cluster.previous?.term);
-			const message = this.#messageOf(traceEvent);
-			this.#campaigns.delete(name);
-			if (!campaign || !message) return;
-			const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
-			if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
-			const winner = serverName(message.from);
-			if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => `term ${term} has already begun`);
-			else this.#tell(traceEvent, name, campaign, () => `${winner} got enough votes first`, winner);
-		}
-		#tell(traceEvent, name, { term }, reason, ...others) {
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "loses", "lose")} the election: ${reason(names)}.`),
-				claims: [mentions$1(...names, ...others)]
-			});
-			const once = `${name} lost ${reason([])} ${this.#narration.changes}`;
-			const topic = `lost ${term} ${reason([])}`;
-			this.#narration.tell(traceEvent, "lost", [name], say, {
-				topic,
-				once,
-				withinUs: TOGETHER_US$1
-			});
-		}
-	};
-	function refusalReason({ answers, refusers }) {
-		const reasons = new Set([...refusers].map((name) => answers.get(name)));
-		if (reasons.has("LogBehind")) {
-			const more = reasons.has("AlreadyVoted") ? ", and the votes are split" : "";
-			return (names) => `${verb(names, "its log is", "their logs are")} behind${more}`;
-		}
-		return () => reasons.has("AlreadyVoted") ? "too many votes went to others" : "too many servers refuse";
-	}
-	// www/explain/steps/elections.ts
-	/** How many failed elections in a row are told. */
-	var MOST_FAILURES = 2;
-	var TOO_SHORT = "The timeout is shorter than the heartbeat";
-	var REFUSAL_ANSWERS = {
-		StaleTerm: "terms",
-		AlreadyVoted: "one-vote",
-		LogBehind: "up-to-date-vote",
-		HearsLeader: "leader-stickiness",
-		NoVote: void 0,
-		LogTooShort: void 0,
-		TermMismatch: void 0
-	};
-	var Elections = class {
-		#narration;
-		#defeats;
-		#election = null;
-		/** How many elections have failed in a row since the latest change from outside. */
-		#failures = 0;
-		/** How many such changes there had been when the last election began. */
-		#changes = -1;
-		/** The latest reason of each voter to refuse each candidate. */
-		#refusals = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-			this.#defeats = new Defeats(narration);
-		}
-		/** Whether the narration has said that elections go on and on. */
-		get #isOldNews() {
-			return this.#narration.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes;
-		}
-		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
-		#isInDetail(candidate, traceEvent) {
-			return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
-		}
-		/** Whether a server reaches too few others to win an election. */
-		#isHopeless(id, traceEvent) {
-			const { cluster, lookup } = this.#narration;
-			const { name, isUp } = cluster.server(id);
-			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (!this.#isOldNews) this.#defeats.read(traceEvent);
-			if (event.type === "Sent" && event.packet.type === "Raft") {
-				const { from, to, term, body } = event.packet.message;
-				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				if (body.type === "RequestVote") this.#requested(traceEvent, from);
-				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
-			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
-			else if (event.type === "Noted" && !this.#narration.isRestless) this.#note(traceEvent, event);
-		}
-		#heartbeats(traceEvent, leader) {
-			if (this.#narration.isRestless) return;
-			const say = () => ({
-				...sentence$1([leader], "sends heartbeats, so that no other server starts an election."),
-				claims: hasRole([leader], "leader")
-			});
-			this.#narration.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
-		}
-		#note(traceEvent, { server: id, note }) {
-			const server = this.#narration.cluster.server(id);
-			const { name, term } = server;
-			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
-			const stepsDown = (predicate, ...claims) => this.#narration.tell(traceEvent, "steppedDown", [name], () => ({
-				...sentence$1([name], predicate),
-				claims
-			}), { once: `${name} ${traceEvent.atUs}` });
-			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
-			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
-			if (note.type === "QuorumLost") stepsDown("gets no replies from a majority, so it steps down.", ...hasRole([name], "follower"));
-			if (note.type !== "Became") return;
-			if (note.role === "leader") this.#won(traceEvent, server);
-			else if (note.role === "follower") {
-				const { cluster } = this.#narration;
-				if (cluster.previous?.role !== "leader") return;
-				if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
-				else stepsDown(`learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
-			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
-			else if (note.role === "candidate") this.#stood(traceEvent, server);
-			else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
-				...sentence$1(names, `${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`),
-				claims: hasRole(names, "preCandidate")
-			}), {
-				topic: "preVote",
-				once: `${name} ${term} preVote`
-			});
-		}
-		/** A leader has committed a configuration in which it has no vote. */
-		#left(traceEvent, id) {
-			const names = [serverName(id)];
-			const next = [...this.#narration.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
-			const stops = next.some(({ type }) => type === "Crashed");
-			const takesSnapshot = next.some((event) => event.type === "Written" && event.write.snapshot);
-			const say = () => ({
-				...stops ? stateSentence(names, "was removed, so it steps down and stops.") : sentence$1(names, "is no longer a voter, so it steps down."),
-				aside: takesSnapshot ? "Its snapshot records the change." : null,
-				claims: stops ? [{
-					type: "process",
-					names,
-					is: "down"
-				}] : hasRole(names, "follower")
-			});
-			this.#narration.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
-		}
-		/** Tells once for each side that its candidates are too few. */
-		#cannotWin(traceEvent, { name, role }) {
-			const { cluster, changes } = this.#narration;
-			const reached = cluster.reachedBy(name).map((one) => one.name);
-			const sets = cluster.count(reached, name);
-			const say = () => ({
-				...sentence$1([name], "wants to lead, but cannot win."),
-				aside: isMajority(sets) ? null : `It reaches only ${shareOf(sets, "servers")}.`,
-				claims: [...hasRole([name], role), mentions$1(...reached)]
-			});
-			this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
-		}
-		/** A server has become a candidate. */
-		#stood(traceEvent, { name, term }) {
-			const narration = this.#narration;
-			const last = this.#election;
-			const isOpen = last !== null && !last.isWon;
-			const isNext = last === null || term > last.term;
-			const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
-			const whyDeposed = narration.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
-			if (isNext) {
-				const isRepeated = this.#changes === narration.changes;
-				this.#election = {
-					term,
-					isWon: false,
-					failed: isOpen ? term - 1 : null
-				};
-				this.#changes = narration.changes;
-				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
-				narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
-				if (narration.isRestless) this.#election = null;
-				const text = narration.isRestless ? "There is no stable leader." : "One election after another fails.";
-				if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => ({
-					text,
-					aside: whyDeposed ?? timing?.cause ?? null
-				}));
-			}
-			if (this.#isOldNews) return;
-			const wasUndecided = this.#defeats.follow(name, term);
-			const isTooShort = Boolean(whyDeposed);
-			const why = this.#whyCandidate(traceEvent, isTooShort);
-			const failed = this.#election?.term === term ? this.#election.failed : null;
-			const words = (names) => {
-				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list$1(names)} become candidates together.` };
-				if (names.length > 1) return {
-					text: `${list$1(names)} become candidates at the same time.`,
-					aside: isTooShort ? `${TOO_SHORT}.` : null
-				};
-				if (wasUndecided) return sentence$1([name], `got too few votes in time, so it tries again in term ${term}.`);
-				if (isOpen && isNext) return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
-				if (isOpen && term === last.term) return sentence$1([name], `is a candidate in term ${term} too.`);
-				if (this.#narration.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
-				return sentence$1([name], `times out first and becomes a candidate in term ${term}.`);
-			};
-			narration.tell(traceEvent, "timeout", [name], (names) => ({
-				...words(names),
-				actors: names,
-				claims: hasRole(names, "candidate", term)
-			}), {
-				topic: `timeout ${term}`,
-				...narration.oneRound
-			});
-		}
-		/** Why a server starts an election although there has been a leader. */
-		#whyCandidate(traceEvent, isTooShort) {
-			const packet = this.#narration.packetOf(traceEvent);
-			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
-			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
-			const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
-			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
-			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
-		}
-		#requested(traceEvent, from) {
-			const { cluster } = this.#narration;
-			const { name, term, role } = cluster.server(from);
-			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
-			if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
-			const [set] = cluster.count([], name);
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`),
-				aside: set ? `${capitalized(inWords$1(set.needed))} of ${inWords$1(set.voters.length)} are a majority.` : null,
-				claims: hasRole(names, "candidate")
-			});
-			this.#narration.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
-		}
-		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
-		#granted(traceEvent, from, to, term) {
-			const { cluster } = this.#narration;
-			const { name: candidate, role } = cluster.server(to);
-			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
-			const off = rulesOffAt(traceEvent, this.#narration.lookup);
-			const votesOnce = ![
-				"one-vote",
-				"durable-vote",
-				"synced-vote"
-			].some((rule) => off.has(rule));
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "votes", "vote")} for ${candidate}.`),
-				aside: votesOnce ? "A server votes only once per term." : null,
-				claims: [{
-					type: "votedFor",
-					names,
-					candidate
-				}]
-			});
-			this.#narration.tell(traceEvent, "votesGranted", [serverName(from)], say, {
-				topic: `votes for ${candidate} in ${term}`,
-				withinUs: Number.POSITIVE_INFINITY
-			});
-		}
-		#refused(traceEvent, { name, term }, { candidate, because }) {
-			const asks = serverName(candidate);
-			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
-			if (reason === null) return;
-			this.#refusals.set(`${name} ${asks}`, reason);
-			const inTerm = because.type === "AlreadyVoted" ? [{
-				type: "term",
-				names: [name],
-				term
-			}] : [];
-			this.#narration.tell(traceEvent, "refused", [name], (names) => ({
-				...sentence$1(names, `${verb(names, "refuses", "refuse")} to vote for ${asks}.`),
-				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
-				claims: [mentions$1(...names, asks), ...inTerm],
-				explainedIn: REFUSAL_ANSWERS[because.type]
-			}), {
-				topic: `refused ${asks}`,
-				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
-			});
-		}
-		/** Tells that a vote comes too late. */
-		#ignored(traceEvent, { name }) {
-			const packet = this.#narration.packetOf(traceEvent);
-			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
-			const { from, term, body } = packet.message;
-			if (!body.granted) return;
-			const said = sentence$1([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
-			const claims = [mentions$1(name, serverName(from))];
-			this.#narration.tell(traceEvent, "refused", [name], () => ({
-				...said,
-				claims
-			}), { once: "old vote" });
-		}
-		#won(traceEvent, { name, term, votes }) {
-			const { cluster } = this.#narration;
-			this.#narration.hadLeader = true;
-			this.#failures = 0;
-			if (this.#election && this.#election.term <= term) this.#election.isWon = true;
-			const sets = cluster.count(votes, name);
-			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
-			const aside = !isMajority(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : null;
-			this.#narration.tell(traceEvent, "elected", [name], () => ({
-				...sentence$1([name], `wins term ${term} with ${shareOf(sets, "votes")}.`),
-				aside,
-				claims: [
-					...hasRole([name], "leader", term),
-					{
-						type: "votes",
-						names: [name],
-						count: votes.length
-					},
-					...hasRole(old, "leader"),
-					mentions$1(...votes)
-				]
-			}));
-		}
-	};
-	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
-	// www/explain/message-names.ts
-	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
-	function messageNoun(packet, lookup, purpose) {
-		const { from, noun, to } = messageParts(packet, lookup, purpose);
-		return {
-			the: `${from}’s ${noun}`,
-			to
-		};
-	}
-	/** The sender, the receiver and the name of a message, such as `heartbeat`. `lookup` knows the author's words for a request. */
-	function messageParts(packet, lookup, purpose) {
-		switch (packet.type) {
-			case "Raft": return {
-				from: serverName(packet.message.from),
-				noun: raftNoun(packet.message, purpose),
-				to: serverName(packet.message.to)
-			};
-			case "TwoPhase": return twoPhaseNoun(packet.message);
-			case "Request": return {
-				from: clientName(packet.from),
-				noun: `request “${lookup?.operation(packet.op)?.words ?? plainCommand(packet.command)}”`,
-				to: serverName(packet.to)
-			};
-			case "Query": return {
-				from: clientName(packet.from),
-				noun: `request “${lookup?.operation(packet.op)?.words ?? `get ${packet.key}`}”`,
-				to: serverName(packet.to)
-			};
-			case "Response": return {
-				from: serverName(packet.from),
-				noun: "reply",
-				to: clientName(packet.to)
-			};
-			case "Forwarded": return {
-				...messageParts(packet.packet, lookup),
-				to: serverName(packet.to)
-			};
-			default: return undescribed(packet);
-		}
-	}
-	/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
-	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
-	function raftNoun({ term, body }, purpose) {
-		switch (body.type) {
-			case "RequestVote": return `RequestVote for term ${term}`;
-			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
-			case "AppendEntries":
-				if (purpose === "heartbeat" || purpose === "readRound") return "heartbeat";
-				if (purpose === "commit") return `AppendEntries with commit index ${body.leaderCommit}`;
-				return body.entries.length === 0 ? `probe for entry ${body.prevLogIndex}` : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
-			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
-			case "PreVote": return `PreVote for term ${term + 1}`;
-			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
-			case "TimeoutNow": return "TimeoutNow message";
-			case "InstallSnapshot": return `snapshot through entry ${body.snapshot.lastIndex}`;
-			case "InstallSnapshotReply": return body.index === 0 ? "refusal of a snapshot" : `acknowledgement of the snapshot through entry ${body.index}`;
-			case "ReadIndex": return "ReadIndex request";
-			case "ReadIndexReply": return body.index === null ? "refusal of a ReadIndex request" : `reply that the read index is ${body.index}`;
-			default: return undescribed(body);
-		}
-	}
-	// www/explain/interventions.ts
-	/** `isFreeze`: the event belongs to a machine that stands still. */
-	function interventionText(event, isFreeze = false) {
-		switch (event.type) {
-			case "Ordered": return event.order.type === "Command" ? `${serverName(event.server)} gets the command “${event.order.command}”.` : `${serverName(event.server)} is told to ${orderWords(event.order).join(" ")}.`;
-			case "OrderLost": return lostOrderText(event);
-			case "Recovered": {
-				const names = event.voters.map(serverName);
-				return `${list$1(names)} ${verb(names, "becomes", "become")} a new cluster.`;
-			}
-			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
-			case "ClockJumped": {
-				const how = isFreeze ? "is behind" : `jumped ${event.byUs < 0 ? "back" : "forward"}`;
-				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
-			}
-			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
-			case "Partitioned": return partitionText(event.groups);
-			case "Healed": return "The network is healed.";
-			case "ServersAdded": return `There are ${event.servers} servers now.`;
-			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
-			default: return undescribed(event);
-		}
-	}
-	/** A partition replaces the one before it. So one that separates only clients reunites the servers. */
-	function partitionText(groups) {
-		const [side, other] = groups.filter((group) => group.some(isServer));
-		if (other) return `The network is split: ${groups.map((group) => list$1(group)).join(" | ")}.`;
-		const clients = groups.filter((group) => group !== side).flat();
-		return side && clients.length > 0 ? `The partition separates only ${list$1(clients)} from ${list$1(side.filter(isServer))}.` : "No partition separates the servers.";
-	}
-	function orderWords(order) {
-		switch (order.type) {
-			case "Snapshot": return ["take", "a snapshot"];
-			case "Stop": return ["stop"];
-			case "Command": return ["get", `the command “${order.command}”`];
-			case "Transfer": return ["transfer", `its leadership to ${serverName(order.to)}`];
-			case "Change": return changeWords(order.change);
-			default: return undescribed(order);
-		}
-	}
-	function changeWords(change) {
-		switch (change.type) {
-			case "addVoter": return ["make", `${serverName(change.servers)} a voter`];
-			case "addLearner": return ["make", `${serverName(change.servers)} a learner`];
-			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
-			case "voters": {
-				const names = change.servers.map(serverName);
-				return ["make", `${list$1(names)} the only ${verb(names, "voter", "voters")}`];
-			}
-			default: return undescribed(change);
-		}
-	}
-	var OBSTACLES = {
-		Down: "is down",
-		Paused: "is paused",
-		NoBackup: "has no backup",
-		IsLeader: "is the leader itself"
-	};
-	function lostOrderText({ order, because }) {
-		const [does, ...rest] = orderWords(order);
-		return because.type === "NoLeader" ? `With no leader, nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
-	}
-	/** What a server does with an order. */
-	function orderNoteText(server, note) {
-		if (note.type === "ChangeRefused") return `${server} refuses to change the cluster.`;
-		return `${server} ${{
-			TransferStarted: "starts to transfer",
-			TransferRefused: "does not transfer",
-			TransferAborted: "cancels the transfer of"
-		}[note.type]} its leadership to ${serverName(note.to)}.`;
-	}
-	/** What happens to a message after it was sent. */
-	function deliveryText(event, cause, lookup) {
-		const sent = sendingOf(cause, lookup);
-		const { the: message, to } = sent ? messageNoun(sent.event.packet, lookup, lookup.purpose(sent.seq)) : {
-			the: `Message ${event.message}`,
-			to: ""
-		};
-		const messageTo = `${message}${to && ` to ${to}`}`;
-		switch (event.type) {
-			case "Duplicated": return `The network duplicated ${messageTo}.`;
-			case "Delivered": return to ? `${to} received ${message}.` : `${message} arrived.`;
-			case "Lost": return `${messageTo} was lost.`;
-			case "Held": return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
-			case "Hastened": return `The network now delivers ${messageTo}.`;
-			default: return undescribed(event);
-		}
-	}
-	// www/explain/steps/settings.ts
-	/** More changes than this are not listed. */
-	var MOST_LISTED$1 = 3;
-	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
-	var TIMES = [
-		[
-			"election-timeout",
-			(time) => `Servers now wait ${time} for a leader.`,
-			"Timeout"
-		],
-		[
-			"heartbeat",
-			(time) => `A leader now sends a heartbeat every ${time}.`,
-			"Heartbeat"
-		],
-		[
-			"latency",
-			(time) => `A message now takes ${time}.`,
-			"Latency"
-		]
-	];
-	/** The new time or range of a setting for all servers and links, in words. */
-	function timeOf$1(name, settings) {
-		const value = settings.find((one) => one.name === name && !one.scope)?.value;
-		if (typeof value === "number") return duration(value);
-		if (typeof value !== "object" || value.rare) return null;
-		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
-		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
-	}
-	/** The settings that have changed in a narration. A step knows each by the words of its event. */
-	var SettingChanges = class {
-		#byWords = /* @__PURE__ */ new Map();
-		add(words, setting) {
-			if (setting) this.#byWords.set(words, setting);
-		}
-		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
-	};
-	function sayChanges(settings, words) {
-		const [only] = settings;
-		if (only?.name === "rule" && settings.length === 1) return { text: `The rule ${only.scope} is now ${only.value}.` };
-		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
-		const distance = sayDistance(links);
-		if (distance !== null) return links.length === settings.length ? distance : {
-			...distance,
-			aside: "More settings changed."
-		};
-		const [first, second] = TIMES.flatMap(([name, say, label]) => {
-			const time = timeOf$1(name, settings);
-			return time === null ? [] : [{
-				long: say(time),
-				short: `${label}: ${time}.`
-			}];
-		});
-		if (first && settings.length === (second ? 2 : 1)) return {
-			text: first.long,
-			aside: second?.short ?? null
-		};
-		if (settings.length <= MOST_LISTED$1) return { text: `${verb(words, "A setting", "The settings")} changed: ${list$1(words)}.` };
-		return {
-			text: `${capitalized(inWords$1(settings.length))} settings changed.`,
-			aside: first?.long ?? null
-		};
-	}
-	/** Says a distance between two groups of servers, if that is all that changes. */
-	function sayDistance(settings) {
-		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
-		if (us === null || rest.some((other) => other !== us)) return null;
-		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
-		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
-		const others = farFrom(between[0]?.from);
-		const group = farFrom(others[0]);
-		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
-		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
-		return {
-			text: `${list$1(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list$1(many)}.`,
-			aside: `Round trip: ${duration(2 * us)}.`
-		};
-	}
-	// www/explain/steps/incidents.ts
-	var Incidents = class {
-		#narration;
-		#settings = new SettingChanges();
-		/** Whether the scenario duplicates a message on purpose. */
-		#isDuplicating = false;
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			switch (event.type) {
-				case "Restored":
-					if (this.#narration.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
-					break;
-				case "Ordered":
-					if (event.order.type !== "Change" || ![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
-					break;
-				case "LinkCut":
-				case "LinkMended":
-					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
-					break;
-				case "SettingChanged":
-					this.#settingChanged(traceEvent, event.setting);
-					break;
-				case "ServersAdded":
-					if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
-					break;
-				case "OrderLost":
-				case "Recovered":
-				case "ClockJumped":
-				case "DiskStalled":
-					this.#describe(traceEvent, event);
-					break;
-				case "Held":
-				case "Hastened":
-					this.#delivery(traceEvent, event);
-					break;
-				case "Healed":
-					this.#describe(traceEvent, event, [{
-						type: "apart",
-						names: []
-					}]);
-					break;
-				case "Partitioned":
-					this.#partitioned(traceEvent, event);
-					break;
-				case "ClientsAdded":
-					if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
-					break;
-				case "Planned":
-					this.#isDuplicating ||= event.handling === "duplicate";
-					break;
-				case "Duplicated":
-					if (this.#isDuplicating) this.#delivery(traceEvent, event);
-					break;
-				case "Lost":
-					this.#lost(traceEvent, event);
-					break;
-				case "Written":
-					this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
-					break;
-				case "Noted": this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
-			}
-		}
-		#tell(traceEvent, names, say, topic, once) {
-			this.#narration.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
-				topic,
-				once
-			});
-		}
-		#settingChanged(traceEvent, words) {
-			if (this.#narration.preparesWrite(traceEvent)) return;
-			this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
-			this.#tell(traceEvent, [words], this.#settings.say, "settings");
-		}
-		/** Tells an event in the words of the event list. */
-		#describe(traceEvent, event, claims = []) {
-			const text = interventionText(event, traceEvent.cause !== null);
-			this.#tell(traceEvent, [], () => ({
-				text,
-				claims
-			}), text);
-		}
-		#delivery(traceEvent, event, once) {
-			const text = deliveryText(event, traceEvent.cause, this.#narration.lookup);
-			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
-		}
-		#partitioned(traceEvent, event) {
-			const { cluster } = this.#narration;
-			const sides = sidesOf(cluster.groups);
-			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
-			if (this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
-			const [small, large] = sides;
-			if (!small || !large || sides.length > 2) {
-				this.#describe(traceEvent, event);
-				return;
-			}
-			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
-			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
-			let aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
-			const between = cluster.servers.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
-			if (deciding.length > 1 && between.length > 0) aside = `${list$1(between)} ${verb(between, "is", "are")} between the two sides.`;
-			this.#tell(traceEvent, [], () => ({
-				text: `${list$1(small)} can no longer reach ${list$1(large)}.`,
-				aside: cluster.isRaft ? aside : null,
-				claims: [{
-					type: "apart",
-					names: small
-				}, mentions$1(...large)]
-			}), "partition");
-		}
-		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
-		#movedClient(traceEvent) {
-			const { groups, lastGroups } = this.#narration.cluster;
-			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
-			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
-			if (client === void 0) return false;
-			const side = sideOf(client, groups);
-			const where = side ? `on the side of ${list$1(side) || "no server"}` : "between the sides";
-			if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
-				text: `${client} is now ${where}.`,
-				claims: [mentions$1(client, ...side ?? [])]
-			}), "partition");
-			return true;
-		}
-		/** Tells messages that the scenario drops, and answers that never reach their client. */
-		#lost(traceEvent, event) {
-			const { because } = event;
-			const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
-			if (packet === null || because === "cut" && packet.type !== "Response") return;
-			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
-			this.#delivery(traceEvent, event, once);
-		}
-		#note(traceEvent, server, note) {
-			if (this.#narration.isRestless) return;
-			switch (note.type) {
-				case "Truncated":
-					this.#truncated(traceEvent, server, note);
-					break;
-				case "AppendRefused":
-					this.#refused(traceEvent, server, note);
-					break;
-				case "ConfigurationChanged":
-					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
-					break;
-				case "ChangeRefused":
-				case "TransferStarted":
-				case "TransferRefused":
-				case "TransferAborted": {
-					const text = orderNoteText(server.name, note);
-					this.#tell(traceEvent, [], () => ({
-						text,
-						actors: [server.name]
-					}), text);
-					break;
-				}
-			}
-		}
-		/** Tells when a server receives entries that were committed without it. */
-		#caughtUp(traceEvent, { name, term }, { append }) {
-			if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
-			const packet = this.#narration.packetOf(traceEvent);
-			const body = packet?.type === "Raft" ? packet.message.body : null;
-			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "receives", "receive")} committed entries that ${verb(names, "it", "they")} missed.`),
-				claims: [{
-					type: "entry",
-					names,
-					index: append.first + append.entries.length - 1,
-					is: "present"
-				}]
-			});
-			this.#narration.tell(traceEvent, "learned", [name], say, {
-				topic: `missed ${append.first + append.entries.length}`,
-				once: `${name} ${term} missed`
-			});
-		}
-		#truncated(traceEvent, server, { from, through }) {
-			const { cluster } = this.#narration;
-			const { removed } = cluster;
-			const isNamed = through - from < 2 && removed.length > through - from;
-			const texts = removed.map(({ text }) => text);
-			const what = isNamed ? list$1(texts) : entries(from, through);
-			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
-			const packet = this.#narration.packetOf(traceEvent);
-			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
-			const claim = (names) => ({
-				type: "removed",
-				names,
-				entries: removed
-			});
-			this.#narration.removals.push({
-				atUs: traceEvent.atUs,
-				claim: claim([server.name])
-			});
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "removes", "remove")} ${what} to match the leader’s log.`),
-				aside: isHarmless ? `${verb(texts, "It was", "They were")} never committed.` : null,
-				claims: [claim(names), mentions$1(...leader)],
-				explainedIn: "log-repair"
-			});
-			const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
-			this.#narration.tell(traceEvent, "incident", [server.name], say, {
-				topic,
-				...this.#narration.oneRound
-			});
-		}
-		#refused(traceEvent, { name }, { leader, because }) {
-			const sender = this.#narration.cluster.server(leader);
-			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
-			if (because.type === "StaleTerm") {
-				if (this.#narration.script.isOpen && sender.term > because.theirs) return;
-				const said = sentence$1([name], `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`);
-				const claims = [mentions$1(name, sender.name)];
-				this.#tell(traceEvent, [name], () => ({
-					...said,
-					claims
-				}), once, `${sender.name} is old in ${because.theirs}`);
-				return;
-			}
-			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
-			const index = because.prevLogIndex;
-			if (!this.#narration.isNew(once)) return;
-			const retries = sender.role === "leader";
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "refuses", "refuse")} ${sender.name}’s message: ${appendRefusal(because, names)}.`),
-				aside: retries ? `${sender.name} retries from an earlier entry.` : null,
-				asideActors: [sender.name],
-				claims: [
-					...retries ? hasRole([sender.name], "leader") : [],
-					because.type === "LogTooShort" ? {
-						type: "lacks",
-						names,
-						index
-					} : {
-						type: "entry",
-						names,
-						index,
-						is: "present"
-					},
-					{
-						type: "entry",
-						names: [sender.name],
-						index,
-						is: "present"
-					}
-				]
-			});
-			const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
-			this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
-		}
-		#reconfigured(traceEvent, { name }, { index, configuration }) {
-			const { voters, outgoing, learners } = configuration;
-			const named = (ids) => list$1(ids.map(serverName));
-			const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
-			const change = cause?.type === "Ordered" && cause.order.type === "Change" ? cause.order.change : null;
-			if (change?.type === "remove") {
-				const removed = serverName(change.servers);
-				const said = sentence$1([name], `begins to remove ${removed === name ? "itself" : removed} from the cluster.`);
-				this.#tell(traceEvent, [name], () => ({
-					...said,
-					claims: [mentions$1(name, removed)]
-				}), `configuration ${index}`);
-				return;
-			}
-			let said = { text: `The voters are now ${named(voters)}.` };
-			if (learners.length > 0 && change?.type !== "addVoter") said = this.#aboutLearners(learners.map(serverName));
-			else if (outgoing.length > 0) said = { text: `The change to ${named(voters)} begins: both groups of voters must agree.` };
-			this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
-		}
-		#aboutLearners(names) {
-			if (names.some((name) => this.#narration.cluster.isStopped(name))) return { text: `${list$1(names)} ${verb(names, "is a learner", "are learners")}, and cannot vote.` };
-			return {
-				text: `${list$1(names)} ${verb(names, "receives", "receive")} the log, but cannot vote.`,
-				actors: names
-			};
-		}
-	};
-	/** The servers of each group, the fewest first. None if all servers are together. */
-	function sidesOf(groups) {
-		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
-		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
-	}
-	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
-	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
-	var sayLinks = (type) => (links) => {
-		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
-		return { text: `The ${verb(links, "link", "links")} from ${list$1(links)} ${change}.` };
-	};
-	// www/explain/steps/mishaps.ts
-	var MISHAPS = {
-		Crashed: [
-			"crashed",
-			"crashed",
-			"down"
-		],
-		PoweredOff: [
-			"lost power",
-			"lost power",
-			"down"
-		],
-		Restarted: [
-			"restarted",
-			"restarted",
-			"up"
-		],
-		PowerCycled: [
-			"lost power and restarted",
-			"lost power and restarted",
-			"up"
-		],
-		Paused: [
-			"is paused",
-			"are paused",
-			"paused"
-		],
-		Frozen: [
-			{ its: "machine freezes, and its clock with it" },
-			"freeze, and their clocks with them",
-			"paused"
-		],
-		Resumed: [
-			"resumed",
-			"resumed",
-			"up"
-		],
-		DiskFull: [{ its: "disk is full, so a write failed" }, "have full disks, so their writes failed"],
-		Wiped: ["gets an empty disk", "get empty disks"],
-		BackedUp: [{ its: "disk is backed up" }, "have their disks backed up"],
-		BackupRestored: ["gets an older copy of its disk", "get older copies of their disks"]
-	};
-	/** The commit index is not on disk. */
-	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
-	var Mishaps = class {
-		#narration;
-		/** The servers that were leaders when they stopped, as they were then. */
-		#stoppedLeaders = /* @__PURE__ */ new Map();
-		/** When each server last lost power. */
-		#poweredOffUs = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			const { previous } = this.#narration.cluster;
-			switch (event.type) {
-				case "Crashed":
-				case "PoweredOff":
-					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
-					if (event.type === "PoweredOff") this.#poweredOffUs.set(event.server, traceEvent.atUs);
-					if (![...this.#narration.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
-					break;
-				case "Restarted":
-				case "Paused":
-					this.#stoppedLeaders.delete(event.server);
-					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
-					break;
-				case "Frozen":
-				case "BackedUp":
-				case "BackupRestored":
-				case "Resumed":
-				case "DiskFull":
-				case "Wiped": this.#befalls(traceEvent, event);
-			}
-		}
-		/** Tells what befalls a server. The same for several servers becomes one step. */
-		#befalls(traceEvent, { type, server }) {
-			if (type === "Crashed" && this.#retired(traceEvent, serverName(server))) return;
-			const topic = type === "Restarted" && this.#poweredOffUs.get(server) === traceEvent.atUs ? "PowerCycled" : type;
-			const [ofOne, ofSeveral, is] = MISHAPS[topic];
-			const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-			const forgets = type === "Restarted" && this.#narration.cluster.isRaft && this.#narration.hadLeader;
-			const say = (names) => ({
-				...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
-				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
-				claims: [is ? {
-					type: "process",
-					names,
-					is
-				} : mentions$1(...names), mentions$1(...is === "down" ? left : [])]
-			});
-			this.#narration.tell(traceEvent, "incident", [serverName(server)], say, { topic });
-		}
-		/** Tells that a removed server stops. Returns false if this is an ordinary crash. */
-		#retired(traceEvent, name) {
-			const { cluster, script } = this.#narration;
-			if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
-			const say = (names) => ({
-				...stateSentence(names, "stops, because its removal is committed."),
-				claims: [{
-					type: "process",
-					names,
-					is: "down"
-				}]
-			});
-			this.#narration.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
-			return true;
-		}
-		/** What the loss of these servers means for those that are left. */
-		#afterLossOf(names, left) {
-			const { cluster, script } = this.#narration;
-			if (left.length === 0 || !cluster.isRaft) return null;
-			const sets = cluster.count(left);
-			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
-			const [areEnough, canElect] = [isMajority(sets), cluster.canElect(left)];
-			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
-			const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
-			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
-			const newest = Math.max(...leaders.map(({ term }) => term));
-			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
-			const led = leader && `${verb(names, "It", leader.name)} was the leader.`;
-			if (!led && hadNoVote && script.isOpen) return `${verb(names, "It is not a voter", "They are not voters")}.`;
-			return [led, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
-		}
-	};
-	function mishapSentence(names, predicate) {
-		if (typeof predicate === "string") return stateSentence(names, `${predicate}.`);
-		const name = list$1(names);
-		return {
-			text: `${name}’s ${predicate.its}.`,
-			subject: {
-				name,
-				withPronoun: `Its ${predicate.its}.`
-			}
-		};
-	}
-	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
-	// www/explain/word-count.ts
-	/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
-	var wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
-	// www/explain/steps/cluster.ts
-	/** The entries of a server just before an event, as sentences name them. */
-	var entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
-		const { index, term, kind, text } = cell;
-		if (isInitialEntry(cell)) return {
-			index,
-			term,
-			text: `entry ${index}`
-		};
-		return {
-			index,
-			term,
-			text: kind === "configuration" ? "a configuration" : text
-		};
-	});
-	/** What has happened to data on disks that Raft does not survive. */
-	var DISK_FAILURES = {
-		Wiped: "A disk was wiped.",
-		BackupRestored: "A disk was restored from an older backup.",
-		SyncClaimed: "A disk has lied.",
-		SyncPostponed: "Servers rely on copies that are not synced."
-	};
-	var Cluster = class {
-		/** Only Raft needs majorities. */
-		isRaft;
-		failureOfDisk = null;
-		/** The groups of the partition. */
-		groups = [];
-		/** The groups before the latest change. */
-		lastGroups = [];
-		/** Whether the narration has followed the run from its start. */
-		knowsAll = true;
-		/** If the event stops a server or changes its role: the server as it was. */
-		previous = null;
-		/** If the event truncates a log: the entries that it removes. */
-		removed = [];
-		/** The servers whose process is paused. */
-		paused = /* @__PURE__ */ new Set();
-		#session;
-		/** The event after the one that is being read. */
-		#seq = 0;
-		#servers;
-		#sides = null;
-		/** `servers` is their number where the narration begins. */
-		constructor(session, servers = session.scenario().servers) {
-			const { protocol } = session.scenario();
-			this.#session = session;
-			this.isRaft = protocol === "raft";
-			this.#servers = new Array(servers).fill(null);
-		}
-		get servers() {
-			return this.#servers.map((_, i) => this.server(i + 1));
-		}
-		server(id) {
-			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
-			if (server === null) throw new Error(`There is no server ${id}.`);
-			this.#servers[id - 1] = server;
-			return server;
-		}
-		/** Whether this is a server that is down or paused. */
-		isStopped(name) {
-			return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
-		}
-		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
-		count(names, knownTo) {
-			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
-		}
-		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
-		canElect(names) {
-			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
-		}
-		/** Whether a server that stops at this time has been removed from the cluster. */
-		stopsAsRemoved(name, atUs) {
-			return this.#session.lanes(atUs, atUs).spans.some(({ server, removed }) => server === name && removed);
-		}
-		/** The side of the split on which a server or client is. */
-		sideOf(name) {
-			this.#sides ??= this.#session.sidesAt(this.#seq);
-			return reachOf(this.#sides, name);
-		}
-		/** The running servers on that side. */
-		reachedBy(name) {
-			const { unreachable } = this.sideOf(name);
-			return this.servers.filter((server) => !unreachable.includes(server.name));
-		}
-		copies({ index, term }) {
-			return this.#session.copiesAt(this.#seq, index, term);
-		}
-		wasCommitted({ index, term }) {
-			return this.#session.wasCommittedAt(this.#seq, index, term);
-		}
-		/** `null` if the leader does not have the entry. */
-		whyCommitted(leader, { index, term }) {
-			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
-		}
-		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
-		apply({ seq, event }) {
-			this.#seq = seq;
-			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
-			if (event.type === "Paused") this.paused.add(serverName(event.server));
-			if (event.type === "Resumed" || event.type === "Restarted") this.paused.delete(serverName(event.server));
-			switch (event.type) {
-				case "Partitioned":
-				case "Healed":
-					this.lastGroups = this.groups;
-					this.groups = event.type === "Healed" ? [] : event.groups;
-					this.#sides = null;
-					break;
-				case "ServersAdded":
-					while (this.#servers.length < event.servers) this.#servers.push(null);
-					this.#sides = null;
-					break;
-				case "ClientsAdded":
-					this.#sides = null;
-					break;
-				case "Crashed":
-				case "PoweredOff":
-				case "Restarted":
-				case "Wiped":
-				case "BackupRestored":
-				case "BeganWith":
-					this.#forget(event.server);
-					this.#sides = null;
-					break;
-				case "Noted": {
-					const { note, server } = event;
-					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
-					if (note.type === "ConfigurationChanged") this.#sides = null;
-					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
-					break;
-				}
-			}
-			this.#seq = seq + 1;
-		}
-		#forget(id) {
-			this.previous = this.server(id);
-			this.#servers[id - 1] = null;
-		}
-	};
-	// www/explain/steps/expiry.ts
-	/** `cluster` is the state just after the event. */
-	function endsClaim(event, claim, cluster) {
-		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
-		if (claim.type === "client") return (event.type === "Invoked" || event.type === "Returned") && claim.names.includes(clientName(event.client));
-		return "server" in event && claim.names.includes(serverName(event.server)) && endsServerClaim(event, claim, cluster);
-	}
-	function endsServerClaim(event, claim, cluster) {
-		const stops = event.type === "Crashed" || event.type === "PoweredOff";
-		const note = event.type === "Noted" ? event.note : null;
-		const append = event.type === "Written" ? event.write.append : null;
-		switch (claim.type) {
-			case "process":
-				if (claim.is === "down") return event.type === "Restarted";
-				return stops || event.type === (claim.is === "up" ? "Paused" : "Resumed");
-			case "role": return stops || note?.type === "Became" && note.role !== claim.is;
-			case "term": return note?.type === "Became" && cluster.server(event.server).term !== claim.term;
-			case "votedFor": return stops || note?.type === "Became" || note?.type === "LeaderKnown";
-			case "entry":
-				if (note?.type === "Truncated") return note.from <= claim.index;
-				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
-				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
-				return claim.is === "committed" && event.type === "Restarted";
-			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
-			case "sameLogs": return append !== null;
-			default: return false;
-		}
-	}
-	// www/explain/steps/loads.ts
-	var Loads = class {
-		#script;
-		/** The number of commands whose time has come. */
-		#passed = 0;
-		/** For each client with a load: how many single operations it has not begun yet. */
-		#waiting = /* @__PURE__ */ new Map();
-		constructor({ script }) {
-			this.#script = script;
-		}
-		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
-		claims(client, atUs) {
-			this.#passTo(atUs);
-			const waiting = this.#waiting.get(client);
-			if (waiting) this.#waiting.set(client, waiting - 1);
-			return waiting === 0;
-		}
-		#passTo(atUs) {
-			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
-				const { command } = next;
-				if (!("client" in command)) continue;
-				const waiting = this.#waiting.get(command.client);
-				if (command.type === "stopLoad") this.#waiting.delete(command.client);
-				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
-				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
-			}
-		}
-	};
-	// www/explain/steps/script.ts
-	var Script = class {
-		/** Whether the scenario has no end. A command of the reader removes the end. */
-		isOpen;
-		/** The time of the last command. */
-		lastUs;
-		changesMembers;
-		#times;
-		#scenario;
-		#waits;
-		constructor(scenario) {
-			this.#scenario = scenario;
-			const times = scenario.script.map(({ latestUs }) => latestUs);
-			this.isOpen = scenario.script.at(-1)?.command.type !== "end";
-			this.lastUs = Math.max(0, ...times);
-			this.changesMembers = scenario.script.some(({ command: { type } }) => type === "change" || type === "procedure");
-			this.#waits = scenario.steps.flatMap(({ kind, result }) => kind === "wait" && result || []);
-			this.#times = new Set(times);
-		}
-		/** The settings that are in force at a time. */
-		settingsAt(atUs) {
-			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
-		}
-		/** Whether the steps decide what happens at this time, as they do outside `wait`. Then only their results are told. */
-		isSteered(atUs) {
-			const { steps, endUs } = this.#scenario;
-			if (steps.length === 0 || atUs > endUs) return false;
-			return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
-		}
-		/** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
-		isByHand(atUs) {
-			return this.isOpen && this.#times.has(atUs);
-		}
-	};
-	// www/explain/steps/narration.ts
-	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
-	var TOGETHER_US = 5e3;
-	/** About a round trip at the default latency. */
-	var ROUND_US = 3e4;
-	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
-	var SHORTEST_US = 50;
-	/** A caption shows the entries that were removed at most this long before it. */
-	var RECENT_US = 15e4;
-	/** The reader has five seconds for a step, and reads 200 words a minute. */
-	var MOST_WORDS = 16;
-	/** S2 comes before S10. */
-	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
-	var fits = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
-	/** Steps of these kinds are told rather than others of the same moment. */
-	var TURNING_POINTS = /* @__PURE__ */ new Set([
-		"elected",
-		"committed",
-		"violation",
-		"violating",
-		"stalemate"
-	]);
-	var CHANGES = /* @__PURE__ */ new Set([
-		"Crashed",
-		"PoweredOff",
-		"Restarted",
-		"Paused",
-		"Resumed",
-		"Partitioned",
-		"Healed",
-		"LinkCut",
-		"LinkMended",
-		"SettingChanged"
-	]);
-	/** These change no server at once. */
-	var INDIRECT_CHANGES = /* @__PURE__ */ new Set([
-		"Healed",
-		"LinkMended",
-		"SettingChanged"
-	]);
-	/** The settings that come with the user's first write. */
-	var FOR_REQUESTS = [
-		"storage",
-		"client-retry",
-		"client-window"
-	];
-	var NarrationWriter = class {
-		cluster;
-		loads;
-		script;
-		lookup;
-		steps = [];
-		/** The setting that an event has changed. */
-		changedSetting;
-		flights = [];
-		/** The entries that servers have removed since the last caption. */
-		removals = [];
-		/** When the latest incident happened. */
-		incidentUs = -1;
-		/** When the network was last repaired. */
-		healedUs = -1;
-		/** How often servers, the network or the settings have been changed from outside. */
-		changes = 0;
-		/** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
-		isRestless = false;
-		/** Whether there has been a leader before. */
-		hadLeader = false;
-		/** The latest of the {@link INDIRECT_CHANGES} that the user may have made. */
-		#indirectSeq = -1;
-		#told = /* @__PURE__ */ new Set();
-		/** The messages in flight that a step is about. */
-		#inFlight = /* @__PURE__ */ new Map();
-		constructor(lookup, session, servers) {
-			this.cluster = new Cluster(session, servers);
-			this.changedSetting = (seq) => session.changedSetting(seq);
-			this.lookup = lookup;
-			this.loads = new Loads(lookup.scenario());
-			this.script = new Script(lookup.scenario());
-		}
-		/** In free play, the events of one round of messages share a step. A prepared scenario may be about their order. */
-		get oneRound() {
-			return this.script.isOpen ? { withinUs: ROUND_US } : {};
-		}
-		/** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
-		preparesWrite(traceEvent) {
-			if (traceEvent.event.type !== "SettingChanged" || !this.script.isOpen) return false;
-			const name = this.changedSetting(traceEvent.seq)?.name ?? "";
-			return FOR_REQUESTS.includes(name) && [...this.rest(traceEvent)].some(({ type }) => type === "Invoked");
-		}
-		/** Adds a step, or adds these names to the last step if that has the same topic. */
-		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US } = {}) {
-			if (kind === "incident") this.incidentUs = atUs;
-			if (kind !== "start" && this.script.isSteered(atUs)) return;
-			const previous = this.steps.at(-1);
-			const last = previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous)) ? void 0 : previous;
-			if (last?.kind === "caption") {
-				const silentUs = kind === "incident" && this.lookup.event(seq)?.cause === null || TURNING_POINTS.has(kind) ? 49 : TOGETHER_US;
-				if (atUs - last.atUs <= silentUs) return;
-			}
-			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
-			if (once !== void 0 && !this.isNew(once) && !joins) return;
-			const all = joins ? [...last.names, ...names].sort(byName) : names;
-			const { text, subject, aside: more = null, claims = [], explainedIn, actors = [], asideActors = [] } = say(all);
-			if (this.#isAnyStopped(actors)) return;
-			const aside = more !== null && fits(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
-			const beganUs = joins ? last.beganUs : atUs;
-			const step = {
-				seq,
-				atUs,
-				untilUs: atUs,
-				kind,
-				text,
-				subject,
-				aside,
-				claims,
-				actors,
-				asideActors: aside === null ? [] : asideActors,
-				names: all,
-				topic,
-				beganUs
-			};
-			if (explainedIn) step.explainedIn = explainedIn;
-			if (seq === this.#indirectSeq) step.awaitsEffect = true;
-			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
-			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
-			if (told === last) return;
-			if (joins || isSameMoment) this.steps.pop();
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			this.steps.push(told);
-		}
-		/** Adds a caption of the author. It replaces what the narration would say about the same moment. */
-		caption({ seq, atUs }, caption) {
-			const last = this.steps.at(-1);
-			if (last && last.kind !== "caption" && !last.isSteered && atUs - last.atUs <= TOGETHER_US) this.steps.pop();
-			const removed = this.removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US ? one.claim : []);
-			const claims = removed.length > 0 ? [...removed, mentions$1(...this.cluster.servers.map(({ name }) => name))] : [];
-			this.add({
-				seq,
-				atUs,
-				kind: "caption",
-				...caption,
-				aside: null,
-				claims
-			});
-		}
-		/** Adds a step as it is, however soon it follows the last one. */
-		add(step) {
-			const { atUs, kind } = step;
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			const isSteered = this.script.isSteered(kind === "caption" ? atUs + 1 : atUs);
-			this.steps.push({
-				...step,
-				untilUs: atUs,
-				names: [],
-				topic: void 0,
-				beganUs: atUs,
-				...isSteered && { isSteered }
-			});
-		}
-		/** Whether this is asked for the first time. */
-		isNew(what) {
-			const isNew = !this.#told.has(what);
-			this.#told.add(what);
-			return isNew;
-		}
-		/** Whether `isNew` has been asked for this. */
-		hasTold(what) {
-			return this.#told.has(what);
-		}
-		/** Records that a step is about this message, so that the reader should see it travel. */
-		watch(atUs, { message, arrivesUs }) {
-			if (this.#inFlight.has(message)) return;
-			const flight = {
-				sentUs: atUs,
-				arrivesUs
-			};
-			this.#inFlight.set(message, flight);
-			this.flights.push(flight);
-		}
-		/** The message that led to an event. */
-		packetOf({ cause }) {
-			return packetOf(cause, this.lookup);
-		}
-		/** The other events of the same moment, after this one. */
-		*rest({ seq, atUs }) {
-			for (let next = seq + 1;; next++) {
-				const event = this.lookup.event(next);
-				if (event?.atUs !== atUs) return;
-				yield event.event;
-			}
-		}
-		/** Follows the run. Must see every event before the steps about it are told. */
-		apply(traceEvent) {
-			this.cluster.apply(traceEvent);
-			const { event, atUs } = traceEvent;
-			const isStop = event.type === "Crashed" || event.type === "PoweredOff" || event.type === "Paused";
-			if (isStop) this.#withdrawActions(atUs);
-			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && (isStop && this.#isInterrupted(step) || step.claims.some((claim) => endsClaim(event, claim, this.cluster)))) step.expiresUs = atUs;
-			if (event.type === "Sent" && this.script.isSteered(atUs)) this.watch(atUs, event);
-			if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
-				if (event.type === "Healed" || event.type === "LinkMended") this.healedUs = atUs;
-				if (INDIRECT_CHANGES.has(event.type) && this.script.isByHand(atUs)) this.#indirectSeq = traceEvent.seq;
-				this.changes += 1;
-				this.isRestless = false;
-			}
-			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
-			const flight = this.#inFlight.get(event.message);
-			if (flight) flight.arrivesUs = atUs;
-			this.#inFlight.delete(event.message);
-		}
-		#isAnyStopped(names = []) {
-			return names.some((name) => this.cluster.isStopped(name));
-		}
-		#isInterrupted({ actors, asideActors }) {
-			return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
-		}
-		/** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
-		#withdrawActions(atUs) {
-			const step = this.steps.at(-1);
-			if (step?.atUs !== atUs) return;
-			if (this.#isAnyStopped(step.actors)) this.steps.pop();
-			else if (this.#isAnyStopped(step.asideActors)) {
-				step.aside = null;
-				step.asideActors = [];
-				step.claims = [mentions$1(...subjectsOf(step.claims))];
-			}
-		}
-	};
-	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
-	function asOneStep(last, next) {
-		const { kind, subject, text, seq, atUs } = next;
-		if (text === last.text) return last;
-		const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
-		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
-		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
-			const later = atUs > last.atUs && {
-				seq,
-				atUs,
-				untilUs: atUs
-			};
-			const claims = [...overtaken(last.claims, next.claims), ...next.claims];
-			const { expiresUs: _, ...earlier } = last;
-			return {
-				...earlier,
-				...later,
-				aside,
-				claims,
-				asideActors: next.actors ?? [],
-				kind: isViolation ? "violating" : last.kind
-			};
-		}
-		return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
-	}
-	/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
-	function overtaken(earlier, later) {
-		const changed = subjectsOf(later.filter(({ type }) => type !== "mentions"));
-		return earlier.map((claim) => claim.type !== "removed" && claim.names.some((name) => changed.includes(name)) ? {
-			type: "mentions",
-			names: claim.names
-		} : claim);
-	}
-	// www/explain/commit-reasons.ts
-	function committedSentence(reason, leader, entries, onDisk) {
-		const committed = `${list$1(entries)} ${verb(entries, "is", "are")} committed`;
-		switch (reason) {
-			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
-			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
-			case "earlierTermCounted": return `${leader} commits ${list$1(entries)} without an entry of its own term.`;
-			case "tooFewCopies": return `${leader} commits ${list$1(entries)} with ${shareOf(onDisk, "copies on disk")}.`;
-		}
-	}
-	// www/explain/steps/operations.ts
-	/** Requests that follow each other this quickly are one stream. */
-	var STREAM_US = 15e4;
-	/** If an entry is not committed after this time, something prevents it. */
-	var STUCK_US = 12e4;
-	/** An answer that takes longer than this is worth telling. */
-	var LATE_US = 3e5;
-	/** A sentence lists at most this many writes that are stuck. */
-	var MOST_LISTED = 3;
-	/** What an operation does, after "to": `write x=1`. */
-	function wish(operation) {
-		if (operation.words) return wanted(operation);
-		const { key } = operation;
-		if (isRead(operation)) return `read ${key}`;
-		const value = writtenValue(operation);
-		return value === null ? `delete ${key}` : `write ${key}=${value}`;
-	}
-	var Operations = class {
-		#narration;
-		#requests = /* @__PURE__ */ new Map();
-		/** The client of each operation that has not ended. */
-		#unanswered = /* @__PURE__ */ new Map();
-		/** The last request of each client. */
-		#last = /* @__PURE__ */ new Map();
-		/** The latest confirmed write of each key. */
-		#confirmed = /* @__PURE__ */ new Map();
-		#open = [];
-		/** The write that is told in detail. */
-		#example = null;
-		#exampleEntry = null;
-		/** `from` is the first frame of a narration that begins in the middle of a run. */
-		constructor(narration, from) {
-			this.#narration = narration;
-			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (event.type === "Invoked") this.#invoked(traceEvent, event);
-			else if (event.type === "Queued") this.#queued(traceEvent, event);
-			else if (event.type === "Sent") this.#sent(traceEvent, event);
-			else if (event.type === "Written") this.#appended(traceEvent, event);
-			else if (event.type === "Synced") this.#synced(traceEvent);
-			else if (event.type === "Committed") this.#committed(traceEvent, event);
-			else if (event.type === "Returned") this.#returned(traceEvent, event);
-			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
-			if (stuck) this.#stuck(traceEvent, stuck);
-		}
-		#invoked({ seq, atUs }, { client, op, operation }) {
-			const last = this.#last.get(client);
-			const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
-			const isQuick = (isOfLoad || !this.#narration.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
-			const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
-			const request = {
-				client: clientName(client),
-				operation: this.#narration.lookup.operation(op) ?? operation,
-				atUs,
-				seq,
-				isOfLoad,
-				isRepetition: isQuick || isOfLoad && !followsIncident,
-				confirmed: this.#confirmed.get(operation.key) ?? null,
-				asked: [],
-				isCommitted: false,
-				doneSeq: null,
-				staleCause: null
-			};
-			this.#requests.set(op, request);
-			this.#unanswered.set(op, request.client);
-			this.#last.set(client, request);
-			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
-		}
-		#queued(traceEvent, event) {
-			if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
-			const name = clientName(event.client);
-			const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
-			this.#narration.tell(traceEvent, "requested", [], () => ({
-				text: `${name} will ${wish(operation)} after its earlier request.`,
-				claims: [mentions$1(name)]
-			}));
-		}
-		#sent(traceEvent, event) {
-			const { packet } = event;
-			if (packet.type === "Request" || packet.type === "Query") {
-				const request = this.#requests.get(packet.op);
-				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
-			} else if (packet.type === "Response") {
-				const request = this.#requests.get(packet.op);
-				if (!request || request.isRepetition) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
-			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
-				const request = this.#requests.get(packet.packet.op);
-				if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
-			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#narration.watch(traceEvent.atUs, event);
-		}
-		#staleCause(response, server) {
-			const query = this.#narration.packetOf(response);
-			if (query?.type !== "Query") return null;
-			const { servers, groups } = this.#narration.cluster;
-			const standing = servers.map(({ name, isUp, role, term }) => ({
-				id: name,
-				up: isUp,
-				role,
-				term
-			}));
-			return staleCause(server, query.mode, {
-				servers: standing,
-				groups
-			}, (ids) => isMajority(this.#narration.cluster.count(ids, server)));
-		}
-		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
-		#isAboutOpenEntry({ from, to, body }) {
-			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
-			return this.#open.some(({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`));
-		}
-		#asked(traceEvent, event, request, server) {
-			const { client, operation, asked } = request;
-			const isAgain = asked.length > 0;
-			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
-			if (request.isRepetition) this.#stream(traceEvent, client);
-			else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
-			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
-			else {
-				this.#narration.watch(traceEvent.atUs, event);
-				request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
-				const asks = sentence$1([client], `asks ${server} to ${wish(operation)}.`);
-				const before = this.#narration.steps.at(-1);
-				const say = (names) => {
-					const claims = [
-						...names.length > 1 ? before?.claims ?? [] : [],
-						waits(client),
-						mentions$1(server)
-					];
-					if (names.length > 2) return {
-						text: `${list$1(names)} send requests.`,
-						claims
-					};
-					if (names.length > 1 && before) return {
-						text: before.text,
-						aside: asks.text,
-						claims
-					};
-					return {
-						...asks,
-						aside: this.#aboutRequest(request, server),
-						claims
-					};
-				};
-				const kind = isRead(operation) ? "readRequested" : "requested";
-				this.#narration.tell(traceEvent, kind, [client], say, { topic: "requested" });
-			}
-			asked.push(server);
-		}
-		/** What the user should know when a client first asks. */
-		#aboutRequest({ client, operation, atUs }, server) {
-			const { cluster, script } = this.#narration;
-			if (operation.type === "Read" && operation.mode === "stale") return "Any server may answer, even with a stale value.";
-			if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
-			if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
-			const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
-			if (leaders.length === 0) return "But there is no leader to accept it.";
-			const { unreachable } = cluster.sideOf(client);
-			if (leaders.every(({ name }) => unreachable.includes(name))) return "But it reaches no leader.";
-			return leaders.some(({ name }) => name === server) ? null : `But ${server} is not the leader.`;
-		}
-		#stream(traceEvent, client) {
-			if (traceEvent.atUs === this.#narration.incidentUs) return;
-			const say = (names) => ({
-				...sentence$1(names, `${verb(names, "sends", "send")} one request after another.`),
-				claims: [mentions$1(...names)]
-			});
-			this.#narration.tell(traceEvent, "requested", [client], say, {
-				topic: "stream",
-				once: `stream ${client}`
-			});
-		}
-		/** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
-		#askedAgain(traceEvent, event, request, server) {
-			const { cluster, isRestless } = this.#narration;
-			const { client, operation, asked, seq } = request;
-			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
-			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
-			const tell = (once, predicate, ...others) => {
-				if (!this.#narration.isNew(`${seq} ${once}`)) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				const claims = [waits(client), mentions$1(...others)];
-				this.#narration.tell(traceEvent, "requested", [client], () => ({
-					...sentence$1([client], predicate),
-					claims
-				}));
-			};
-			const boss = cluster.isRaft ? "leader" : "coordinator";
-			if (leaders.length === 0) tell("waits", `finds no ${boss}, so it cannot ${wish(operation)} yet.`);
-			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, `finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
-		}
-		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
-		#appended(traceEvent, { server: id, write: { append } }) {
-			if (append === null) return;
-			const leader = this.#narration.cluster.server(id);
-			const arrived = leader.role === "leader" ? this.#narration.packetOf(traceEvent) : null;
-			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
-			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
-			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
-			const index = append.first + append.entries.length - 1;
-			const { atUs } = traceEvent;
-			const entry = {
-				request,
-				leader: id,
-				index,
-				term: leader.term,
-				atUs,
-				isStuck: false
-			};
-			this.#open.push(entry);
-			const isExample = request === this.#example && this.#exampleEntry === null;
-			if (isExample) this.#exampleEntry = entry;
-			else if (!this.#narration.script.isByHand(request.atUs) || !this.#narration.isNew(`${request.seq} appended by ${id}`)) return;
-			if (this.#isHealedSince(request.atUs)) return;
-			const label = operationLabel(request.operation);
-			const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
-			this.#narration.tell(traceEvent, "appended", [leader.name], () => ({
-				...sentence$1([leader.name], predicate),
-				aside,
-				claims: [{
-					type: "entry",
-					names: [leader.name],
-					index,
-					is: "open"
-				}]
-			}));
-		}
-		/** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
-		#isHealedSince(atUs) {
-			const { healedUs, script } = this.#narration;
-			return healedUs > atUs && script.isByHand(healedUs);
-		}
-		/** A user who has paused here wants to know whether a crash can still lose the entry. */
-		#aboutEntry(traceEvent, label, isExample) {
-			const { script } = this.#narration;
-			if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [`adds ${label} to its log.`, "It is not committed yet."];
-			if (isExample) return [`adds ${label} to its log and sends it out.`, "It is not committed yet."];
-			const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
-			return [`waits for a majority to confirm ${label}.`, haveLeft ? "Copies have already left." : null];
-		}
-		/** Tells the example when a majority has it on disk. */
-		#synced(traceEvent) {
-			const entry = this.#exampleEntry;
-			if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold("written")) return;
-			const { cluster } = this.#narration;
-			const { index, request } = entry;
-			const leader = serverName(entry.leader);
-			const { holders, onDisk } = cluster.copies(entry);
-			const others = holders.filter((name) => name !== leader);
-			const isStored = isMajority(cluster.count(onDisk));
-			if (others.length === 0 || !isStored || !this.#narration.isNew("written")) return;
-			this.#narration.tell(traceEvent, "written", others, () => ({
-				...stateSentence(others, `${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`),
-				aside: `${leader} waits until a majority has answered.`,
-				asideActors: [leader],
-				claims: [{
-					type: "entry",
-					names: holders,
-					index,
-					is: "present"
-				}, mentions$1(leader)]
-			}));
-		}
-		#committed(traceEvent, { server: id, through }) {
-			const { cluster } = this.#narration;
-			const server = cluster.server(id);
-			if (server.role !== "leader") {
-				this.#learned(traceEvent, id, through);
-				return;
-			}
-			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
-			const last = done.at(-1);
-			if (last === void 0) return;
-			const requests = new Set(done.map(({ request }) => request));
-			for (const request of requests) request.isCommitted = true;
-			this.#open = this.#open.filter(({ request }) => !requests.has(request));
-			if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
-			const names = done.map(({ request }) => operationLabel(request.operation));
-			const answers = [...this.#narration.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
-			const claims = done.flatMap(({ index, term }) => [{
-				type: "entry",
-				names: [server.name],
-				index,
-				is: "committed"
-			}, {
-				type: "entry",
-				names: cluster.copies({
-					index,
-					term
-				}).holders,
-				index,
-				is: "present"
-			}]);
-			const before = this.#narration.steps.at(-1)?.claims ?? [];
-			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
-			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
-			let aside = answers.length > 0 ? `${server.name} has answered ${list$1(answers)}.` : null;
-			if (reason === "earlierTermCounted") aside = "A rule is off.";
-			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
-			const say = (all) => ({
-				text: committedSentence(reason, server.name, all, copies),
-				actors: reason === "earlierTermCounted" || reason === "tooFewCopies" ? [server.name] : [],
-				aside,
-				claims: [
-					...all.length > names.length ? before : [],
-					...claims,
-					mentions$1(...answers)
-				]
-			});
-			this.#narration.tell(traceEvent, "committed", names, say, {
-				topic: `committed ${reason}`,
-				...this.#narration.oneRound
-			});
-		}
-		/** Tells when all servers know that the example is committed. */
-		#learned(traceEvent, id, through) {
-			const entry = this.#exampleEntry;
-			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
-			if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
-			const { servers } = this.#narration.cluster;
-			const { informed } = this.#narration.cluster.copies(entry);
-			if (informed.length < servers.length) return;
-			if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
-			this.#narration.tell(traceEvent, "learned", [], () => ({
-				text: `${allServers(servers.length)} know that ${operationLabel(entry.request.operation)} is committed.`,
-				aside: "The leader’s next message told the others.",
-				claims: [{
-					type: "entry",
-					names: informed,
-					index: entry.index,
-					is: "committed"
-				}]
-			}), { once: "learned" });
-		}
-		/** Tells why an entry is not committed, together with the leader's later ones. */
-		#stuck(traceEvent, entry) {
-			const waiting = this.#open.filter(({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck);
-			for (const one of waiting) one.isStuck = true;
-			const { cluster } = this.#narration;
-			const { name, isUp, role, term } = cluster.server(entry.leader);
-			if (!isUp || role !== "leader" || term !== entry.term) return;
-			if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
-			const holders = cluster.copies(entry).onDisk;
-			const sets = cluster.count(holders, name);
-			const labels = [...new Set(waiting.map(({ request }) => operationLabel(request.operation)))];
-			const [first, ...later] = labels;
-			const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
-			const isListed = labels.length <= MOST_LISTED;
-			const subject = isEven ? verb(labels, "It is", "They are") : `${first} is`;
-			this.#narration.tell(traceEvent, "written", labels, () => ({
-				text: `${name} cannot commit ${isListed ? list$1(labels) : `${first} and ${inWords$1(later.length)} more`}.`,
-				actors: [name],
-				aside: isMajority(sets) ? "It has not heard from a majority." : `${subject} on only ${shareOf(sets, "disks")}.`,
-				claims: [...(isListed ? waiting : [entry]).map(({ index }) => ({
-					type: "entry",
-					names: [name],
-					index,
-					is: "open"
-				})), {
-					type: "entry",
-					names: holders,
-					index: entry.index,
-					is: "present"
-				}]
-			}));
-		}
-		#returned(traceEvent, { op, outcome }) {
-			const request = this.#requests.get(op);
-			this.#unanswered.delete(op);
-			if (!request) return;
-			const { client, operation, isRepetition, atUs } = request;
-			const isWrite = !isRead(operation);
-			if (!isWrite) this.#requests.delete(op);
-			else if (outcome.type === "Ok") {
-				request.doneSeq = traceEvent.seq;
-				this.#confirmed.set(operation.key, request);
-			}
-			const isLate = traceEvent.atUs - atUs > LATE_US;
-			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
-			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
-			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#narration.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
-			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
-			const result = goesOn ? mentions$1(client) : {
-				type: "client",
-				names: [client],
-				is: RESULTS[outcome.type]
-			};
-			const say = ({ length }) => ({
-				...length > 1 ? sentence$1([client], SEVERAL_RESULTS[outcome.type](inWords$1(length))) : words,
-				claims: [result, ...claims]
-			});
-			const shared = isWrite && this.#narration.script.isOpen ? {
-				topic: `${client} ${outcome.type}`,
-				withinUs: 1e400
-			} : {};
-			this.#narration.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
-		}
-		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
-		#aboutAnswer(request, outcome, goesOn) {
-			const { client, operation } = request;
-			const isUnseen = goesOn && !isRead(operation);
-			if (outcome.type === "Failed") return sentence$1([client], `learns that ${isUnseen ? "its write has failed" : `it could not ${wish(operation)}`}.`);
-			if (outcome.type === "Unknown") return {
-				...sentence$1([client], "stops waiting for an answer."),
-				aside: isRead(operation) ? null : `It cannot know whether ${isUnseen ? "its change" : operationLabel(operation)} will be written.`
-			};
-			if (isRead(operation)) return this.#aboutRead(request, outcome);
-			return {
-				...sentence$1([client], `has its answer: ${writtenValue(operation) === null && !operation.words ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`),
-				aside: operation.type === "LeaderWrite" ? "It did not wait for a majority." : null
-			};
-		}
-		/** The result of a read. `tag` is the write whose value it returned. */
-		#aboutRead(request, { value, tag }) {
-			const { client, operation, confirmed, asked, staleCause: cause } = request;
-			const [{ key }, server = ""] = [operation, asked.at(-1)];
-			const source = tag === null ? void 0 : this.#requests.get(tag);
-			const mode = operation.type === "Read" ? operation.mode : null;
-			const claims = [{
-				type: "value",
-				names: [server],
-				key
-			}];
-			if (mode === "lease") claims.push({
-				type: "lease",
-				names: [server]
-			});
-			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
-			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
-			if (confirmed && current !== value) {
-				const knowers = mentions$1(confirmed.client, ...confirmed.asked.slice(-1));
-				return {
-					...staleSentence({
-						client,
-						server,
-						key,
-						value,
-						current,
-						cause
-					}, this.#narration.cluster.isStopped(server)),
-					claims: [...claims, knowers]
-				};
-			}
-			const isAlone = mode !== null && mode !== "read-index";
-			return {
-				...sentence$1([client], `reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`),
-				aside: isAlone ? `${server} has answered without asking the others.` : null,
-				claims
-			};
-		}
-	};
-	function sendsEntries(event) {
-		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
-		return body?.type === "AppendEntries" && body.entries.length > 0;
-	}
-	var RESULTS = {
-		Ok: "ok",
-		Failed: "failed",
-		Unknown: "unknown"
-	};
-	/** What a client does when several of its writes end in the same way. */
-	var SEVERAL_RESULTS = {
-		Ok: (count) => `learns that ${count} writes have succeeded.`,
-		Failed: (count) => `learns that ${count} writes have failed.`,
-		Unknown: (count) => `stops waiting for ${count} answers. It cannot know what will be written.`
-	};
-	var waits = (client) => ({
-		type: "client",
-		names: [client],
-		is: "waiting"
-	});
-	// www/explain/steps/procedures.ts
-	var Procedures = class {
-		#narration;
-		#untold;
-		constructor(narration, fromUs) {
-			this.#narration = narration;
-			const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
-			this.#untold = script.filter(({ atUs, latestUs, command }) => command.type === "procedure" && atUs > fromUs && atUs === latestUs);
-		}
-		/** The narration has read all events up to this time. `seq` is the last of them. */
-		tellUntil(untilUs, seq) {
-			for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
-				this.#untold.shift();
-				const { atUs, command } = line;
-				if (command.type !== "procedure" || this.#narration.steps.at(-1)?.atUs === atUs) continue;
-				const { kind, server } = command.procedure;
-				if (server === null || server === "leader") continue;
-				const text = `${kind === "join" ? "Adding" : "Removing"} ${server} waits until the cluster is ready for it.`;
-				this.#narration.tell({
-					seq,
-					atUs
-				}, "incident", [server], () => ({
-					text,
-					claims: [mentions$1(server)]
-				}));
-			}
-		}
-	};
-	// www/explain/steps/transactions.ts
-	var Transactions = class {
-		#narration;
-		/** What each transaction changes, by its name. */
-		#changes = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event, atUs } = traceEvent;
-			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
-			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
-			const { from, to, transaction, body } = event.packet.message;
-			const name = transactionName(transaction);
-			const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
-			if (isNew) this.#narration.watch(atUs, event);
-			if (!isNew || body.type !== "Vote") return;
-			const key = this.#changes.get(name)?.key;
-			const isYes = body.refused === null;
-			this.#narration.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
-				...sentence$1(names, `${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`),
-				aside: isYes ? `Until the decision, ${key} is locked.` : null,
-				claims: [mentions$1(...names)]
-			}), { topic: `${name} ${isYes}` });
-		}
-		#note(traceEvent, server, note) {
-			const name = transactionName(note.transaction);
-			if (note.type === "Began") this.#changes.set(name, note.change);
-			const change = this.#changes.get(name);
-			if (change === void 0) return;
-			const narration = this.#narration;
-			const what = changeText(change);
-			switch (note.type) {
-				case "Began":
-					narration.tell(traceEvent, "votesRequested", [server], () => ({
-						...sentence$1([server], `asks every server to vote on ${what}.`),
-						aside: "A single no stops it."
-					}));
-					break;
-				case "GaveUp":
-					narration.tell(traceEvent, "refused", [server], () => ({
-						...sentence$1([server], `aborts ${what}.`),
-						aside: whyAborted(note.because)
-					}));
-					break;
-				case "AcknowledgementCounted":
-					if (serverName(note.from) === server) narration.tell(traceEvent, "committed", [server], () => ({
-						text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
-						actors: [server]
-					}));
-					break;
-				case "Blocked":
-					narration.tell(traceEvent, "incident", [server], (names) => ({
-						...sentence$1(names, `${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`),
-						aside: `${change.key} stays locked.`,
-						claims: [mentions$1(...names)]
-					}), {
-						topic: `blocked ${name}`,
-						once: `blocked ${name} ${server}`
-					});
-					break;
-				case "ReadWaits": narration.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
-			}
-		}
-	};
-	function whyAborted(because) {
-		if (because.type === "VotedNo") return `${serverName(because.by)} has voted no.`;
-		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
-	}
-	// www/explain/steps.ts
-	/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
-	var Narrator = class {
-		#run;
-		#trace;
-		#narration;
-		#tellers;
-		#procedures;
-		/** The sentences of the scenario's steps that are still to come. */
-		#untold;
-		/** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
-		start;
-		/** The next event to read. */
-		seq;
-		/** Until when the run has been read. */
-		knownUs;
-		/** When a log, a commit index, a role or a client changed last. */
-		changedUs = 0;
-		/** Without a frame, the narration begins with the run. */
-		constructor(run, from, omitsClients = false) {
-			this.#run = run;
-			this.#trace = new TraceReader(run, 128);
-			this.#narration = new NarrationWriter(this.#trace, run, from?.servers.length);
-			this.start = {
-				seq: from?.seq ?? 0,
-				atUs: from?.atUs ?? 0
-			};
-			this.seq = this.start.seq;
-			this.knownUs = this.start.atUs;
-			this.#procedures = new Procedures(this.#narration, this.start.atUs);
-			this.#untold = stepSentences(this.#trace.scenario()).filter(({ atUs }) => atUs >= this.start.atUs);
-			if (from) this.#resume(from);
-			this.#tellers = [
-				Mishaps,
-				Incidents,
-				Elections,
-				...omitsClients ? [] : [Operations],
-				Transactions
-			].map((Teller) => new Teller(this.#narration, from));
-		}
-		get steps() {
-			return this.#narration.steps;
-		}
-		get flights() {
-			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
-		}
-		/** The time of the scenario's last command. */
-		get commandedUs() {
-			return this.#narration.script.lastUs;
-		}
-		/** What a crash has done to the latest write. The reasons hold only for the built-in Raft, and only if nothing breaks its promises. */
-		failoverIn(frame) {
-			return this.#trace.scenario().program === null && isSound(this.#trace) ? failoverOutcome(frame) : null;
-		}
-		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
-		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
-			const marks = this.#run.violationMarks(this.knownUs, untilUs);
-			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
-			const last = this.seq + mostEvents;
-			let event = this.#trace.event(this.seq);
-			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
-				this.#tellUntil(event.atUs - 1);
-				this.#read(event, violated.get(event.seq));
-				this.knownUs = event.atUs;
-				this.seq += 1;
-				event = this.#trace.event(this.seq);
-			}
-			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
-			this.#tellUntil(this.knownUs);
-			const step = this.#narration.steps.at(-1);
-			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
-		}
-		/** Tells what has no event of its own. All events until this time have been read. */
-		#tellUntil(untilUs) {
-			const seq = this.seq - 1;
-			this.#procedures.tellUntil(untilUs, seq);
-			for (let next = this.#untold[0]; next && next.atUs <= untilUs; next = this.#untold[0]) {
-				this.#narration.add({
-					...next,
-					seq,
-					claims: []
-				});
-				this.#untold.shift();
-			}
-		}
-		#resume(frame) {
-			const { cluster } = this.#narration;
-			cluster.knowsAll = false;
-			cluster.groups = frame.groups ?? [];
-			for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
-			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
-			this.#narration.isNew("heartbeats");
-			this.#narration.tell({
-				seq: frame.seq - 1,
-				atUs: frame.atUs
-			}, "start", [], () => outcome$1(frame));
-		}
-		#read(event, violated) {
-			this.#narration.apply(event);
-			if (isChange(event.event)) this.changedUs = event.atUs;
-			if (event.event.type === "Began") this.#begin(event);
-			for (const teller of this.#tellers) teller.read(event);
-			if (event.event.type === "Said") {
-				const caption = shownCaption(this.#trace.scenario(), {
-					atUs: event.atUs,
-					said: event.event.text
-				});
-				if (caption.text !== "") this.#narration.caption(event, caption);
-			}
-			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => ({ text: violated === "Linearizability" ? "What the clients saw is no longer linearizable." : `This violates ${withSpaces(violated)}.` }));
-		}
-		#begin(event) {
-			const { servers, isRaft } = this.#narration.cluster;
-			const names = `${inWords$1(servers.length)} server${servers.length === 1 ? "" : "s"}`;
-			const { lookup, script } = this.#narration;
-			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
-			const aside = isRaft ? waiting : "S1 coordinates all writes.";
-			this.#narration.tell(event, "start", [], () => ({
-				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
-				aside: script.isSteered(0) ? null : aside,
-				asideActors: isRaft ? servers.map(({ name }) => name) : ["S1"]
-			}));
-		}
-	};
-	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
 	// www/state/figure/stops.ts
 	/** Nobody presses Next more often. The last press plays the rest. */
 	var MAX_AUTOMATIC = 99;
@@ -11503,11 +8701,11 @@ isOn: optional("figure", FLAG) },
 		];
 	}
 	function* routeOf(session, scenario, request) {
-		const { range, hasEnd, hasClip, which, searches } = request;
+		const { range, hasEnd, hasClip, which, narrator } = request;
 		const stops = hasSteps(scenario) ? stopsOfSteps(scenario, range, which) : saidStops(scenario, range);
-		if (!hasSteps(scenario) && searches && (stops.length === 0 || !hasEnd)) {
+		if (!hasSteps(scenario) && narrator && (stops.length === 0 || !hasEnd)) {
 			const lastUs = stops.at(-1)?.atUs ?? range.fromUs;
-			const automatic = yield* automaticStops(session, {
+			const automatic = yield* automaticStops(session, new narrator(session), {
 				...range,
 				fromUs: lastUs + 1
 			});
@@ -11526,8 +8724,7 @@ isOn: optional("figure", FLAG) },
 			firstUs: first?.isSaid && second && !hasStart ? first.atUs : range.fromUs
 		};
 	}
-	function* automaticStops(session, range) {
-		const teller = new Narrator(session);
+	function* automaticStops(session, teller, range) {
 		for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events;) {
 			atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
 			yield* simulate(session, atUs);
@@ -11680,6 +8877,308 @@ isOn: optional("figure", FLAG) },
 	// www/state/figure/forms.ts
 	/** The time in a case when the playhead is at `atUs`. */
 	var timeInCase = (form, index, atUs) => form.kind === "lockstep" ? form.lockstep.timeIn(index, atUs) : atUs;
+	// www/explain/claims.ts
+	/** A sentence in which these servers or clients act or wait. */
+	var sentence$1 = (names, predicate) => ({
+		...stateSentence(names, predicate),
+		actors: names
+	});
+	/** A sentence about the state of these servers, which can be true while they are down or paused. */
+	function stateSentence(names, predicate) {
+		const name = list$1(names);
+		const text = `${name} ${predicate}`;
+		return names.length === 1 ? {
+			text,
+			subject: {
+				name,
+				withPronoun: `It ${predicate}`
+			}
+		} : { text };
+	}
+	/** The servers and clients that these claims are about. */
+	var subjectsOf = (claims) => [...new Set(claims.flatMap((claim) => [...claim.names, ...claim.type === "votedFor" ? [claim.candidate] : []]))];
+	var mentions$1 = (...names) => ({
+		type: "mentions",
+		names
+	});
+	/** These servers have this role, and perhaps this term. */
+	var hasRole = (names, is, term) => [{
+		type: "role",
+		names,
+		is
+	}, ...term === void 0 ? [] : [{
+		type: "term",
+		names,
+		term
+	}]];
+	// www/explain/rules-off.ts
+	var ALL_ON = /* @__PURE__ */ new Set();
+	/** The rule that a setting switches, and whether it is off then. Empty for other settings. */
+	function switchOf({ name, scope, value }) {
+		if (name === "sync-every") return [{
+			rule: name,
+			isOff: value !== 0
+		}];
+		return name === "rule" ? [{
+			rule: String(scope),
+			isOff: value === "off"
+		}] : [];
+	}
+	/** The rules that are off at the time of a frame. */
+	var rulesOffIn = ({ settings }) => new Set(settings.flatMap(switchOf).flatMap(({ rule, isOff }) => isOff ? [rule] : []));
+	var known$1 = /* @__PURE__ */ new WeakMap();
+	var losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
+	function breachesOf(scenario) {
+		let breaches = known$1.get(scenario);
+		if (!breaches) {
+			const settings = timedSettings(scenario);
+			const switches = settings.flatMap(({ atUs, setting }) => switchOf(setting).map((one) => ({
+				atUs,
+				...one
+			})));
+			breaches = {
+				switches,
+				isSound: !settings.some(({ setting }) => setting.name === "disk" && setting.value === "lies") && !switches.some(({ isOff }) => isOff) && !hasCommand(scenario, losesData)
+			};
+			known$1.set(scenario, breaches);
+		}
+		return breaches;
+	}
+	/** The rules that were off when an event happened. At equal times, commands come first. */
+	function rulesOffAt(event, lookup) {
+		const { switches } = breachesOf(lookup.scenario());
+		if (switches.length === 0) return ALL_ON;
+		const off = /* @__PURE__ */ new Set();
+		for (const { atUs, rule, isOff } of switches) {
+			if (atUs > event.atUs) break;
+			if (isOff) off.add(rule);
+			else off.delete(rule);
+		}
+		return off;
+	}
+	/**
+	* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
+	* no majority is given up.
+	*/
+	var isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
+	// www/explain/summary.ts
+	/** Names the leader, servers that wrongly act as leader, servers that do not run, and groups without a majority. */
+	function summary(frame) {
+		const { servers, protocol } = frame;
+		const idsOf = (condition) => servers.filter(condition).map(({ id }) => id);
+		const stopped = [
+			sentence(idsOf(({ up }) => !up), "is down", "are down"),
+			sentence(idsOf(({ up, paused }) => up && paused), "is paused", "are paused"),
+			sentence(idsOf((server) => waitsForDisk(server, frame)), "is waiting for its disk", "are waiting for their disks")
+		];
+		return (protocol === "raft" ? [
+			...leaders(frame),
+			...stopped,
+			...minorities(frame),
+			...unansweredLeaders(frame)
+		] : ["S1 is the coordinator.", ...stopped]).filter((one) => one !== "").join(" ");
+	}
+	var sentence = (ids, singular, plural) => ids.length === 0 ? "" : `${list$1(ids)} ${ids.length === 1 ? singular : plural}.`;
+	/** While one of these rules is off, a leader may commit entries although a majority is in a higher term. */
+	var COMMIT_RULES = ["commit-majority", "removed-does-not-count"];
+	function leaders(frame) {
+		const acting = leadersOf(frame);
+		const off = rulesOffIn(frame);
+		const isPowerless = (server) => isDeposed(server, frame) && !COMMIT_RULES.some((rule) => off.has(rule));
+		const powerless = acting.filter(isPowerless).map(({ id }) => id);
+		const others = acting.filter(({ id }) => !powerless.includes(id));
+		const term = leaderOf({
+			...frame,
+			servers: others
+		})?.term;
+		const current = others.filter((server) => server.term === term).map(({ id }) => id);
+		return [
+			term === void 0 ? noLeader$1(frame) : leading(current, term),
+			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => `${id} also acts as leader, in term ${term}.`),
+			sentence(powerless, "believes it is the leader, but cannot commit new entries", "believe they are the leader, but cannot commit new entries")
+		];
+	}
+	var leading = (ids, term) => ids.length === 1 ? `${ids[0]} is the leader in term ${term}.` : `${list$1(ids)} are all leaders in term ${term}.`;
+	function noLeader$1({ servers }) {
+		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
+		return `There is no leader${newest ? `: ${newest.id} is requesting votes in term ${newest.term}` : ""}.`;
+	}
+	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
+	function unansweredLeaders(frame) {
+		const sentences = [];
+		for (const leader of leadersOf(frame)) {
+			const { id, paused, configuration } = leader;
+			const side = frame.sides[frame.groups?.findIndex((group) => group.includes(id)) ?? 0];
+			if (paused || isDeposed(leader, frame) || side?.canCommit === false) continue;
+			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
+			const reached = reachedBy(frame, id);
+			if (isMajority$1(majorities(configuration, reached, "commit"))) continue;
+			sentences.push(`${id} gets ${reached.length > 1 ? "too few" : "no"} replies, so it cannot commit new entries.`);
+		}
+		return sentences;
+	}
+	/** A sentence for each group of servers that can reach each other and have no majority. */
+	function minorities(frame) {
+		const grouped = frame.groups?.flat() ?? [];
+		return frame.sides.map((side, i) => {
+			const group = frame.groups?.[i] ?? [];
+			const members = frame.servers.filter(({ id, up }) => up && (group.includes(id) || !grouped.includes(id)));
+			return members.some((server) => isDeposed(server, frame)) ? "" : minority(side, members.map(({ id }) => id));
+		});
+	}
+	function minority({ hasMajority, canElect, canCommit }, ids) {
+		if (hasMajority) return "";
+		const possible = [];
+		if (canElect) possible.push("win a new election");
+		if (canCommit) possible.push("commit new entries");
+		return possible.length === 0 ? sentence(ids, "has no majority, so it cannot win a new election or commit new entries", "have no majority, so they cannot win a new election or commit new entries") : sentence(ids, `has no majority, but can ${possible.join(" and ")}, because that rule is off`, `have no majority, but can ${possible.join(" and ")}, because that rule is off`);
+	}
+	// www/explain/timing.ts
+	function badTiming(settings) {
+		if (exceptions(settings, "election-timeout").length > 0) return null;
+		const timeout = settingValue(settings, "election-timeout");
+		const latency = settingValue(settings, "latency");
+		const heartbeatUs = settingValue(settings, "heartbeat");
+		const doLeadersLast = timeout.maxUs >= heartbeatUs;
+		const whyDeposed = doLeadersLast ? null : `The timeout is shorter than the ${duration(heartbeatUs)} between heartbeats.`;
+		let cause = whyDeposed;
+		if (timeout.maxUs < 2 * latency.minUs) cause = "The timeout expires before a vote can come back.";
+		else if (timeout.maxUs - timeout.minUs < latency.minUs) cause = "The timeouts are so similar that the votes split.";
+		else if (!doLeadersLast && (timeout.minUs + timeout.maxUs) / 2 <= 2 * latency.maxUs) cause = "Servers often time out before an election can finish.";
+		return cause === null ? null : {
+			doLeadersLast,
+			cause,
+			whyDeposed
+		};
+	}
+	// www/explain/outcome.ts
+	var idsOf = (all) => all.map(({ id }) => id);
+	/** While the cluster is not settled, this leaves out what would come and go with each write. */
+	function outcome$1(frame, isSettled = true) {
+		const { servers, clients } = frame;
+		if (!isAboutSides(frame)) return {
+			text: summary(frame),
+			aside: null,
+			claims: []
+		};
+		const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
+		return {
+			aside: null,
+			...words,
+			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
+		};
+	}
+	/** Whether the sides of the network say who reaches whom. */
+	var isAboutSides = ({ protocol, servers, cuts }) => protocol === "raft" && cuts.length === 0 && !servers.some(({ up, paused }) => up && paused);
+	/** The outcome, if it names a problem. */
+	var problemOf = (frame) => isAboutSides(frame) ? stuckWrite(frame) ?? noMajority(frame) ?? noLeader(frame) : null;
+	/** The leader that can commit. */
+	var ableLeader = (frame) => leaderOf({
+		...frame,
+		servers: frame.servers.filter(({ id }) => hasMajority(frame, id))
+	});
+	var areDown = ({ servers }) => ({
+		type: "process",
+		names: idsOf(servers.filter(({ up }) => !up)),
+		is: "down"
+	});
+	/** A leader has a client's write, and too few servers for it. */
+	function stuckWrite(frame) {
+		if (badTiming(frame.settings)?.doLeadersLast === false) return null;
+		for (const server of leadersOf(frame)) {
+			const { id, log, commitIndex, configuration } = server;
+			const entry = log.findLast(({ index, kind }) => index > commitIndex && kind === "command");
+			if (!entry || hasMajority(frame, id)) continue;
+			const reached = shareOf(majorities(configuration, reachedBy(frame, server.id)), "servers");
+			const able = ableLeader(frame);
+			const other = able && able.term > server.term ? able.id : void 0;
+			return {
+				text: `${id} reaches only ${reached}, so it cannot commit ${entry.text}.`,
+				aside: other ? `${other} leads the majority.` : null,
+				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
+					type: "entry",
+					names: [id],
+					index: entry.index,
+					is: "open"
+				}]
+			};
+		}
+		return null;
+	}
+	/** Too few servers run, or too few on each side of a split. */
+	function noMajority(frame) {
+		const { servers } = frame;
+		const running = idsOf(servers.filter(({ up }) => up));
+		const canElect = (one) => one.up && reachOf(frame.reach, one.id).canElect;
+		if (ableLeader(frame) || servers.some(canElect)) return null;
+		if (running.length === 0) return {
+			text: "No server is running.",
+			claims: [areDown(frame)]
+		};
+		const sets = majorities(frame.configuration, running);
+		const voters = sets.flatMap(({ counted }) => counted);
+		const leaders = idsOf(leadersOf(frame));
+		const unreached = frame.groups ? "No side of the split has a majority of running servers." : "No server reaches a majority.";
+		return {
+			text: isMajority$1(sets) ? unreached : `Only ${shareOf(sets, "servers")} ${verb(voters, "is", "are")} up: not a majority.`,
+			aside: leaders.length > 0 ? `${list$1(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
+			claims: [areDown(frame), ...hasRole(leaders, "leader")]
+		};
+	}
+	/** A majority could elect a leader, but has none, or none that lasts. */
+	function noLeader(frame) {
+		const timing = frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		const leader = ableLeader(frame);
+		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
+		if (timing?.doLeadersLast === false && !isBusy) return {
+			text: "There is no stable leader.",
+			aside: timing.cause
+		};
+		if (leader) return null;
+		return {
+			text: `${frame.groups === null ? "There is" : "The majority has"} no leader yet.`,
+			aside: timing?.cause ?? "A server whose timer runs out starts an election."
+		};
+	}
+	function led(frame, isSettled) {
+		const { servers } = frame;
+		const leader = ableLeader(frame);
+		const text = `${leader.id} is the leader in term ${leader.term}.`;
+		const leads = hasRole([leader.id], "leader", leader.term);
+		const old = idsOf(leadersOf(frame).filter((one) => one !== leader));
+		if (old.length > 0) return {
+			text,
+			aside: `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.`,
+			claims: [...leads, ...hasRole(old, "leader")]
+		};
+		if (isSettled && servers.length > 1 && haveSameLog(servers)) return {
+			text,
+			aside: `${allServers(servers.length)} have the same log.`,
+			claims: [...leads, {
+				type: "sameLogs",
+				names: idsOf(servers)
+			}]
+		};
+		const reached = reachedBy(frame, leader.id);
+		const sets = majorities(leader.configuration, reached);
+		const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
+		const aside = `${capitalized(shareOf(sets, "servers"))} are still a majority.`;
+		return {
+			text,
+			aside: !isAll && isMajority$1(sets) ? aside : null,
+			claims: [...leads, areDown(frame)]
+		};
+	}
+	/** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */
+	function haveSameLog(servers) {
+		const cells = ({ log }) => log.map(({ index, term, text }) => [
+			index,
+			term,
+			text
+		]).join();
+		const hasEnd = ({ up, log, lastIndex }) => up && log.at(-1)?.index === lastIndex;
+		return servers.every(hasEnd) && new Set(servers.map(cells)).size === 1;
+	}
 	// www/explain/opening.ts
 	var ALL = [
 		"S1",
@@ -11721,7 +9220,7 @@ isOn: optional("figure", FLAG) },
 	var TWO_MAY_CRASH = [
 		{
 			atUs: 0,
-			text: "Each change is copied to five servers.",
+			text: "Raft keeps the same data on several servers, even if some crash.",
 			claims: [VALUES$1]
 		},
 		{
@@ -11821,7 +9320,7 @@ isOn: optional("figure", FLAG) },
 	];
 	/** What the stage says in the fresh run that follows, until the visitor's first command. */
 	var INVITATION = {
-		text: "Now it is your turn. This is a new cluster, and S3 is its leader.",
+		text: "Now it is your turn. S3 leads this new cluster, which stores x=1.",
 		aside: null
 	};
 	var FIVE_SERVERS = [
@@ -12006,7 +9505,7 @@ isOn: optional("figure", FLAG) },
 		["two-may-crash", {
 			moments: TWO_MAY_CRASH,
 			kind: "opening",
-			lookSeconds: 2
+			lookSeconds: 1.85
 		}],
 		["five-servers", {
 			moments: FIVE_SERVERS,
@@ -12057,6 +9556,9 @@ isOn: optional("figure", FLAG) },
 			...rest
 		];
 	}
+	// www/explain/word-count.ts
+	/** The number of words that a reader has to read. In scripts without spaces, a word has about two characters; in Thai and its neighbours, five. */
+	var wordCount = (text) => text.replace(/[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}]{1,2}|[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Mymr}]{1,5}/gu, " $& ").split(/\s+/).filter(Boolean).length;
 	// www/state/pace.ts
 	/** Silent reading: 200 words a minute. */
 	var S_PER_WORD = .3;
@@ -12103,8 +9605,8 @@ isOn: optional("figure", FLAG) },
 				speed: lastSpeed
 			}];
 			const { untilUs, expiresUs = untilUs } = step;
-			if (expiresUs >= untilUs) return stretchesOf(step, partsOf(step, open));
-			return [...stretchesOf(step, partsOf({
+			if (expiresUs >= untilUs) return stretchesOf(step, partsOf$1(step, open));
+			return [...stretchesOf(step, partsOf$1({
 				...step,
 				untilUs: expiresUs
 			}, open)), ...interlude({
@@ -12137,7 +9639,7 @@ isOn: optional("figure", FLAG) },
 		const { atUs, untilUs, kind } = step;
 		const words = kind === "running" ? 0 : wordCount(withAside(step));
 		const reading = words === 0 ? STEERED_S.glance : Math.max(SHORTEST_STEP_S, words * S_PER_WORD);
-		const parts = untilUs > atUs ? partsOf({
+		const parts = untilUs > atUs ? partsOf$1({
 			...step,
 			atUs: atUs + 1
 		}, flights) : [];
@@ -12161,10 +9663,10 @@ isOn: optional("figure", FLAG) },
 			...rest,
 			text: "",
 			aside: null
-		}, partsOf(rest, flights));
+		}, partsOf$1(rest, flights));
 	}
 	/** Divides a step wherever an important message leaves or arrives. */
-	function partsOf({ atUs, untilUs }, flights) {
+	function partsOf$1({ atUs, untilUs }, flights) {
 		const inside = flights.flatMap(({ sentUs, arrivesUs }) => [sentUs, arrivesUs]).filter((us) => us > atUs && us < untilUs);
 		const bounds = [.../* @__PURE__ */ new Set([
 			atUs,
@@ -12239,150 +9741,15 @@ isOn: optional("figure", FLAG) },
 	}
 	INITIAL_SCENE.mode;
 	// www/state/narration.ts
-	/**
-	* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
-	* a command has other work too.
-	*/
-	var BUDGET_MS = 8;
-	var BUDGET_EVENTS = {
-		answering: 100,
-		playing: 500,
-		paused: 2500
-	};
-	/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
-	var SLICE_US = 1e6;
-	/** The narration of a scenario with an end is read this many events ahead of the playhead. */
-	var AHEAD_EVENTS = 2e4;
-	/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
-	var PAST_EVENTS = 1e3;
-	/** How many entries at the end of the logs such a narration knows. */
-	var PAST_ENTRIES = 16;
-	/** The logs get this much time after the last step to become equal. */
-	var SETTLING_US = [1e3, 1e6];
-	/** After a step, all servers usually know of its result within this many heartbeats. */
-	var SETTLING_HEARTBEATS = 2.5;
-	/** A run that never calms down stands still after this many steps. */
-	var MOST_STEPS = 12;
-	/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
-	var HEARTBEATS = 4;
 	/** A stage that runs on shows a heartbeat this often. A message then takes most of a second, so it can be clicked. */
 	var HEARTBEAT_S = 3;
-	/** Such a stage reads ahead by this many heartbeats at once. */
-	var STRIDE = 10;
-	/** An endless narration starts afresh after this many events, so that its cost does not grow. */
-	var LONGEST_EVENTS = 2e4;
-	var NarrationBuilder = class {
-		#narrator;
-		#branch = -1;
-		#text = "";
-		#teller = null;
-		/** The steps that have been read, and the outcome if nothing follows them. */
-		#steps = [];
-		#pace = [];
-		#options = {};
-		/** `narrator` returns `null` while that code is loading. */
-		constructor(narrator) {
-			this.#narrator = narrator;
-		}
-		/** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
-		build(session, frame, text, options = {}) {
-			const { playing, builtIn, runsOn, omitsClients } = options;
-			const before = this.#options;
-			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
-			this.#options = options;
-			const Teller = this.#narrator();
-			if (Teller === null) return withoutNarrator(frame, text, options);
-			const teller = this.#tellerFor(Teller, session, frame, text);
-			const knownUs = teller.knownUs;
-			const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[!playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing"]);
-			if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
-			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
-			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
-			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
-			const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame);
-			if (failover && steps[at]) steps[at] = {
-				...steps[at],
-				...failover
-			};
-			if (omitsClients && steps[at]) steps[at] = {
-				...steps[at],
-				unnamed: ["clients"]
-			};
-			if (text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms timeout S3\n" && frame.atUs >= 2e5 && steps[at]) steps[at] = {
-				...steps[at],
-				...outcome$1(frame),
-				kind: "outcome",
-				...INVITATION
-			};
-			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
-			return {
-				steps,
-				at,
-				pace: this.#pace,
-				restUs,
-				isReading,
-				flights: teller.flights
-			};
-		}
-		/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
-		#tellerFor(Teller, session, frame, text) {
-			const { branch, seq, atUs } = frame;
-			const teller = this.#teller;
-			const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
-			const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
-			if (isNear && !isLong && branch === this.#branch && text === this.#text) return teller;
-			this.#branch = branch;
-			this.#text = text;
-			this.#teller = new Teller(session, earlierFrame(session, frame), this.#options.omitsClients);
-			this.#teller.readOn(atUs);
-			this.#steps = [];
-			return this.#teller;
-		}
-		#arrange(teller, frame) {
-			const { steps, flights, changedUs, commandedUs, knownUs } = teller;
-			const last = steps.at(-1);
-			const endUs = frame.scenarioEndUs ?? -1;
-			const idleSpeed = idleSpeedOf(frame, this.#options);
-			const written = openingSteps(this.#options.builtIn ?? "", endUs);
-			if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
-				this.#steps = written ?? steps.map((step) => ({
-					...step,
-					untilUs: Math.min(step.untilUs, endUs)
-				}));
-				this.#pace = paceOf(written ? {
-					steps: splitAtFirstPicture(written),
-					flights: []
-				} : {
-					steps: this.#steps,
-					flights
-				}, knownUs >= endUs ? idleSpeed : void 0);
-				return;
-			}
-			const isCalm = knownUs >= calmUs(teller, frame);
-			const [least, most] = SETTLING_US;
-			const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
-			const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
-			const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
-			let told = [...steps.slice(0, -1), {
-				...last,
-				untilUs: atUs
-			}];
-			if (this.#options.runsOn) told = withLulls(told, frame);
-			this.#steps = isCalm ? [...told, outcomeAfter(last, atUs, atUs)] : told;
-			this.#pace = paceOf({
-				steps: told,
-				flights
-			}, isCalm ? idleSpeed : void 0);
-			if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
-		}
-	};
 	var idleSpeedOf = (frame, { runsOn }) => longest(frame, "heartbeat") / 1e6 / (runsOn ? HEARTBEAT_S : 1);
 	/** Until the narrator has loaded, a written narration plays as usual. Any other run only says how things stand. */
 	function withoutNarrator(frame, text, options) {
 		const steps = openingSteps(options.builtIn ?? "", frame.scenarioEndUs ?? -1) ?? [{
 			...outcomeAfter(frame, 0, 0),
 			...outcome$1(frame),
-			...text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms timeout S3\n" && INVITATION
+			...text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && INVITATION
 		}];
 		return {
 			steps,
@@ -12404,95 +9771,10 @@ isOn: optional("figure", FLAG) },
 		aside: null,
 		claims: []
 	});
-	/** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
-	function withLulls(steps, frame) {
-		const settlingUs = SETTLING_HEARTBEATS * longest(frame, "heartbeat");
-		return steps.flatMap((step, i) => {
-			const settledUs = step.atUs + settlingUs;
-			if (steps[i + 1]?.kind !== "gaveUp" || step.untilUs < settledUs + settlingUs) return step;
-			return [{
-				...step,
-				untilUs: settledUs
-			}, outcomeAfter(step, settledUs, step.untilUs)];
-		});
-	}
-	/** The step at the playhead, with a sentence that is true there. */
-	function asOfNow(step, frame, { changedUs }) {
-		const hasExpired = frame.atUs >= (step.expiresUs ?? 1e400);
-		if (step.kind === "outcome" && step.untilUs > step.atUs) return {
-			...step,
-			...outcome$1(frame)
-		};
-		const asOutcome = () => ({
-			...step,
-			explainedIn: void 0,
-			...outcome$1(frame, changedUs <= frame.atUs)
-		});
-		if (step.kind === "outcome" || hasExpired) return asOutcome();
-		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
-		if (step.kind !== "opening" && frame.seq > step.seq + PAST_EVENTS && frame.atUs > (frame.scenarioEndUs ?? 0)) return asOutcome();
-		return {
-			...step,
-			claims: [...step.claims, mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
-		};
-	}
 	/** Whether the playhead is at the scenario's end, or past it. */
 	var hasEnded = ({ atUs, scenarioEndUs }) => atUs >= (scenarioEndUs ?? 1e400);
-	/** Whether the scenario has no end, or the run has gone past it. */
-	var isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
-	function nextStride(atUs, frame) {
-		const strideUs = STRIDE * longest(frame, "heartbeat");
-		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
-	}
-	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
-	function readAhead(teller, session, frame, events) {
-		const { atUs, seq } = frame;
-		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
-		const lastSeq = teller.seq + events;
-		for (;;) {
-			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
-			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
-			const { knownUs } = teller;
-			if (knownUs >= wantedUs || knowsEnough) return false;
-			if (teller.seq >= lastSeq) return true;
-			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
-			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
-			if (teller.knownUs === knownUs) return false;
-		}
-	}
 	/** The value of a setting in µs. Of a range, the end; of several servers, the longest. */
 	var longest = ({ settings }, name) => Math.max(...[settingValue(settings, name), ...exceptions(settings, name).map(({ value }) => value)].map((value) => typeof value === "number" ? value : value.maxUs));
-	/** Nobody waits for a client that tries longer than this. */
-	var LONGEST_WAIT_US = 1e7;
-	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
-	function calmUs({ steps, commandedUs }, frame) {
-		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
-		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
-	}
-	function nextRest(steps, commandedUs, frame) {
-		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
-		const next = rests.find(({ atUs }) => atUs > frame.atUs);
-		const last = rests.at(-1);
-		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
-		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
-		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
-	}
-	/** The frame with which the narration of a long run begins. */
-	function earlierFrame(session, { scenarioEndUs }) {
-		const [seq, atUs] = [session.seq(), session.atUs()];
-		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
-		if (fromUs === void 0) return void 0;
-		const earlier = atUs >= (scenarioEndUs ?? 1e400) && !session.isOver() ? session.copy() : session;
-		earlier.seek(Math.max(0, fromUs - 1));
-		const frame = earlier.frame(0, PAST_ENTRIES, true);
-		if (earlier !== session) {
-			earlier.free();
-			return frame;
-		}
-		session.seek(atUs);
-		while (session.seq() > seq) session.stepBack();
-		return frame;
-	}
 	/** Whether the narration has told nothing since this event, apart from the author's captions and the outcome. */
 	var isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
 	// www/state/sentence-colours.ts
@@ -13289,7 +10571,7 @@ isOn: optional("figure", FLAG) },
 		const labels = /* @__PURE__ */ new Map();
 		const said = /* @__PURE__ */ new Set();
 		const margins = neighbours.map(withGaps);
-		const fitsAt = (arrow, isRoomy = false) => (box) => !(isRoomy && margins.some((other) => overlap$1(box, other))) && !taken.some((other) => overlap$1(box, other)) && (!isNear || belongsTo(arrow, box, arrows));
+		const fitsAt = (arrow, isRoomy = false) => (box) => !(isRoomy && margins.some((other) => overlap$2(box, other))) && !taken.some((other) => overlap$2(box, other)) && (!isNear || belongsTo(arrow, box, arrows));
 		const beside = (arrow, shape, gap) => boxBeside(arrow.points, shape, fitsAt(arrow), segments, area, gap);
 		function apart(arrow, shape) {
 			for (const gap of margins.length > 0 ? [
@@ -13320,8 +10602,8 @@ isOn: optional("figure", FLAG) },
 					height
 				});
 				if (!box) continue;
-				if (said.has(text) && !arrow.points.some((at) => overlap$1(grown(box, 6), boxAround(at, TIP)))) return;
-				if ([...labels.values()].some(({ round }) => round === arrow.round) && margins.some((other) => overlap$1(box, other))) return;
+				if (said.has(text) && !arrow.points.some((at) => overlap$2(grown(box, 6), boxAround(at, TIP)))) return;
+				if ([...labels.values()].some(({ round }) => round === arrow.round) && margins.some((other) => overlap$2(box, other))) return;
 				labels.set(arrow, {
 					lines,
 					box,
@@ -13477,7 +10759,7 @@ isOn: optional("figure", FLAG) },
 	}
 	var colourOf$1 = ({ kind, term }) => kind === "granted" || kind === "refused" ? kind : termClass(term ?? 0);
 	/** Messages keep to the right, but a request is read before its answer, so the two swap lanes if it would be the lower one. */
-	function laneOf(link, rounds, noted, layout) {
+	function laneOf$1(link, rounds, noted, layout) {
 		const back = {
 			from: link.to,
 			to: link.from
@@ -13502,7 +10784,7 @@ isOn: optional("figure", FLAG) },
 		const noted = ui.annotations?.linksAt(whole) ?? [];
 		const ways = /* @__PURE__ */ new Set();
 		for (const [i, one] of rounds.entries()) for (const { from, to, fate, withValue } of one.links) {
-			const direct = isOfStep ? laneOf({
+			const direct = isOfStep ? laneOf$1({
 				from,
 				to
 			}, rounds, noted, layout) : pathOf(layout, {
@@ -13534,7 +10816,7 @@ isOn: optional("figure", FLAG) },
 			const isShared = all.some(({ path }) => meet(path.start, arrow.path.end) && meet(path.end, arrow.path.start));
 			const { length } = arrow.points;
 			const headAt = (at) => grown(boxAround(at, TIP), arrow.round.kind === "snapshot" ? 6 : 0);
-			const early = arrow.points.findIndex((at, i) => i + 1 >= IN_FLIGHT$2 * length && !texts.some((box) => overlap$1(box, headAt(at))));
+			const early = arrow.points.findIndex((at, i) => i + 1 >= IN_FLIGHT$2 * length && !texts.some((box) => overlap$2(box, headAt(at))));
 			const isOnItsWay = arrow.fate === "flying" && arrow.numbers.length === 1 && early >= 0;
 			return {
 				...arrow,
@@ -13893,7 +11175,7 @@ isOn: optional("figure", FLAG) },
 		width: 13,
 		height: 13
 	};
-	var CROSS$1 = "M-4.5 -4.5l9 9m0 -9l-9 9";
+	var CROSS$2 = "M-4.5 -4.5l9 9m0 -9l-9 9";
 	var ARROWHEAD = "M-4 -5L4 0L-4 5";
 	function connection(a, b$1, texts, view) {
 		const { whole, frame, layout, ui } = view;
@@ -13915,7 +11197,7 @@ isOn: optional("figure", FLAG) },
 		const at = hasSign && signPlace();
 		return b`<g class=${classes("connection", state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b$1.id, ui))}>
     <path class="wire" d=${wireOf(path, texts)} />
-    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$1 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
+    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$2 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
   </g>`;
 	}
 	/** The place nearest to the middle of a link at which no other link passes. */
@@ -13927,7 +11209,7 @@ isOn: optional("figure", FLAG) },
 		}) && !areApart(from, to, layout)) others.push(...segmentsOf(linkPath(from, to, layout)));
 		return SAMPLES$1.toSorted((a, b) => Math.abs(a - .5) - Math.abs(b - .5)).map((share) => pointOnPath(path, share)).find((at) => {
 			const box = boxAround(at, SIGN);
-			return !taken.some((other) => overlap$1(box, other)) && !others.some((line) => crosses(line, grown(box, 2)));
+			return !taken.some((other) => overlap$2(box, other)) && !others.some((line) => crosses(line, grown(box, 2)));
 		});
 	}
 	/** Covers the arrows on other links. A cross on one of them would seem to say that its message is lost. */
@@ -13936,6 +11218,67 @@ isOn: optional("figure", FLAG) },
 			width: 6,
 			height: 6
 		})));
+	}
+	// www/explain/message-names.ts
+	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
+	function messageNoun(packet, lookup, purpose) {
+		const { from, noun, to } = messageParts(packet, lookup, purpose);
+		return {
+			the: `${from}’s ${noun}`,
+			to
+		};
+	}
+	/** The sender, the receiver and the name of a message, such as `heartbeat`. `lookup` knows the author's words for a request. */
+	function messageParts(packet, lookup, purpose) {
+		switch (packet.type) {
+			case "Raft": return {
+				from: serverName(packet.message.from),
+				noun: raftNoun(packet.message, purpose),
+				to: serverName(packet.message.to)
+			};
+			case "TwoPhase": return twoPhaseNoun(packet.message);
+			case "Request": return {
+				from: clientName(packet.from),
+				noun: `request “${lookup?.operation(packet.op)?.words ?? plainCommand(packet.command)}”`,
+				to: serverName(packet.to)
+			};
+			case "Query": return {
+				from: clientName(packet.from),
+				noun: `request “${lookup?.operation(packet.op)?.words ?? `get ${packet.key}`}”`,
+				to: serverName(packet.to)
+			};
+			case "Response": return {
+				from: serverName(packet.from),
+				noun: "reply",
+				to: clientName(packet.to)
+			};
+			case "Forwarded": return {
+				...messageParts(packet.packet, lookup),
+				to: serverName(packet.to)
+			};
+			default: return undescribed(packet);
+		}
+	}
+	/** A command without its client and its number, which the log stores with it: `C1.7 put x=1` becomes `put x=1`. */
+	var plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
+	function raftNoun({ term, body }, purpose) {
+		switch (body.type) {
+			case "RequestVote": return `RequestVote for term ${term}`;
+			case "RequestVoteReply": return body.granted ? `vote in term ${term}` : `refusal to vote in term ${term}`;
+			case "AppendEntries":
+				if (purpose === "heartbeat" || purpose === "readRound") return "heartbeat";
+				if (purpose === "commit") return `AppendEntries with commit index ${body.leaderCommit}`;
+				return body.entries.length === 0 ? `probe for entry ${body.prevLogIndex}` : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
+			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
+			case "PreVote": return `PreVote for term ${term + 1}`;
+			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
+			case "TimeoutNow": return "TimeoutNow message";
+			case "InstallSnapshot": return `snapshot through entry ${body.snapshot.lastIndex}`;
+			case "InstallSnapshotReply": return body.index === 0 ? "refusal of a snapshot" : `acknowledgement of the snapshot through entry ${body.index}`;
+			case "ReadIndex": return "ReadIndex request";
+			case "ReadIndexReply": return body.index === null ? "refusal of a ReadIndex request" : `reply that the read index is ${body.index}`;
+			default: return undescribed(body);
+		}
 	}
 	// www/diagrams/members.ts
 	var configurationKey = ({ voters, outgoing, learners }) => [
@@ -14011,8 +11354,8 @@ isOn: optional("figure", FLAG) },
 	/** Whether a message has covered less than a third of its way. One that a step stops at is halfway. */
 	var hasJustLeft = ({ sent, end, isHeld }, atUs) => !isHeld && "arrivesUs" in sent.event && 3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs && (end?.atUs ?? 1e400) > atUs;
 	/** Heartbeats, commits and the successful replies to them: what a leader's timer causes again and again. */
-	var isRoutine = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
-	var isEmpty$1 = (message) => isRoutine(message) || message.purpose === "probe";
+	var isRoutine$1 = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
+	var isEmpty$1 = (message) => isRoutine$1(message) || message.purpose === "probe";
 	var isLost$1 = ({ end }) => end?.event.type === "Lost";
 	/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
 	var VARYING_FIELDS = /* @__PURE__ */ new Set([
@@ -14355,7 +11698,7 @@ isOn: optional("figure", FLAG) },
 		const { whole: frame } = view;
 		const rivals = leadersOf(frame).flatMap(({ id, configuration }) => {
 			const [set, outgoing] = majorities(configuration, reachedBy(frame, id), "commit");
-			return set && !outgoing && isMajority([set]) ? [{
+			return set && !outgoing && isMajority$1([set]) ? [{
 				id,
 				set
 			}] : [];
@@ -14764,12 +12107,12 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/appearance/build.ts
 	var cache = /* @__PURE__ */ new Map();
 	/** More than the figures of a long article. An author who types a name adds one with each key. */
-	var MOST_CACHED = 64;
+	var MOST_CACHED$1 = 64;
 	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
 	function appearanceOf(fields) {
 		const key = JSON.stringify(fields);
 		const appearance = cache.get(key) ?? build(fields);
-		if (cache.size >= MOST_CACHED) cache.clear();
+		if (cache.size >= MOST_CACHED$1) cache.clear();
 		cache.set(key, appearance);
 		return appearance;
 	}
@@ -14822,6 +12165,805 @@ isOn: optional("figure", FLAG) },
 		if (rules.length > MOST_NAMED$1) names.push(label("# more", rules.length - MOST_NAMED$1));
 		return label(rules.length > 1 ? "Raft rules off: #" : "Raft rule off: #", names.join(", "));
 	}
+	// www/engine/trace-reader.ts
+	/** The number of events that are cached. The oldest chunks are dropped first. */
+	var MOST_CACHED = 32768;
+	/** How many events the search for a message's fate reads, from the event that sent it. */
+	var FATE_SEARCH_LIMIT = 8e3;
+	/** How many events a search reads per requested event. Without a limit, a long stretch without matching events would block the page. */
+	var SEARCH_LIMIT = 100;
+	var VOTE_NOTES = [
+		"VoteGranted",
+		"VoteRefused",
+		"VoteCounted"
+	];
+	/** Reads the trace of one branch. History never changes, so a full chunk stays valid. */
+	var TraceReader = class {
+		#source;
+		#chunkSize;
+		#chunks = /* @__PURE__ */ new Map();
+		/** The scenario when so many events were known. Each command of the reader adds events. */
+		#known = {
+			events: -1,
+			scenario: NO_SCENARIO
+		};
+		/** Larger chunks are faster for a reader that needs every event. */
+		constructor(source, chunkSize = 16) {
+			this.#source = source;
+			this.#chunkSize = chunkSize;
+		}
+		event(seq) {
+			if (seq < 0) return null;
+			return this.#chunk(Math.floor(seq / this.#chunkSize))[seq % this.#chunkSize] ?? null;
+		}
+		operation(op) {
+			return this.#source.operation(op);
+		}
+		purpose(seq) {
+			return this.#source.messages(seq, 1)[0]?.purpose;
+		}
+		scenario() {
+			const events = this.#source.eventCount();
+			if (events !== this.#known.events) this.#known = {
+				events,
+				scenario: this.#source.scenario()
+			};
+			return this.#known.scenario;
+		}
+		/** The event by which a message arrived or was lost; `null` if it is not known. `seq` is the event that sent the message. */
+		fateOf(message, seq) {
+			for (let at = seq + 1; at < seq + FATE_SEARCH_LIMIT; at++) {
+				const event = this.event(at);
+				if (event === null) return null;
+				const { type } = event.event;
+				if ((type === "Delivered" || type === "Lost") && event.event.message === message) return event;
+			}
+			return null;
+		}
+		/** At most `count` events of a level from `first` up to `seq`, without `seq`, in order. A larger `count` also searches further back. */
+		before(seq, level, count, first = 0) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const last = Math.min(seq, this.#source.eventCount()) - 1;
+			for (let at = last; at >= first && at > last - count * SEARCH_LIMIT && found.length < count; at--) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found.reverse();
+		}
+		/** At most `count` known events of a level, from `seq` on. */
+		from(seq, level, count) {
+			const found = [];
+			const isLarge = () => isLargeCluster(this.event(0));
+			const end = Math.min(this.#source.eventCount(), seq + count * SEARCH_LIMIT);
+			for (let at = seq; at < end && found.length < count; at++) {
+				const event = this.event(at);
+				if (event && isShownAt(event.event, level, isLarge)) found.push(event);
+			}
+			return found;
+		}
+		#chunk(number) {
+			const cached = this.#chunks.get(number);
+			if (cached?.length === this.#chunkSize) return cached;
+			if (cached && cached.length >= this.#source.eventCount() - number * this.#chunkSize) return cached;
+			const chunk = this.#source.events(number * this.#chunkSize, this.#chunkSize);
+			this.#chunks.delete(number);
+			this.#chunks.set(number, chunk);
+			const oldest = this.#chunks.keys().next();
+			if (this.#chunks.size * this.#chunkSize > MOST_CACHED && !oldest.done) this.#chunks.delete(oldest.value);
+			return chunk;
+		}
+	};
+	/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
+	var isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
+	/** Whether the event list shows an event at a level. `isLarge` tells whether the run is that of a large cluster. */
+	function isShownAt(event, level, isLarge = () => false) {
+		const rank = {
+			story: 0,
+			messages: 1,
+			everything: 2
+		};
+		return rank[isRoutine(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
+	}
+	/** Whether nearly every server has such an event, for each entry or each election. */
+	var isRoutine = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
+	/** The first level that shows an event. */
+	function levelOf(event) {
+		switch (event.type) {
+			case "TimerFired": return event.timer === "election" ? "story" : "everything";
+			case "ReminderSet":
+			case "ReminderFired":
+			case "TimerSet":
+			case "TimerStopped":
+			case "Written":
+			case "Kept":
+			case "Synced":
+			case "Applied":
+			case "Steered": return "everything";
+			case "Sent":
+			case "Duplicated":
+			case "Delivered":
+			case "Queued": return "messages";
+			case "Lost": return event.because === "suppressed" ? "everything" : "messages";
+			case "Said": return event.text === "" ? "everything" : "story";
+			case "Noted": return levelOfNote(event.note);
+			default: return "story";
+		}
+	}
+	function levelOfNote(note) {
+		switch (note.type) {
+			case "Progress":
+			case "Ignored": return "everything";
+			case "LeaderKnown": return "messages";
+			default: return "story";
+		}
+	}
+	// www/engine/causes.ts
+	/** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
+	function sendingOf(cause, lookup) {
+		for (let seq = cause; seq !== null;) {
+			const earlier = lookup.event(seq);
+			if (earlier?.event.type === "Sent") return earlier;
+			seq = earlier?.event.type === "Delivered" || earlier?.event.type === "Duplicated" ? earlier.cause : null;
+		}
+		return null;
+	}
+	/** The packet that an event is about, found by the event's cause. */
+	var packetOf = (cause, lookup) => sendingOf(cause, lookup)?.event.packet ?? null;
+	// www/explain/placed-entries.ts
+	/** The entries of a server just before an event, as sentences name them. */
+	var entriesAt = (session, seq, server, from, through) => session.logAt(seq, server, from, through - from + 1).map((cell) => {
+		const { index, term, kind, text } = cell;
+		if (isInitialEntry(cell)) return {
+			index,
+			term,
+			text: `entry ${index}`
+		};
+		return {
+			index,
+			term,
+			text: kind === "configuration" ? "a configuration" : text
+		};
+	});
+	// www/explain/steps/cluster.ts
+	/** What has happened to data on disks that Raft does not survive. */
+	var DISK_FAILURES = {
+		Wiped: "A disk was wiped.",
+		BackupRestored: "A disk was restored from an older backup.",
+		SyncClaimed: "A disk has lied.",
+		SyncPostponed: "Servers rely on copies that are not synced."
+	};
+	var Cluster = class {
+		/** Only Raft needs majorities. */
+		isRaft;
+		failureOfDisk = null;
+		/** The groups of the partition. */
+		groups = [];
+		/** The groups before the latest change. */
+		lastGroups = [];
+		/** Whether the narration has followed the run from its start. */
+		knowsAll = true;
+		/** If the event stops a server or changes its role: the server as it was. */
+		previous = null;
+		/** If the event truncates a log: the entries that it removes. */
+		removed = [];
+		/** The servers whose process is paused. */
+		paused = /* @__PURE__ */ new Set();
+		#session;
+		/** The event after the one that is being read. */
+		#seq = 0;
+		#servers;
+		#sides = null;
+		/** `servers` is their number where the narration begins. */
+		constructor(session, servers = session.scenario().servers) {
+			const { protocol } = session.scenario();
+			this.#session = session;
+			this.isRaft = protocol === "raft";
+			this.#servers = new Array(servers).fill(null);
+		}
+		get servers() {
+			return this.#servers.map((_, i) => this.server(i + 1));
+		}
+		server(id) {
+			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
+			if (server === null) throw new Error(`There is no server ${id}.`);
+			this.#servers[id - 1] = server;
+			return server;
+		}
+		/** Whether this is a server that is down or paused. */
+		isStopped(name) {
+			return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
+		}
+		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
+		count(names, knownTo) {
+			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
+		}
+		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
+		canElect(names) {
+			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
+		}
+		/** Whether a server that stops at this time has been removed from the cluster. */
+		stopsAsRemoved(name, atUs) {
+			return this.#session.lanes(atUs, atUs).spans.some(({ server, removed }) => server === name && removed);
+		}
+		/** The side of the split on which a server or client is. */
+		sideOf(name) {
+			this.#sides ??= this.#session.sidesAt(this.#seq);
+			return reachOf(this.#sides, name);
+		}
+		/** The running servers on that side. */
+		reachedBy(name) {
+			const { unreachable } = this.sideOf(name);
+			return this.servers.filter((server) => !unreachable.includes(server.name));
+		}
+		copies({ index, term }) {
+			return this.#session.copiesAt(this.#seq, index, term);
+		}
+		wasCommitted({ index, term }) {
+			return this.#session.wasCommittedAt(this.#seq, index, term);
+		}
+		/** `null` if the leader does not have the entry. */
+		whyCommitted(leader, { index, term }) {
+			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
+		}
+		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
+		apply({ seq, event }) {
+			this.#seq = seq;
+			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+			if (event.type === "Paused") this.paused.add(serverName(event.server));
+			if (event.type === "Resumed" || event.type === "Restarted") this.paused.delete(serverName(event.server));
+			switch (event.type) {
+				case "Partitioned":
+				case "Healed":
+					this.lastGroups = this.groups;
+					this.groups = event.type === "Healed" ? [] : event.groups;
+					this.#sides = null;
+					break;
+				case "ServersAdded":
+					while (this.#servers.length < event.servers) this.#servers.push(null);
+					this.#sides = null;
+					break;
+				case "ClientsAdded":
+					this.#sides = null;
+					break;
+				case "Crashed":
+				case "PoweredOff":
+				case "Restarted":
+				case "Wiped":
+				case "BackupRestored":
+				case "BeganWith":
+					this.#forget(event.server);
+					this.#sides = null;
+					break;
+				case "Noted": {
+					const { note, server } = event;
+					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
+					if (note.type === "ConfigurationChanged") this.#sides = null;
+					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
+					break;
+				}
+			}
+			this.#seq = seq + 1;
+		}
+		#forget(id) {
+			this.previous = this.server(id);
+			this.#servers[id - 1] = null;
+		}
+	};
+	// www/explain/steps/expiry.ts
+	/** `cluster` is the state just after the event. */
+	function endsClaim(event, claim, cluster) {
+		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
+		if (claim.type === "client") return (event.type === "Invoked" || event.type === "Returned") && claim.names.includes(clientName(event.client));
+		return "server" in event && claim.names.includes(serverName(event.server)) && endsServerClaim(event, claim, cluster);
+	}
+	function endsServerClaim(event, claim, cluster) {
+		const stops = event.type === "Crashed" || event.type === "PoweredOff";
+		const note = event.type === "Noted" ? event.note : null;
+		const append = event.type === "Written" ? event.write.append : null;
+		switch (claim.type) {
+			case "process":
+				if (claim.is === "down") return event.type === "Restarted";
+				return stops || event.type === (claim.is === "up" ? "Paused" : "Resumed");
+			case "role": return stops || note?.type === "Became" && note.role !== claim.is;
+			case "term": return note?.type === "Became" && cluster.server(event.server).term !== claim.term;
+			case "votedFor": return stops || note?.type === "Became" || note?.type === "LeaderKnown";
+			case "entry":
+				if (note?.type === "Truncated") return note.from <= claim.index;
+				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
+				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
+				return claim.is === "committed" && event.type === "Restarted";
+			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
+			case "sameLogs": return append !== null;
+			default: return false;
+		}
+	}
+	// www/explain/steps/loads.ts
+	var Loads = class {
+		#script;
+		/** The number of commands whose time has come. */
+		#passed = 0;
+		/** For each client with a load: how many single operations it has not begun yet. */
+		#waiting = /* @__PURE__ */ new Map();
+		constructor({ script }) {
+			this.#script = script;
+		}
+		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
+		claims(client, atUs) {
+			this.#passTo(atUs);
+			const waiting = this.#waiting.get(client);
+			if (waiting) this.#waiting.set(client, waiting - 1);
+			return waiting === 0;
+		}
+		#passTo(atUs) {
+			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
+				const { command } = next;
+				if (!("client" in command)) continue;
+				const waiting = this.#waiting.get(command.client);
+				if (command.type === "stopLoad") this.#waiting.delete(command.client);
+				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
+				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
+			}
+		}
+	};
+	// www/explain/steps/script.ts
+	var Script = class {
+		/** Whether the scenario has no end. A command of the reader removes the end. */
+		isOpen;
+		/** The time of the last command. */
+		lastUs;
+		changesMembers;
+		#times;
+		#scenario;
+		#waits;
+		constructor(scenario) {
+			this.#scenario = scenario;
+			const times = scenario.script.map(({ latestUs }) => latestUs);
+			this.isOpen = scenario.script.at(-1)?.command.type !== "end";
+			this.lastUs = Math.max(0, ...times);
+			this.changesMembers = scenario.script.some(({ command: { type } }) => type === "change" || type === "procedure");
+			this.#waits = scenario.steps.flatMap(({ kind, result }) => kind === "wait" && result || []);
+			this.#times = new Set(times);
+		}
+		/** The settings that are in force at a time. */
+		settingsAt(atUs) {
+			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
+		}
+		/** Whether the steps decide what happens at this time, as they do outside `wait`. Then only their results are told. */
+		isSteered(atUs) {
+			const { steps, endUs } = this.#scenario;
+			if (steps.length === 0 || atUs > endUs) return false;
+			return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
+		}
+		/** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
+		isByHand(atUs) {
+			return this.isOpen && this.#times.has(atUs);
+		}
+	};
+	// www/explain/steps/narration.ts
+	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
+	var TOGETHER_US$1 = 5e3;
+	/** About a round trip at the default latency. */
+	var ROUND_US = 3e4;
+	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
+	var SHORTEST_US = 50;
+	/** A caption shows the entries that were removed at most this long before it. */
+	var RECENT_US = 15e4;
+	/** The reader has five seconds for a step, and reads 200 words a minute. */
+	var MOST_WORDS = 16;
+	/** S2 comes before S10. */
+	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
+	var fits = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
+	/** Steps of these kinds are told rather than others of the same moment. */
+	var TURNING_POINTS = /* @__PURE__ */ new Set([
+		"elected",
+		"committed",
+		"violation",
+		"violating",
+		"stalemate"
+	]);
+	var CHANGES = /* @__PURE__ */ new Set([
+		"Crashed",
+		"PoweredOff",
+		"Restarted",
+		"Paused",
+		"Resumed",
+		"Partitioned",
+		"Healed",
+		"LinkCut",
+		"LinkMended",
+		"SettingChanged"
+	]);
+	/** These change no server at once. */
+	var INDIRECT_CHANGES = /* @__PURE__ */ new Set([
+		"Healed",
+		"LinkMended",
+		"SettingChanged"
+	]);
+	/** The settings that come with the user's first write. */
+	var FOR_REQUESTS = [
+		"storage",
+		"client-retry",
+		"client-window"
+	];
+	var NarrationWriter = class {
+		cluster;
+		loads;
+		script;
+		lookup;
+		steps = [];
+		/** The setting that an event has changed. */
+		changedSetting;
+		flights = [];
+		/** The entries that servers have removed since the last caption. */
+		#removals = [];
+		/** When the latest incident happened. */
+		incidentUs = -1;
+		/** When the network was last repaired. */
+		healedUs = -1;
+		/** How often servers, the network or the settings have been changed from outside. */
+		changes = 0;
+		/** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+		isRestless = false;
+		/** Whether there has been a leader before. */
+		hadLeader = false;
+		/** The latest of the {@link INDIRECT_CHANGES} that the user may have made. */
+		#indirectSeq = -1;
+		#told = /* @__PURE__ */ new Set();
+		/** The messages in flight that a step is about. */
+		#inFlight = /* @__PURE__ */ new Map();
+		constructor(lookup, session, servers) {
+			this.cluster = new Cluster(session, servers);
+			this.changedSetting = (seq) => session.changedSetting(seq);
+			this.lookup = lookup;
+			this.loads = new Loads(lookup.scenario());
+			this.script = new Script(lookup.scenario());
+		}
+		/** In free play, the events of one round of messages share a step. A prepared scenario may be about their order. */
+		get oneRound() {
+			return this.script.isOpen ? { withinUs: ROUND_US } : {};
+		}
+		/** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
+		preparesWrite(traceEvent) {
+			if (traceEvent.event.type !== "SettingChanged" || !this.script.isOpen) return false;
+			const name = this.changedSetting(traceEvent.seq)?.name ?? "";
+			return FOR_REQUESTS.includes(name) && [...this.rest(traceEvent)].some(({ type }) => type === "Invoked");
+		}
+		/** Adds a step, or adds these names to the last step if that has the same topic. */
+		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US$1 } = {}) {
+			if (kind === "incident") this.incidentUs = atUs;
+			if (kind !== "start" && this.script.isSteered(atUs)) return;
+			const previous = this.steps.at(-1);
+			const last = previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous)) ? void 0 : previous;
+			if (last?.kind === "caption") {
+				const silentUs = kind === "incident" && this.lookup.event(seq)?.cause === null || TURNING_POINTS.has(kind) ? 49 : TOGETHER_US$1;
+				if (atUs - last.atUs <= silentUs) return;
+			}
+			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
+			if (once !== void 0 && !this.isNew(once) && !joins) return;
+			const all = joins ? [...last.names, ...names].sort(byName) : names;
+			const { text, subject, aside: more = null, claims = [], explainedIn, actors = [], asideActors = [] } = say(all);
+			if (this.#isAnyStopped(actors)) return;
+			const aside = more !== null && fits(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
+			const beganUs = joins ? last.beganUs : atUs;
+			const step = {
+				seq,
+				atUs,
+				untilUs: atUs,
+				kind,
+				text,
+				subject,
+				aside,
+				claims,
+				actors,
+				asideActors: aside === null ? [] : asideActors,
+				names: all,
+				topic,
+				beganUs
+			};
+			if (explainedIn) step.explainedIn = explainedIn;
+			if (seq === this.#indirectSeq) step.awaitsEffect = true;
+			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
+			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
+			if (told === last) return;
+			if (joins || isSameMoment) this.steps.pop();
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			this.steps.push(told);
+		}
+		/** Adds a caption of the author. It replaces what the narration would say about the same moment. */
+		caption({ seq, atUs }, caption) {
+			const last = this.steps.at(-1);
+			if (last && last.kind !== "caption" && !last.isSteered && atUs - last.atUs <= TOGETHER_US$1) this.steps.pop();
+			const removed = this.#removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US ? one.claim : []);
+			const claims = removed.length > 0 ? [...removed, mentions$1(...this.cluster.servers.map(({ name }) => name))] : [];
+			this.add({
+				seq,
+				atUs,
+				kind: "caption",
+				...caption,
+				aside: null,
+				claims
+			});
+		}
+		/** Adds a step as it is, however soon it follows the last one. */
+		add(step) {
+			const { atUs, kind } = step;
+			const before = this.steps.at(-1);
+			if (before) before.untilUs = atUs;
+			const isSteered = this.script.isSteered(kind === "caption" ? atUs + 1 : atUs);
+			this.steps.push({
+				...step,
+				untilUs: atUs,
+				names: [],
+				topic: void 0,
+				beganUs: atUs,
+				...isSteered && { isSteered }
+			});
+		}
+		/** Whether this is asked for the first time. */
+		isNew(what) {
+			const isNew = !this.#told.has(what);
+			this.#told.add(what);
+			return isNew;
+		}
+		/** Whether `isNew` has been asked for this. */
+		hasTold(what) {
+			return this.#told.has(what);
+		}
+		/** Records that a step is about this message, so that the reader should see it travel. */
+		watch(atUs, { message, arrivesUs }) {
+			if (this.#inFlight.has(message)) return;
+			const flight = {
+				sentUs: atUs,
+				arrivesUs
+			};
+			this.#inFlight.set(message, flight);
+			this.flights.push(flight);
+		}
+		/** The message that led to an event. */
+		packetOf({ cause }) {
+			return packetOf(cause, this.lookup);
+		}
+		/** The other events of the same moment, after this one. */
+		*rest({ seq, atUs }) {
+			for (let next = seq + 1;; next++) {
+				const event = this.lookup.event(next);
+				if (event?.atUs !== atUs) return;
+				yield event.event;
+			}
+		}
+		/** Follows the run. Must see every event before the steps about it are told. */
+		apply(traceEvent) {
+			this.cluster.apply(traceEvent);
+			const { event, atUs } = traceEvent;
+			const isStop = event.type === "Crashed" || event.type === "PoweredOff" || event.type === "Paused";
+			if (isStop) this.#withdrawActions(atUs);
+			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && (isStop && this.#isInterrupted(step) || step.claims.some((claim) => endsClaim(event, claim, this.cluster)))) step.expiresUs = atUs;
+			if (event.type === "Noted" && event.note.type === "Truncated" && !this.isRestless) {
+				const names = [serverName(event.server)];
+				this.#removals.push({
+					atUs,
+					claim: {
+						type: "removed",
+						names,
+						entries: this.cluster.removed
+					}
+				});
+			}
+			if (event.type === "Sent" && this.script.isSteered(atUs)) this.watch(atUs, event);
+			if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
+				if (event.type === "Healed" || event.type === "LinkMended") this.healedUs = atUs;
+				if (INDIRECT_CHANGES.has(event.type) && this.script.isByHand(atUs)) this.#indirectSeq = traceEvent.seq;
+				this.changes += 1;
+				this.isRestless = false;
+			}
+			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
+			const flight = this.#inFlight.get(event.message);
+			if (flight) flight.arrivesUs = atUs;
+			this.#inFlight.delete(event.message);
+		}
+		#isAnyStopped(names = []) {
+			return names.some((name) => this.cluster.isStopped(name));
+		}
+		#isInterrupted({ actors, asideActors }) {
+			return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
+		}
+		/** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
+		#withdrawActions(atUs) {
+			const step = this.steps.at(-1);
+			if (step?.atUs !== atUs) return;
+			if (this.#isAnyStopped(step.actors)) this.steps.pop();
+			else if (this.#isAnyStopped(step.asideActors)) {
+				step.aside = null;
+				step.asideActors = [];
+				step.claims = [mentions$1(...subjectsOf(step.claims))];
+			}
+		}
+	};
+	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
+	function asOneStep(last, next) {
+		const { kind, subject, text, seq, atUs } = next;
+		if (text === last.text) return last;
+		const aside = subject && subject.name === last.subject?.name ? subject.withPronoun : text;
+		const isViolation = kind === "violation" && last.kind !== "violation" && last.kind !== "violating";
+		if (fits(last.text, aside) && (last.aside === null || isViolation && last.kind !== "answered")) {
+			const later = atUs > last.atUs && {
+				seq,
+				atUs,
+				untilUs: atUs
+			};
+			const claims = [...overtaken(last.claims, next.claims), ...next.claims];
+			const { expiresUs: _, ...earlier } = last;
+			return {
+				...earlier,
+				...later,
+				aside,
+				claims,
+				asideActors: next.actors ?? [],
+				kind: isViolation ? "violating" : last.kind
+			};
+		}
+		return TURNING_POINTS.has(kind) && !TURNING_POINTS.has(last.kind) ? next : last;
+	}
+	/** The earlier claims of one moment. The picture shows only the later state of a server or client, so the earlier one is merely mentioned. */
+	function overtaken(earlier, later) {
+		const changed = subjectsOf(later.filter(({ type }) => type !== "mentions"));
+		return earlier.map((claim) => claim.type !== "removed" && claim.names.some((name) => changed.includes(name)) ? {
+			type: "mentions",
+			names: claim.names
+		} : claim);
+	}
+	// www/explain/steps/procedures.ts
+	var Procedures = class {
+		#narration;
+		#untold;
+		constructor(narration, fromUs) {
+			this.#narration = narration;
+			const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
+			this.#untold = script.filter(({ atUs, latestUs, command }) => command.type === "procedure" && atUs > fromUs && atUs === latestUs);
+		}
+		/** The narration has read all events up to this time. `seq` is the last of them. */
+		tellUntil(untilUs, seq) {
+			for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
+				this.#untold.shift();
+				const { atUs, command } = line;
+				if (command.type !== "procedure" || this.#narration.steps.at(-1)?.atUs === atUs) continue;
+				const { kind, server } = command.procedure;
+				if (server === null || server === "leader") continue;
+				const text = `${kind === "join" ? "Adding" : "Removing"} ${server} waits until the cluster is ready for it.`;
+				this.#narration.tell({
+					seq,
+					atUs
+				}, "incident", [server], () => ({
+					text,
+					claims: [mentions$1(server)]
+				}));
+			}
+		}
+	};
+	// www/explain/scripted-narrator.ts
+	/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+	var ScriptedNarrator = class {
+		#run;
+		trace;
+		#narration;
+		#tellers;
+		#procedures;
+		/** The sentences of the scenario's steps that are still to come. */
+		#untold;
+		/** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
+		start;
+		/** The next event to read. */
+		seq;
+		/** Until when the run has been read. */
+		knownUs;
+		/** When a log, a commit index, a role or a client changed last. */
+		changedUs = 0;
+		/** Without a frame, the narration begins with the run. */
+		constructor(run, from, omitsClients = false) {
+			this.#run = run;
+			this.trace = new TraceReader(run, 128);
+			this.#narration = new NarrationWriter(this.trace, run, from?.servers.length);
+			this.start = {
+				seq: from?.seq ?? 0,
+				atUs: from?.atUs ?? 0
+			};
+			this.seq = this.start.seq;
+			this.knownUs = this.start.atUs;
+			this.#procedures = new Procedures(this.#narration, this.start.atUs);
+			this.#untold = stepSentences(this.trace.scenario()).filter(({ atUs }) => atUs >= this.start.atUs);
+			if (from) this.#resume(from);
+			this.#tellers = this.tellerClasses(omitsClients).map((Teller) => new Teller(this.#narration, from));
+		}
+		tellerClasses(_omitsClients) {
+			return [];
+		}
+		get steps() {
+			return this.#narration.steps;
+		}
+		get flights() {
+			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
+		}
+		/** The time of the scenario's last command. */
+		get commandedUs() {
+			return this.#narration.script.lastUs;
+		}
+		/** What a crash has done to the latest write. A step's result says that itself. */
+		failoverIn(_frame) {
+			return null;
+		}
+		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
+		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
+			const marks = this.#run.violationMarks(this.knownUs, untilUs);
+			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
+			const last = this.seq + mostEvents;
+			let event = this.trace.event(this.seq);
+			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
+				this.#tellUntil(event.atUs - 1);
+				this.#read(event, violated.get(event.seq));
+				this.knownUs = event.atUs;
+				this.seq += 1;
+				event = this.trace.event(this.seq);
+			}
+			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
+			this.#tellUntil(this.knownUs);
+			const step = this.#narration.steps.at(-1);
+			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
+		}
+		/** Tells what has no event of its own. All events until this time have been read. */
+		#tellUntil(untilUs) {
+			const seq = this.seq - 1;
+			this.#procedures.tellUntil(untilUs, seq);
+			for (let next = this.#untold[0]; next && next.atUs <= untilUs; next = this.#untold[0]) {
+				this.#narration.add({
+					...next,
+					seq,
+					claims: []
+				});
+				this.#untold.shift();
+			}
+		}
+		#resume(frame) {
+			const { cluster } = this.#narration;
+			cluster.knowsAll = false;
+			cluster.groups = frame.groups ?? [];
+			for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
+			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
+			this.#narration.isNew("heartbeats");
+			this.#narration.tell({
+				seq: frame.seq - 1,
+				atUs: frame.atUs
+			}, "start", [], () => outcome$1(frame));
+		}
+		#read(event, violated) {
+			this.#narration.apply(event);
+			if (isChange(event.event)) this.changedUs = event.atUs;
+			if (event.event.type === "Began") this.#begin(event);
+			for (const teller of this.#tellers) teller.read(event);
+			if (event.event.type === "Said") {
+				const caption = shownCaption(this.trace.scenario(), {
+					atUs: event.atUs,
+					said: event.event.text
+				});
+				if (caption.text !== "") this.#narration.caption(event, caption);
+			}
+			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => ({ text: violated === "Linearizability" ? "What the clients saw is no longer linearizable." : `This violates ${withSpaces(violated)}.` }));
+		}
+		#begin(event) {
+			const { servers, isRaft } = this.#narration.cluster;
+			const names = `${inWords$1(servers.length)} server${servers.length === 1 ? "" : "s"}`;
+			const { lookup, script } = this.#narration;
+			const waiting = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout") ? "Each has an election timer." : "Each waits for a random time.";
+			const aside = isRaft ? waiting : "S1 coordinates all writes.";
+			this.#narration.tell(event, "start", [], () => ({
+				text: `${capitalized(names)} start${servers.length === 1 ? "s" : ""}${isRaft ? " without a leader" : ""}.`,
+				aside: script.isSteered(0) ? null : aside,
+				asideActors: isRaft ? servers.map(({ name }) => name) : ["S1"]
+			}));
+		}
+	};
+	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
 	// www/state/figure/painters.ts
 	/** The layers that follow a picture. */
 	function layersAfter(name, words) {
@@ -15856,6 +13998,7 @@ isOn: optional("figure", FLAG) },
 			return {
 				...plan,
 				errors: [...errors],
+				narrator: ScriptedNarrator,
 				free
 			};
 		} finally {
@@ -15983,7 +14126,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	/** How a figure moves through its times. */
-	function* playbackOf({ session, scene }, scenarios, { fromUs, toUs, atUs, hasOwnMoment }, form) {
+	function* playbackOf({ session, scene, painters }, scenarios, { fromUs, toUs, atUs, hasOwnMoment }, form) {
 		const [scenario] = scenarios;
 		const lockstep = form.kind === "lockstep" ? form.lockstep : null;
 		const hasButtons = hasStopButtons(scene, scenarios.some(hasSteps));
@@ -15995,7 +14138,7 @@ isOn: optional("figure", FLAG) },
 			hasEnd: toUs !== null,
 			hasClip: scene.clip !== null,
 			which: scene.stops,
-			searches: hasButtons
+			narrator: hasButtons ? painters.narrator : void 0
 		}));
 		const opensAtFirst = hasButtons && !scene.playing && (!hasOwnMoment || asksForStops(scene));
 		return {
@@ -16210,7 +14353,7 @@ isOn: optional("figure", FLAG) },
 	function contentOf$2(element, options) {
 		const text = (element.textContent ?? "").trim();
 		const content = element.firstElementChild?.localName === "tspan" ? spans(element, options) : escapeXml(text);
-		return element.localName === "text" && isRightToLeft(text) ? `\u202b${content}\u202c` : content;
+		return element.localName === "text" && beginsRightToLeft(text) ? `\u202b${content}\u202c` : content;
 	}
 	/** The content of a text that consists of spans. Only those with a class stay elements. */
 	function spans(text, { classNames }) {
@@ -17895,7 +16038,7 @@ ${[...lines, ...below].join("\n")}
 				...lanes,
 				marks: marks.map((mark) => ({
 					...mark,
-					text: markText(mark, lanes, ui)
+					text: markText$1(mark, lanes, ui)
 				})),
 				ops: clients.length > 0 ? lanes.ops.map((op) => ({
 					...op,
@@ -17905,7 +16048,7 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	/** The engine's texts are English. In another language, a mark says only of which kind it is. */
-	function markText({ kind, text, server, atUs }, { spans }, ui) {
+	function markText$1({ kind, text, server, atUs }, { spans }, ui) {
 		if (kind === "said") return text;
 		if (kind === "timeout") return labelOf(ui, "timeout");
 		if (kind !== "elected" && kind !== "steppedDown") return ui.appearance?.labels.get(SIGNS[kind].text) ?? withNames(ui, text);
@@ -18020,7 +16163,7 @@ ${[...lines, ...below].join("\n")}
 			const width = wraps ? Math.max(...lines.map((line) => textWidth(line, 13, true))) : ownNameWidth(id, ui);
 			const zoom = Math.min(1, end / width);
 			const line = (words, n) => b`<text class=${type === "serverSelected" ? "name" : "name client"} data-name=${editableName(ui, id)} x=${round$1(end / zoom)} y=${4.5 + 15 * (n - (lines.length - 1) / 2)} transform=${zoom < 1 ? `scale(${zoom.toFixed(3)})` : A$1}>${words}</text>`;
-			return b`<g class=${classes("lane-name", isSelected(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
+			return b`<g class=${classes("lane-name", isSelected$1(ui.selection, id) && "selected")} role="button" tabindex="0" aria-label="Lane of ${spoken}"
         transform="translate(0 ${y})" @click=${select} @keydown=${select}>
       <rect class="hit" y="-12" width=${layout.scale.left - 2} height="24" />
       <rect class="focus" x="4" y="-10" width=${layout.scale.left - 10} height="20" rx="5" />
@@ -18099,6 +16242,13 @@ ${[...lines, ...below].join("\n")}
     ${text ? b`<text x=${round$1(middle)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : A$1}
   </g>`;
 	}
+	// www/explain/setting-text.ts
+	/** Names that have a hyphen in ordinary English too. */
+	var HYPHENATED = ["pre-vote", "no-op"];
+	/** `election-timeout 150ms..152ms` becomes “election timeout 150–152 ms”. */
+	function settingText(words) {
+		return words.replace(/^\S+/, (name) => HYPHENATED.includes(name) ? name : name.replaceAll("-", " ")).replace(/(\d)(us|ms|s)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/(\d)us\b/g, "$1 µs").replace(/(\d)(ms\b|s\b|%)/g, "$1 $2").replaceAll("->", " → ");
+	}
 	// www/diagrams/timeline/faults.ts
 	function isolationTexts(ui, servers) {
 		const names = servers.map((id) => nameOf$1(ui, id));
@@ -18148,8 +16298,15 @@ ${[...lines, ...below].join("\n")}
 	/** A line such as `set latency S3 50ms` changes several links. Naming only the first would hide the others. */
 	function settingTexts(ui, mark, marks) {
 		const others = marks.filter((other) => other !== mark && other.atUs === mark.atUs && other.kind === "setting");
+		if (!ui.appearance) return plainSettingTexts([mark, ...others]).map((text) => withNames(ui, text));
 		const [full = "", ...shorter] = markTexts(ui, mark);
 		return [others.length > 0 ? labelOf(ui, "#, #", full, labelOf(ui, "# more", others.length)) : full, ...shorter];
+	}
+	function plainSettingTexts(marks) {
+		const [name = "", ...otherNames] = new Set(marks.map(({ words, text }) => words?.phrase ?? text));
+		const summary = `${otherNames.length > 0 ? "settings" : settingText(name)} changed`;
+		if (marks.length > 2) return [summary];
+		return [marks.map(({ text }) => settingText(text)).join(", "), summary];
 	}
 	/** More snapshots than this are routine, and would crowd out the other notes. */
 	var MOST_SNAPSHOTS = 6;
@@ -18201,9 +16358,9 @@ ${[...lines, ...below].join("\n")}
 		return [...notes.values(), ...planned].filter(({ atUs }) => atUs >= window.fromUs && atUs < window.toUs).sort((a, b) => a.atUs - b.atUs);
 	}
 	/** With more notes than this, lines across the lanes would hide the bands' shapes. They become ticks. */
-	var MOST_LINES$1 = 12;
+	var MOST_LINES$2 = 12;
 	function drawNoteLines(sheet, notes, lanes) {
-		const row = notes.length > MOST_LINES$1 ? {
+		const row = notes.length > MOST_LINES$2 ? {
 			y: lanes.y,
 			height: 3
 		} : lanes;
@@ -18219,7 +16376,7 @@ ${[...lines, ...below].join("\n")}
 	var rankOf$1 = ({ look, cutCount }) => look === "warn" ? cutCount || Number.MAX_SAFE_INTEGER : 0;
 	/** A note that does not fit into `row` goes into one of those above it. Returns whether each has got its full text. */
 	function drawNoteTexts(sheet, notes, row, rowCount = 1) {
-		if (notes.length > MOST_LINES$1) return true;
+		if (notes.length > MOST_LINES$2) return true;
 		let isComplete = true;
 		for (const note of notes.toSorted((a, b) => rankOf$1(b) - rankOf$1(a))) {
 			const written = note.texts.findIndex((text) => writeNote(sheet, note, text, row, rowCount));
@@ -18936,7 +17093,7 @@ ${[...lines, ...below].join("\n")}
 			this.#occupied.push(box);
 		}
 		isFree(box) {
-			return !this.#occupied.some((other) => overlap$1(box, other));
+			return !this.#occupied.some((other) => overlap$2(box, other));
 		}
 		band(box, style) {
 			this.occupy(box);
@@ -18999,7 +17156,7 @@ ${[...lines, ...below].join("\n")}
 		/** Whether a line, or the edge of a tint, runs through a box. */
 		#isCrossed(box) {
 			const contains = ({ x, y, width, height }) => x <= box.x && y <= box.y && box.x + box.width <= x + width && box.y + box.height <= y + height;
-			return this.#lines.some((line) => overlap$1(box, line)) || this.#tints.some((tint) => overlap$1(box, tint) && !contains(tint));
+			return this.#lines.some((line) => overlap$2(box, line)) || this.#tints.some((tint) => overlap$2(box, tint) && !contains(tint));
 		}
 		/** Writes the first text that has room at one of the spots. Returns its box, or null. */
 		label(texts, spots, row, style) {
@@ -19306,7 +17463,7 @@ ${[...lines, ...below].join("\n")}
 	*/
 	function yamlValue(format, first, below = [], names = []) {
 		if (below.length === 0 && /^(?:~|null)$/.test(withoutComment(first))) return null;
-		for (const text of readings(format, first, below)) {
+		for (const text of readings$1(format, first, below)) {
 			if (format.read(text, names) !== void 0) return text;
 			if (!ON.test(text) && !OFF.test(text)) continue;
 			if (format === FLAG) return String(ON.test(text));
@@ -19314,13 +17471,13 @@ ${[...lines, ...below].join("\n")}
 		}
 	}
 	/** What a value can mean, the likeliest first. */
-	function readings(format, first, below) {
+	function readings$1(format, first, below) {
 		if (below.length === 0) return inlineReadings(format, first);
 		if (BLOCK_SCALAR.test(first)) return [blockScalar(format, first.startsWith(">"), below)];
 		const lines = [first, ...below].filter((line) => line !== "" && !line.startsWith("#"));
 		const [start = ""] = lines;
 		const isMap = format.item && !/^[[{]/.test(start) && lines.every((line) => PAIR.test(line));
-		if (format.separator && (isMap || LIST_ITEM.test(start))) return [joined$1(format, lines.map((line) => uncommentedItem(line.replace(LIST_ITEM, ""))))];
+		if (format.separator && (isMap || LIST_ITEM.test(start))) return [joined$2(format, lines.map((line) => uncommentedItem(line.replace(LIST_ITEM, ""))))];
 		return inlineReadings(format, (format.separator ? lines.map(uncommentedItem) : lines).join(" "));
 	}
 	function blockScalar({ separator }, isFolded, lines) {
@@ -19331,12 +17488,12 @@ ${[...lines, ...below].join("\n")}
 	function inlineReadings(format, value) {
 		const [, list, map] = FLOW.exec(QUOTED_LIST.test(value) ? `[${value}]` : value) ?? [];
 		const flow = list ?? map;
-		if (format.separator && flow !== void 0) return [joined$1(format, flow.match(FLOW_ITEM) ?? []), value];
+		if (format.separator && flow !== void 0) return [joined$2(format, flow.match(FLOW_ITEM) ?? []), value];
 		if (QUOTED_SCALAR.test(value)) return [unquoted(value)];
 		const bare = unquoted(withoutComment(value));
 		return format.hasFreeText ? [value, bare] : [bare];
 	}
-	function joined$1(format, items) {
+	function joined$2(format, items) {
 		const texts = [];
 		for (const item of items.map((one) => one.trim()).filter(Boolean)) {
 			const [, quotedKey, key = quotedKey, value = item] = (format.item && PAIR.exec(item)) ?? [];
@@ -21121,7 +19278,7 @@ ${[...lines, ...below].join("\n")}
 			let best = null;
 			for (const [curve, all] of waiting) {
 				const taken = [...placed.values()];
-				const free = all.find(({ box }) => !taken.some((other) => other !== null && overlap(box, other.box)));
+				const free = all.find(({ box }) => !taken.some((other) => other !== null && overlap$1(box, other.box)));
 				if (best === null || (free?.cost ?? 1e400) < (best[1]?.cost ?? 1e400)) best = [curve, free ?? null];
 			}
 			if (best === null) break;
@@ -21191,7 +19348,7 @@ ${[...lines, ...below].join("\n")}
 	/** Whether a curve passes through a box around this share. */
 	var isCrossed = (curve, { x, width }, share, half) => curve.xAt(share + half) > x - 3 && curve.xAt(share - half) < x + width + 3;
 	var isBetween = (x, a, b) => x > Math.min(a, b) && x < Math.max(a, b);
-	var overlap = (a, b) => a.x < b.x + b.width + 4 && b.x < a.x + a.width + 4 && a.y < b.y + b.height && b.y < a.y + a.height;
+	var overlap$1 = (a, b) => a.x < b.x + b.width + 4 && b.x < a.x + a.width + 4 && a.y < b.y + b.height && b.y < a.y + a.height;
 	/** Moves positions on a line apart until neighbours have at least this distance, and keeps their order. */
 	function spread(positions, distance, [low, high]) {
 		const order = positions.map((_, at) => at).sort((a, b) => (positions[a] ?? 0) - (positions[b] ?? 0));
@@ -21863,15 +20020,15 @@ ${[...lines, ...below].join("\n")}
 			...box,
 			y: box.y + y
 		}, 2.5)));
-		return [plates(heads, 6, "wide"), plates(joined(runs), 6, "slim")];
+		return [plates(heads, 6, "wide"), plates(joined$1(runs), 6, "slim")];
 	}
 	/** Adds a box across each two neighbours. */
-	function joined(runs) {
+	function joined$1(runs) {
 		const bridges = [];
 		for (const upper of runs) for (const lower of runs) {
 			const x = Math.max(upper.x, lower.x);
 			const width = Math.min(upper.x + upper.width, lower.x + lower.width) - x;
-			if (upper.y < lower.y && width > 10 && overlap$1(grown(upper, NEIGHBOUR_GAP), lower)) bridges.push({
+			if (upper.y < lower.y && width > 10 && overlap$2(grown(upper, NEIGHBOUR_GAP), lower)) bridges.push({
 				x,
 				y: upper.y,
 				width,
@@ -21944,7 +20101,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/trace-queries/excerpt.ts
 	/** The engine decodes its trace in chunks of this many events. */
-	var CHUNK = 512;
+	var CHUNK$1 = 512;
 	/** A step has a few dozen events, and converting a whole chunk to objects for them would take a twentieth of an edit. */
 	var SMALL_CHUNK = 32;
 	/** Reading this many events takes about half a second, and no diagram could show more. */
@@ -21961,7 +20118,7 @@ ${[...lines, ...below].join("\n")}
 		#first;
 		#toUs;
 		#op;
-		#chunkSize = CHUNK;
+		#chunkSize = CHUNK$1;
 		#changes = [];
 		/** In the order of sending. */
 		messages = [];
@@ -21981,12 +20138,12 @@ ${[...lines, ...below].join("\n")}
 		/** Simulates and reads on, until the excerpt is complete or has this many events. */
 		*read(count = MAX_EVENTS) {
 			const { source, events } = this;
-			if (this.#chunks.size === 0 && count < CHUNK / 2) this.#chunkSize = SMALL_CHUNK;
+			if (this.#chunks.size === 0 && count < CHUNK$1 / 2) this.#chunkSize = SMALL_CHUNK;
 			while (this.isCutShort && events.length < count) {
 				const seq = this.#first + events.length;
-				if (events.length % CHUNK === 0) {
+				if (events.length % CHUNK$1 === 0) {
 					yield events.length / MAX_EVENTS;
-					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK);
+					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK$1);
 				}
 				const next = this.event(seq);
 				if (next === null || next.atUs > this.#toUs) {
@@ -22385,7 +20542,7 @@ ${[...lines, ...below].join("\n")}
 	function chooseMessages(messages, scenario, { isWanted, fits } = {}) {
 		const results = commitsOfSteps(messages, scenario);
 		const refused = new Set(messages.filter(isRefusal$1).map(({ request }) => request));
-		const isNews = (one) => !isLeftOut(one) && (!isRoutine(one) || one.isHeld || refused.has(one) || results.has(one));
+		const isNews = (one) => !isLeftOut(one) && (!isRoutine$1(one) || one.isHeld || refused.has(one) || results.has(one));
 		const news = messages.filter(isNews);
 		const chosen = messages.filter((one) => isNews(one) || isWanted?.(one, news));
 		if (!fits) return chosen;
@@ -22412,7 +20569,7 @@ ${[...lines, ...below].join("\n")}
 			const own = messagesOf(step, messages);
 			const served = new Set(own.filter((one) => !isEmpty$1(one)).map(({ to }) => to));
 			const commits = own.filter((one) => one.purpose === "commit" && !served.has(one.to) && !isLeftOut(one));
-			const busy = new Set(own.filter((one) => !isRoutine(one)).flatMap(({ from, to }) => [from, to]));
+			const busy = new Set(own.filter((one) => !isRoutine$1(one)).flatMap(({ from, to }) => [from, to]));
 			return commits.some(({ to, hasEffect }) => hasEffect && !busy.has(to)) ? commits : [];
 		});
 		return new Set(found);
@@ -22558,7 +20715,7 @@ ${[...lines, ...below].join("\n")}
 		const rounds = /* @__PURE__ */ new Map();
 		for (const message of messages) {
 			const { from, to, end } = message;
-			const [term, kind] = [termOf(message), kindOf(message)];
+			const [term, kind] = [termOf(message), kindOf$1(message)];
 			const { text: said, brief = said } = wording(message, ui);
 			const text = isPassedOn(message, messages) ? labelOf(ui, "forwards “#”", said) : said;
 			const key = roundKey(message, messages, ui, wording);
@@ -22602,7 +20759,7 @@ ${[...lines, ...below].join("\n")}
 		const isItsAnswer = (one) => one.packet.type === "Forwarded" && isReply(one.packet) && one.to === from && opOf(one) === opOf(message);
 		return packet.type === "Response" && all.some(isItsAnswer);
 	}
-	function kindOf(message) {
+	function kindOf$1(message) {
 		if (hasType(message, "InstallSnapshot")) return "snapshot";
 		if (isRefusal$1(message)) return "refused";
 		if (isVote(message)) return "granted";
@@ -23041,7 +21198,7 @@ ${[...lines, ...below].join("\n")}
 			isCommon: true
 		},
 		styles: cluster_layers_default,
-		paint: paint$5,
+		paint: paint$6,
 		onStage({ viewModel, layers, panels }) {
 			const { ui, frame, scenario } = viewModel;
 			const past = pastOnStage(viewModel, layers)(frame);
@@ -23059,7 +21216,7 @@ ${[...lines, ...below].join("\n")}
 			});
 		}
 	};
-	function paint$5(session, scene, request) {
+	function paint$6(session, scene, request) {
 		const { layers, appearance, range } = request;
 		const scenario = session.scenario();
 		requireServers("cluster", scenario, { appearance });
@@ -23376,7 +21533,7 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	// www/diagrams/logs/wrapping.ts
-	var MOST_LINES = 3;
+	var MOST_LINES$1 = 3;
 	/** The fewest lines with which the scenario's operations fit side by side in this room. `frames` tell how long the logs get. */
 	function linesOfEntries({ script }, frames, room, ui) {
 		const texts = script.flatMap(({ command }) => {
@@ -23391,7 +21548,7 @@ ${[...lines, ...below].join("\n")}
 		const others = Math.max(ui.series ? 0 : 1, ...frames.map((frame) => lastIndexOf(frame) - texts.length));
 		const widthWith = (lines) => texts.reduce((sum, text) => sum + Math.max(usual, cellWidth(void 0, text, 11, lines) + 4), others * usual);
 		let most = 1;
-		while (most < MOST_LINES && widthWith(most) > room) most += 1;
+		while (most < MOST_LINES$1 && widthWith(most) > room) most += 1;
 		const used = texts.map((text) => cellLines(text, wrappedWidth(text, most, 11), most, 11).length);
 		return Math.max(1, ...used);
 	}
@@ -23508,7 +21665,7 @@ ${[...lines, ...below].join("\n")}
 		},
 		styles: logs_layers_default,
 		paint: (session, scene, request) => painting({}, session, scene, request),
-		onStage: (request) => onStage$3({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request)
+		onStage: (request) => onStage$4({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request)
 	};
 	var terms = {
 		about: "logs with only the terms, as in the paper",
@@ -23520,7 +21677,7 @@ ${[...lines, ...below].join("\n")}
 		button: { label: "Logs as terms" },
 		styles: "",
 		paint: (session, scene, request) => painting({ hasOnlyTerms: true }, session, scene, request),
-		onStage: (request) => onStage$3({ hasOnlyTerms: true }, request)
+		onStage: (request) => onStage$4({ hasOnlyTerms: true }, request)
 	};
 	/** Logs that have a wide figure to themselves are enlarged, to match the size of its other text. */
 	var ZOOM = {
@@ -23551,7 +21708,7 @@ ${[...lines, ...below].join("\n")}
 			layers: [...marks]
 		};
 	}
-	function onStage$3(base, request) {
+	function onStage$4(base, request) {
 		const { frame, ui } = request.viewModel;
 		const lost = lostOnStage(request.viewModel, "")(frame);
 		const chosen = chosenLook(base, request);
@@ -23728,6 +21885,71 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
+	// www/explain/stale-answer.ts
+	/** The cause of an old value that a server gave without asking the others. */
+	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
+		const self = servers.find(({ id }) => id === server);
+		const ahead = servers.filter(({ term }) => term > (self?.term ?? 0));
+		const leader = leaderOf({ servers });
+		const sideOf = (id = "") => groups?.find((group) => group.includes(id));
+		const [side, leadersSide] = [sideOf(server), sideOf(leader?.id)];
+		const isCutOff = side !== void 0 && leadersSide !== void 0 && side !== leadersSide;
+		const successor = leader && ahead.includes(leader) ? leader.id : null;
+		if (way === "stale" || successor === null && !isItsMajority(ahead.map(({ id }) => id))) return {
+			kind: "behind",
+			leader: leader && isCutOff ? leader.id : null
+		};
+		if (way !== "lease") return {
+			kind: "replaced",
+			successor,
+			isCutOff
+		};
+		const aheadUs = clocks.find(({ id }) => id === server)?.clockAheadUs ?? 0;
+		return {
+			kind: "lease",
+			successor,
+			isClockBehind: clocks.some((other) => other.clockAheadUs > aheadUs)
+		};
+	}
+	/** The stale read that a violation is about. `null` if it is about something else, or if the two values do not show it. */
+	function staleAnswerIn({ stale, events }, trace, run, frame) {
+		const read = stale === null ? null : trace.operation(stale);
+		const involved = events.flatMap((seq) => trace.event(seq) ?? []);
+		const last = involved.at(-1);
+		const sent = last && sendingOf(last.event.type === "Sent" ? last.seq : last.cause, trace);
+		const packet = sent?.event.packet;
+		if (!read || !sent || packet?.type !== "Response" || packet.op !== stale || packet.reply.type !== "Done") return null;
+		const { value } = packet.reply;
+		const current = involved.flatMap((event) => valuesTold(event, read.key, trace)).findLast((other) => other !== value);
+		if (current === void 0) return null;
+		const server = serverName(packet.from);
+		const isAlone = read.type === "Read" && sendingOf(sent.cause, trace)?.event.packet.type === "Query";
+		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
+		const isItsMajority = (ids) => isMajority$1(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
+		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
+		return {
+			client: clientName(packet.to),
+			server,
+			key: read.key,
+			value,
+			current,
+			cause
+		};
+	}
+	/** The value of a key that a client learns with this event, if any. */
+	function valuesTold({ event }, key, trace) {
+		if (event.type !== "Returned" || event.outcome.type !== "Ok") return [];
+		const operation = trace.operation(event.op);
+		if (operation?.key !== key) return [];
+		return [isRead(operation) ? event.outcome.value : writtenValue(operation)];
+	}
+	var standingIn = ({ spans, walls }) => ({
+		servers: [...new Map(spans.map((span) => [span.server, {
+			...span,
+			id: span.server
+		}])).values()],
+		groups: walls.at(-1)?.groups ?? null
+	});
 	// www/explain/read-reasons.ts
 	/** The message that brought the client its answer. */
 	var answerOf = ({ messages, endedUs }, client) => messages.find(({ to, success, lost, arrivesUs }) => to === client && success && !lost && arrivesUs <= endedUs);
@@ -23744,7 +21966,7 @@ ${[...lines, ...below].join("\n")}
 		if (read.missed !== null) {
 			const then = isAlone ? trial.frameAt(sentUs) : null;
 			const self = then?.servers.find(({ id }) => id === server);
-			const isItsMajority = (ids) => !!self?.up && isMajority(majorities(self.configuration, ids));
+			const isItsMajority = (ids) => !!self?.up && isMajority$1(majorities(self.configuration, ids));
 			return {
 				kind: "stale",
 				server,
@@ -23832,7 +22054,7 @@ ${[...lines, ...below].join("\n")}
 		if (!leader) return "no leader";
 		if (way !== "lease") return null;
 		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
-		return isMajority(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
+		return isMajority$1(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
 	}
 	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
 	function silenceOf(trial) {
@@ -23848,7 +22070,7 @@ ${[...lines, ...below].join("\n")}
 	function reasonText(reason, way, question) {
 		if (reason.delayUs === void 0) return causeText(reason, way, question);
 		const delay = duration(reason.delayUs);
-		if (reason.kind === "alone") return `not counted: ${delay} to get a lease`;
+		if (reason.kind === "alone") return `plus ${delay} to get the lease`;
 		return `sent ${delay} later: ${causeText(reason, way, question)}`;
 	}
 	function causeText(reason, way, question) {
@@ -23860,16 +22082,16 @@ ${[...lines, ...below].join("\n")}
 				if (way === "lease") return `${server}’s lease is valid`;
 				return way === "stale" ? `${server} reads its own copy` : `${server} asks nobody else`;
 			case "overtaken": return `${server} applies the write first`;
-			case "lucky": return `by luck: ${key} has not changed`;
+			case "lucky": return `right by luck: ${key} is unchanged`;
 			case "majority":
 				if (way === "log") return "a majority stored the read";
 				if (way === "lease") return `no lease, so ${server} asks first`;
 				return reason.isRelayed ? `${server} asks its leader first` : `a majority confirms ${server}`;
 			case "rule-off": return "a Raft rule is off";
-			case "election": return `from ${server}, after an election`;
+			case "election": return `${server} answers after an election`;
 			case "detour": return `${silenceText(reason.silence, question)}; ${server} answers`;
 			case "forwarded": return `${reason.via} forwards it to ${server}`;
-			case "busy": return `${client} stays busy`;
+			case "busy": return `${client} is still busy`;
 			case "no-server": return `${client} reaches no running server`;
 			case "no-majority": return `${reason.lack === null ? "" : `${reason.lack}: `}${reachText(server, reason.reached)}`;
 			case "no-leader": return `${client} finds no leader that answers`;
@@ -23906,7 +22128,7 @@ ${[...lines, ...below].join("\n")}
 	/** A row has room for this many characters of a key and its value. */
 	var LONGEST_STATE = 10;
 	/** What the client got: `x is 10, after 27 ms`. A figure translates the labels, in which `#` stands for a value. */
-	function answerText({ way, read }, { key }, translate = (label) => label) {
+	function answerText$1({ way, read }, { key }, translate = (label) => label) {
 		const text = (label, ...values) => translate(label).replace(/#/g, () => values.shift() ?? "");
 		if (read.beganUs === null) return text("not asked");
 		if (read.outcome?.type === "Failed") return text("refused");
@@ -24009,7 +22231,7 @@ ${[...lines, ...below].join("\n")}
 		const answered = reads.filter((read) => verdictOf$1(read) !== "unanswered").map(tookUs);
 		return Math.max(1, ...answered.length > 0 ? answered : reads.map(tookUs)) * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
 	}
-	var CROSS = "m-4 -4l8 8m0 -8l-8 8";
+	var CROSS$1 = "m-4 -4l8 8m0 -8l-8 8";
 	/** For a picture of a known size. */
 	function courseInBox(read, question, lengthUs, box) {
 		const { lines, crosses } = courseOf(read, question, lengthUs, {
@@ -24017,7 +22239,7 @@ ${[...lines, ...below].join("\n")}
 			width: round$1(box.width)
 		});
 		return b`<svg class="read-course" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${box.height}>
-    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS}`).join("")} /></svg>`;
+    ${lines}<path class="loss" d=${crosses.map(({ x, y }) => `M${x} ${y}${CROSS$1}`).join("")} /></svg>`;
 	}
 	function courseOf(read, { client, server }, lengthUs, { width, height }) {
 		const beganUs = read.beganUs ?? 0;
@@ -24073,7 +22295,7 @@ ${[...lines, ...below].join("\n")}
 	/** The widths of the columns for the mode and for the answer. */
 	var [MODE, ANSWER] = [145, 215];
 	var COURSE_HEIGHT = 54;
-	var text = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
+	var text$1 = (look, x, y, size, content) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${content}</text>`;
 	function compareDiagram(reads, ui, width) {
 		const { client, server, key } = reads.question;
 		const title = labelOf(ui, "# asks # for #", nameOf$1(ui, client), nameOf$1(ui, server), key);
@@ -24107,14 +22329,14 @@ ${[...lines, ...below].join("\n")}
 			height = Math.max(textBottom, box.y + COURSE_HEIGHT + padding);
 			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
 			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
-      ${text("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
-      ${text("strong result at-end", width, baseline, size, answer)}
-      ${details.map((line, i) => text(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
+      ${text$1("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text$1("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
+      ${text$1("strong result at-end", width, baseline, size, answer)}
+      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
       ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
 				void 0,
 				server,
 				client
-			][i])}>${text("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
+			][i])}>${text$1("detail at-end", left - 6, box.y + (i + .5) * COURSE_HEIGHT / 3 + 4, SMALL, lane)}</g>`)}
       ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
 		});
 		const spoken = rows.map(({ name, answer, reason, verdict }) => `${name}: ${[
@@ -24125,7 +22347,7 @@ ${[...lines, ...below].join("\n")}
 		return {
 			height,
 			svg: b`<svg class="picture compare" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img" aria-label="${title}. ${spoken.join(" ")}">
-      ${heading.map((line, i) => text("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
+      ${heading.map((line, i) => text$1("strong", 0, 18 + i * 20, LARGE, line))}${drawn}</svg>`
 		};
 	}
 	var MARKS = {
@@ -24141,7 +22363,7 @@ ${[...lines, ...below].join("\n")}
 			verdict,
 			name: translated(ui, name),
 			how: translated(ui, how),
-			answer: MARKS[verdict] + answerText(row, question, (label) => translated(ui, label)),
+			answer: MARKS[verdict] + answerText$1(row, question, (label) => translated(ui, label)),
 			reason: hasReasons ? withNames(ui, reasonText(row.reason, row.way, question)) : ""
 		};
 	}
@@ -24306,11 +22528,11 @@ ${[...lines, ...below].join("\n")}
 			replacesOthers: true
 		},
 		styles: compare_default$1,
-		paint: paint$4,
-		onStage: onStage$2
+		paint: paint$5,
+		onStage: onStage$3
 	};
 	/** The question is asked at the playhead. At time 0 there is nothing to read yet, so the default is the last moment of the clip. */
-	function* paint$4(session, scene, { range }) {
+	function* paint$5(session, scene, { range }) {
 		const { mode, modes, lang } = scene;
 		const ask = () => askFiveWays(session, "read" in mode ? mode.read : {});
 		const playheadUs = session.atUs();
@@ -24333,7 +22555,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	function onStage$2({ viewModel: { query, ui }, isPlaying }) {
+	function onStage$3({ viewModel: { query, ui }, isPlaying }) {
 		const compared = query((session) => shownReads(session, isPlaying));
 		if (compared.rows.length === 0) return T`<p class="soft">There are no reads to compare.</p>`;
 		return fittedArea("Read modes", ui, (width) => compareDiagram(compared, ui, width));
@@ -24396,6 +22618,1591 @@ ${[...lines, ...below].join("\n")}
 		const { invokedUs = 0, returnedUs = null } = client?.last ?? {};
 		if (!client || returnedUs === null || ui.appearance?.hidden.includes(client.id)) return A$1;
 		return T`<div><dt>${nameOf$1(ui, client.id)} waited</dt><dd>${Math.round((returnedUs - invokedUs) / 1e3)} ms</dd></div>`;
+	}
+	// www/diagrams/flow/types.ts
+	/** The kinds whose marks stand for a request and its reply. */
+	var WITH_REPLY = [
+		"vote",
+		"pre-vote",
+		"append",
+		"probe",
+		"heartbeat",
+		"read",
+		"snapshot",
+		"read-index"
+	];
+	var hasReplies = ({ kind }) => WITH_REPLY.some((one) => one === kind);
+	var isElection = ({ kind }) => kind === "vote" || kind === "pre-vote";
+	var SUCCESSES = [
+		"leads",
+		"wins-pre-vote",
+		"committed",
+		"commits",
+		"still-leader"
+	];
+	var isSuccess = ({ kind }) => SUCCESSES.includes(kind);
+	var isHeld = ({ heldSeq, releasedSeq }, seq) => heldSeq < seq && releasedSeq >= seq;
+	function markState(round, mark, seq = 1e400) {
+		const { request, reply } = mark;
+		if (request.endSeq >= seq) return isHeld(request, seq) ? "held" : "on its way";
+		if (request.isLost) return "request lost";
+		if (reply === null || reply.seq >= seq) {
+			if (mark.ignoredSeq < seq) return "ignored";
+			if (!hasReplies(round)) return "arrived";
+			return mark.silencedSeq < seq ? "no reply" : "no reply yet";
+		}
+		if (reply.endSeq >= seq) return isHeld(reply, seq) ? "reply held" : "reply on its way";
+		if (reply.isLost) return "reply lost";
+		if (mark.ignoredSeq < seq) return "reply ignored";
+		return mark.isRefused ? "refused" : "accepted";
+	}
+	var isPending = (state) => state === "on its way" || state === "no reply yet" || state === "reply on its way";
+	/** Whether a mark is about to change. A held message may stay where it is. */
+	var isUnderWay = (round, seq = 1e400) => round.marks.some((mark) => isPending(markState(round, mark, seq)));
+	/** The voters that the sender has counted, in one set, or in two during joint consensus. */
+	function tallyAt({ tally }, seq = 1e400) {
+		if (tally === null) return [];
+		const isCounted = (voter) => (tally.counted.get(voter) ?? 1e400) < seq;
+		return tally.sets.map((set) => ({
+			...set,
+			counted: set.voters.filter(isCounted)
+		}));
+	}
+	var isMajority = (sets) => sets.length > 0 && sets.every(({ counted, needed }) => counted.length >= needed);
+	function entriesOf$1({ first }) {
+		const body = bodyOf(first);
+		return body?.type === "AppendEntries" ? body.entries : [];
+	}
+	/** The indexes of the entries that a round carries. */
+	function indexesOf(round) {
+		const body = bodyOf(round.first);
+		const previous = body?.type === "AppendEntries" ? body.prevLogIndex : 0;
+		return {
+			first: previous + 1,
+			last: previous + entriesOf$1(round).length
+		};
+	}
+	// www/diagrams/flow/words.ts
+	var joined = (ui, texts) => texts.length === 0 ? "" : texts.reduce((all, text) => labelOf(ui, "#, #", all, text));
+	var namesText = (ui, ids) => ids.map((id) => nameOf$1(ui, id)).join(", ");
+	/** What a round asks, the longest form first. */
+	function roundLabels(ui, round) {
+		const { kind, first } = round;
+		if (kind === "heartbeat") return [labelOf(ui, "heartbeat")];
+		if (kind === "read") return [labelOf(ui, "still the leader?")];
+		const text = messageText(ui, first);
+		const { length, 0: entry } = entriesOf$1(round);
+		if (length === 1 && entry?.payload.type === "configuration") return [text, ...configurationTexts(ui, entry.payload.text)];
+		if (length < 2 || length > 3) return [text];
+		return [labelOf(ui, "append #", joined(ui, entriesOf$1(round).map((entry) => entryText(ui, entry)))), text];
+	}
+	/** Who asks, and in which term. */
+	function senderText(ui, { first }) {
+		const parts = [nameOf$1(ui, first.from)];
+		const term = termOf(first);
+		if (first.sent.event.type === "Duplicated") parts.push(labelOf(ui, "duplicate"));
+		else if (first.packet.type === "Forwarded") parts.push(labelOf(ui, "forwarded"));
+		else if (term !== null && !isHidden({ appearance: ui.appearance }, "term-numbers")) parts.push(labelOf(ui, "term #", term));
+		return joined(ui, parts);
+	}
+	var clientOf = ({ first }) => [first.from, first.to].find(isClient);
+	var answerText = (ui, round, isRefused) => labelOf(ui, isRefused ? "no" : isElection(round) ? "yes" : "ok");
+	/** A client's write matters more than the no-ops that go with it. */
+	function removedText(ui, { cells, count }) {
+		const [first] = cells;
+		const [only, another] = cells.flatMap(({ operation }) => operation ?? []);
+		if (only && !another && cells.length === count) return operationText(ui, only);
+		if (!first || count > 1) return labelOf(ui, "# entries", count);
+		return first.kind === "noop" ? labelOf(ui, "no-op") : labelOf(ui, "entry #", first.index);
+	}
+	function resultText(ui, result) {
+		switch (result.kind) {
+			case "leads": return labelOf(ui, "# leads", nameOf$1(ui, result.server));
+			case "steps-down": return labelOf(ui, "# steps down", nameOf$1(ui, result.server));
+			case "loses-quorum": return labelOf(ui, "# hears no majority, and steps down", nameOf$1(ui, result.server));
+			case "withdraws": return labelOf(ui, "# withdraws", nameOf$1(ui, result.server));
+			case "wins-pre-vote": return labelOf(ui, "pre-vote won");
+			case "committed":
+			case "stale":
+			case "failed": return labelOf(ui, result.kind);
+			case "still-leader": return labelOf(ui, "still the leader");
+			case "commits": return labelOf(ui, "commits entry #", result.index);
+			case "replaces": return labelOf(ui, "replaces #", removedText(ui, result));
+			case "gives-up": return labelOf(ui, "# gives up", nameOf$1(ui, result.client));
+			case "arrives": return labelOf(ui, "the held message # → # arrives", nameOf$1(ui, result.from), nameOf$1(ui, result.to));
+		}
+	}
+	/** What has come of a round. Until it succeeds, that is its tally. */
+	function outcomeRemarks(ui, round, seq) {
+		const results = round.results.filter((result) => result.seq < seq);
+		const successes = results.filter(isSuccess);
+		const remarks = successes.map((result) => ({
+			text: resultText(ui, result),
+			tone: "success"
+		}));
+		const tally = successes.length > 0 ? [] : tallyAt(round, seq);
+		const tone = isUnderWay(round, seq) ? "plain" : "warning";
+		if (tally.length > 0) for (const text of countText(ui, tally).split(", ")) remarks.push({
+			text,
+			tone
+		});
+		for (const result of results) if (!isSuccess(result)) remarks.push({
+			text: resultText(ui, result),
+			tone: "warning"
+		});
+		const term = entriesOf$1(round).at(-1)?.term;
+		if (isMajority(tally) && term !== void 0 && term !== termOf(round.first)) for (const text of [labelOf(ui, "not committed"), labelOf(ui, "entry of term #", term)]) remarks.push({
+			text,
+			tone: "plain"
+		});
+		if (remarks.length === 0 && round.kind === "append" && round.first.sent.event.type === "Sent") remarks.push({
+			text: labelOf(ui, "catching up"),
+			tone: "plain"
+		});
+		return withoutRepeats(remarks);
+	}
+	/** The states whose shapes need a word. */
+	var SPELLED_OUT = [
+		"held",
+		"no reply",
+		"ignored",
+		"reply held",
+		"reply lost",
+		"reply ignored"
+	];
+	/** The reasons of the refusals, and what is unusual about the other marks. */
+	function markRemarks(ui, round, seq) {
+		const [reasons, others] = [[], []];
+		for (const mark of round.marks) {
+			const { refusal, reply, to } = mark;
+			if (refusal && reply && reply.seq < seq) {
+				const text = refusal.type === "AlreadyVoted" ? labelOf(ui, "already voted") : refusalText(ui, refusal, to);
+				reasons.push({
+					text,
+					tone: "refusal"
+				});
+			}
+			const state = markState(round, mark, seq);
+			if (SPELLED_OUT.includes(state)) others.push({
+				text: labelOf(ui, state),
+				tone: "plain"
+			});
+			if (mark.lateSeq < seq) others.push({
+				text: `↓ ${labelOf(ui, "arrives later")}`,
+				tone: "plain"
+			});
+		}
+		if (round.isEarlier) others.push({
+			text: `↑ ${labelOf(ui, "sent earlier")}`,
+			tone: "plain"
+		});
+		return withoutRepeats([...reasons, ...others]);
+	}
+	var withoutRepeats = (remarks) => [...new Map(remarks.map((remark) => [remark.text, remark])).values()];
+	function markText(ui, round, mark, seq) {
+		const state = markState(round, mark, seq);
+		const parts = [];
+		if (mark.reply && mark.reply.seq < seq) {
+			const answer = answerText(ui, round, mark.isRefused);
+			parts.push(mark.refusal ? labelOf(ui, "# (#)", answer, refusalText(ui, mark.refusal, mark.to)) : answer);
+		}
+		if (state === "request lost" && round.kind === "answer") parts.push(labelOf(ui, "reply lost"));
+		else if (state !== "accepted" && state !== "refused") parts.push(labelOf(ui, state));
+		if (mark.lateSeq < seq) parts.push(labelOf(ui, "arrives later"));
+		return joined(ui, parts);
+	}
+	var WHY_UNSENT = {
+		probe: "the leader does not know yet where their logs match",
+		replicate: "it has not acknowledged earlier entries",
+		snapshot: "it is waiting for a snapshot"
+	};
+	var unsentText = (ui, state) => labelOf(ui, "# (#)", labelOf(ui, "not sent"), labelOf(ui, WHY_UNSENT[state]));
+	var countsItself = (round, seq) => tallyAt(round, seq).some(({ counted }) => counted.includes(round.first.from));
+	/** What a round says of the servers that it does not ask: they lack new entries, or their copies count from an earlier round. */
+	function bystanders(round, seq) {
+		const found = new Map(round.unsent);
+		if (round.kind === "append" && !round.unsent) for (const { counted } of tallyAt(round, seq)) for (const id of counted) found.set(id, "counted");
+		found.delete(round.first.from);
+		return found;
+	}
+	/** One text for each group of servers with the same part in a round: `S1, S2: yes`. */
+	function partsOf(ui, round, seq) {
+		const texts = /* @__PURE__ */ new Map();
+		if (countsItself(round, seq)) texts.set(round.first.from, labelOf(ui, "counts itself"));
+		for (const [id, state] of bystanders(round, seq)) texts.set(id, state === "counted" ? labelOf(ui, "has it") : unsentText(ui, state));
+		for (const mark of round.marks) if (mark.request.seq < seq) texts.set(mark.to, markText(ui, round, mark, seq));
+		const groups = /* @__PURE__ */ new Map();
+		for (const [id, text] of texts) if (!isHidden({ appearance: ui.appearance }, id)) groups.set(text, [...groups.get(text) ?? [], id]);
+		return Array.from(groups, ([text, ids]) => labelOf(ui, "#: #", namesText(ui, ids), text));
+	}
+	var SERVER_FAULTS = {
+		Crashed: "# crashed",
+		PoweredOff: "# lost power",
+		Restarted: "# restarted",
+		Paused: "# paused",
+		Resumed: "# resumed",
+		Wiped: "disk wiped",
+		BackupRestored: "backup restored",
+		ClockJumped: "clock jumps",
+		DiskStalled: "disk stalls"
+	};
+	function bandText(ui, { events }) {
+		const last = events.at(-1);
+		switch (last?.type) {
+			case "Partitioned": return labelOf(ui, "partition: #", last.groups.map((group) => namesText(ui, group)).join(" | "));
+			case "Healed": return labelOf(ui, "network healed");
+			case "LinkCut":
+			case "LinkMended": return linksText(ui, events);
+			case "Recovered": return labelOf(ui, "forced recovery: #", namesText(ui, last.voters.map(serverName)));
+			case "SettingChanged": {
+				const settings = events.flatMap((event) => "setting" in event ? withNames(ui, event.setting) : []);
+				return labelOf(ui, "#: #", labelOf(ui, "setting"), joined(ui, settings));
+			}
+			default: {
+				const names = namesText(ui, events.flatMap((event) => "server" in event ? serverName(event.server) : []));
+				const label = (last && SERVER_FAULTS[last.type]) ?? "# crashed";
+				return label.includes("#") ? labelOf(ui, label, names) : labelOf(ui, "#: #", names, labelOf(ui, label));
+			}
+		}
+	}
+	function linksText(ui, events) {
+		const isCut = events[0]?.type === "LinkCut";
+		const links = /* @__PURE__ */ new Set();
+		for (const event of events) {
+			if (event.type !== "LinkCut" && event.type !== "LinkMended") continue;
+			const [from, to] = [nameOf$1(ui, event.from), nameOf$1(ui, event.to)];
+			if (events.length === 1) return labelOf(ui, isCut ? "link # → # cut" : "link # → # restored", from, to);
+			links.add(links.delete(`${to} → ${from}`) ? `${to} ↔ ${from}` : `${from} → ${to}`);
+		}
+		return labelOf(ui, "#: #", labelOf(ui, isCut ? "links cut" : "links restored"), joined(ui, [...links]));
+	}
+	function foldText(ui, { counts, rows }) {
+		const parts = [];
+		for (const noun of [
+			"election",
+			"pre-vote",
+			"write",
+			"read"
+		]) {
+			const count = counts[`${noun}s`];
+			if (count > 0) parts.push(labelOf(ui, count === 1 ? `1 more ${noun}` : `# more ${noun}s`, count));
+		}
+		return parts.length > 0 ? joined(ui, parts) : labelOf(ui, "# more rounds", rows.length);
+	}
+	/** All that a line says. For a round, this is the sentence for screen readers. */
+	function lineText(ui, line, seq) {
+		if (line.type === "band") return bandText(ui, line);
+		if (line.type === "fold") return (line.rows.at(-1)?.seq ?? 0) < seq ? foldText(ui, line) : labelOf(ui, "this repeats");
+		if (line.type === "aside") {
+			const { content } = line;
+			const text = resultText(ui, content);
+			return content.kind === "commits" ? `${nameOf$1(ui, content.server)} ${text}` : text;
+		}
+		let head = labelOf(ui, "#: #", senderText(ui, line), roundLabels(ui, line)[0] ?? "");
+		if (line.joinedSeq < seq) head = labelOf(ui, "# (#)", head, labelOf(ui, "concurrent"));
+		if (line.isEarlier) head = labelOf(ui, "# (sent earlier)", head);
+		const outcome = outcomeRemarks(ui, line, seq).map(({ text }) => text);
+		return [
+			head,
+			...partsOf(ui, line, seq),
+			...outcome
+		].join("; ");
+	}
+	/** The line below the last row. It is empty while no leader runs, or if there is nobody to send to. */
+	function heartbeatsText(ui, { servers }) {
+		return servers.some(({ role, up, paused }) => role === "leader" && up && !paused) && servers.length > 1 && !isHidden({ appearance: ui.appearance }, "heartbeats") ? labelOf(ui, "heartbeats continue") : "";
+	}
+	/** The least widths at which the label, the lifelines and the result stand side by side. */
+	var LEAST = {
+		label: 96,
+		lane: 29,
+		result: 108
+	};
+	var WIDEST_LANE = 76;
+	/** In a large cluster, this many servers have a lifeline of their own. */
+	var NAMED_SERVERS$1 = 3;
+	function flowLayout({ servers, prominent }, ui, width) {
+		let ids = Array.from({ length: servers }, (_, i) => serverName(i + 1)).filter((id) => !isHidden(ui, id));
+		const isLarge = ids.length > 9;
+		if (isLarge) {
+			const named = [...prominent].slice(-3);
+			ids = ids.filter((id) => named.includes(id));
+		}
+		const count = isLarge ? 7 : Math.max(1, ids.length);
+		const leastLane = Math.max(isLarge ? 50 : LEAST.lane, ...ids.map((id) => textWidth(nameOf$1(ui, id), 12, true) + 4));
+		const spare = width - 18 - LEAST.label - LEAST.result - count * leastLane;
+		const isStacked = spare < 0;
+		const [label, result] = isStacked ? [0, 4] : [LEAST.label + Math.min(spare / 4, 90), LEAST.result + spare / 6];
+		const left = round$1(18 + label);
+		const laneWidth = clamp$1((width - left - result) / count, 1, isStacked ? 1e400 : WIDEST_LANE);
+		const xAt = (place) => round$1(left + (place + .5) * laneWidth);
+		return {
+			width,
+			isStacked,
+			laneWidth,
+			left,
+			right: round$1(left + count * laneWidth),
+			lanes: new Map(ids.map((id, place) => [id, xAt(place)])),
+			othersX: isLarge ? xAt(NAMED_SERVERS$1) : null
+		};
+	}
+	function heightOf(line, { isStacked }) {
+		if (line.type !== "round") return line.type === "aside" ? 22 : 26;
+		if (clientOf(line)) return isStacked ? 30 : 21;
+		return isStacked ? 54 : 38;
+	}
+	/** The top of each line, and then the bottom of the last. */
+	function topsOf(lines, layout) {
+		const tops = [0];
+		for (const line of lines) tops.push((tops.at(-1) ?? 0) + heightOf(line, layout));
+		return tops;
+	}
+	var laneOf = (id, layout) => layout.lanes.get(id) ?? layout.othersX ?? layout.left;
+	/** The marks of the requests that have left, from left to right. */
+	function placedMarks(row, layout, seq) {
+		const { lanes, othersX, laneWidth } = layout;
+		const placed = /* @__PURE__ */ new Map();
+		for (const mark of row.marks.toSorted((a, b) => serverNumber(a.to) - serverNumber(b.to))) {
+			if (mark.request.seq >= seq) continue;
+			let x = isClient(mark.to) ? layout.left : lanes.get(mark.to);
+			if (x === void 0 && othersX !== null) {
+				const state = markState(row, mark, seq);
+				x = round$1(othersX + laneWidth * (state === "accepted" ? 1 : state === "refused" ? 2 : 3));
+			}
+			if (x === void 0) continue;
+			const same = placed.get(x);
+			if (same) same.count += 1;
+			else placed.set(x, {
+				x,
+				mark,
+				count: 1
+			});
+		}
+		return [...placed.values()].sort((a, b) => a.x - b.x);
+	}
+	// www/diagrams/flow/round.ts
+	var [TEXT_SIZE, SMALL_SIZE] = [12, 11];
+	var MARK_HEIGHT$1 = 16;
+	var CROSS = "M-4.5 -4.5l9 9m0 -9l-9 9";
+	var BARS = "M-2.5 -4v8m5 -8v8";
+	var text = (look, x, y, words, size = TEXT_SIZE) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${words}</text>`;
+	function drawRound(row, view) {
+		const client = clientOf(row);
+		if (client) return clientRow(row, client, view);
+		const { layout, seq, seenSeq, ui } = view;
+		const y = heightOf(row, layout) - 11;
+		const from = laneOf(row.first.from, layout);
+		const marks = placedMarks(row, layout, seenSeq);
+		const others = bystanders(row, seenSeq);
+		const unasked = [...layout.lanes].filter(([id, x]) => others.has(id) && !marks.some((one) => one.x === x));
+		const arcs = marks.map(({ x }) => arc(from, x, y - MARK_HEIGHT$1 / 2, layout));
+		const sender = countsItself(row, seq) ? pill(answerText(ui, row, false), layout) : b`<circle r="5" cy="-4" />`;
+		return b`<path class="flow-arcs" d=${arcs.join("")} />
+    <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT$1 / 2}l-3 -5h6z`).join("")} />
+    <g class="flow-sender" transform="translate(${from} ${y})">${sender}</g>
+    ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === "counted" ? "has it" : "not sent"), x, y, layout))}
+    ${marks.map((placed) => drawMark(row, placed, y, view))}
+    ${layout.isStacked ? textsAbove(row, labelOf(ui, "# (#)", roundLabels(ui, row)[0] ?? "", senderText(ui, row)), view) : textsBeside(row, view)}`;
+	}
+	/** Longer arcs are higher, so each can be followed back to the sender. One line through all marks would look like a relay. */
+	function arc(from, to, y, { left, right, laneWidth }) {
+		const top = round$1(y - 7 - 13 * Math.abs(to - from) / Math.max(4 * laneWidth, right - left - laneWidth));
+		return `M${from} ${y}C${round$1(from + (to - from) / 4)} ${top} ${to} ${top - 2} ${to} ${y - 4}`;
+	}
+	function pill(words, { laneWidth }) {
+		const shown = fitted([words], laneWidth - 4, SMALL_SIZE);
+		const width = round$1(Math.min(Math.max(25, textWidth(shown, SMALL_SIZE) + 8), laneWidth - 2));
+		return b`<rect x=${-width / 2} y=${-8} width=${width} height=${MARK_HEIGHT$1} rx="8" />${text("", 0, 3.5, shown, SMALL_SIZE)}`;
+	}
+	function finePrint(words, x, y, layout) {
+		const lines = wrapped(words, Math.max(26, layout.laneWidth - 4), SMALL_SIZE).slice(0, 2);
+		return lines.map((line, i) => text("flow-unsent", x, y + 8 + 10 * i - 5 * lines.length, line, SMALL_SIZE));
+	}
+	/** After a rewind, a mark that is still pending keeps the state in which it was last seen. */
+	function shownState(row, { mark }, { seq, seenSeq }) {
+		const now = markState(row, mark, seq);
+		const state = isPending(now) ? markState(row, mark, seenSeq) : now;
+		return {
+			state,
+			isAhead: state !== now
+		};
+	}
+	function drawMark(row, placed, y, view) {
+		const { x, mark, count } = placed;
+		const { state, isAhead } = shownState(row, placed, view);
+		const hasReply = state.startsWith("reply") || state === "accepted" || state === "refused";
+		const answer = hasReply ? answerText(view.ui, row, mark.isRefused) : "";
+		return b`<g class=${classes("flow-mark", `is-${state.replaceAll(" ", "-")}`, hasReply && mark.isRefused && "says-no", isAhead && "is-ahead")} transform="translate(${x} ${y})">
+    ${count > 1 ? pill(`${count} ${state === "request lost" ? "✗" : answer || "…"}`, view.layout) : shapeOf$1(state, answer, view.layout)}
+    ${mark.lateSeq < view.seenSeq ? b`<path class="flow-late" d="M15 0v10m-3 -3l3 3l3 -3" />` : A$1}
+  </g>`;
+	}
+	function shapeOf$1(state, answer, layout) {
+		switch (state) {
+			case "request lost": return b`<path class="flow-cross" d=${CROSS} />`;
+			case "held": return b`${pill("", layout)}<path class="flow-sign" d=${BARS} />`;
+			case "reply held": return b`${pill(answer, layout)}<path class="flow-sign" d="M10 -12v7m4 -7v7" />`;
+			case "reply lost": return b`${pill(answer, layout)}<path class="flow-cross" d="M8 -11l7 7m0 -7l-7 7" />`;
+			case "ignored":
+			case "reply ignored": return b`${pill(answer, layout)}<path class="flow-sign" d="M-11 6l22 -12" />`;
+			case "arrived": return b`<circle r="4" cy="-4" />`;
+			case "no reply yet": return pill("…", layout);
+			case "no reply": return pill("–", layout);
+			case "on its way":
+			case "reply on its way":
+			case "accepted":
+			case "refused": return pill(answer, layout);
+		}
+	}
+	/** After a rewind, the remarks that were seen stay, and those that do not hold yet are faded. */
+	function remarksOf(row, { ui, seq, seenSeq }) {
+		const at = (playhead) => [...outcomeRemarks(ui, row, playhead), ...markRemarks(ui, row, playhead)];
+		const now = row.changedSeq < seq ? null : at(seq).map((remark) => remark.text);
+		return at(seenSeq).map((remark) => ({
+			...remark,
+			look: classes("flow-remark", `of-${remark.tone}`, now !== null && !now.includes(remark.text) && "is-ahead")
+		}));
+	}
+	var isBold = ({ tone }) => tone === "success" || tone === "warning";
+	function remarksBeside(row, view, most) {
+		const { layout } = view;
+		const remarks = remarksOf(row, view).slice(0, most);
+		const bottom = heightOf(row, layout) - (remarks.length > 1 ? 3 : 7);
+		const lines = remarks.map((remark, i) => {
+			const words = fitted([remark.text], layout.width - layout.right - 3, SMALL_SIZE, isBold(remark));
+			return text(remark.look, layout.right + 3, bottom - 12 * (remarks.length - 1 - i), words, SMALL_SIZE);
+		});
+		return lines.length > 2 ? [rule(layout.right + 3, layout), ...lines] : lines;
+	}
+	var rule = (x, { width }) => b`<path class="flow-rule" d="M${x} 0.5H${width}" />`;
+	function textsBeside(row, view) {
+		const { ui, layout } = view;
+		const room = layout.left - 18;
+		const lines = roundLabels(ui, row).map((label) => wrapped(label, room, TEXT_SIZE));
+		const [first = "", ...rest] = lines.find(({ length }) => length <= 2) ?? lines.at(-1) ?? [];
+		const second = rest.length > 0 ? text("flow-label", 18, 33, fitted([rest.join(" ")], room, TEXT_SIZE)) : text("flow-by", 18, 33, fitted([senderText(ui, row)], room, SMALL_SIZE), SMALL_SIZE);
+		return b`${text("flow-label", 18, 20, first)}${second}${remarksBeside(row, view, 3)}`;
+	}
+	/** The remarks go from the right edge to the left, as far as they leave room for the label. */
+	function textsAbove(row, label, view) {
+		const { ui, layout } = view;
+		const labels = [label, ...roundLabels(ui, row)];
+		const leastX = 18 + Math.min(textWidth(labels.at(-1) ?? "", TEXT_SIZE), layout.width / 2);
+		const remarks = [];
+		let x = layout.right;
+		for (const remark of remarksOf(row, view)) {
+			const width = textWidth(remark.text, SMALL_SIZE, isBold(remark)) + 8;
+			if (x - width < leastX) continue;
+			remarks.push(text(`${remark.look} at-end`, x, 14, remark.text, SMALL_SIZE));
+			x -= width;
+		}
+		return b`${rule(18, layout)}${text("flow-label", 18, 14, fitted(labels, x - 18, TEXT_SIZE))}${remarks}`;
+	}
+	/** Clients have no lifelines. Their messages are straight arrows between the label and the server. */
+	function clientRow(row, client, view) {
+		const { ui, layout, seenSeq } = view;
+		const [placed] = placedMarks(row, layout, seenSeq);
+		if (!placed) return b``;
+		const { state, isAhead } = shownState(row, placed, view);
+		const isRequest = row.kind === "request";
+		const server = isRequest ? placed.x : laneOf(row.first.from, layout);
+		const label = labelOf(ui, "#: #", nameOf$1(ui, client), roundLabels(ui, row)[0] ?? "");
+		const shown = fitted([label], server - 18 - 14, TEXT_SIZE);
+		const edge = layout.isStacked ? 18 : round$1(18 + textWidth(shown, TEXT_SIZE) + 4);
+		const [from, to, back] = isRequest ? [
+			edge,
+			server,
+			-6
+		] : [
+			server,
+			edge + (state === "arrived" ? 0 : 5),
+			6
+		];
+		const y = layout.isStacked ? 23 : 10;
+		let tip = b`<path class="flow-arcs" d="M${back} -4L0 0L${back} 4" />`;
+		if (state === "request lost") tip = shapeOf$1(state, "", layout);
+		if (state === "held") tip = b`<path class="flow-sign" d=${BARS} />`;
+		return b`<g class=${classes("flow-call", isPending(state) && "is-on-its-way", isAhead && "is-ahead")}>
+      <path class="flow-arcs" d="M${from} ${y}H${to}" /><g transform="translate(${to} ${y})">${tip}</g>
+      ${isRequest ? A$1 : b`<circle class="flow-tips" cx=${from} cy=${y} r="3" />`}
+    </g>
+    ${layout.isStacked ? textsAbove(row, label, view) : [text("flow-label", 18, 14, shown), remarksBeside(row, view, 1)]}`;
+	}
+	// www/diagrams/flow/flow.ts
+	var REPAIRS = /* @__PURE__ */ new Set([
+		"Restarted",
+		"Resumed",
+		"Healed",
+		"LinkMended"
+	]);
+	/** The whole flow, for figures and files. `foot` is the text below the last line. */
+	function flowDiagram(lines, view, foot) {
+		const { ui, layout, seq } = view;
+		const tops = topsOf(lines, layout).map((top) => top + 24);
+		const height = (tops.at(-1) ?? 0) + 24;
+		const past = lines.filter((line) => line.seq < seq);
+		const description = past.map((line) => `${lineText(ui, line, seq)}.`).join(" ");
+		return {
+			height,
+			description,
+			svg: b`<svg class="picture flow" width=${layout.width} height=${height} viewBox="0 0 ${layout.width} ${height}" role="img"
+        aria-label="${labelOf(ui, "Message flow")}. ${description}">
+      ${drawHead(view)}
+      ${past.map((line, i) => b`<g transform="translate(0 ${tops[i]})">${drawLine(line, view, bracketOf(past, i, view))}</g>`)}
+      <g transform="translate(0 ${tops[past.length]})">${drawFoot(foot, layout)}</g>
+    </svg>`
+		};
+	}
+	function drawHead({ ui, layout: { lanes, laneWidth, othersX } }) {
+		return b`${Array.from(lanes, ([id, x]) => {
+			const name = fitted([nameOf$1(ui, id)], laneWidth - 2, TEXT_SIZE, true);
+			return b`<g data-name=${editableName(ui, id)}>${text("flow-head", x, 16, name)}</g>`;
+		})}${othersX === null ? A$1 : text("flow-head", othersX + 1.5 * laneWidth, 16, labelOf(ui, "others"))}`;
+	}
+	var drawFoot = (words, { left, right }) => text("flow-foot", (left + right) / 2, 16, words, SMALL_SIZE);
+	function bracketOf(lines, at, { seenSeq }) {
+		const joinsPrevious = (i) => {
+			const [previous, line] = [lines[i - 1], lines[i]];
+			return previous?.type === "round" && line?.type === "round" && line.joinedSeq < seenSeq;
+		};
+		const isLast = !joinsPrevious(at + 1);
+		if (joinsPrevious(at)) return {
+			place: joinsPrevious(at - 1) ? 2 : 1,
+			isLast
+		};
+		return isLast ? null : {
+			place: 0,
+			isLast
+		};
+	}
+	/** `sign` stands before the text of a fold. */
+	function drawLine(line, view, bracket, sign = "⋯") {
+		const { ui, layout, seenSeq } = view;
+		const isAhead = line.seq >= view.seq;
+		const look = classes(`flow-${line.type}`, isAhead && "is-ahead");
+		if (line.type === "round") return b`<g class="${look} ${termClass(termOf(line.first) ?? 0)}">
+      ${drawLifelines(line.lifelines, layout, layout.isStacked ? 18 : 0, heightOf(line, layout))}
+      ${bracket ? drawBracket(line, bracket, view) : A$1}
+      ${drawRound(line, isAhead ? {
+			...view,
+			seq: seenSeq
+		} : view)}
+    </g>`;
+		const isBand = line.type === "band";
+		const words = fitted([`${line.type === "fold" ? `${sign} ` : ""}${lineText(ui, line, seenSeq)}`], layout.width - 18 - 8, TEXT_SIZE, isBand);
+		const width = isBand ? layout.width - 10 : Math.ceil(textWidth(words, TEXT_SIZE)) + 20;
+		const height = heightOf(line, layout);
+		return b`<g class=${classes(look, isBand && REPAIRS.has(line.events[0]?.type ?? "") && "is-repair")}>
+    ${isBand ? A$1 : drawLifelines(line.lifelines, layout, 0, height)}
+    <rect x="6" y="3" width=${width} height=${height - 5} rx="6" />${text("", 18, height / 2 + 5, words)}
+  </g>`;
+	}
+	/** A leader's lifeline has the colour of its term. That of a crashed server is missing, and that of a paused one is dotted. */
+	function drawLifelines(lifelines, { lanes }, top, bottom) {
+		const paths = /* @__PURE__ */ new Map();
+		for (const [id, x] of lanes) {
+			const state = lifelines.get(id);
+			if (state === "down") continue;
+			const look = typeof state === "number" ? `of-leader ${termClass(state)}` : state ? "is-paused" : "";
+			paths.set(look, `${paths.get(look) ?? ""}M${x} ${top}V${bottom}`);
+		}
+		return Array.from(paths, ([look, path]) => b`<path class="flow-lifeline ${look}" d=${path} />`);
+	}
+	function drawBracket(line, { place, isLast }, view) {
+		const height = heightOf(line, view.layout);
+		const path = `${place === 0 ? "M17 5h-4" : "M13 0"}V${isLast ? `${height - 1}h4` : height}`;
+		const word = text("flow-concurrent", -2, 10, labelOf(view.ui, "concurrent"), SMALL_SIZE);
+		return b`<path class="flow-bracket" d=${path} />${place === 1 ? b`<g transform="rotate(-90)">${word}</g>` : A$1}`;
+	}
+	// www/style/flow.css?inline
+	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-unsent, .flow-label {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
+	// www/trace-queries/flow/messages.ts
+	var FlowMessages = class {
+		#source;
+		#rows;
+		#results;
+		/** By the id of the message. */
+		#inFlight = /* @__PURE__ */ new Map();
+		/** The requests without a reply, by the event of their arrival. */
+		#unanswered = /* @__PURE__ */ new Map();
+		#recent = /* @__PURE__ */ new Map();
+		/** For each link, what has become of its latest request, and of all since the band `bandSeq`. */
+		#links = /* @__PURE__ */ new Map();
+		/** The operations whose clients still wait. */
+		#awaited = /* @__PURE__ */ new Set();
+		#arrived = null;
+		constructor(source, rows, results) {
+			this.#source = source;
+			this.#rows = rows;
+			this.#results = results;
+		}
+		/** The round whose message has caused this event. */
+		triggerOf({ cause }) {
+			return this.#arrived?.trip.endSeq === cause ? this.#arrived.round : null;
+		}
+		follow(traced, facts) {
+			const { event, seq, atUs } = traced;
+			switch (event.type) {
+				case "Sent":
+				case "Duplicated": {
+					const trip = {
+						id: event.message,
+						seq,
+						sentUs: atUs,
+						endUs: event.arrivesUs
+					};
+					if (facts) this.#send(traced, facts, {
+						...trip,
+						endSeq: 1e400,
+						heldSeq: 1e400,
+						releasedSeq: 1e400,
+						isLost: false
+					});
+					break;
+				}
+				case "Held":
+				case "Hastened":
+				case "Delivered":
+				case "Lost": {
+					const place = this.#inFlight.get(event.message);
+					if (!place) break;
+					if (event.type === "Hastened") place.trip.releasedSeq = seq;
+					else if (event.type === "Held") {
+						place.trip.releasedSeq = 1e400;
+						place.trip.heldSeq = Math.min(place.trip.heldSeq, seq);
+						this.#showIfNew(place);
+					} else {
+						this.#inFlight.delete(event.message);
+						Object.assign(place.trip, {
+							endSeq: seq,
+							endUs: atUs,
+							isLost: event.type === "Lost"
+						});
+						if (event.type === "Delivered") this.#deliver(place, seq);
+						else if (!facts?.stepLoss && !goesWithoutSaying(place, event.because)) this.#showIfNew(place);
+					}
+					this.#rows.touch(place.round);
+					break;
+				}
+				case "Invoked":
+					this.#awaited.add(event.op);
+					break;
+				case "Returned":
+					this.#awaited.delete(event.op);
+					break;
+				case "Crashed":
+				case "PoweredOff":
+					this.#silence(serverName(event.server), seq);
+					break;
+				case "Noted": if (event.note.type === "Ignored" && this.#arrived && this.triggerOf(traced)) this.#ignore(this.#arrived, event.note.because, seq);
+			}
+		}
+		#send(sent, facts, trip) {
+			const packet = sent.event.type === "Sent" ? sent.event.packet : packetOf(sent.cause, new TraceReader(this.#source, 1));
+			if (packet === null) return;
+			const [from, to] = endsOf(packet);
+			const asked = sent.event.type === "Sent" ? this.#unanswered.get(facts.answers ?? -1) : void 0;
+			const request = asked?.round.first ?? null;
+			const message = {
+				...facts,
+				packet,
+				from,
+				to,
+				sent,
+				end: null,
+				isHeld: false,
+				request
+			};
+			if (asked) this.#unanswered.delete(asked.trip.endSeq);
+			const place = asked && hasReplies(asked.round) ? this.#addReply(asked, message, trip) : this.#addRequest(message, trip);
+			this.#inFlight.set(trip.id, place);
+			this.#rows.touch(place.round);
+		}
+		#addReply({ round, mark }, reply, trip) {
+			const body = bodyOf(reply);
+			mark.reply = trip;
+			mark.refusal = reply.refusal;
+			mark.isRefused = isRefusal$1(reply) || body?.type === "ReadIndexReply" && body.index === null;
+			if (mark.isRefused) this.#rows.show(round);
+			return {
+				round,
+				mark,
+				trip
+			};
+		}
+		#addRequest(message, trip) {
+			const mark = {
+				to: message.to,
+				request: trip,
+				reply: null,
+				isRefused: false,
+				refusal: null,
+				ignoredSeq: 1e400,
+				silencedSeq: 1e400,
+				lateSeq: 1e400
+			};
+			const recent = this.#recent.get(message.from) ?? [];
+			const open = recent.findLast((round) => isSameRound(round, message));
+			if (open && this.#canJoin(open, message.to, recent)) {
+				open.marks.push(mark);
+				return {
+					round: open,
+					mark,
+					trip
+				};
+			}
+			const op = carriedOperation(message.packet);
+			if (op !== void 0) message.words = this.#source.operation(op)?.words;
+			const round = {
+				type: "round",
+				kind: kindOf(message),
+				id: trip.seq,
+				seq: 1e400,
+				atUs: 1e400,
+				lifelines: this.#rows.lifelines,
+				first: message,
+				marks: [mark],
+				unsent: null,
+				tally: null,
+				results: [],
+				joinedSeq: 1e400,
+				isEarlier: false,
+				changedSeq: trip.seq
+			};
+			this.#recent.set(message.from, [...recent.slice(-15), round]);
+			this.#results.begin(round);
+			if (round.kind === "read" || !isRoutine$1(message)) this.#rows.show(round);
+			return {
+				round,
+				mark,
+				trip
+			};
+		}
+		/** In an older row, a request would seem to precede the band, the result or the probe that has led to it. */
+		#canJoin(round, to, recent) {
+			if (round.id < this.#rows.bandSeq || round.results.length > 0) return false;
+			return !recent.filter((one) => one === round || this.#rows.isShown(one) && one.seq > round.seq).some(({ marks }) => marks.some((mark) => mark.to === to));
+		}
+		#deliver(place, seq) {
+			const { round, mark, trip } = place;
+			this.#arrived = place;
+			if (isClient(mark.to) && !this.#awaited.has(opOf(round.first))) mark.ignoredSeq = seq;
+			const wasHeld = trip.heldSeq < seq;
+			if (wasHeld || this.#rows.isAboveBand(round)) mark.lateSeq = Math.min(mark.lateSeq, seq);
+			if (wasHeld && !isRoutine$1(round.first)) this.#rows.show(round);
+			if (wasHeld && round.seq < seq) {
+				const [from, to] = trip === mark.request ? [round.first.from, mark.to] : [mark.to, round.first.from];
+				this.#rows.addAside({
+					kind: "arrives",
+					from,
+					to
+				});
+			}
+			if (trip === mark.reply) {
+				this.#showIfNew(place);
+				this.#results.receiveReply(round, mark, seq);
+			} else if (hasReplies(round) || round.kind === "request") this.#unanswered.set(seq, place);
+		}
+		#ignore(place, because, seq) {
+			const { round, mark, trip } = place;
+			const wouldCount = round.tally !== null && !round.results.some(isSuccess) && !mark.isRefused;
+			if (trip === mark.reply && (!wouldCount || because === "nothingNew")) return;
+			mark.ignoredSeq = seq;
+			if (this.#unanswered.delete(trip.endSeq)) this.#showIfNew(place);
+			this.#rows.touch(round);
+		}
+		#silence(server, seq) {
+			for (const [arrival, { round, mark }] of this.#unanswered) {
+				if (mark.to !== server) continue;
+				mark.silencedSeq = seq;
+				this.#unanswered.delete(arrival);
+				this.#rows.touch(round);
+			}
+		}
+		/** Shows a round whose fate is a first for this link since the last band, unless the link already behaved so before that band. */
+		#showIfNew({ round, mark }) {
+			const { bandSeq } = this.#rows;
+			if (!hasReplies(round) || round.id < bandSeq) return;
+			const key = `${round.first.from} ${mark.to}`;
+			const link = this.#links.get(key) ?? {
+				latest: "accepted",
+				all: /* @__PURE__ */ new Set(),
+				bandSeq: -1e400
+			};
+			if (link.bandSeq !== bandSeq) Object.assign(link, {
+				all: /* @__PURE__ */ new Set([link.latest]),
+				bandSeq
+			});
+			const state = markState(round, mark);
+			link.latest = state === "refused" ? "accepted" : state;
+			if (!link.all.has(link.latest)) this.#rows.show(round);
+			link.all.add(link.latest);
+			this.#links.set(key, link);
+		}
+	};
+	/** Whether a loss is no news: a step has skipped the heartbeat, or the reply goes to a leader that has just crashed. */
+	var goesWithoutSaying = ({ mark, trip }, because) => because === "suppressed" || because === "receiverDown" && trip === mark.reply;
+	function kindOf(message) {
+		if (opOf(message) !== null) return isReply(message.packet) ? "answer" : "request";
+		switch (bodyOf(message)?.type) {
+			case "RequestVote": return "vote";
+			case "PreVote": return "pre-vote";
+			case "InstallSnapshot": return "snapshot";
+			case "ReadIndex": return "read-index";
+			case "AppendEntries":
+				if (message.purpose === "entries") return "append";
+				if (message.purpose === "probe") return "probe";
+				return message.purpose === "readRound" ? "read" : "heartbeat";
+			default: return "other";
+		}
+	}
+	/** Whether a request has the kind, the term and the purpose of a round. */
+	function isSameRound(round, message) {
+		const { first, kind } = round;
+		if (kind !== kindOf(message) || termOf(first) !== termOf(message)) return false;
+		if (first.sent.event.type !== message.sent.event.type) return false;
+		const [body, firstBody] = [bodyOf(message), bodyOf(first)];
+		if (body?.type === "InstallSnapshot" && firstBody?.type === "InstallSnapshot") return body.snapshot.lastIndex === firstBody.snapshot.lastIndex;
+		if (body?.type !== "AppendEntries" || firstBody?.type !== "AppendEntries") return isElection(round);
+		if (kind === "heartbeat" || kind === "read") return body.round === firstBody.round;
+		return body.prevLogIndex === firstBody.prevLogIndex && body.entries.length === firstBody.entries.length;
+	}
+	// www/trace-queries/flow/results.ts
+	/** What a server knows until its role or term changes. */
+	var Tenure = class {
+		role;
+		term;
+		/** When each vote was counted. */
+		votes = /* @__PURE__ */ new Map();
+		election = null;
+		followers = /* @__PURE__ */ new Map();
+		/** The rounds whose entries are not committed, and those whose entries are not on the leader's disk. */
+		uncommitted = [];
+		unsynced = [];
+		/** The leader's appends that are not on its disk, with their first indexes. */
+		writes = [];
+		highestSent = 0;
+		hasLostQuorum = false;
+		/** Asking the engine for each round would replay a part of the trace. */
+		voters = null;
+		constructor(role = "follower", term = 0) {
+			this.role = role;
+			this.term = term;
+		}
+	};
+	var FlowResults = class {
+		#source;
+		#rows;
+		#tenures = /* @__PURE__ */ new Map();
+		#commitIndexes = /* @__PURE__ */ new Map();
+		constructor(source, rows) {
+			this.#source = source;
+			this.#rows = rows;
+		}
+		/** Starts the tally of a new round. */
+		begin(round) {
+			const { kind, id, first } = round;
+			const tenure = this.#tenureOf(first.from);
+			if (first.sent.event.type === "Duplicated" || tenure.term !== termOf(first)) return;
+			const { last } = indexesOf(round);
+			if (isElection(round) && tenure.role === (kind === "vote" ? "candidate" : "preCandidate")) {
+				tenure.election = round;
+				this.#startTally(round, tenure.votes);
+			} else if (kind === "read") this.#startTally(round, /* @__PURE__ */ new Map([[first.from, id]]));
+			else if (kind === "append" && last > (this.#commitIndexes.get(first.from) ?? 0)) {
+				const sets = this.#startTally(round, /* @__PURE__ */ new Map());
+				tenure.uncommitted.push(round);
+				if (!this.#countCopies(round, id)) tenure.unsynced.push(round);
+				if (last <= tenure.highestSent) return;
+				tenure.highestSent = last;
+				const others = sets.flatMap(({ voters }) => voters).filter((voter) => voter !== first.from);
+				round.unsent = new Map(others.map((voter) => [voter, tenure.followers.get(voter)?.state ?? "probe"]));
+			}
+		}
+		receiveReply(round, mark, seq) {
+			const { role, term } = this.#tenureOf(round.first.from);
+			if (role !== "leader" || term !== termOf(round.first)) return;
+			if (round.kind === "append") this.#countCopies(round, seq);
+			if (round.kind !== "read" || mark.refusal?.type === "StaleTerm") return;
+			const counted = round.tally?.counted.set(mark.to, seq);
+			if (!counted || round.results.some(isSuccess)) return;
+			if (isMajority(tallyAt({ tally: {
+				counted,
+				sets: this.#votersOf(round.first.from, seq)
+			} }))) this.#rows.addResult(round, { kind: "still-leader" });
+		}
+		/** `trigger` is the round whose message has caused the event. */
+		follow({ event, seq, atUs }, trigger) {
+			if (event.type === "Returned") {
+				if (trigger === null) this.#rows.addAside({
+					kind: "gives-up",
+					client: clientName(event.client)
+				});
+				else if (event.outcome.type === "Failed") this.#rows.addResult(trigger, { kind: "failed" });
+				else if (keyReadBy(trigger.first.request) !== null) {
+					if (this.#source.lanes(atUs, atUs).ops.find(({ op }) => op === event.op)?.stale) this.#rows.addResult(trigger, { kind: "stale" });
+				}
+			}
+			if (!("server" in event)) return;
+			const server = serverName(event.server);
+			const tenure = this.#tenureOf(server);
+			switch (event.type) {
+				case "Crashed":
+				case "PoweredOff":
+				case "Restarted":
+					this.#tenures.delete(server);
+					this.#commitIndexes.delete(server);
+					break;
+				case "Written":
+					if (tenure.role === "leader" && event.write.append) tenure.writes.push({
+						id: event.write.id,
+						first: event.write.append.first
+					});
+					break;
+				case "Synced":
+				case "SyncClaimed":
+				case "SyncPostponed":
+					tenure.writes = tenure.writes.filter(({ id }) => id > event.through);
+					tenure.unsynced = tenure.unsynced.filter((round) => !this.#countCopies(round, seq));
+					break;
+				case "Restored":
+				case "Committed":
+					this.#commitIndexes.set(server, Math.max(event.through, this.#commitIndexes.get(server) ?? 0));
+					if (event.type === "Committed" && tenure.role === "leader") this.#commit(server, event.through, trigger);
+					break;
+				case "Noted": this.#note(server, event.note, seq, trigger);
+			}
+		}
+		#note(server, note, seq, trigger) {
+			const tenure = this.#tenureOf(server);
+			switch (note.type) {
+				case "Became":
+					this.#changeRole(server, new Tenure(note.role, note.term), trigger);
+					break;
+				case "VoteCounted":
+					if (!tenure.votes.has(serverName(note.voter))) tenure.votes.set(serverName(note.voter), seq);
+					if (tenure.election) this.#rows.touch(tenure.election);
+					break;
+				case "Progress":
+					tenure.followers.set(serverName(note.follower), note);
+					if (trigger?.kind === "append" && termOf(trigger.first) === tenure.term) this.#countCopies(trigger, seq);
+					break;
+				case "QuorumLost":
+					tenure.hasLostQuorum = true;
+					break;
+				case "ConfigurationChanged":
+					tenure.voters = null;
+					break;
+				case "Truncated": {
+					const count = note.through - note.from + 1;
+					const cells = this.#source.logAt(seq, serverNumber(server), note.from, Math.min(count, 4));
+					this.#rows.addResult(trigger, {
+						kind: "replaces",
+						cells,
+						count
+					});
+					break;
+				}
+			}
+		}
+		#changeRole(server, next, trigger) {
+			const rows = this.#rows;
+			const { role, election, hasLostQuorum } = this.#tenureOf(server);
+			this.#tenures.set(server, next);
+			if (next.role === "leader") rows.addResult(trigger ?? election, {
+				kind: "leads",
+				server
+			});
+			else if (hasLostQuorum) rows.addAside({
+				kind: "loses-quorum",
+				server
+			});
+			else if (role === "leader") rows.addResult(trigger, {
+				kind: "steps-down",
+				server
+			});
+			else if (role === "preCandidate" && next.role === "candidate" && election && isMajority(tallyAt(election))) rows.addResult(election, { kind: "wins-pre-vote" });
+			else if (role === "candidate" && next.role === "follower" && trigger?.kind === "heartbeat") rows.addResult(trigger, {
+				kind: "withdraws",
+				server
+			});
+			rows.setLifeline(server, next.role === "leader" ? next.term : null);
+			if (next.role === "leader") rows.prominent.delete(server);
+			if (next.role !== "follower") rows.prominent.add(server);
+		}
+		/** A failed attempt keeps its tally. The commit belongs to the rounds that have led to it, or that are still collecting replies. */
+		#commit(server, index, trigger) {
+			const rows = this.#rows;
+			const tenure = this.#tenureOf(server);
+			const covered = tenure.uncommitted.filter((round) => indexesOf(round).last <= index);
+			tenure.uncommitted = tenure.uncommitted.filter((round) => indexesOf(round).last > index);
+			const decisive = trigger ?? covered.at(-1) ?? null;
+			for (const round of covered) if (round === decisive || isUnderWay(round) && !rows.isAboveBand(round)) rows.addResult(round, { kind: "committed" });
+			if (!decisive || !covered.includes(decisive)) rows.addResult(decisive, {
+				kind: "commits",
+				server,
+				index
+			});
+		}
+		#startTally(round, counted) {
+			round.tally = {
+				sets: this.#votersOf(round.first.from, round.id),
+				counted
+			};
+			return round.tally.sets;
+		}
+		#votersOf(server, seq) {
+			const tenure = this.#tenureOf(server);
+			tenure.voters ??= this.#source.majoritiesAt(seq, [], serverNumber(server));
+			return tenure.voters;
+		}
+		/** Counts all copies that the leader knows of, also from earlier rounds. Returns whether its own is among them. */
+		#countCopies(round, seq) {
+			const counted = round.tally?.counted;
+			if (!counted) return false;
+			const { from } = round.first;
+			const { followers, writes } = this.#tenureOf(from);
+			const { last } = indexesOf(round);
+			for (const [follower, { matchIndex }] of followers) if (matchIndex >= last && !counted.has(follower)) counted.set(follower, seq);
+			if (!counted.has(from) && (writes[0]?.first ?? 1e400) > last) counted.set(from, seq);
+			this.#rows.touch(round);
+			return counted.has(from);
+		}
+		#tenureOf(server) {
+			const tenure = this.#tenures.get(server) ?? new Tenure();
+			this.#tenures.set(server, tenure);
+			return tenure;
+		}
+	};
+	// www/scenario/direct-write.ts
+	/** The leader then sends an entry only from its disk, so there is a moment at which no other server can get it. */
+	var STORAGE = {
+		name: "storage",
+		value: "write-first"
+	};
+	var OF_CLIENTS = [{
+		name: "client-retry",
+		value: "never"
+	}, {
+		name: "client-window",
+		value: 100
+	}];
+	var isWriteSetting = ({ name, value }) => [STORAGE, ...OF_CLIENTS].some((one) => one.name === name && one.value === value);
+	/** Whether a line came with a write: one of these settings, or the instant delivery of its request. */
+	function preparesWrite({ atUs, command }, script) {
+		const isSetting = command.type === "set" && isWriteSetting(command.setting);
+		const isDelivery = command.type === "plan" && command.handling === "deliver" && command.kind === "Request";
+		return (isSetting || isDelivery) && script.some((line) => line.atUs === atUs && line.command.type === "operation");
+	}
+	// www/trace-queries/flow/folder.ts
+	/** An episode is judged when it has ended, or when this many follow it. A paused server would otherwise stop all folding. */
+	var MOST_WAITING = 6;
+	/** Two candidates that never meet can be a term apart for ever, so joining the episodes of a term must end somewhere. */
+	var LONGEST_TERM = 24;
+	/** A run's first fold has at least this many rows, so that a short run has none. */
+	var FIRST_FOLD = 4;
+	/** This many folded rows between two bands come from a load, and not from clicks. */
+	var LOAD = 60;
+	var Folder = class {
+		lines = [];
+		#folded = /* @__PURE__ */ new Set();
+		#outcomes = /* @__PURE__ */ new Set();
+		/** The terms that have an election in view. */
+		#shownTerms = /* @__PURE__ */ new Set();
+		/** The last lines are this fold, these repeats that are too few for a fold, and the episodes that wait to be judged. */
+		#fold = null;
+		#repeats = [];
+		#waiting = [];
+		/** How many rows were folded before the last band. */
+		#foldedBefore = 0;
+		#latestOp = -1;
+		isFolded(row) {
+			return this.#folded.has(row);
+		}
+		add(row) {
+			if (row.type === "band") this.divide();
+			else this.#assign(row);
+			this.lines.push(row);
+			while (this.#waiting.length > MOST_WAITING || this.#hasOldestEnded()) this.#judgeOldest();
+		}
+		/** What follows is not compared with what came before. */
+		divide() {
+			while (this.#waiting.length > 1) this.#judgeOldest();
+			this.#waiting = [];
+			this.#repeats = [];
+			this.#fold = null;
+			this.#outcomes.clear();
+			this.#shownTerms.clear();
+			if (this.#folded.size - this.#foldedBefore >= LOAD) this.#outcomes.add("put").add("get");
+			this.#foldedBefore = this.#folded.size;
+		}
+		#assign(row) {
+			const waiting = this.#waiting;
+			const term = electionTerm(row);
+			const rival = waiting.findIndex(({ rows }) => term !== null && rows.some((one) => electionTerm(one) === term));
+			const joined = rival < 0 ? [] : waiting.slice(rival);
+			const rows = joined.flatMap((episode) => episode.rows);
+			if (joined.length > 1 && rows.length < LONGEST_TERM) waiting.splice(rival, 1e400, {
+				of: joined.flatMap(({ of }) => of),
+				rows
+			});
+			const latest = waiting.at(-1);
+			const of = rival >= 0 ? null : this.#begins(row, latest);
+			if (of === null && latest) latest.rows.push(row);
+			else waiting.push({
+				of: [of ?? "rounds"],
+				rows: [row]
+			});
+		}
+		#hasOldestEnded() {
+			const [oldest, ...later] = this.#waiting;
+			if (!oldest || later.length === 0) return false;
+			const rounds = oldest.rows.filter((row) => row.type === "round");
+			if (rounds.some((round) => isUnderWay(round))) return false;
+			return !(oldest.of.includes("elections") && rounds.every(({ results }) => results.length === 0)) || later.some(({ of }) => of.includes("elections"));
+		}
+		/** What kind of episode a row begins, if any. */
+		#begins(row, latest) {
+			if (row.type !== "round") return null;
+			const rounds = latest?.rows.filter((one) => one.type === "round") ?? [];
+			if (isElection(row)) return row.kind === "vote" && rounds.at(-1)?.kind === "pre-vote" ? null : "elections";
+			const op = opOf(row.first) ?? -1;
+			if (row.kind === "request" && op > this.#latestOp) {
+				this.#latestOp = op;
+				return keyReadBy(row.first) === null ? "writes" : "reads";
+			}
+			const allowed = latest?.of[0] === "rounds" ? 1 : 2;
+			const same = rounds.filter(({ kind }) => kind === row.kind);
+			return row.kind !== "answer" && same.length >= allowed ? "rounds" : null;
+		}
+		#judgeOldest() {
+			const episode = this.#waiting.shift();
+			if (!episode) return;
+			if (this.#folded.size === 0 || isCoherent(episode)) this.#judge(episode);
+			else for (const [i, row] of episode.rows.entries()) this.#judge({
+				of: i === 0 ? episode.of : [],
+				rows: [row]
+			});
+		}
+		#judge(episode) {
+			const outcomes = episode.rows.map(outcomeOf);
+			const terms = episode.rows.flatMap((row) => electionTerm(row) ?? []);
+			const isRepeat = outcomes.every((one) => this.#outcomes.has(one));
+			if (isRepeat && !terms.some((term) => this.#shownTerms.has(term))) {
+				this.#repeats.push(episode);
+				this.#foldRepeats();
+				return;
+			}
+			for (const outcome of outcomes) this.#outcomes.add(outcome);
+			if (!isRepeat) for (const term of terms) this.#shownTerms.add(term);
+			this.#fold = null;
+			this.#repeats = [];
+		}
+		#foldRepeats() {
+			const rows = this.#repeats.flatMap((episode) => episode.rows);
+			const [first] = rows;
+			const isEnough = this.#repeats.length > 1 && this.#folded.size + rows.length >= FIRST_FOLD;
+			if (!first || !(this.#fold || isEnough)) return;
+			const at = this.lines.lastIndexOf(first);
+			this.lines.splice(at, rows.length);
+			if (!this.#fold) {
+				const { id, seq, atUs, lifelines } = first;
+				const counts = {
+					elections: 0,
+					"pre-votes": 0,
+					writes: 0,
+					reads: 0,
+					rounds: 0
+				};
+				this.#fold = {
+					type: "fold",
+					id,
+					seq,
+					atUs,
+					lifelines,
+					rows: [],
+					counts
+				};
+				this.lines.splice(at, 0, this.#fold);
+			}
+			for (const row of rows) {
+				this.#fold.rows.push(row);
+				this.#folded.add(row);
+			}
+			for (const of of this.#repeats.flatMap(countedAs)) this.#fold.counts[of] += 1;
+			this.#repeats = [];
+		}
+	};
+	/** An election that gets no further than its pre-vote disturbs nobody, so a fold counts it apart. */
+	function countedAs({ of, rows }) {
+		const hasVote = rows.some((row) => electionTerm(row) !== null);
+		return of.map((one) => one === "elections" && !hasVote ? "pre-votes" : one);
+	}
+	/** Whether an episode is a term, or one whole operation. Under load, operations interleave, and each row is judged by itself. */
+	function isCoherent({ of, rows }) {
+		const ops = rows.flatMap((row) => row.type === "round" ? opOf(row.first) ?? [] : []);
+		return of.includes("elections") || ops.length > 1 && ops.every((op) => op === ops[0]);
+	}
+	/** Pre-votes raise no term, so they belong to none. */
+	var electionTerm = (row) => row.type === "round" && row.kind === "vote" ? termOf(row.first) : null;
+	/** Equal for rows that have ended alike, whatever their values, their terms, and the fates of single messages. */
+	function outcomeOf(row) {
+		if (row.type !== "round") return row.type === "aside" ? row.content.kind : row.type;
+		const { kind, first, marks, results } = row;
+		if (row.unsent && entriesOf$1(row).some(({ payload }) => payload.type === "configuration")) return `${row.id}`;
+		if (results.length > 0) return [...new Set(results.map(resultKey))].sort().join();
+		if (first.sent.event.type === "Duplicated") return "duplicate";
+		if (marks.every(({ request }) => request.isLost)) return `${kind} lost`;
+		const packet = unwrapped(first.packet);
+		if (packet.type === "Response") return packet.reply.type;
+		if (kind === "request") return keyReadBy(first) === null ? "put" : "get";
+		return `${kind} ${row.tally === null} ${marks.some(({ isRefused }) => isRefused)}`;
+	}
+	var resultKey = (result) => result.kind === "leads" ? `${result.server} leads` : result.kind;
+	// www/trace-queries/flow/rows.ts
+	var BANDS = /* @__PURE__ */ new Set([
+		"Crashed",
+		"PoweredOff",
+		"Restarted",
+		"Wiped",
+		"BackupRestored",
+		"Recovered",
+		"Paused",
+		"Resumed",
+		"ClockJumped",
+		"DiskStalled",
+		"Partitioned",
+		"Healed",
+		"LinkCut",
+		"LinkMended",
+		"SettingChanged"
+	]);
+	var FlowRows = class {
+		/** By their ids, including the folded ones. */
+		rounds = /* @__PURE__ */ new Map();
+		servers = 0;
+		lifelines = /* @__PURE__ */ new Map();
+		/** The servers that have led or stood for election, the latest last. */
+		prominent = /* @__PURE__ */ new Set();
+		/** The last event that is part of a band. */
+		bandSeq = -1;
+		/** The last event that changed the picture. */
+		changedSeq = -1;
+		#source;
+		#fromUs;
+		#folder = new Folder();
+		#now = {
+			seq: 0,
+			atUs: 0
+		};
+		#last = null;
+		constructor(source, fromUs) {
+			this.#source = source;
+			this.#fromUs = fromUs;
+		}
+		get lines() {
+			return this.#folder.lines;
+		}
+		/** Makes this event the current one, to which the other methods refer. */
+		follow({ seq, atUs, event }) {
+			this.#now = {
+				seq,
+				atUs
+			};
+			switch (event.type) {
+				case "Began":
+				case "ServersAdded":
+					this.servers = event.servers;
+					this.changedSeq = seq;
+					break;
+				case "Crashed":
+				case "PoweredOff":
+					this.setLifeline(serverName(event.server), "down");
+					break;
+				case "Paused":
+					this.setLifeline(serverName(event.server), "paused");
+					break;
+				case "Restarted":
+					this.setLifeline(serverName(event.server), null);
+					break;
+				case "Resumed": {
+					const server = this.#source.roleAt(seq, event.server);
+					this.setLifeline(serverName(event.server), server?.role === "leader" ? server.term : null);
+					break;
+				}
+			}
+			if (BANDS.has(event.type)) this.#addToBand(event);
+		}
+		setLifeline(server, look) {
+			if ((this.lifelines.get(server) ?? null) === look) return;
+			const lifelines = new Map(this.lifelines);
+			if (look === null) lifelines.delete(server);
+			else lifelines.set(server, look);
+			this.lifelines = lifelines;
+			this.changedSeq = this.#now.seq;
+		}
+		/** Gives a round its row, unless it has one. */
+		show(round) {
+			if (this.isShown(round) || this.#now.atUs < this.#fromUs) return;
+			Object.assign(round, this.#now, {
+				lifelines: this.lifelines,
+				isEarlier: round.id < this.bandSeq
+			});
+			this.#bracket(round);
+			this.rounds.set(round.id, round);
+			this.#add(round);
+		}
+		isShown({ seq }) {
+			return seq < 1e400;
+		}
+		/** Whether a band lies between a round's row and the present. */
+		isAboveBand({ seq }) {
+			return seq < this.bandSeq;
+		}
+		touch(round) {
+			round.changedSeq = this.#now.seq;
+			if (this.isShown(round)) this.changedSeq = this.#now.seq;
+		}
+		/** A result stands at its round. If that row is far from the result's time, or there is none, an aside states it too. */
+		addResult(round, result) {
+			if (round) {
+				round.results.push({
+					...result,
+					seq: this.#now.seq
+				});
+				this.show(round);
+				this.touch(round);
+			}
+			if ((!round || this.isAboveBand(round) || this.#folder.isFolded(round)) && "server" in result && result.kind !== "withdraws") this.addAside(result);
+		}
+		addAside(content) {
+			const last = this.#last;
+			if (last?.type === "aside" && JSON.stringify(last.content) === JSON.stringify(content)) return;
+			this.#add({
+				type: "aside",
+				content,
+				...this.#place()
+			});
+		}
+		/** No fold reaches across this moment. */
+		divide() {
+			this.#folder.divide();
+		}
+		/** Joins a new round to the nearest one that it crosses. Other rounds, such as a client's, may stand between them. */
+		#bracket(round) {
+			const below = [round];
+			for (const line of this.lines.slice(-4).reverse()) {
+				if (line.type !== "round") return;
+				if (overlap(line, round)) {
+					for (const one of below) one.joinedSeq = Math.min(one.joinedSeq, round.seq);
+					return;
+				}
+				below.push(line);
+			}
+		}
+		#addToBand(event) {
+			const { seq, atUs } = this.#now;
+			const setting = event.type === "SettingChanged" && this.#source.changedSetting(seq);
+			if (setting && isWriteSetting(setting)) return;
+			this.bandSeq = this.changedSeq = seq;
+			const last = this.#last;
+			if (last?.type === "band" && last.atUs === atUs && last.events[0]?.type === event.type) {
+				last.events.push(event);
+				last.lifelines = this.lifelines;
+			} else this.#add({
+				type: "band",
+				events: [event],
+				...this.#place()
+			});
+		}
+		#place() {
+			return {
+				id: this.#now.seq,
+				...this.#now,
+				lifelines: this.lifelines
+			};
+		}
+		#add(row) {
+			if (row.atUs < this.#fromUs) return;
+			this.#last = row;
+			this.changedSeq = row.seq;
+			this.#folder.add(row);
+		}
+	};
+	/** Whether two rounds cross, so that their order on the page says nothing. A round that is decided crosses no later one. */
+	function overlap(earlier, later) {
+		if (earlier.first.from === later.first.from && (earlier.kind !== "vote" || later.kind !== "vote")) return false;
+		if (!hasReplies(earlier) || !hasReplies(later)) return false;
+		if (earlier.kind === "read-index") return false;
+		return isUnderWay(earlier, later.id) && earlier.results.every(({ seq }) => seq > later.id);
+	}
+	// www/trace-queries/flow/reader.ts
+	/** The engine decodes its trace in chunks of this many events. */
+	var CHUNK = 512;
+	var FlowReader = class {
+		rows;
+		/** The number of the next event. */
+		seq = 0;
+		/** The time of the last event. */
+		atUs = -1;
+		#source;
+		#messages;
+		#results;
+		/** What happens before `fromUs` gets no row. */
+		constructor(source, fromUs = 0) {
+			this.#source = source;
+			this.rows = new FlowRows(source, fromUs);
+			this.#results = new FlowResults(source, this.rows);
+			this.#messages = new FlowMessages(source, this.rows, this.#results);
+		}
+		/** Reads one chunk of the events before `endSeq`. Returns whether any are left. */
+		readChunk(endSeq) {
+			const count = Math.min(endSeq - this.seq, CHUNK - this.seq % CHUNK);
+			if (count <= 0) return false;
+			const events = this.#source.events(this.seq, count);
+			const facts = new Map(this.#source.messages(this.seq, count).map((one) => [one.seq, one]));
+			for (const traced of events) {
+				if (traced.event.type === "Ended") return false;
+				this.rows.follow(traced);
+				this.#messages.follow(traced, facts.get(traced.seq));
+				this.#results.follow(traced, this.#messages.triggerOf(traced));
+				this.seq = traced.seq + 1;
+				this.atUs = traced.atUs;
+			}
+			return events.length > 0 && this.seq < endSeq;
+		}
+	};
+	// www/trace-queries/flow/live.ts
+	/** How long one frame may read. Only a jump or a link leaves more than a few events to read. */
+	var BUDGET_MS$1 = 25;
+	var readings = /* @__PURE__ */ new WeakMap();
+	/** With `isBehind`, the caller must ask again. */
+	function liveFlow(session, { frame, scenario, reachedUs }) {
+		const known = readings.get(session);
+		const reader = known && hasSamePast(known.scenario, scenario, known.reader.atUs) ? known.reader : new FlowReader(session);
+		readings.set(session, {
+			reader,
+			scenario
+		});
+		const count = session.eventCount();
+		if (reachedUs > frame.endUs) session.lookAhead(reachedUs, BUDGET_MS$1);
+		const endSeq = reachedUs > frame.atUs ? firstSeqAt(session, reachedUs + 1) : frame.seq;
+		const deadline = performance.now() + BUDGET_MS$1;
+		while (reader.readChunk(endSeq)) if (performance.now() > deadline) return {
+			reader,
+			isBehind: true
+		};
+		return {
+			reader,
+			isBehind: session.eventCount() > count
+		};
+	}
+	/** A command in the present changes the scenario and the branch, but none of the events that were read. */
+	function hasSamePast(a, b, untilUs) {
+		const pastOf = ({ settings, script }) => JSON.stringify([settings, script.filter(({ atUs, command }) => atUs <= untilUs && command.type !== "end")]);
+		return a === b || pastOf(a) === pastOf(b);
+	}
+	// www/pictures/on-demand/flow.ts
+	var flow_default = {
+		about: "the message flow of the clip: one row for each round, with its answers and its result",
+		traits: { time: "clip" },
+		layers: {},
+		button: {
+			label: "Flow",
+			isCommon: true,
+			needsRaft: true
+		},
+		styles: flow_default$1,
+		paint: paint$4,
+		onStage: onStage$2
+	};
+	/** A longer picture would be several screens high. */
+	var MOST_LINES = 140;
+	function* paint$4(session, scene, request) {
+		const { range, stills = [], stillBefore } = request;
+		const scenario = session.scenario();
+		requireRaft("flow", scenario);
+		requireServers("flow", scenario, request);
+		if (scenario.program !== null) throw new FieldError(FIELDS.common.pictures, "“flow” needs the built-in Raft. Use “sequence” for a program.");
+		yield* simulate(session, range.fromUs);
+		const limitSeq = firstSeqAt(session, range.fromUs) + MAX_EVENTS;
+		yield* simulate(session, range.toUs, () => session.eventCount() > limitSeq);
+		const endSeq = firstSeqAt(session, range.toUs + 1);
+		const isStart = range.fromUs > 0 && range.fromUs === startUsOf(scenario);
+		const reader = new FlowReader(session, range.fromUs + Number(isStart));
+		const stops = [stillBefore?.seq ?? 0, ...stills.map(({ seq }) => seq)];
+		for (const seq of [...stops, endSeq]) {
+			while (reader.readChunk(Math.min(seq, limitSeq))) yield reader.seq / endSeq;
+			reader.rows.divide();
+		}
+		const all = reader.rows.lines.filter((line) => isWanted(line, request));
+		/** A still shows what has changed since the one before it. What leaves as a step ends belongs to the next step. */
+		function linesAt({ seq, atUs }) {
+			const isStill = stills.length > 0;
+			const fromSeq = stops.findLast((stop) => stop < seq) ?? 0;
+			return all.filter((line) => {
+				if (line.type !== "round") return !isStill || line.seq >= fromSeq && line.seq < seq;
+				const isUntouched = line.marks.every(({ request }) => Math.min(request.heldSeq, request.endSeq) >= (isStill ? seq : endSeq));
+				if (hasSteps(scenario) && isUntouched && hasJustLeft(line.first, isStill ? atUs : range.toUs)) return false;
+				return !isStill || line.changedSeq >= fromSeq && line.seq < seq;
+			});
+		}
+		return {
+			...statedPictures(scene).length === 1 && { atUs: range.toUs },
+			isUpright: true,
+			describesItself: true,
+			draw({ appearance, isStill }, width, frame) {
+				const ui = { appearance };
+				const lines = linesAt(frame);
+				let foot = hasSteps(scenario) ? "" : heartbeatsText(ui, frame);
+				if (lines.length === 0) foot = labelOf(ui, "no messages to show");
+				if (frame.seq > (lines[MOST_LINES]?.seq ?? limitSeq)) foot = labelOf(ui, "further messages omitted");
+				const view = {
+					ui,
+					layout: flowLayout(reader.rows, ui, width),
+					seq: frame.seq,
+					seenSeq: frame.seq
+				};
+				const { description, ...drawing } = flowDiagram(lines.slice(0, MOST_LINES), view, foot);
+				return isStill ? {
+					...drawing,
+					description
+				} : drawing;
+			}
+		};
+	}
+	/** Whether `hide` leaves a line in the picture. */
+	function isWanted(line, ui) {
+		if (line.type === "band") return line.events.some((event) => !("server" in event && isHidden(ui, `S${event.server}`)));
+		if (line.type === "fold") return line.rows.some((row) => isWanted(row, ui));
+		if (line.type === "aside") {
+			const { content } = line;
+			if (content.kind === "arrives") return !isHidden(ui, content.from) && !isHidden(ui, content.to);
+			if (content.kind === "gives-up") return !isHidden(ui, content.client);
+			return !("server" in content && isHidden(ui, content.server));
+		}
+		if (line.kind === "heartbeat" && line.results.length === 0 && isHidden(ui, "heartbeats")) return false;
+		return !isHidden(ui, line.first.from) && line.marks.some(({ to }) => !isHidden(ui, to));
+	}
+	function onStage$2({ viewModel }) {
+		const { frame, scenario, ui } = viewModel;
+		if (scenario.protocol !== "raft") return T`<p class="soft">${needsRaftText("flow")}</p>`;
+		const { rows } = viewModel.query((session) => {
+			for (;;) {
+				const { reader, isBehind } = liveFlow(session, viewModel);
+				if (!isBehind) return reader;
+			}
+		});
+		const lines = rows.lines.filter(({ seq }) => seq < frame.seq).slice(-9);
+		return fittedArea("Message flow", ui, (width) => {
+			const view = {
+				ui,
+				layout: flowLayout(rows, ui, width),
+				seq: frame.seq,
+				seenSeq: frame.seq
+			};
+			return flowDiagram(lines, view, heartbeatsText(ui, frame));
+		});
 	}
 	// www/pictures/on-demand/reads.ts
 	var reads_default$1 = {
@@ -25344,7 +25151,7 @@ ${[...lines, ...below].join("\n")}
 			const replies = new Map(sequence.arrows.map(({ message }) => [message.request, message]));
 			const inOrder = rowsOf$1(sequence.arrows.filter(({ from, to, message, reply = replies.get(message) }) => ids.includes(from) && ids.includes(to) && isShown(author, message, reply)), sequence.notes.filter((note) => note.kind === "annotation" ? !hasHiddenTarget(note.annotation, author) : note.on === null || ids.includes(note.on)));
 			const rows = sequence.hasSteps ? withAuthorsFirst(inOrder) : inOrder;
-			const times = rows.map((row) => timeOf(row, sequence));
+			const times = rows.map((row) => timeOf$1(row, sequence));
 			const gutter = Math.max(0, ...times.map((text) => textWidth(text, 12))) + 16;
 			const count = Math.max(1, ids.length);
 			this.width = width;
@@ -25670,7 +25477,7 @@ ${[...lines, ...below].join("\n")}
 		].join();
 	}
 	/** The time beside a row, or nothing. An operation shows only the times that its client sees. */
-	function timeOf(row, { isOperation, hasTimes, fromUs, toUs }) {
+	function timeOf$1(row, { isOperation, hasTimes, fromUs, toUs }) {
 		if (!hasTimes) return "";
 		if (row.type === "note") {
 			if (isAuthors(row.note) || row.note.kind === "omitted" || row.note.kind === "repeats") return "";
@@ -26192,7 +25999,7 @@ ${[...lines, ...below].join("\n")}
 			if (trace.source.roleAt(end.seq, serverNumber(to))?.role !== "leader") break;
 			counted.set(from, reply);
 			const count = countAt(trace, end.seq, to, [to, ...counted.keys()]);
-			if (isMajority(count)) return quorumDecision({
+			if (isMajority$1(count)) return quorumDecision({
 				kind: "still-leader",
 				count,
 				on: to,
@@ -26353,7 +26160,7 @@ ${[...lines, ...below].join("\n")}
 			for (const round of [...new Set(replies.map(roundOf))].sort((a, b) => b - a)) {
 				const causes = replies.filter((reply) => roundOf(reply) >= round);
 				const count = countAt(this.#trace, seq, leader, [leader, ...causes.map(({ from }) => from)]);
-				if (isMajority(count)) return {
+				if (isMajority$1(count)) return {
 					round,
 					count,
 					causes
@@ -26403,7 +26210,7 @@ ${[...lines, ...below].join("\n")}
 			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
 			if (late) surplus.add(late);
 			const asked = late?.isHeld ? null : late?.request;
-			if (late && asked && isRoutine(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
+			if (late && asked && isRoutine$1(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
 				all.delete(late);
 				if (!decisive.has(asked)) all.delete(asked);
 			}
@@ -26606,7 +26413,7 @@ ${[...lines, ...below].join("\n")}
 			if (last && isLost$1(last.message) && isLost$1(message)) {
 				const isSame = signature(last.message) === signature(message);
 				if (isSame) last.count += count;
-				if (isSame || isRoutine(message)) continue;
+				if (isSame || isRoutine$1(message)) continue;
 			}
 			const copy = { ...arrow };
 			kept.push(copy);
@@ -27824,26 +27631,6 @@ ${[...lines, ...below].join("\n")}
 		}
 		sheet.grounds.push(b`<path class="ticks" d=${d} />`);
 	}
-	// www/scenario/direct-write.ts
-	/** The leader then sends an entry only from its disk, so there is a moment at which no other server can get it. */
-	var STORAGE = {
-		name: "storage",
-		value: "write-first"
-	};
-	var OF_CLIENTS = [{
-		name: "client-retry",
-		value: "never"
-	}, {
-		name: "client-window",
-		value: 100
-	}];
-	var isWriteSetting = ({ name, value }) => [STORAGE, ...OF_CLIENTS].some((one) => one.name === name && one.value === value);
-	/** Whether a line came with a write: one of these settings, or the instant delivery of its request. */
-	function preparesWrite({ atUs, command }, script) {
-		const isSetting = command.type === "set" && isWriteSetting(command.setting);
-		const isDelivery = command.type === "plan" && command.handling === "deliver" && command.kind === "Request";
-		return (isSetting || isDelivery) && script.some((line) => line.atUs === atUs && line.command.type === "operation");
-	}
 	// www/style/time-lanes.css?inline
 	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
 	// www/trace-queries/timeline.ts
@@ -28245,6 +28032,7 @@ ${[...lines, ...below].join("\n")}
 		terms,
 		roles: roles_default,
 		timeline: timeline_default,
+		flow: flow_default,
 		sequence: sequence_default,
 		"space-time": space_time_default,
 		compare: compare_default,
@@ -28266,7 +28054,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/run-timeline.css?inline
 	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
 	// www/style/tokens.css?inline
@@ -28408,42 +28196,1675 @@ ${[...lines, ...below].join("\n")}
 			this.#styles.setLight(isLight);
 		}
 	};
-	// scenarios/systems/clickhouse-keeper.raft?raw
-	var clickhouse_keeper_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: It changes one member at a time; here several can change at once. The leader of two\n# servers can remove the other one while it is down (NuRaft, src/handle_join_leave.cxx); here that\n# needs a majority. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms. By default, NuRaft lets a\n# server join if it is less than 99,999 entries behind; here there is no limit.\n#\n# Keeper uses the library NuRaft. A leader that reaches no majority steps down after 10 s, here\n# sooner. Each server answers reads from its own data, so a read can be stale.\n#\n# A crashed leader usually has a successor after 0.5 to 2 s.\nraft 1\ntitle ClickHouse Keeper\nset election-timeout 1s..2s  # ClickHouse, src/Coordination/CoordinationSettings.cpp, election_timeout_lower_bound_ms, …upper_bound_ms\nset heartbeat 500ms          # ClickHouse, src/Coordination/CoordinationSettings.cpp, heart_beat_interval_ms\nset max-entries 100          # ClickHouse, src/Coordination/CoordinationSettings.cpp, max_requests_append_size\nset inflight 1               # NuRaft, src/handle_append_entries.cxx, request_append_entries\nset pre-vote on              # NuRaft, src/handle_vote.cxx, request_prevote\nset check-quorum on          # ClickHouse, src/Coordination/CoordinationSettings.cpp, leadership_expiry_ms\nset reads stale              # ClickHouse, src/Coordination/CoordinationSettings.cpp, quorum_reads\nset snapshot-every 100000    # ClickHouse, src/Coordination/CoordinationSettings.cpp, snapshot_distance\nset snapshot-keep 100000     # ClickHouse, src/Coordination/CoordinationSettings.cpp, reserved_log_items\nset storage parallel         # ClickHouse, src/Coordination/KeeperServer.cpp, launchRaftServer (parallel_log_appending_)\nset membership when-applied  # NuRaft, src/handle_commit.cxx, commit_conf\nset repair conflict-hint     # NuRaft, src/handle_append_entries.cxx, handle_append_entries_resp\nset forwarding on            # ClickHouse, src/Coordination/CoordinationSettings, auto_forwarding\nset promote-at 0%            # an approximation of NuRaft, src/handle_join_leave.cxx (log_sync_stop_gap_)\n";
-	// scenarios/systems/cockroachdb.raft?raw
-	var cockroachdb_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Heartbeats and support are for all ranges of a server together; here there is one\n# range, and one election timeout stands for both waits. A learner is promoted when it has received\n# a snapshot; here 90 % of the committed entries approximates that.\n#\n# The servers support the leader of a range for 3 s at a time. Until that support ends, the leader\n# has the lease of the range and answers reads without asking the others. Then they wait up to 2 s\n# more before an election. Up to 128 messages of 32 KiB can be in flight, more than this setting\n# allows. Before version 25.2, a lease did not depend on the leader and lasted 6 s.\n#\n# A crashed leader usually has a successor after 2 to 7 s.\nraft 1\ntitle CockroachDB\nset election-timeout 3s..5s  # CockroachDB 25.2, pkg/base/testdata/raft_config_recovery, Leader lease acquisition\nset heartbeat 1s             # CockroachDB 25.2, pkg/base/config.go, StoreLivenessHeartbeatInterval\nset inflight 100             # CockroachDB 25.2, pkg/base/config.go, RaftMaxInflightMsgs\nset pre-vote on              # CockroachDB 25.2, pkg/kv/kvserver/store.go, newRaftConfig\nset check-quorum on          # CockroachDB 25.2, pkg/base/config.go, RaftEnableCheckQuorum\nset stickiness on            # CockroachDB 25.2, pkg/raft/raft.go, Step (inFortifyLease)\nset reads lease              # CockroachDB 25.2, cluster setting kv.raft.leader_fortification.fraction_enabled\nset membership when-applied  # CockroachDB, pkg/raft/raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint     # CockroachDB, pkg/raft/raft.go, stepLeader (findConflictByTerm)\nset forwarding on            # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset read-forwarding on       # CockroachDB, pkg/kv/kvclient/kvcoord/dist_sender.go, sendToReplicas\nset promote-at 90%           # an approximation of CockroachDB, initializeRaftLearners\n";
-	// scenarios/systems/consul.raft?raw
-	var consul_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the hashicorp/raft preset apply here too. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A server without a leader holds a request and retries; here it refuses at once.\n#\n# With pre-vote off, failover times were compared with three servers of Consul 1.7.3, which has no\n# PreVote. With PreVote, Vault 2.0.1 stood in for a current Consul: it has the same library and\n# timeouts. The 10th, 50th and 90th percentiles agree within 10 %. Step-down time and stale reads\n# were compared too.\n#\n# Consul works like the hashicorp/raft preset, but multiplies its timeouts by 5. That default is\n# meant for very small machines. For production, HashiCorp recommends raft_multiplier = 1, which\n# lets a follower notice a dead leader after 1 to 3 s.\n#\n# By default, the leader answers a read without asking the other servers. Consul's documentation\n# calls this \"leader leasing\": a leader that is cut off steps down after 2.5 s, before it has a\n# successor. But reads that wait for a paused leader can be stale. A new leader can also miss the\n# latest write until it commits its first entry; only consistent reads wait for that. DNS queries\n# are stale reads by default, so any server can answer them.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Consul server\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Consul, agent/consul/config.go, DefaultRaftMultiplier\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Consul, documentation, Consistency modes (default)\nset snapshot-every 16384      # Consul, agent/consul/config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset read-forwarding on        # Consul, agent/consul/rpc.go, forwardRequestToLeader\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
-	// scenarios/systems/databend.raft?raw
-	var databend_default = "# Compared only through openraft. The election timeout is fitted.\n#\n# Not modelled: The limits of the openraft preset apply here too, but AppendEntries times out after\n# 500 ms. Some of Databend's APIs redirect a client to the leader; here every request is forwarded.\n#\n# Failover times were compared with openraft 0.9.26, configured with Databend's times. The 10th,\n# 50th and 90th percentiles agree within 10 %. Databend itself was not run. It uses an alpha of\n# openraft 0.10, which may differ from 0.9.\n#\n# Databend's meta service uses openraft with a heartbeat interval of 500 ms. A follower waits for a\n# lease of 1.5 s, and then for 1 to 1.5 s. Timers are checked on a tick of 750 ms. One fitted range\n# stands for lease, timeout and tick. Followers forward requests to the leader. It reads from its\n# own state, so a read can be stale.\n#\n# A crashed leader usually has a successor after 2 to 4 s.\nraft 1\ntitle Databend\nset election-timeout 2500ms..3750ms  # fitted; databend-meta, crates/server/raft-config/src/config.rs, election_timeout\nset heartbeat 750ms                  # databend-meta, --heartbeat-interval; a tick of openraft is 1.5 times as long\nset max-entries 300                  # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                     # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                    # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 1024              # databend-meta, crates/server/raft-config/src/config.rs, snapshot_logs_since_last\nset snapshot-keep 1000               # databend-meta, crates/server/raft-config/src/config.rs, max_applied_log_to_keep\nset reads leader-local               # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, handle\nset repair conflict-hint             # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding on                    # databend-meta, MetaNode::handle_forwardable_request (handle_kv_transaction redirects instead)\nset read-forwarding on               # databend-meta, MetaNode::handle_forwardable_request (handle_kv_get_many redirects instead)\nset promote-at 0%                    # databend-meta, crates/server/service/src/meta_service/meta_leader.rs, join\n";
-	// scenarios/systems/docker-swarm.raft?raw
-	var docker_swarm_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: As in etcd, a server that hears from a leader ignores vote requests; here it refuses\n# them. Swarm does not remove a manager if too few others can be reached; here a leader does not\n# check that.\n#\n# An election timeout is 10 to 19 ticks of 1 s. Up to 256 messages of 64 KiB can be in flight, more\n# than this setting allows. A manager sends a message when its own disk has what the message says.\n# While the disk works, it sends no heartbeats either; here it does. Other managers pass each\n# request on to the leader, which answers reads from its memory.\n#\n# A crashed leader usually has a successor after 9 to 19 s.\nraft 1\ntitle Docker Swarm\nset election-timeout 10s..19s  # Docker, daemon/cluster/cluster.go, New (RaftElectionTick)\nset heartbeat 1s               # SwarmKit, manager/state/raft/raft.go, NewNode (TickInterval)\nset inflight 100               # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (MaxInflightMsgs)\nset pre-vote off               # SwarmKit, manager/state/raft/raft.go, NewNode (no PreVote)\nset check-quorum on            # SwarmKit, manager/state/raft/raft.go, DefaultNodeConfig (CheckQuorum)\nset stickiness on              # etcd-io/raft, raft.go, Step (inLease, with CheckQuorum)\nset reads leader-local         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset snapshot-every 10000       # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (SnapshotInterval)\nset snapshot-keep 500          # SwarmKit, manager/state/raft/raft.go, DefaultRaftConfig (LogEntriesForSlowFollowers)\nset storage write-first        # SwarmKit, manager/state/raft/raft.go, Run\nset membership when-applied    # SwarmKit, manager/state/raft/raft.go, processConfChange\nset repair conflict-hint       # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on              # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset read-forwarding on         # SwarmKit, manager/manager.go, Run (NewRaftProxyControlServer)\nset promote-at 0%              # SwarmKit, manager/state/raft/raft.go, addMember (a voter at once)\n";
-	// scenarios/systems/etcd.raft?raw
-	var etcd_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores vote requests; here it refuses them. etcd\n# rejects a membership change that leaves too few connected voters; here a leader does not check\n# that. A leader that is removed leads until its process ends, as etcd/raft does without\n# StepDownOnRemoval; here it steps down at once. etcd has no client sessions, so its client does not\n# retry a write that it has sent; here a client retries, and the servers apply the write only once.\n#\n# Failover times were compared with three servers of etcd 3.4.16 with PreVote. The 10th, 50th and\n# 90th percentiles agree within 10 %.\n#\n# An election timeout is 10 to 19 ticks of 100 ms. Up to 512 messages can be in flight, more than\n# this setting allows. A message is limited to 1 MiB, not to a number of entries. One loop ticks,\n# sends and writes, so a server sends no heartbeat while its disk works.\n#\n# A crashed leader usually has a successor after 1 to 2 s.\nraft 1\ntitle etcd\nset election-timeout 1000ms..1900ms  # etcd 3.6, server/embed/config.go, NewConfig (ElectionMs, TickMs)\nset heartbeat 100ms                  # etcd 3.6, server/embed/config.go, NewConfig (TickMs)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCount\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # etcd, server/etcdserver/server.go, readyPercentThreshold\n";
-	// scenarios/systems/hashicorp-raft.raft?raw
-	var hashicorp_raft_default = "# Compared only through Consul and Vault. No fitted values.\n#\n# Not modelled: Besides AppendEntries, hashicorp/raft sends separate, less frequent heartbeats. It\n# backs off from a follower that does not respond. It changes one member at a time; here several can\n# change at once. After a refusal, the leader jumps to the end of a shorter log, but steps back\n# through conflicting entries one by one; here it skips whole terms.\n#\n# Every 1 to 2 s, a follower checks whether the leader has been silent for 1 s. It refuses votes\n# until such a check fails, so an election waits for a majority to notice. A leader that reaches no\n# majority steps down after 500 ms. An idle leader sends an empty AppendEntries every 50 to 100 ms;\n# the mean is the heartbeat interval here. The caller chooses how to read. A leader sends an entry\n# when its own disk has it. Heartbeats do not wait for the disk.\n#\n# A crashed leader usually has a successor after 1 to 3 s.\nraft 1\ntitle hashicorp/raft\nset election-timeout 1s..2s   # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout)\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # hashicorp/raft 1.7, config.go, DefaultConfig (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 500ms      # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout)\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding off            # hashicorp/raft, raft.go, runFollower (ErrNotLeader)\nset promote-at 0%             # hashicorp/raft, configuration.go, nextConfiguration (no check of the log)\n";
-	// scenarios/systems/k3s.raft?raw
-	var k3s_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the etcd preset apply here too.\n#\n# K3s runs etcd inside its servers. Its heartbeat interval and its election timeout are five times\n# as long as those of etcd. The rest is as in etcd.\n#\n# A crashed leader usually has a successor after 4.5 to 9.5 s.\nraft 1\ntitle K3s\nset election-timeout 5000ms..9500ms  # K3s, pkg/etcd/etcd.go, cluster (ElectionTimeout)\nset heartbeat 500ms                  # K3s, pkg/etcd/etcd.go, cluster (HeartbeatInterval)\nset inflight 100                     # etcd 3.6, server/etcdserver/raft.go, maxInflightMsgs\nset pre-vote on                      # etcd 3.6, server/embed/config.go, NewConfig (PreVote)\nset check-quorum on                  # etcd 3.6, server/etcdserver/bootstrap.go, raftConfig\nset stickiness on                    # etcd-io/raft 3.6, raft.go, Step (inLease, with CheckQuorum)\nset reads read-index                 # etcd 3.6, server/etcdserver/v3_server.go, Range\nset snapshot-every 10000             # K3s, pkg/etcd/etcd.go, cluster (SnapshotCount)\nset snapshot-keep 5000               # etcd 3.6, server/etcdserver/server.go, DefaultSnapshotCatchUpEntries\nset storage blocking                 # etcd 3.6, server/etcdserver/raft.go, start\nset membership when-applied          # etcd-io/raft, raft.go, hup (hasUnappliedConfChanges)\nset repair conflict-hint             # etcd-io/raft, raft.go, stepLeader (findConflictByTerm)\nset forwarding on                    # etcd-io/raft, raft.go, stepFollower (MsgProp)\nset promote-at 90%                   # K3s, pkg/etcd/etcd.go, trackLearnerProgress; etcd, readyPercentThreshold\n";
-	// scenarios/systems/kafka.raft?raw
-	var kafka_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Followers fetch entries; here the leader sends them unasked. Every new voter must\n# have caught up once; here only a learner is checked, and needs 90 % of the committed entries.\n#\n# Followers fetch entries from the leader, which answers after 500 ms at the latest. These answers\n# are the heartbeats. A follower looks for a new leader after 2 s without an answer. A candidate\n# waits 1 to 2 s for votes and, if it loses, up to 1 s more. One range stands for all of these here.\n# A leader that no majority asks for entries steps down after 3 s. One thread handles timers,\n# messages and the disk.\n#\n# A crashed leader usually has a successor after 1.5 to 3 s.\nraft 1\ntitle Kafka KRaft\nset election-timeout 2s..3s  # Kafka 4.0, raft/…/QuorumConfig.java, DEFAULT_QUORUM_FETCH_TIMEOUT_MS\nset heartbeat 500ms          # Kafka 4.0, raft/…/KafkaRaftClient.java, MAX_FETCH_WAIT_MS\nset pre-vote on              # Kafka 4.0, raft/…/ProspectiveState.java\nset check-quorum on          # Kafka 4.0, raft/…/LeaderState.java, CHECK_QUORUM_TIMEOUT_FACTOR\nset storage blocking         # Kafka 4.0, raft/…/KafkaRaftClient.java, flushLeaderLog\nset repair conflict-hint     # Kafka, raft/…/KafkaRaftClient.java, handleFetchResponse (divergingEpoch)\nset forwarding off           # Kafka, raft/…/KafkaRaftClient.java, append (NotLeaderException)\nset promote-at 90%           # an approximation of Kafka, raft/…/LeaderState.java, isReplicaCaughtUp\n";
-	// scenarios/systems/logcabin.raft?raw
-	var logcabin_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: New servers catch up first, and members change by joint consensus; here adding or\n# removing a voter takes one step. A server has caught up when its rounds of replication take about\n# equally long; here 90 % of the committed entries approximates that. After a refusal, the leader\n# jumps to the end of a shorter log, but steps back through conflicting entries one by one; here it\n# skips whole terms.\n#\n# A leader sends the next message to a follower when it has the reply to the previous one.\n#\n# A crashed leader usually has a successor after 0.3 to 1 s.\nraft 1\ntitle LogCabin\nset election-timeout 500ms..1000ms  # LogCabin, sample.conf, electionTimeoutMilliseconds\nset heartbeat 250ms                 # LogCabin, Server/RaftConsensus.cc, HEARTBEAT_PERIOD\nset max-entries 5000                # LogCabin, Server/RaftConsensus.cc, MAX_LOG_ENTRIES_PER_REQUEST\nset inflight 1                      # LogCabin, Server/RaftConsensus.cc, appendEntries\nset check-quorum on                 # LogCabin, Server/RaftConsensus.cc, stepDownThreadMain\nset stickiness on                   # LogCabin, Server/RaftConsensus.cc, handleRequestVote\nset reads read-index                # LogCabin, Server/RaftConsensus.cc, getLastCommitIndex\nset repair conflict-hint            # LogCabin, Server/RaftConsensus.cc, appendEntries (last_log_index)\nset forwarding off                  # LogCabin, Server/ClientService.cc (NOT_LEADER)\nset promote-at 90%                  # an approximation of LogCabin, Server/RaftConsensus.cc, appendEntries (isCaughtUp_)\n";
-	// scenarios/systems/mongodb.raft?raw
-	var mongodb_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A change of members is not in the log, and heartbeats carry it; here it is an entry.\n# A new member votes after its initial sync; here 90 % of the committed entries approximates that.\n#\n# Its protocol is similar to Raft, but the other servers fetch entries from the primary or from each\n# other. PreVote is called a dry run of an election. By default the primary answers a read without\n# asking the others. The number of entries in a message is not compared here.\n#\n# A crashed leader usually has a successor after 8 to 12 s.\nraft 1\ntitle MongoDB\nset election-timeout 10000ms..11500ms  # MongoDB, src/mongo/db/repl/repl_set_config.cpp (10 s); repl_server_parameters.idl (up to 15 % more)\nset heartbeat 2s                       # MongoDB, src/mongo/db/repl/repl_set_config.cpp, kDefaultHeartbeatInterval\nset pre-vote on                        # MongoDB, src/mongo/db/repl/replication_coordinator_impl_elect_v1.cpp (dry run)\nset check-quorum on                    # MongoDB, src/mongo/db/repl/topology_coordinator.cpp\nset reads leader-local                 # MongoDB, documentation, Read Preference and Read Concern \"local\"\nset repair conflict-hint               # MongoDB, src/mongo/db/repl/oplog_fetcher.cpp (continues after its last entry)\nset forwarding off                     # MongoDB, assertCanWrite_inlock\nset promote-at 90%                     # an approximation of MongoDB, _reconfigToRemoveNewlyAddedField\n";
-	// scenarios/systems/nats.raft?raw
-	var nats_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Older versions count a new member only when its entry is committed; here it counts\n# when it is appended.\n#\n# Its disks sync only every 2 minutes by default, so a power failure of several servers can lose\n# acknowledged writes. To see this, switch off the power of all servers after a write. A leader\n# looks every 10 s whether a majority has answered in the last 10 s. So it steps down after 10 to\n# 20 s without a majority, here sooner. It sends entries without waiting for replies. The leader\n# answers a read without asking the others; with direct gets, any server does.\n#\n# A crashed leader usually has a successor after 3 to 9 s.\nraft 1\ntitle NATS JetStream\nset election-timeout 4s..9s  # NATS, server/raft.go, minElectionTimeoutDefault, maxElectionTimeoutDefault\nset heartbeat 1s             # NATS, server/raft.go, hbIntervalDefault\nset max-entries 512          # NATS, server/raft.go, runAsLeader (maxEntries)\nset inflight 100             # NATS, server/raft.go, sendAppendEntry\nset check-quorum on          # NATS, server/raft.go, lostQuorumIntervalDefault, lostQuorumCheckIntervalDefault\nset reads leader-local       # NATS, server/jetstream_api.go, jsMsgGetRequest\nset sync-every 120s          # NATS, server/filestore.go, defaultSyncInterval\nset repair conflict-hint     # NATS, server/raft.go, catchupFollower\nset forwarding on            # NATS, server/stream.go, setLeader (requests are routed to the subscribed leader)\nset read-forwarding on       # NATS, server/jetstream_api.go, jsMsgGetRequest (all servers receive it; the leader answers)\nset promote-at 0%            # NATS, server/raft.go, ProposeAddPeer (no check of the log)\n";
-	// scenarios/systems/openraft.raft?raw
-	var openraft_default = "# Compared with the real library. The election timeout is fitted.\n#\n# Not modelled: A candidate yields to one with a higher id, so votes never split; here they can.\n# AppendEntries times out after one heartbeat interval, so nothing commits at a round trip above\n# 50 ms; here it does. A leader that restarts keeps leading; here it becomes a follower. The leader\n# finds a matching entry by binary search; here it uses a hint. Voters change by joint consensus;\n# here adding or removing a voter takes one step.\n#\n# Failover times were compared with three servers of openraft 0.9.26 in one process, on a simulated\n# clock. The 10th, 50th and 90th percentiles agree within 10 %.\n#\n# The configured election timeout is 150 to 300 ms. A follower first waits for the end of the\n# leader's lease, 300 ms, and refuses its vote until then. Timers are checked on a tick of 75 ms,\n# which delays elections and stretches the heartbeat interval of 50 ms. One fitted range stands for\n# lease, timeout and tick. The caller chooses how to read.\n#\n# A crashed leader usually has a successor after 0.4 to 1.2 s.\nraft 1\ntitle openraft\nset election-timeout 480ms..680ms  # fitted; openraft 0.9, openraft/src/config/config.rs, Config; engine/engine_config.rs, new (leader_lease)\nset heartbeat 75ms                 # openraft 0.9, openraft/src/raft/mod.rs, Raft::new (a tick is 1.5 × heartbeat_interval)\nset max-entries 300                # openraft 0.9, openraft/src/config/config.rs, max_payload_entries\nset pre-vote off                   # openraft 0.9, openraft/src/engine/engine_impl.rs, elect\nset stickiness on                  # openraft 0.9, openraft/src/engine/engine_impl.rs, handle_vote_req\nset snapshot-every 5000            # openraft 0.9, openraft/src/config/config.rs, snapshot_policy\nset snapshot-keep 1000             # openraft 0.9, openraft/src/config/config.rs, max_in_snapshot_log_to_keep\nset repair conflict-hint           # an approximation of openraft 0.9, openraft/src/progress/entry/mod.rs, next_send\nset forwarding off                 # openraft 0.9, openraft/src/engine/engine_impl.rs, get_leader_handler_or_reject\nset promote-at 0%                  # openraft 0.9, openraft/src/core/raft_core.rs, change_membership (no check of the log)\n";
-	// scenarios/systems/paper.raft?raw
-	var paper_default = "# Not compared with a real system. No fitted values.\n#\n# Not modelled: A snapshot is sent in chunks; here it is one message. Members change by joint\n# consensus; here adding or removing a voter takes one step, as in the thesis. The thesis promotes a\n# learner after a short round of replication (4.2.1); here it needs all committed entries.\n#\n# The paper recommends this election timeout. In the thesis' measurements, the heartbeat interval is\n# half of the shortest election timeout. The thesis describes ReadIndex and leases as ways to read.\n#\n# A crashed leader usually has a successor after 0.1 to 0.5 s.\nraft 1\ntitle Raft, the paper\nset election-timeout 150ms..300ms  # paper §9.3; thesis 9.4\nset heartbeat 75ms                 # thesis 9.4\nset repair step-back               # paper §5.3\nset forwarding off                 # paper §8\n";
-	// scenarios/systems/rabbitmq.raft?raw
-	var rabbitmq_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: Followers rely on a failure detector; here they wait for heartbeats. Applications\n# can connect to any node; here a client stands for the channel on that node, which looks for the\n# leader itself. A new member votes when it has the log as of its joining; here 90 % of the\n# committed entries approximates that.\n#\n# It has no heartbeats. A follower learns from the Erlang runtime that the connection to its leader\n# is gone, and starts an election 100 to 600 ms later. If only the queue's process has failed, it\n# waits 100 ms at most. If the server stops without closing its connections, a failure detector\n# notices it later. Up to 4,096 entries can be in flight.\n#\n# A crashed leader usually has a successor after 0.1 to 0.6 s.\nraft 1\ntitle RabbitMQ quorum queues\nset election-timeout 100ms..600ms  # ra, src/ra_server_proc.erl, follower and election_timeout_action (short)\nset max-entries 16                 # RabbitMQ, deps/rabbit/src/rabbit_ra_systems.erl, QUORUM_AER_MAX_RPC_SIZE\nset inflight 100                   # ra, src/ra_server.hrl, DEFAULT_MAX_PIPELINE_COUNT\nset pre-vote on                    # ra, src/ra_server_proc.erl, pre_vote\nset repair conflict-hint           # ra, src/ra_server.erl, handle_leader (append_entries_reply)\nset forwarding off                 # ra, src/ra_server_proc.erl, follower (maybe_redirect, reject_command)\nset promote-at 90%                 # an approximation of ra, src/ra_server.erl, maybe_promote_peer\n";
-	// scenarios/systems/raft-rs.raft?raw
-	var raft_rs_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: The caller decides when to write, send and apply; here a server does so at once. A\n# leader that removes itself remains the leader (src/raft.rs, post_conf_change); here it steps down.\n#\n# Times are in ticks: 2 for a heartbeat, 20 to 39 for an election timeout. The caller chooses the\n# length of a tick. It is 100 ms here, as in the library's example. Up to 256 messages can be in\n# flight, more than this setting allows.\n#\n# A crashed leader usually has a successor after 1.8 to 3.9 s.\nraft 1\ntitle raft-rs, the library\nset election-timeout 2000ms..3900ms  # raft-rs 0.7, src/config.rs, Default (election_tick)\nset heartbeat 200ms                  # raft-rs 0.7, src/config.rs, Default (heartbeat_tick)\nset max-entries 1                    # raft-rs 0.7, src/config.rs, Default (max_size_per_msg)\nset inflight 100                     # raft-rs 0.7, src/config.rs, Default (max_inflight_msgs)\nset pre-vote off                     # raft-rs 0.7, src/config.rs, Default (pre_vote)\nset check-quorum off                 # raft-rs 0.7, src/config.rs, Default (check_quorum)\nset reads read-index                 # raft-rs 0.7, src/config.rs, Default (read_only_option)\nset membership when-applied          # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint             # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding on                    # raft-rs 0.7, src/raft.rs, step_follower (MsgPropose)\nset promote-at 0%                    # raft-rs 0.7, src/raft.rs, step_leader (no check of the log)\n";
-	// scenarios/systems/tikv.raft?raw
-	var tikv_default = "# Not compared with the real system. No fitted values.\n#\n# Not modelled: A server that hears from a leader ignores vote requests; here it refuses them. An\n# idle region stops its heartbeats; here they go on. TiKV refuses a promotion if the new majority\n# would need a snapshot, and the Placement Driver waits until a learner needs none; here 90 % of the\n# committed entries approximates that. Its users report that writes stop while the leader's disk\n# hangs; this preset does not reproduce that, because here the followers' copies are enough.\n#\n# An election timeout is 10 to 19 ticks of 1 s. The lease lasts 9 s, one tick less than the shortest\n# election timeout. TiKV measures it with a monotonic clock. A drift bound of 5.26% gives the same\n# lease here, because a lease is shortened by about twice the bound. Up to 256 messages of 1 MiB can\n# be in flight, more than this setting allows. Each write is synced. The leader sends entries before\n# its own disk has them.\n#\n# A crashed leader usually has a successor after 8 to 19 s.\nraft 1\ntitle TiKV\nset election-timeout 10s..19s  # TiKV 8.5, components/raftstore/src/store/config.rs, raft_election_timeout_ticks\nset heartbeat 2s               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_heartbeat_ticks\nset inflight 100               # TiKV 8.5, components/raftstore/src/store/config.rs, raft_max_inflight_msgs\nset pre-vote on                # TiKV 8.5, components/raftstore/src/store/config.rs, prevote\nset check-quorum on            # TiKV 8.5, components/raftstore/src/store/peer.rs, Peer::new (check_quorum)\nset stickiness on              # raft-rs 0.7, src/raft.rs, step (in_lease, with check_quorum)\nset drift-bound 5.26%          # TiKV 8.5, components/raftstore/src/store/config.rs, raft_store_max_leader_lease\nset reads lease                # TiKV 8.5, components/raftstore/src/store/worker/read.rs, LocalReader\nset storage parallel           # TiKV 8.5, components/raftstore/src/store/async_io/write.rs (consume_and_shrink with sync)\nset membership when-applied    # raft-rs 0.7, src/raft.rs, hup (num_pending_conf)\nset repair conflict-hint       # raft-rs 0.7, src/raft.rs, handle_append_response (find_conflict_by_term)\nset forwarding off             # TiKV, components/raftstore/src/store/fsm/peer.rs (Error::NotLeader)\nset promote-at 90%             # an approximation of PD, pkg/schedule/operator/step.go, AddLearner.IsFinish\n";
-	// scenarios/systems/vault.raft?raw
-	var vault_default = "# Compared with the real system. No fitted values.\n#\n# Not modelled: The limits of the hashicorp/raft preset apply here too. Autopilot promotes a server\n# that is stable and at most a fixed number of entries behind; here 90 % of the committed entries\n# approximates that. A restarted Vault must be unsealed, and begins with a longer timeout. A new\n# leader needs time to become the active server; here it serves at once, so its very first reads can\n# miss the latest write.\n#\n# Failover times were compared with three servers of Vault 2.0.1. The 10th, 50th and 90th\n# percentiles agree within 10 %. Step-down time and stale reads were compared too.\n#\n# Vault's integrated storage works like the hashicorp/raft preset, but multiplies its timeouts by 5,\n# as Consul does. The active server answers a read without asking the other servers. A leader that\n# is cut off steps down after 2.5 s, before it has a successor. But reads that wait for a paused\n# leader can be stale.\n#\n# A crashed leader usually has a successor after 6 to 15 s.\nraft 1\ntitle Vault\nset election-timeout 5s..10s  # hashicorp/raft, raft.go, runFollower (HeartbeatTimeout); Vault, physical/raft/raft.go, applyConfigSettings\nset heartbeat 75ms            # hashicorp/raft, replication.go, replicate (CommitTimeout)\nset max-entries 64            # Vault, physical/raft/raft.go, applyConfigSettings (MaxAppendEntries)\nset inflight 2                # hashicorp/raft 1.7, net_transport.go, DefaultMaxRPCsInFlight\nset pre-vote on               # hashicorp/raft 1.7, raft.go, runCandidate (preElectSelf)\nset check-quorum on           # hashicorp/raft 1.7, raft.go, checkLeaderLease\nset stickiness on             # hashicorp/raft 1.7, raft.go, requestVote\nset reads leader-local        # Vault, physical/raft/raft.go, Get\nset snapshot-every 8192       # hashicorp/raft 1.7, config.go, DefaultConfig (SnapshotThreshold)\nset snapshot-keep 10240       # hashicorp/raft 1.7, config.go, DefaultConfig (TrailingLogs)\nset storage write-first       # hashicorp/raft 1.7, raft.go, dispatchLogs\nset follower-timer polling    # hashicorp/raft, raft.go, runFollower\nset sticky-until own-timeout  # hashicorp/raft, raft.go, requestPreVote and runFollower\nset quorum-timeout 2500ms     # hashicorp/raft, raft.go, checkLeaderLease (LeaderLeaseTimeout); the same multiplier\nset resume-order random       # hashicorp/raft, raft.go, leaderLoop (select)\nset repair conflict-hint      # hashicorp/raft, replication.go, replicateTo (LastLog)\nset forwarding on             # Vault, http/handler.go, handleRequestForwarding\nset read-forwarding on        # Vault, http/handler.go, handleRequestForwarding\nset promote-at 90%            # an approximation of hashicorp/raft-autopilot, types.go, isHealthy (MaxTrailingLogs)\n";
+	// www/explain/failover.ts
+	/** `null` unless a new leader has taken over, and has no write of its own yet. The reasons hold only in a run that `isSound`. */
+	function failoverOutcome(frame) {
+		const [leader, rival] = leadersOf(frame);
+		if (frame.protocol !== "raft" || !leader || rival || !hasTakenOver(leader, frame)) return null;
+		const crashed = frame.servers.filter(({ id, up, removed, votedFor, term }) => !up && !removed && votedFor === id && term < leader.term);
+		if (crashed.length === 0) return null;
+		const latest = [leader, ...crashed].flatMap(({ log }) => log.filter(isWrite)).sort((a, b) => a.term - b.term || a.index - b.index).at(-1);
+		const said = latest ? fateOf$1(latest, leader, crashed) : withoutData(leader, frame);
+		if (said === null) return null;
+		const everybody = mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id));
+		return {
+			...said,
+			claims: [
+				...hasRole([leader.id], "leader"),
+				...said.claims ?? [],
+				everybody
+			]
+		};
+	}
+	/** Whether it has committed an entry of its own term, which decides the fate of all earlier ones. */
+	function hasTakenOver(leader, frame) {
+		const { id, paused, term, lastTerm, lastIndex, commitIndex, log } = leader;
+		if (paused || lastTerm !== term || commitIndex < lastIndex || log.at(-1)?.index !== lastIndex) return false;
+		return hasMajority(frame, id) && problemOf(frame) === null;
+	}
+	var isWrite = (cell) => cell.operation !== void 0 && !isRead(cell.operation) && !isInitialEntry(cell);
+	var shownOn = ({ id }, index) => ({
+		type: "entry",
+		names: [id],
+		index,
+		is: "present"
+	});
+	function fateOf$1({ index, term, text }, leader, crashed) {
+		if (term === leader.term || index < (leader.log[0]?.index ?? 0)) return null;
+		const hasIt = ({ log }) => log.some((cell) => cell.index === index && cell.term === term);
+		const holders = crashed.filter(hasIt);
+		if (hasIt(leader)) {
+			const wasCommitted = holders.some(({ unpowered, committedAtStop = 0 }) => !unpowered && committedAtStop >= index);
+			return {
+				text: `${leader.id} now leads, and ${text} survives.`,
+				aside: wasCommitted ? "It was committed, so no server could win without it." : `It reached ${leader.id} before the election, and is now committed.`,
+				claims: [shownOn(leader, index)],
+				explainedIn: wasCommitted ? "up-to-date-vote" : "leader-dies-mid-write"
+			};
+		}
+		if (leader.log.some((cell) => cell.text === text)) return null;
+		return {
+			text: `${leader.id} now leads, and ${text} is lost.`,
+			aside: `It was never committed, so ${leader.id} could win without it.`,
+			claims: holders.map((holder) => shownOn(holder, index)),
+			explainedIn: "leader-dies-mid-write"
+		};
+	}
+	function withoutData({ id, log, lastIndex, configuration }, frame) {
+		if (log.length < lastIndex || log.some(({ kind }) => kind !== "noop")) return null;
+		const next = isMajority$1(majorities(configuration, reachedBy(frame, id).filter((other) => other !== id))) ? ` Write a value, then crash ${id}.` : "";
+		return {
+			text: `${id} now leads, and has added a no-op.`,
+			aside: `There is no data to lose yet.${next}`,
+			claims: [{
+				type: "entry",
+				names: [id],
+				index: lastIndex,
+				is: "committed"
+			}],
+			explainedIn: "no-op"
+		};
+	}
+	// www/explain/refusals.ts
+	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
+	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
+	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
+		kind,
+		ofOne,
+		ofSeveral
+	});
+	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
+	function briefRefusal(because, off, candidate, term) {
+		switch (because.type) {
+			case "AlreadyVoted": return brief("voted", `It has already voted in term ${term}.`, `They have already voted in term ${term}.`);
+			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", "Its own log ends in a later term.", "Their logs end in a later term.") : brief("longer", `${candidate}’s log lacks entries that it has.`, `${candidate}’s log lacks entries that they have.`);
+			case "HearsLeader": return because.leader === null ? brief("mayHear", "There may still be a leader.") : brief("hears", "It believes the leader is alive.", "They believe the leader is alive.");
+			case "StaleTerm":
+			case "NoVote":
+			case "LogTooShort":
+			case "TermMismatch": return null;
+		}
+	}
+	/** One sentence that is true of all these refusals; `null` if their reasons have nothing in common. */
+	function sharedRefusal(reasons) {
+		const [first] = reasons;
+		if (first && reasons.every(({ kind }) => kind === first.kind)) return reasons.length === 1 ? first.ofOne : first.ofSeveral;
+		return reasons.every(({ kind }) => kind === "laterTerm" || kind === "longer") ? "Their logs are more up to date." : null;
+	}
+	/** Why a server refuses a leader's message, as a clause. */
+	function appendRefusal(because, refusers = []) {
+		switch (because.type) {
+			case "StaleTerm": return `it is from term ${because.theirs}`;
+			case "LogTooShort": return `${verb(refusers, "it lacks", "they lack")} entry ${because.prevLogIndex}`;
+			case "TermMismatch": return `${verb(refusers, "its", "their")} entry ${because.prevLogIndex} is different`;
+		}
+	}
+	// www/explain/steps/defeats.ts
+	/** Candidates that lose for the same reason within this time share a sentence. */
+	var TOGETHER_US = 2e4;
+	var Defeats = class {
+		#narration;
+		/** By candidate. */
+		#campaigns = /* @__PURE__ */ new Map();
+		constructor(narration) {
+			this.#narration = narration;
+		}
+		/** Follows a new candidate. Returns whether its previous election has timed out undecided. */
+		follow(name, term) {
+			const last = this.#campaigns.get(name);
+			this.#campaigns.set(name, {
+				term,
+				answers: /* @__PURE__ */ new Map(),
+				refusers: /* @__PURE__ */ new Set()
+			});
+			return last?.term === term - 1 && last.lostUs === void 0;
+		}
+		read(traceEvent) {
+			if (this.#campaigns.size === 0) return;
+			const { event } = traceEvent;
+			if (event.type === "Delivered") this.#delivered(traceEvent);
+			else if (event.type === "Noted") this.#noted(traceEvent, event);
+			else if (event.type === "Crashed" || event.type === "PoweredOff") this.#campaigns.delete(serverName(event.server));
+		}
+		#campaign(id, term) {
+			const campaign = this.#campaigns.get(serverName(id));
+			return campaign?.term === term ? campaign : void 0;
+		}
+		#messageOf(traceEvent) {
+			const packet = this.#narration.packetOf(traceEvent);
+			return packet?.type === "Raft" ? packet.message : null;
+		}
+		#noted(traceEvent, { server, note }) {
+			const name = serverName(server);
+			if (note.type === "VoteGranted" || note.type === "VoteRefused") {
+				const request = this.#messageOf(traceEvent);
+				if (request?.body.type !== "RequestVote") return;
+				const answer = note.type === "VoteGranted" ? "granted" : note.because.type;
+				this.#campaign(request.from, request.term)?.answers.set(name, answer);
+			} else if (note.type === "Became" && note.role === "leader") this.#campaigns.delete(name);
+			else if (note.type === "Became" && note.role === "follower") this.#gaveUp(traceEvent, server);
+		}
+		#delivered(traceEvent) {
+			const reply = this.#messageOf(traceEvent);
+			if (reply?.body.type !== "RequestVoteReply" || reply.body.granted) return;
+			const campaign = this.#campaign(reply.to, reply.term);
+			if (!campaign || campaign.lostUs !== void 0) return;
+			const { cluster, lookup } = this.#narration;
+			const { answers, refusers } = campaign;
+			const name = serverName(reply.to);
+			refusers.add(serverName(reply.from));
+			const { unreachable } = cluster.sideOf(name);
+			const possible = cluster.servers.map((server) => server.name).filter((one) => answers.get(one) === "granted" || !(refusers.has(one) || unreachable.includes(one)));
+			if (isMajority$1(cluster.count(possible, name)) || rulesOffAt(traceEvent, lookup).size > 0) return;
+			campaign.lostUs = traceEvent.atUs;
+			this.#tell(traceEvent, name, campaign, refusalReason(campaign));
+		}
+		#gaveUp(traceEvent, id) {
+			const { cluster } = this.#narration;
+			const { name, term } = cluster.server(id);
+			const campaign = this.#campaign(id, cluster.previous?.term);
+			const message = this.#messageOf(traceEvent);
+			this.#campaigns.delete(name);
+			if (!campaign || !message) return;
+			const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
+			if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
+			const winner = serverName(message.from);
+			if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => `term ${term} has already begun`);
+			else this.#tell(traceEvent, name, campaign, () => `${winner} got enough votes first`, winner);
+		}
+		#tell(traceEvent, name, { term }, reason, ...others) {
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "loses", "lose")} the election: ${reason(names)}.`),
+				claims: [mentions$1(...names, ...others)]
+			});
+			const once = `${name} lost ${reason([])} ${this.#narration.changes}`;
+			const topic = `lost ${term} ${reason([])}`;
+			this.#narration.tell(traceEvent, "lost", [name], say, {
+				topic,
+				once,
+				withinUs: TOGETHER_US
+			});
+		}
+	};
+	function refusalReason({ answers, refusers }) {
+		const reasons = new Set([...refusers].map((name) => answers.get(name)));
+		if (reasons.has("LogBehind")) {
+			const more = reasons.has("AlreadyVoted") ? ", and the votes are split" : "";
+			return (names) => `${verb(names, "its log is", "their logs are")} behind${more}`;
+		}
+		return () => reasons.has("AlreadyVoted") ? "too many votes went to others" : "too many servers refuse";
+	}
+	// www/explain/steps/elections.ts
+	/** How many failed elections in a row are told. */
+	var MOST_FAILURES = 2;
+	var TOO_SHORT = "The timeout is shorter than the heartbeat";
+	var REFUSAL_ANSWERS = {
+		StaleTerm: "terms",
+		AlreadyVoted: "one-vote",
+		LogBehind: "up-to-date-vote",
+		HearsLeader: "leader-stickiness",
+		NoVote: void 0,
+		LogTooShort: void 0,
+		TermMismatch: void 0
+	};
+	var Elections = class {
+		#narration;
+		#defeats;
+		#election = null;
+		/** How many elections have failed in a row since the latest change from outside. */
+		#failures = 0;
+		/** How many such changes there had been when the last election began. */
+		#changes = -1;
+		/** The latest reason of each voter to refuse each candidate. */
+		#refusals = /* @__PURE__ */ new Map();
+		constructor(narration) {
+			this.#narration = narration;
+			this.#defeats = new Defeats(narration);
+		}
+		/** Whether the narration has said that elections go on and on. */
+		get #isOldNews() {
+			return this.#narration.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes;
+		}
+		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
+		#isInDetail(candidate, traceEvent) {
+			return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+		}
+		/** Whether a server reaches too few others to win an election. */
+		#isHopeless(id, traceEvent) {
+			const { cluster, lookup } = this.#narration;
+			const { name, isUp } = cluster.server(id);
+			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (!this.#isOldNews) this.#defeats.read(traceEvent);
+			if (event.type === "Sent" && event.packet.type === "Raft") {
+				const { from, to, term, body } = event.packet.message;
+				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
+				this.#narration.watch(traceEvent.atUs, event);
+				if (body.type === "RequestVote") this.#requested(traceEvent, from);
+				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
+			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
+			else if (event.type === "Noted" && !this.#narration.isRestless) this.#note(traceEvent, event);
+		}
+		#heartbeats(traceEvent, leader) {
+			if (this.#narration.isRestless) return;
+			const say = () => ({
+				...sentence$1([leader], "sends heartbeats, so that no other server starts an election."),
+				claims: hasRole([leader], "leader")
+			});
+			this.#narration.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
+		}
+		#note(traceEvent, { server: id, note }) {
+			const server = this.#narration.cluster.server(id);
+			const { name, term } = server;
+			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
+			const stepsDown = (predicate, ...claims) => this.#narration.tell(traceEvent, "steppedDown", [name], () => ({
+				...sentence$1([name], predicate),
+				claims
+			}), { once: `${name} ${traceEvent.atUs}` });
+			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
+			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
+			if (note.type === "QuorumLost") stepsDown("gets no replies from a majority, so it steps down.", ...hasRole([name], "follower"));
+			if (note.type !== "Became") return;
+			if (note.role === "leader") this.#won(traceEvent, server);
+			else if (note.role === "follower") {
+				const { cluster } = this.#narration;
+				if (cluster.previous?.role !== "leader") return;
+				if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
+				else stepsDown(`learns of term ${term} and steps down.`, ...hasRole([name], "follower", term));
+			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
+			else if (note.role === "candidate") this.#stood(traceEvent, server);
+			else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
+				...sentence$1(names, `${verb(names, "asks", "ask")} first whether a majority would vote for a new leader.`),
+				claims: hasRole(names, "preCandidate")
+			}), {
+				topic: "preVote",
+				once: `${name} ${term} preVote`
+			});
+		}
+		/** A leader has committed a configuration in which it has no vote. */
+		#left(traceEvent, id) {
+			const names = [serverName(id)];
+			const next = [...this.#narration.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
+			const stops = next.some(({ type }) => type === "Crashed");
+			const takesSnapshot = next.some((event) => event.type === "Written" && event.write.snapshot);
+			const say = () => ({
+				...stops ? stateSentence(names, "was removed, so it steps down and stops.") : sentence$1(names, "is no longer a voter, so it steps down."),
+				aside: takesSnapshot ? "Its snapshot records the change." : null,
+				claims: stops ? [{
+					type: "process",
+					names,
+					is: "down"
+				}] : hasRole(names, "follower")
+			});
+			this.#narration.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
+		}
+		/** Tells once for each side that its candidates are too few. */
+		#cannotWin(traceEvent, { name, role }) {
+			const { cluster, changes } = this.#narration;
+			const reached = cluster.reachedBy(name).map((one) => one.name);
+			const sets = cluster.count(reached, name);
+			const say = () => ({
+				...sentence$1([name], "wants to lead, but cannot win."),
+				aside: isMajority$1(sets) ? null : `It reaches only ${shareOf(sets, "servers")}.`,
+				claims: [...hasRole([name], role), mentions$1(...reached)]
+			});
+			this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
+		}
+		/** A server has become a candidate. */
+		#stood(traceEvent, { name, term }) {
+			const narration = this.#narration;
+			const last = this.#election;
+			const isOpen = last !== null && !last.isWon;
+			const isNext = last === null || term > last.term;
+			const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
+			const whyDeposed = narration.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
+			if (isNext) {
+				const isRepeated = this.#changes === narration.changes;
+				this.#election = {
+					term,
+					isWon: false,
+					failed: isOpen ? term - 1 : null
+				};
+				this.#changes = narration.changes;
+				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
+				narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
+				if (narration.isRestless) this.#election = null;
+				const text = narration.isRestless ? "There is no stable leader." : "One election after another fails.";
+				if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => ({
+					text,
+					aside: whyDeposed ?? timing?.cause ?? null
+				}));
+			}
+			if (this.#isOldNews) return;
+			const wasUndecided = this.#defeats.follow(name, term);
+			const isTooShort = Boolean(whyDeposed);
+			const why = this.#whyCandidate(traceEvent, isTooShort);
+			const failed = this.#election?.term === term ? this.#election.failed : null;
+			const words = (names) => {
+				if (names.length > 1 && failed !== null) return { text: `Nobody has won term ${failed}, so ${list$1(names)} become candidates together.` };
+				if (names.length > 1) return {
+					text: `${list$1(names)} become candidates at the same time.`,
+					aside: isTooShort ? `${TOO_SHORT}.` : null
+				};
+				if (wasUndecided) return sentence$1([name], `got too few votes in time, so it tries again in term ${term}.`);
+				if (isOpen && isNext) return { text: `Nobody has won term ${term - 1}, so ${name} starts an election in term ${term}.` };
+				if (isOpen && term === last.term) return sentence$1([name], `is a candidate in term ${term} too.`);
+				if (this.#narration.hadLeader) return { text: `${why} ${name} starts an election in term ${term}.` };
+				return sentence$1([name], `times out first and becomes a candidate in term ${term}.`);
+			};
+			narration.tell(traceEvent, "timeout", [name], (names) => ({
+				...words(names),
+				actors: names,
+				claims: hasRole(names, "candidate", term)
+			}), {
+				topic: `timeout ${term}`,
+				...narration.oneRound
+			});
+		}
+		/** Why a server starts an election although there has been a leader. */
+		#whyCandidate(traceEvent, isTooShort) {
+			const packet = this.#narration.packetOf(traceEvent);
+			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return "The leader has asked it to take over:";
+			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return "A majority would vote for it:";
+			const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
+			if (timer?.event.type !== "TimerFired" || timer.cause === null) return "A timer runs out:";
+			return isTooShort ? `${TOO_SHORT}:` : "No heartbeat came in time:";
+		}
+		#requested(traceEvent, from) {
+			const { cluster } = this.#narration;
+			const { name, term, role } = cluster.server(from);
+			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
+			if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
+			const [set] = cluster.count([], name);
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "votes for itself and asks", "vote for themselves and ask")} the others.`),
+				aside: set ? `${capitalized(inWords$1(set.needed))} of ${inWords$1(set.voters.length)} are a majority.` : null,
+				claims: hasRole(names, "candidate")
+			});
+			this.#narration.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
+		}
+		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
+		#granted(traceEvent, from, to, term) {
+			const { cluster } = this.#narration;
+			const { name: candidate, role } = cluster.server(to);
+			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
+			const off = rulesOffAt(traceEvent, this.#narration.lookup);
+			const votesOnce = ![
+				"one-vote",
+				"durable-vote",
+				"synced-vote"
+			].some((rule) => off.has(rule));
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "votes", "vote")} for ${candidate}.`),
+				aside: votesOnce ? "A server votes only once per term." : null,
+				claims: [{
+					type: "votedFor",
+					names,
+					candidate
+				}]
+			});
+			this.#narration.tell(traceEvent, "votesGranted", [serverName(from)], say, {
+				topic: `votes for ${candidate} in ${term}`,
+				withinUs: Number.POSITIVE_INFINITY
+			});
+		}
+		#refused(traceEvent, { name, term }, { candidate, because }) {
+			const asks = serverName(candidate);
+			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
+			if (reason === null) return;
+			this.#refusals.set(`${name} ${asks}`, reason);
+			const inTerm = because.type === "AlreadyVoted" ? [{
+				type: "term",
+				names: [name],
+				term
+			}] : [];
+			this.#narration.tell(traceEvent, "refused", [name], (names) => ({
+				...sentence$1(names, `${verb(names, "refuses", "refuse")} to vote for ${asks}.`),
+				aside: sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? [])),
+				claims: [mentions$1(...names, asks), ...inTerm],
+				explainedIn: REFUSAL_ANSWERS[because.type]
+			}), {
+				topic: `refused ${asks}`,
+				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
+			});
+		}
+		/** Tells that a vote comes too late. */
+		#ignored(traceEvent, { name }) {
+			const packet = this.#narration.packetOf(traceEvent);
+			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
+			const { from, term, body } = packet.message;
+			if (!body.granted) return;
+			const said = sentence$1([name], `ignores ${serverName(from)}’s vote, because it is for term ${term}.`);
+			const claims = [mentions$1(name, serverName(from))];
+			this.#narration.tell(traceEvent, "refused", [name], () => ({
+				...said,
+				claims
+			}), { once: "old vote" });
+		}
+		#won(traceEvent, { name, term, votes }) {
+			const { cluster } = this.#narration;
+			this.#narration.hadLeader = true;
+			this.#failures = 0;
+			if (this.#election && this.#election.term <= term) this.#election.isWon = true;
+			const sets = cluster.count(votes, name);
+			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
+			const aside = !isMajority$1(sets) ? "No majority: a rule is off." : old.length > 0 ? `${list$1(old)} still ${verb(old, "thinks it is leader", "think they are leaders")}.` : null;
+			this.#narration.tell(traceEvent, "elected", [name], () => ({
+				...sentence$1([name], `wins term ${term} with ${shareOf(sets, "votes")}.`),
+				aside,
+				claims: [
+					...hasRole([name], "leader", term),
+					{
+						type: "votes",
+						names: [name],
+						count: votes.length
+					},
+					...hasRole(old, "leader"),
+					mentions$1(...votes)
+				]
+			}));
+		}
+	};
+	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
+	// www/explain/interventions.ts
+	/** `isFreeze`: the event belongs to a machine that stands still. */
+	function interventionText(event, isFreeze = false) {
+		switch (event.type) {
+			case "Ordered": return event.order.type === "Command" ? `${serverName(event.server)} gets the command “${event.order.command}”.` : `${serverName(event.server)} is told to ${orderWords(event.order).join(" ")}.`;
+			case "OrderLost": return lostOrderText(event);
+			case "Recovered": {
+				const names = event.voters.map(serverName);
+				return `${list$1(names)} ${verb(names, "becomes", "become")} a new cluster.`;
+			}
+			case "Restored": return `${serverName(event.server)} set its state machine to the state in the snapshot, after entry ${event.through}.`;
+			case "ClockJumped": {
+				const how = isFreeze ? "is behind" : `jumped ${event.byUs < 0 ? "back" : "forward"}`;
+				return `${serverName(event.server)}’s clock ${how} by ${duration(Math.abs(event.byUs))}.`;
+			}
+			case "DiskStalled": return `${serverName(event.server)}’s disk stalls for ${duration(event.byUs)}.`;
+			case "Partitioned": return partitionText(event.groups);
+			case "Healed": return "The network is healed.";
+			case "ServersAdded": return `There are ${event.servers} servers now.`;
+			case "ClientsAdded": return event.clients === 1 ? "There is a client now." : `There are ${event.clients} clients now.`;
+			default: return undescribed(event);
+		}
+	}
+	/** A partition replaces the one before it. So one that separates only clients reunites the servers. */
+	function partitionText(groups) {
+		const [side, other] = groups.filter((group) => group.some(isServer));
+		if (other) return `The network is split: ${groups.map((group) => list$1(group)).join(" | ")}.`;
+		const clients = groups.filter((group) => group !== side).flat();
+		return side && clients.length > 0 ? `The partition separates only ${list$1(clients)} from ${list$1(side.filter(isServer))}.` : "No partition separates the servers.";
+	}
+	function orderWords(order) {
+		switch (order.type) {
+			case "Snapshot": return ["take", "a snapshot"];
+			case "Stop": return ["stop"];
+			case "Command": return ["get", `the command “${order.command}”`];
+			case "Transfer": return ["transfer", `its leadership to ${serverName(order.to)}`];
+			case "Change": return changeWords(order.change);
+			default: return undescribed(order);
+		}
+	}
+	function changeWords(change) {
+		switch (change.type) {
+			case "addVoter": return ["make", `${serverName(change.servers)} a voter`];
+			case "addLearner": return ["make", `${serverName(change.servers)} a learner`];
+			case "remove": return ["remove", `${serverName(change.servers)} from the cluster`];
+			case "voters": {
+				const names = change.servers.map(serverName);
+				return ["make", `${list$1(names)} the only ${verb(names, "voter", "voters")}`];
+			}
+			default: return undescribed(change);
+		}
+	}
+	var OBSTACLES = {
+		Down: "is down",
+		Paused: "is paused",
+		NoBackup: "has no backup",
+		IsLeader: "is the leader itself"
+	};
+	function lostOrderText({ order, because }) {
+		const [does, ...rest] = orderWords(order);
+		return because.type === "NoLeader" ? `With no leader, nobody ${[`${does}s`, ...rest].join(" ")}.` : `${serverName(because.server)} ${OBSTACLES[because.type]}, so it does not ${[does, ...rest].join(" ")}.`;
+	}
+	/** What a server does with an order. */
+	function orderNoteText(server, note) {
+		if (note.type === "ChangeRefused") return `${server} refuses to change the cluster.`;
+		return `${server} ${{
+			TransferStarted: "starts to transfer",
+			TransferRefused: "does not transfer",
+			TransferAborted: "cancels the transfer of"
+		}[note.type]} its leadership to ${serverName(note.to)}.`;
+	}
+	/** What happens to a message after it was sent. */
+	function deliveryText(event, cause, lookup) {
+		const sent = sendingOf(cause, lookup);
+		const { the: message, to } = sent ? messageNoun(sent.event.packet, lookup, lookup.purpose(sent.seq)) : {
+			the: `Message ${event.message}`,
+			to: ""
+		};
+		const messageTo = `${message}${to && ` to ${to}`}`;
+		switch (event.type) {
+			case "Duplicated": return `The network duplicated ${messageTo}.`;
+			case "Delivered": return to ? `${to} received ${message}.` : `${message} arrived.`;
+			case "Lost": return `${messageTo} was lost.`;
+			case "Held": return `The network holds back ${message}${to && ` on its way to ${to}`}.`;
+			case "Hastened": return `The network now delivers ${messageTo}.`;
+			default: return undescribed(event);
+		}
+	}
+	// www/explain/steps/settings.ts
+	/** More changes than this are not listed. */
+	var MOST_LISTED$1 = 3;
+	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
+	var TIMES = [
+		[
+			"election-timeout",
+			(time) => `Servers now wait ${time} for a leader.`,
+			"Timeout"
+		],
+		[
+			"heartbeat",
+			(time) => `A leader now sends a heartbeat every ${time}.`,
+			"Heartbeat"
+		],
+		[
+			"latency",
+			(time) => `A message now takes ${time}.`,
+			"Latency"
+		]
+	];
+	/** The new time or range of a setting for all servers and links, in words. */
+	function timeOf(name, settings) {
+		const value = settings.find((one) => one.name === name && !one.scope)?.value;
+		if (typeof value === "number") return duration(value);
+		if (typeof value !== "object" || value.rare) return null;
+		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
+		return [.../* @__PURE__ */ new Set([minUs, maxUs])].map(duration).join(" to ");
+	}
+	/** The settings that have changed in a narration. A step knows each by the words of its event. */
+	var SettingChanges = class {
+		#byWords = /* @__PURE__ */ new Map();
+		add(words, setting) {
+			if (setting) this.#byWords.set(words, setting);
+		}
+		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
+	};
+	function sayChanges(settings, words) {
+		const [only] = settings;
+		if (only?.name === "rule" && settings.length === 1) return { text: `The rule ${only.scope} is now ${only.value}.` };
+		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
+		const distance = sayDistance(links);
+		if (distance !== null) return links.length === settings.length ? distance : {
+			...distance,
+			aside: "More settings changed."
+		};
+		const [first, second] = TIMES.flatMap(([name, say, label]) => {
+			const time = timeOf(name, settings);
+			return time === null ? [] : [{
+				long: say(time),
+				short: `${label}: ${time}.`
+			}];
+		});
+		if (first && settings.length === (second ? 2 : 1)) return {
+			text: first.long,
+			aside: second?.short ?? null
+		};
+		if (settings.length <= MOST_LISTED$1) return { text: `${verb(words, "A setting", "The settings")} changed: ${list$1(words.map(settingText))}.` };
+		return {
+			text: `${capitalized(inWords$1(settings.length))} settings changed.`,
+			aside: first?.long ?? null
+		};
+	}
+	/** Says a distance between two groups of servers, if that is all that changes. */
+	function sayDistance(settings) {
+		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
+		if (us === null || rest.some((other) => other !== us)) return null;
+		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
+		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
+		const others = farFrom(between[0]?.from);
+		const group = farFrom(others[0]);
+		if (between.length !== 2 * group.length * others.length || between.length === 0) return null;
+		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
+		return {
+			text: `${list$1(few)} ${verb(few, "is", "are")} now ${duration(us)} from ${list$1(many)}.`,
+			aside: `Round trip: ${duration(2 * us)}.`
+		};
+	}
+	// www/explain/steps/incidents.ts
+	var Incidents = class {
+		#narration;
+		#settings = new SettingChanges();
+		/** Whether the scenario duplicates a message on purpose. */
+		#isDuplicating = false;
+		constructor(narration) {
+			this.#narration = narration;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			switch (event.type) {
+				case "Restored":
+					if (this.#narration.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
+					break;
+				case "Ordered":
+					if (event.order.type !== "Change" || ![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					break;
+				case "LinkCut":
+				case "LinkMended":
+					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
+					break;
+				case "SettingChanged":
+					this.#settingChanged(traceEvent, event.setting);
+					break;
+				case "ServersAdded":
+					if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+					break;
+				case "OrderLost":
+				case "Recovered":
+				case "ClockJumped":
+				case "DiskStalled":
+					this.#describe(traceEvent, event);
+					break;
+				case "Held":
+				case "Hastened":
+					this.#delivery(traceEvent, event);
+					break;
+				case "Healed":
+					this.#describe(traceEvent, event, [{
+						type: "apart",
+						names: []
+					}]);
+					break;
+				case "Partitioned":
+					this.#partitioned(traceEvent, event);
+					break;
+				case "ClientsAdded":
+					if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+					break;
+				case "Planned":
+					this.#isDuplicating ||= event.handling === "duplicate";
+					break;
+				case "Duplicated":
+					if (this.#isDuplicating) this.#delivery(traceEvent, event);
+					break;
+				case "Lost":
+					this.#lost(traceEvent, event);
+					break;
+				case "Written":
+					this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
+					break;
+				case "Noted": this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
+			}
+		}
+		#tell(traceEvent, names, say, topic, once) {
+			this.#narration.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
+				topic,
+				once
+			});
+		}
+		#settingChanged(traceEvent, words) {
+			if (this.#narration.preparesWrite(traceEvent)) return;
+			this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
+			this.#tell(traceEvent, [words], this.#settings.say, "settings");
+		}
+		/** Tells an event in the words of the event list. */
+		#describe(traceEvent, event, claims = []) {
+			const text = interventionText(event, traceEvent.cause !== null);
+			this.#tell(traceEvent, [], () => ({
+				text,
+				claims
+			}), text);
+		}
+		#delivery(traceEvent, event, once) {
+			const text = deliveryText(event, traceEvent.cause, this.#narration.lookup);
+			this.#tell(traceEvent, [], () => ({ text }), once ?? text, once);
+		}
+		#partitioned(traceEvent, event) {
+			const { cluster } = this.#narration;
+			const sides = sidesOf(cluster.groups);
+			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
+			if (this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
+			const [small, large] = sides;
+			if (!small || !large || sides.length > 2) {
+				this.#describe(traceEvent, event);
+				return;
+			}
+			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
+			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+			let aside = ["Neither side has a majority.", leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side)) ? "The leader has no majority." : "One side has a majority."][deciding.length] ?? "Each side has a majority.";
+			const between = cluster.servers.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
+			if (deciding.length > 1 && between.length > 0) aside = `${list$1(between)} ${verb(between, "is", "are")} between the two sides.`;
+			this.#tell(traceEvent, [], () => ({
+				text: `${list$1(small)} can no longer reach ${list$1(large)}.`,
+				aside: cluster.isRaft ? aside : null,
+				claims: [{
+					type: "apart",
+					names: small
+				}, mentions$1(...large)]
+			}), "partition");
+		}
+		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
+		#movedClient(traceEvent) {
+			const { groups, lastGroups } = this.#narration.cluster;
+			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
+			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+			if (client === void 0) return false;
+			const side = sideOf(client, groups);
+			const where = side ? `on the side of ${list$1(side) || "no server"}` : "between the sides";
+			if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
+				text: `${client} is now ${where}.`,
+				claims: [mentions$1(client, ...side ?? [])]
+			}), "partition");
+			return true;
+		}
+		/** Tells messages that the scenario drops, and answers that never reach their client. */
+		#lost(traceEvent, event) {
+			const { because } = event;
+			const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
+			if (packet === null || because === "cut" && packet.type !== "Response") return;
+			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
+			this.#delivery(traceEvent, event, once);
+		}
+		#note(traceEvent, server, note) {
+			if (this.#narration.isRestless) return;
+			switch (note.type) {
+				case "Truncated":
+					this.#truncated(traceEvent, server, note);
+					break;
+				case "AppendRefused":
+					this.#refused(traceEvent, server, note);
+					break;
+				case "ConfigurationChanged":
+					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
+					break;
+				case "ChangeRefused":
+				case "TransferStarted":
+				case "TransferRefused":
+				case "TransferAborted": {
+					const text = orderNoteText(server.name, note);
+					this.#tell(traceEvent, [], () => ({
+						text,
+						actors: [server.name]
+					}), text);
+					break;
+				}
+			}
+		}
+		/** Tells when a server receives entries that were committed without it. */
+		#caughtUp(traceEvent, { name, term }, { append }) {
+			if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
+			const packet = this.#narration.packetOf(traceEvent);
+			const body = packet?.type === "Raft" ? packet.message.body : null;
+			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "receives", "receive")} committed entries that ${verb(names, "it", "they")} missed.`),
+				claims: [{
+					type: "entry",
+					names,
+					index: append.first + append.entries.length - 1,
+					is: "present"
+				}]
+			});
+			this.#narration.tell(traceEvent, "learned", [name], say, {
+				topic: `missed ${append.first + append.entries.length}`,
+				once: `${name} ${term} missed`
+			});
+		}
+		#truncated(traceEvent, server, { from, through }) {
+			const { cluster } = this.#narration;
+			const { removed } = cluster;
+			const isNamed = through - from < 2 && removed.length > through - from;
+			const texts = removed.map(({ text }) => text);
+			const what = isNamed ? list$1(texts) : entries(from, through);
+			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
+			const packet = this.#narration.packetOf(traceEvent);
+			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
+			const claim = (names) => ({
+				type: "removed",
+				names,
+				entries: removed
+			});
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "removes", "remove")} ${what} to match the leader’s log.`),
+				aside: isHarmless ? `${verb(texts, "It was", "They were")} never committed.` : null,
+				claims: [claim(names), mentions$1(...leader)],
+				explainedIn: "log-repair"
+			});
+			const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
+			this.#narration.tell(traceEvent, "incident", [server.name], say, {
+				topic,
+				...this.#narration.oneRound
+			});
+		}
+		#refused(traceEvent, { name }, { leader, because }) {
+			const sender = this.#narration.cluster.server(leader);
+			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
+			if (because.type === "StaleTerm") {
+				if (this.#narration.script.isOpen && sender.term > because.theirs) return;
+				const said = sentence$1([name], `refuses a message from ${sender.name}, because ${appendRefusal(because)}.`);
+				const claims = [mentions$1(name, sender.name)];
+				this.#tell(traceEvent, [name], () => ({
+					...said,
+					claims
+				}), once, `${sender.name} is old in ${because.theirs}`);
+				return;
+			}
+			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
+			const index = because.prevLogIndex;
+			if (!this.#narration.isNew(once)) return;
+			const retries = sender.role === "leader";
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "refuses", "refuse")} ${sender.name}’s message: ${appendRefusal(because, names)}.`),
+				aside: retries ? `${sender.name} retries from an earlier entry.` : null,
+				asideActors: [sender.name],
+				claims: [
+					...retries ? hasRole([sender.name], "leader") : [],
+					because.type === "LogTooShort" ? {
+						type: "lacks",
+						names,
+						index
+					} : {
+						type: "entry",
+						names,
+						index,
+						is: "present"
+					},
+					{
+						type: "entry",
+						names: [sender.name],
+						index,
+						is: "present"
+					}
+				]
+			});
+			const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
+			this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
+		}
+		#reconfigured(traceEvent, { name }, { index, configuration }) {
+			const { voters, outgoing, learners } = configuration;
+			const named = (ids) => list$1(ids.map(serverName));
+			const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
+			const change = cause?.type === "Ordered" && cause.order.type === "Change" ? cause.order.change : null;
+			if (change?.type === "remove") {
+				const removed = serverName(change.servers);
+				const said = sentence$1([name], `begins to remove ${removed === name ? "itself" : removed} from the cluster.`);
+				this.#tell(traceEvent, [name], () => ({
+					...said,
+					claims: [mentions$1(name, removed)]
+				}), `configuration ${index}`);
+				return;
+			}
+			let said = { text: `The voters are now ${named(voters)}.` };
+			if (learners.length > 0 && change?.type !== "addVoter") said = this.#aboutLearners(learners.map(serverName));
+			else if (outgoing.length > 0) said = { text: `The change to ${named(voters)} begins: both groups of voters must agree.` };
+			this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
+		}
+		#aboutLearners(names) {
+			if (names.some((name) => this.#narration.cluster.isStopped(name))) return { text: `${list$1(names)} ${verb(names, "is a learner", "are learners")}, and cannot vote.` };
+			return {
+				text: `${list$1(names)} ${verb(names, "receives", "receive")} the log, but cannot vote.`,
+				actors: names
+			};
+		}
+	};
+	/** The servers of each group, the fewest first. None if all servers are together. */
+	function sidesOf(groups) {
+		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
+		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
+	}
+	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
+	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
+	var sayLinks = (type) => (links) => {
+		const change = type === "LinkCut" ? verb(links, "is cut", "are cut") : verb(links, "works again", "work again");
+		return { text: `The ${verb(links, "link", "links")} from ${list$1(links)} ${change}.` };
+	};
+	// www/explain/steps/mishaps.ts
+	var MISHAPS = {
+		Crashed: [
+			"crashed",
+			"crashed",
+			"down"
+		],
+		PoweredOff: [
+			"lost power",
+			"lost power",
+			"down"
+		],
+		Restarted: [
+			"restarted",
+			"restarted",
+			"up"
+		],
+		PowerCycled: [
+			"lost power and restarted",
+			"lost power and restarted",
+			"up"
+		],
+		Paused: [
+			"is paused",
+			"are paused",
+			"paused"
+		],
+		Frozen: [
+			{ its: "machine freezes, and its clock with it" },
+			"freeze, and their clocks with them",
+			"paused"
+		],
+		Resumed: [
+			"resumed",
+			"resumed",
+			"up"
+		],
+		DiskFull: [{ its: "disk is full, so a write failed" }, "have full disks, so their writes failed"],
+		Wiped: ["gets an empty disk", "get empty disks"],
+		BackedUp: [{ its: "disk is backed up" }, "have their disks backed up"],
+		BackupRestored: ["gets an older copy of its disk", "get older copies of their disks"]
+	};
+	/** The commit index is not on disk. */
+	var FORGOTTEN_COMMITS = "Committed entries look dashed until a leader confirms them.";
+	var Mishaps = class {
+		#narration;
+		/** The servers that were leaders when they stopped, as they were then. */
+		#stoppedLeaders = /* @__PURE__ */ new Map();
+		/** When each server last lost power. */
+		#poweredOffUs = /* @__PURE__ */ new Map();
+		constructor(narration) {
+			this.#narration = narration;
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			const { previous } = this.#narration.cluster;
+			switch (event.type) {
+				case "Crashed":
+				case "PoweredOff":
+					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
+					if (event.type === "PoweredOff") this.#poweredOffUs.set(event.server, traceEvent.atUs);
+					if (![...this.#narration.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+					break;
+				case "Restarted":
+				case "Paused":
+					this.#stoppedLeaders.delete(event.server);
+					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
+					break;
+				case "Frozen":
+				case "BackedUp":
+				case "BackupRestored":
+				case "Resumed":
+				case "DiskFull":
+				case "Wiped": this.#befalls(traceEvent, event);
+			}
+		}
+		/** Tells what befalls a server. The same for several servers becomes one step. */
+		#befalls(traceEvent, { type, server }) {
+			if (type === "Crashed" && this.#retired(traceEvent, serverName(server))) return;
+			const topic = type === "Restarted" && this.#poweredOffUs.get(server) === traceEvent.atUs ? "PowerCycled" : type;
+			const [ofOne, ofSeveral, is] = MISHAPS[topic];
+			const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+			const forgets = type === "Restarted" && this.#narration.cluster.isRaft && this.#narration.hadLeader;
+			const say = (names) => ({
+				...mishapSentence(names, names.length === 1 ? ofOne : ofSeveral),
+				aside: is === "down" ? this.#afterLossOf(names, left) : forgets ? FORGOTTEN_COMMITS : null,
+				claims: [is ? {
+					type: "process",
+					names,
+					is
+				} : mentions$1(...names), mentions$1(...is === "down" ? left : [])]
+			});
+			this.#narration.tell(traceEvent, "incident", [serverName(server)], say, { topic });
+		}
+		/** Tells that a removed server stops. Returns false if this is an ordinary crash. */
+		#retired(traceEvent, name) {
+			const { cluster, script } = this.#narration;
+			if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
+			const say = (names) => ({
+				...stateSentence(names, "stops, because its removal is committed."),
+				claims: [{
+					type: "process",
+					names,
+					is: "down"
+				}]
+			});
+			this.#narration.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
+			return true;
+		}
+		/** What the loss of these servers means for those that are left. */
+		#afterLossOf(names, left) {
+			const { cluster, script } = this.#narration;
+			if (left.length === 0 || !cluster.isRaft) return null;
+			const sets = cluster.count(left);
+			const are = `${shareOf(sets)} ${verb(sets.flatMap(({ counted }) => counted), "is", "are")} left`;
+			const [areEnough, canElect] = [isMajority$1(sets), cluster.canElect(left)];
+			if (!areEnough && !canElect) return `Only ${are}: no majority.`;
+			const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
+			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
+			const newest = Math.max(...leaders.map(({ term }) => term));
+			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
+			const led = leader && `${verb(names, "It", leader.name)} was the leader.`;
+			if (!led && hadNoVote && script.isOpen) return `${verb(names, "It is not a voter", "They are not voters")}.`;
+			return [led, areEnough && canElect && script.isOpen && cluster.groups.length === 0 && `${capitalized(are)}: still a majority.`].filter(Boolean).join(" ") || null;
+		}
+	};
+	function mishapSentence(names, predicate) {
+		if (typeof predicate === "string") return stateSentence(names, `${predicate}.`);
+		const name = list$1(names);
+		return {
+			text: `${name}’s ${predicate.its}.`,
+			subject: {
+				name,
+				withPronoun: `Its ${predicate.its}.`
+			}
+		};
+	}
+	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
+	// www/explain/commit-reasons.ts
+	function committedSentence(reason, leader, entries, onDisk) {
+		const committed = `${list$1(entries)} ${verb(entries, "is", "are")} committed`;
+		switch (reason) {
+			case "majority": return `${committed}: a majority has ${verb(entries, "it", "them")} on disk.`;
+			case "laterEntry": return `${committed}: an entry of the leader’s own term reached a majority.`;
+			case "earlierTermCounted": return `${leader} commits ${list$1(entries)} without an entry of its own term.`;
+			case "tooFewCopies": return `${leader} commits ${list$1(entries)} with ${shareOf(onDisk, "copies on disk")}.`;
+		}
+	}
+	// www/explain/steps/operations.ts
+	/** Requests that follow each other this quickly are one stream. */
+	var STREAM_US = 15e4;
+	/** If an entry is not committed after this time, something prevents it. */
+	var STUCK_US = 12e4;
+	/** An answer that takes longer than this is worth telling. */
+	var LATE_US = 3e5;
+	/** A sentence lists at most this many writes that are stuck. */
+	var MOST_LISTED = 3;
+	/** What an operation does, after "to": `write x=1`. */
+	function wish(operation) {
+		if (operation.words) return wanted(operation);
+		const { key } = operation;
+		if (isRead(operation)) return `read ${key}`;
+		const value = writtenValue(operation);
+		return value === null ? `delete ${key}` : `write ${key}=${value}`;
+	}
+	var Operations = class {
+		#narration;
+		#requests = /* @__PURE__ */ new Map();
+		/** The client of each operation that has not ended. */
+		#unanswered = /* @__PURE__ */ new Map();
+		/** The last request of each client. */
+		#last = /* @__PURE__ */ new Map();
+		/** The latest confirmed write of each key. */
+		#confirmed = /* @__PURE__ */ new Map();
+		#open = [];
+		/** The write that is told in detail. */
+		#example = null;
+		#exampleEntry = null;
+		/** `from` is the first frame of a narration that begins in the middle of a run. */
+		constructor(narration, from) {
+			this.#narration = narration;
+			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
+		}
+		read(traceEvent) {
+			const { event } = traceEvent;
+			if (event.type === "Invoked") this.#invoked(traceEvent, event);
+			else if (event.type === "Queued") this.#queued(traceEvent, event);
+			else if (event.type === "Sent") this.#sent(traceEvent, event);
+			else if (event.type === "Written") this.#appended(traceEvent, event);
+			else if (event.type === "Synced") this.#synced(traceEvent);
+			else if (event.type === "Committed") this.#committed(traceEvent, event);
+			else if (event.type === "Returned") this.#returned(traceEvent, event);
+			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
+			if (stuck) this.#stuck(traceEvent, stuck);
+		}
+		#invoked({ seq, atUs }, { client, op, operation }) {
+			const last = this.#last.get(client);
+			const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
+			const isQuick = (isOfLoad || !this.#narration.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+			const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
+			const request = {
+				client: clientName(client),
+				operation: this.#narration.lookup.operation(op) ?? operation,
+				atUs,
+				seq,
+				isOfLoad,
+				isRepetition: isQuick || isOfLoad && !followsIncident,
+				confirmed: this.#confirmed.get(operation.key) ?? null,
+				asked: [],
+				isCommitted: false,
+				doneSeq: null,
+				staleCause: null
+			};
+			this.#requests.set(op, request);
+			this.#unanswered.set(op, request.client);
+			this.#last.set(client, request);
+			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
+		}
+		#queued(traceEvent, event) {
+			if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
+			const name = clientName(event.client);
+			const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
+			this.#narration.tell(traceEvent, "requested", [], () => ({
+				text: `${name} will ${wish(operation)} after its earlier request.`,
+				claims: [mentions$1(name)]
+			}));
+		}
+		#sent(traceEvent, event) {
+			const { packet } = event;
+			if (packet.type === "Request" || packet.type === "Query") {
+				const request = this.#requests.get(packet.op);
+				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
+			} else if (packet.type === "Response") {
+				const request = this.#requests.get(packet.op);
+				if (!request || request.isRepetition) return;
+				this.#narration.watch(traceEvent.atUs, event);
+				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
+			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
+				const request = this.#requests.get(packet.packet.op);
+				if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
+			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#narration.watch(traceEvent.atUs, event);
+		}
+		#staleCause(response, server) {
+			const query = this.#narration.packetOf(response);
+			if (query?.type !== "Query") return null;
+			const { servers, groups } = this.#narration.cluster;
+			const standing = servers.map(({ name, isUp, role, term }) => ({
+				id: name,
+				up: isUp,
+				role,
+				term
+			}));
+			return staleCause(server, query.mode, {
+				servers: standing,
+				groups
+			}, (ids) => isMajority$1(this.#narration.cluster.count(ids, server)));
+		}
+		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
+		#isAboutOpenEntry({ from, to, body }) {
+			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
+			return this.#open.some(({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`));
+		}
+		#asked(traceEvent, event, request, server) {
+			const { client, operation, asked } = request;
+			const isAgain = asked.length > 0;
+			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
+			if (request.isRepetition) this.#stream(traceEvent, client);
+			else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
+			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
+			else {
+				this.#narration.watch(traceEvent.atUs, event);
+				request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
+				const asks = sentence$1([client], `asks ${server} to ${wish(operation)}.`);
+				const before = this.#narration.steps.at(-1);
+				const say = (names) => {
+					const claims = [
+						...names.length > 1 ? before?.claims ?? [] : [],
+						waits(client),
+						mentions$1(server)
+					];
+					if (names.length > 2) return {
+						text: `${list$1(names)} send requests.`,
+						claims
+					};
+					if (names.length > 1 && before) return {
+						text: before.text,
+						aside: asks.text,
+						claims
+					};
+					return {
+						...asks,
+						aside: this.#aboutRequest(request, server),
+						claims
+					};
+				};
+				const kind = isRead(operation) ? "readRequested" : "requested";
+				this.#narration.tell(traceEvent, kind, [client], say, { topic: "requested" });
+			}
+			asked.push(server);
+		}
+		/** What the user should know when a client first asks. */
+		#aboutRequest({ client, operation, atUs }, server) {
+			const { cluster, script } = this.#narration;
+			if (operation.type === "Read" && operation.mode === "stale") return "Any server may answer, even with a stale value.";
+			if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
+			if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
+			const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+			if (leaders.length === 0) return "But there is no leader to accept it.";
+			const { unreachable } = cluster.sideOf(client);
+			if (leaders.every(({ name }) => unreachable.includes(name))) return "But it reaches no leader.";
+			return leaders.some(({ name }) => name === server) ? null : `But ${server} is not the leader.`;
+		}
+		#stream(traceEvent, client) {
+			if (traceEvent.atUs === this.#narration.incidentUs) return;
+			const say = (names) => ({
+				...sentence$1(names, `${verb(names, "sends", "send")} one request after another.`),
+				claims: [mentions$1(...names)]
+			});
+			this.#narration.tell(traceEvent, "requested", [client], say, {
+				topic: "stream",
+				once: `stream ${client}`
+			});
+		}
+		/** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
+		#askedAgain(traceEvent, event, request, server) {
+			const { cluster, isRestless } = this.#narration;
+			const { client, operation, asked, seq } = request;
+			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
+			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
+			const tell = (once, predicate, ...others) => {
+				if (!this.#narration.isNew(`${seq} ${once}`)) return;
+				this.#narration.watch(traceEvent.atUs, event);
+				const claims = [waits(client), mentions$1(...others)];
+				this.#narration.tell(traceEvent, "requested", [client], () => ({
+					...sentence$1([client], predicate),
+					claims
+				}));
+			};
+			const boss = cluster.isRaft ? "leader" : "coordinator";
+			if (leaders.length === 0) tell("waits", `finds no ${boss}, so it cannot ${wish(operation)} yet.`);
+			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, `finds the ${boss} ${server}, and asks it to ${wish(operation)}.`, server);
+		}
+		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
+		#appended(traceEvent, { server: id, write: { append } }) {
+			if (append === null) return;
+			const leader = this.#narration.cluster.server(id);
+			const arrived = leader.role === "leader" ? this.#narration.packetOf(traceEvent) : null;
+			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
+			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
+			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
+			const index = append.first + append.entries.length - 1;
+			const { atUs } = traceEvent;
+			const entry = {
+				request,
+				leader: id,
+				index,
+				term: leader.term,
+				atUs,
+				isStuck: false
+			};
+			this.#open.push(entry);
+			const isExample = request === this.#example && this.#exampleEntry === null;
+			if (isExample) this.#exampleEntry = entry;
+			else if (!this.#narration.script.isByHand(request.atUs) || !this.#narration.isNew(`${request.seq} appended by ${id}`)) return;
+			if (this.#isHealedSince(request.atUs)) return;
+			const label = operationLabel(request.operation);
+			const [predicate, aside] = this.#aboutEntry(traceEvent, label, isExample);
+			this.#narration.tell(traceEvent, "appended", [leader.name], () => ({
+				...sentence$1([leader.name], predicate),
+				aside,
+				claims: [{
+					type: "entry",
+					names: [leader.name],
+					index,
+					is: "open"
+				}]
+			}));
+		}
+		/** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
+		#isHealedSince(atUs) {
+			const { healedUs, script } = this.#narration;
+			return healedUs > atUs && script.isByHand(healedUs);
+		}
+		/** A user who has paused here wants to know whether a crash can still lose the entry. */
+		#aboutEntry(traceEvent, label, isExample) {
+			const { script } = this.#narration;
+			if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [`adds ${label} to its log.`, "It is not committed yet."];
+			if (isExample) return [`adds ${label} to its log and sends it out.`, "It is not committed yet."];
+			const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
+			return [`waits for a majority to confirm ${label}.`, haveLeft ? "Copies have already left." : null];
+		}
+		/** Tells the example when a majority has it on disk. */
+		#synced(traceEvent) {
+			const entry = this.#exampleEntry;
+			if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold("written")) return;
+			const { cluster } = this.#narration;
+			const { index, request } = entry;
+			const leader = serverName(entry.leader);
+			const { holders, onDisk } = cluster.copies(entry);
+			const others = holders.filter((name) => name !== leader);
+			const isStored = isMajority$1(cluster.count(onDisk));
+			if (others.length === 0 || !isStored || !this.#narration.isNew("written")) return;
+			this.#narration.tell(traceEvent, "written", others, () => ({
+				...stateSentence(others, `${verb(others, "has", "have")} ${operationLabel(request.operation)} too.`),
+				aside: `${leader} waits until a majority has answered.`,
+				asideActors: [leader],
+				claims: [{
+					type: "entry",
+					names: holders,
+					index,
+					is: "present"
+				}, mentions$1(leader)]
+			}));
+		}
+		#committed(traceEvent, { server: id, through }) {
+			const { cluster } = this.#narration;
+			const server = cluster.server(id);
+			if (server.role !== "leader") {
+				this.#learned(traceEvent, id, through);
+				return;
+			}
+			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
+			const last = done.at(-1);
+			if (last === void 0) return;
+			const requests = new Set(done.map(({ request }) => request));
+			for (const request of requests) request.isCommitted = true;
+			this.#open = this.#open.filter(({ request }) => !requests.has(request));
+			if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
+			const names = done.map(({ request }) => operationLabel(request.operation));
+			const answers = [...this.#narration.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
+			const claims = done.flatMap(({ index, term }) => [{
+				type: "entry",
+				names: [server.name],
+				index,
+				is: "committed"
+			}, {
+				type: "entry",
+				names: cluster.copies({
+					index,
+					term
+				}).holders,
+				index,
+				is: "present"
+			}]);
+			const before = this.#narration.steps.at(-1)?.claims ?? [];
+			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
+			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
+			let aside = answers.length > 0 ? `${server.name} has answered ${list$1(answers)}.` : null;
+			if (reason === "earlierTermCounted") aside = "A rule is off.";
+			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? "A rule is off." : null);
+			const say = (all) => ({
+				text: committedSentence(reason, server.name, all, copies),
+				actors: reason === "earlierTermCounted" || reason === "tooFewCopies" ? [server.name] : [],
+				aside,
+				claims: [
+					...all.length > names.length ? before : [],
+					...claims,
+					mentions$1(...answers)
+				]
+			});
+			this.#narration.tell(traceEvent, "committed", names, say, {
+				topic: `committed ${reason}`,
+				...this.#narration.oneRound
+			});
+		}
+		/** Tells when all servers know that the example is committed. */
+		#learned(traceEvent, id, through) {
+			const entry = this.#exampleEntry;
+			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
+			if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
+			const { servers } = this.#narration.cluster;
+			const { informed } = this.#narration.cluster.copies(entry);
+			if (informed.length < servers.length) return;
+			if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
+			this.#narration.tell(traceEvent, "learned", [], () => ({
+				text: `${allServers(servers.length)} know that ${operationLabel(entry.request.operation)} is committed.`,
+				aside: "The leader’s next message told the others.",
+				claims: [{
+					type: "entry",
+					names: informed,
+					index: entry.index,
+					is: "committed"
+				}]
+			}), { once: "learned" });
+		}
+		/** Tells why an entry is not committed, together with the leader's later ones. */
+		#stuck(traceEvent, entry) {
+			const waiting = this.#open.filter(({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck);
+			for (const one of waiting) one.isStuck = true;
+			const { cluster } = this.#narration;
+			const { name, isUp, role, term } = cluster.server(entry.leader);
+			if (!isUp || role !== "leader" || term !== entry.term) return;
+			if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
+			const holders = cluster.copies(entry).onDisk;
+			const sets = cluster.count(holders, name);
+			const labels = [...new Set(waiting.map(({ request }) => operationLabel(request.operation)))];
+			const [first, ...later] = labels;
+			const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
+			const isListed = labels.length <= MOST_LISTED;
+			const subject = isEven ? verb(labels, "It is", "They are") : `${first} is`;
+			this.#narration.tell(traceEvent, "written", labels, () => ({
+				text: `${name} cannot commit ${isListed ? list$1(labels) : `${first} and ${inWords$1(later.length)} more`}.`,
+				actors: [name],
+				aside: isMajority$1(sets) ? "It has not heard from a majority." : `${subject} on only ${shareOf(sets, "disks")}.`,
+				claims: [...(isListed ? waiting : [entry]).map(({ index }) => ({
+					type: "entry",
+					names: [name],
+					index,
+					is: "open"
+				})), {
+					type: "entry",
+					names: holders,
+					index: entry.index,
+					is: "present"
+				}]
+			}));
+		}
+		#returned(traceEvent, { op, outcome }) {
+			const request = this.#requests.get(op);
+			this.#unanswered.delete(op);
+			if (!request) return;
+			const { client, operation, isRepetition, atUs } = request;
+			const isWrite = !isRead(operation);
+			if (!isWrite) this.#requests.delete(op);
+			else if (outcome.type === "Ok") {
+				request.doneSeq = traceEvent.seq;
+				this.#confirmed.set(operation.key, request);
+			}
+			const isLate = traceEvent.atUs - atUs > LATE_US;
+			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
+			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
+			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#narration.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+			const { claims = [], ...words } = this.#aboutAnswer(request, outcome, goesOn);
+			const result = goesOn ? mentions$1(client) : {
+				type: "client",
+				names: [client],
+				is: RESULTS[outcome.type]
+			};
+			const say = ({ length }) => ({
+				...length > 1 ? sentence$1([client], SEVERAL_RESULTS[outcome.type](inWords$1(length))) : words,
+				claims: [result, ...claims]
+			});
+			const shared = isWrite && this.#narration.script.isOpen ? {
+				topic: `${client} ${outcome.type}`,
+				withinUs: 1e400
+			} : {};
+			this.#narration.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
+		}
+		/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
+		#aboutAnswer(request, outcome, goesOn) {
+			const { client, operation } = request;
+			const isUnseen = goesOn && !isRead(operation);
+			if (outcome.type === "Failed") return sentence$1([client], `learns that ${isUnseen ? "its write has failed" : `it could not ${wish(operation)}`}.`);
+			if (outcome.type === "Unknown") return {
+				...sentence$1([client], "stops waiting for an answer."),
+				aside: isRead(operation) ? null : `It cannot know whether ${isUnseen ? "its change" : operationLabel(operation)} will be written.`
+			};
+			if (isRead(operation)) return this.#aboutRead(request, outcome);
+			return {
+				...sentence$1([client], `has its answer: ${writtenValue(operation) === null && !operation.words ? `${operation.key} is deleted` : `${operationLabel(operation)} is written`}.`),
+				aside: operation.type === "LeaderWrite" ? "It did not wait for a majority." : null
+			};
+		}
+		/** The result of a read. `tag` is the write whose value it returned. */
+		#aboutRead(request, { value, tag }) {
+			const { client, operation, confirmed, asked, staleCause: cause } = request;
+			const [{ key }, server = ""] = [operation, asked.at(-1)];
+			const source = tag === null ? void 0 : this.#requests.get(tag);
+			const mode = operation.type === "Read" ? operation.mode : null;
+			const claims = [{
+				type: "value",
+				names: [server],
+				key
+			}];
+			if (mode === "lease") claims.push({
+				type: "lease",
+				names: [server]
+			});
+			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
+			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
+			if (confirmed && current !== value) {
+				const knowers = mentions$1(confirmed.client, ...confirmed.asked.slice(-1));
+				return {
+					...staleSentence({
+						client,
+						server,
+						key,
+						value,
+						current,
+						cause
+					}, this.#narration.cluster.isStopped(server)),
+					claims: [...claims, knowers]
+				};
+			}
+			const isAlone = mode !== null && mode !== "read-index";
+			return {
+				...sentence$1([client], `reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`),
+				aside: isAlone ? `${server} has answered without asking the others.` : null,
+				claims
+			};
+		}
+	};
+	function sendsEntries(event) {
+		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
+		return body?.type === "AppendEntries" && body.entries.length > 0;
+	}
+	var RESULTS = {
+		Ok: "ok",
+		Failed: "failed",
+		Unknown: "unknown"
+	};
+	/** What a client does when several of its writes end in the same way. */
+	var SEVERAL_RESULTS = {
+		Ok: (count) => `learns that ${count} writes have succeeded.`,
+		Failed: (count) => `learns that ${count} writes have failed.`,
+		Unknown: (count) => `stops waiting for ${count} answers. It cannot know what will be written.`
+	};
+	var waits = (client) => ({
+		type: "client",
+		names: [client],
+		is: "waiting"
+	});
+	// www/explain/steps/transactions.ts
+	var Transactions = class {
+		#narration;
+		/** What each transaction changes, by its name. */
+		#changes = /* @__PURE__ */ new Map();
+		constructor(narration) {
+			this.#narration = narration;
+		}
+		read(traceEvent) {
+			const { event, atUs } = traceEvent;
+			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
+			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
+			const { from, to, transaction, body } = event.packet.message;
+			const name = transactionName(transaction);
+			const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
+			if (isNew) this.#narration.watch(atUs, event);
+			if (!isNew || body.type !== "Vote") return;
+			const key = this.#changes.get(name)?.key;
+			const isYes = body.refused === null;
+			this.#narration.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
+				...sentence$1(names, `${verb(names, "votes", "vote")} ${isYes ? "yes" : "no"}.`),
+				aside: isYes ? `Until the decision, ${key} is locked.` : null,
+				claims: [mentions$1(...names)]
+			}), { topic: `${name} ${isYes}` });
+		}
+		#note(traceEvent, server, note) {
+			const name = transactionName(note.transaction);
+			if (note.type === "Began") this.#changes.set(name, note.change);
+			const change = this.#changes.get(name);
+			if (change === void 0) return;
+			const narration = this.#narration;
+			const what = changeText(change);
+			switch (note.type) {
+				case "Began":
+					narration.tell(traceEvent, "votesRequested", [server], () => ({
+						...sentence$1([server], `asks every server to vote on ${what}.`),
+						aside: "A single no stops it."
+					}));
+					break;
+				case "GaveUp":
+					narration.tell(traceEvent, "refused", [server], () => ({
+						...sentence$1([server], `aborts ${what}.`),
+						aside: whyAborted(note.because)
+					}));
+					break;
+				case "AcknowledgementCounted":
+					if (serverName(note.from) === server) narration.tell(traceEvent, "committed", [server], () => ({
+						text: `All have voted yes, so ${server} commits ${what} and tells the others.`,
+						actors: [server]
+					}));
+					break;
+				case "Blocked":
+					narration.tell(traceEvent, "incident", [server], (names) => ({
+						...sentence$1(names, `${verb(names, "is blocked: it has", "are blocked: they have")} no decision on ${what}.`),
+						aside: `${change.key} stays locked.`,
+						claims: [mentions$1(...names)]
+					}), {
+						topic: `blocked ${name}`,
+						once: `blocked ${name} ${server}`
+					});
+					break;
+				case "ReadWaits": narration.tell(traceEvent, "incident", [server], () => ({ text: `A read of ${note.key} has to wait: ${note.key} is locked.` }), { once: `${name} delays a read` });
+			}
+		}
+	};
+	function whyAborted(because) {
+		if (because.type === "VotedNo") return `${serverName(because.by)} has voted no.`;
+		return because.type === "TimeIsUp" ? "Some votes are missing." : "Its disk has no decision.";
+	}
+	// www/explain/steps.ts
+	/** Also tells the events that no step has decided. */
+	var Narrator = class extends ScriptedNarrator {
+		tellerClasses(omitsClients) {
+			return [
+				Mishaps,
+				Incidents,
+				Elections,
+				...omitsClients ? [] : [Operations],
+				Transactions
+			];
+		}
+		/** The reasons hold only for the built-in Raft, and only if nothing breaks its promises. */
+		failoverIn(frame) {
+			return this.trace.scenario().program === null && isSound(this.trace) ? failoverOutcome(frame) : null;
+		}
+	};
+	// scenarios/systems/clickhouse-keeper.raft?raw&bare
+	var clickhouse_keeper_default = "\nraft 1\ntitle ClickHouse Keeper\nset election-timeout 1s..2s\nset heartbeat 500ms\nset max-entries 100\nset inflight 1\nset pre-vote on\nset check-quorum on\nset reads stale\nset snapshot-every 100000\nset snapshot-keep 100000\nset storage parallel\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset promote-at 0%\n";
+	// scenarios/systems/cockroachdb.raft?raw&bare
+	var cockroachdb_default = "\nraft 1\ntitle CockroachDB\nset election-timeout 3s..5s\nset heartbeat 1s\nset inflight 100\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads lease\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 90%\n";
+	// scenarios/systems/consul.raft?raw&bare
+	var consul_default = "\nraft 1\ntitle Consul server\nset election-timeout 5s..10s\nset heartbeat 75ms\nset max-entries 64\nset inflight 2\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads leader-local\nset snapshot-every 16384\nset snapshot-keep 10240\nset storage write-first\nset follower-timer polling\nset sticky-until own-timeout\nset quorum-timeout 2500ms\nset resume-order random\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 90%\n";
+	// scenarios/systems/databend.raft?raw&bare
+	var databend_default = "\nraft 1\ntitle Databend\nset election-timeout 2500ms..3750ms\nset heartbeat 750ms\nset max-entries 300\nset pre-vote off\nset stickiness on\nset snapshot-every 1024\nset snapshot-keep 1000\nset reads leader-local\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 0%\n";
+	// scenarios/systems/docker-swarm.raft?raw&bare
+	var docker_swarm_default = "\nraft 1\ntitle Docker Swarm\nset election-timeout 10s..19s\nset heartbeat 1s\nset inflight 100\nset pre-vote off\nset check-quorum on\nset stickiness on\nset reads leader-local\nset snapshot-every 10000\nset snapshot-keep 500\nset storage write-first\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 0%\n";
+	// scenarios/systems/etcd.raft?raw&bare
+	var etcd_default = "\nraft 1\ntitle etcd\nset election-timeout 1000ms..1900ms\nset heartbeat 100ms\nset inflight 100\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads read-index\nset snapshot-every 10000\nset snapshot-keep 5000\nset storage blocking\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset promote-at 90%\n";
+	// scenarios/systems/hashicorp-raft.raft?raw&bare
+	var hashicorp_raft_default = "\nraft 1\ntitle hashicorp/raft\nset election-timeout 1s..2s\nset heartbeat 75ms\nset max-entries 64\nset inflight 2\nset pre-vote on\nset check-quorum on\nset stickiness on\nset snapshot-every 8192\nset snapshot-keep 10240\nset storage write-first\nset follower-timer polling\nset sticky-until own-timeout\nset quorum-timeout 500ms\nset resume-order random\nset repair conflict-hint\nset forwarding off\nset promote-at 0%\n";
+	// scenarios/systems/k3s.raft?raw&bare
+	var k3s_default = "\nraft 1\ntitle K3s\nset election-timeout 5000ms..9500ms\nset heartbeat 500ms\nset inflight 100\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads read-index\nset snapshot-every 10000\nset snapshot-keep 5000\nset storage blocking\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset promote-at 90%\n";
+	// scenarios/systems/kafka.raft?raw&bare
+	var kafka_default = "\nraft 1\ntitle Kafka KRaft\nset election-timeout 2s..3s\nset heartbeat 500ms\nset pre-vote on\nset check-quorum on\nset storage blocking\nset repair conflict-hint\nset forwarding off\nset promote-at 90%\n";
+	// scenarios/systems/logcabin.raft?raw&bare
+	var logcabin_default = "\nraft 1\ntitle LogCabin\nset election-timeout 500ms..1000ms\nset heartbeat 250ms\nset max-entries 5000\nset inflight 1\nset check-quorum on\nset stickiness on\nset reads read-index\nset repair conflict-hint\nset forwarding off\nset promote-at 90%\n";
+	// scenarios/systems/mongodb.raft?raw&bare
+	var mongodb_default = "\nraft 1\ntitle MongoDB\nset election-timeout 10000ms..11500ms\nset heartbeat 2s\nset pre-vote on\nset check-quorum on\nset reads leader-local\nset repair conflict-hint\nset forwarding off\nset promote-at 90%\n";
+	// scenarios/systems/nats.raft?raw&bare
+	var nats_default = "\nraft 1\ntitle NATS JetStream\nset election-timeout 4s..9s\nset heartbeat 1s\nset max-entries 512\nset inflight 100\nset check-quorum on\nset reads leader-local\nset sync-every 120s\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 0%\n";
+	// scenarios/systems/openraft.raft?raw&bare
+	var openraft_default = "\nraft 1\ntitle openraft\nset election-timeout 480ms..680ms\nset heartbeat 75ms\nset max-entries 300\nset pre-vote off\nset stickiness on\nset snapshot-every 5000\nset snapshot-keep 1000\nset repair conflict-hint\nset forwarding off\nset promote-at 0%\n";
+	// scenarios/systems/paper.raft?raw&bare
+	var paper_default = "\nraft 1\ntitle Raft, the paper\nset election-timeout 150ms..300ms\nset heartbeat 75ms\nset repair step-back\nset forwarding off\n";
+	// scenarios/systems/rabbitmq.raft?raw&bare
+	var rabbitmq_default = "\nraft 1\ntitle RabbitMQ quorum queues\nset election-timeout 100ms..600ms\nset max-entries 16\nset inflight 100\nset pre-vote on\nset repair conflict-hint\nset forwarding off\nset promote-at 90%\n";
+	// scenarios/systems/raft-rs.raft?raw&bare
+	var raft_rs_default = "\nraft 1\ntitle raft-rs, the library\nset election-timeout 2000ms..3900ms\nset heartbeat 200ms\nset max-entries 1\nset inflight 100\nset pre-vote off\nset check-quorum off\nset reads read-index\nset membership when-applied\nset repair conflict-hint\nset forwarding on\nset promote-at 0%\n";
+	// scenarios/systems/tikv.raft?raw&bare
+	var tikv_default = "\nraft 1\ntitle TiKV\nset election-timeout 10s..19s\nset heartbeat 2s\nset inflight 100\nset pre-vote on\nset check-quorum on\nset stickiness on\nset drift-bound 5.26%\nset reads lease\nset storage parallel\nset membership when-applied\nset repair conflict-hint\nset forwarding off\nset promote-at 90%\n";
+	// scenarios/systems/vault.raft?raw&bare
+	var vault_default = "\nraft 1\ntitle Vault\nset election-timeout 5s..10s\nset heartbeat 75ms\nset max-entries 64\nset inflight 2\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads leader-local\nset snapshot-every 8192\nset snapshot-keep 10240\nset storage write-first\nset follower-timer polling\nset sticky-until own-timeout\nset quorum-timeout 2500ms\nset resume-order random\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 90%\n";
 	// scenarios/systems/order?raw
 	var order_raw_default$1 = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
 	// www/scenario/system-presets.ts
@@ -28471,17 +29892,10 @@ ${[...lines, ...below].join("\n")}
 	/** The systems, in the order of the file `order`. The engine must be loaded. */
 	function systemPresets() {
 		presets ??= Array.from(order_raw_default$1.matchAll(/^(\S+) +(.+)$/gm), ([, file = "", name = ""]) => {
-			const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? "";
-			const comments = (part, place) => Array.from(part.matchAll(place), ([, words = ""]) => words);
-			const [summary = "", ...notes] = text.split(/^#$/m).map((part) => comments(part, /^# (.+)$/gm).join(" "));
-			const sources = comments(text, /^[^#\n]+# (.+)$/gm);
 			return {
 				id: file,
 				name,
-				settings: parseScenario(text).settings,
-				sources,
-				summary,
-				notes
+				settings: parseScenario(TEXTS[`../../scenarios/systems/${file}.raft`] ?? "").settings
 			};
 		});
 		return presets;
@@ -28552,6 +29966,61 @@ ${[...lines, ...below].join("\n")}
 		"message per write": "条消息（每次写入）",
 		"messages per write": "条消息（每次写入）",
 		"write latency": "写入延迟"
+	};
+	// www/translations/flow.ts
+	var FLOW_LABELS = {
+		"Message flow": "消息流",
+		"still the leader?": "仍是 Leader？",
+		forwarded: "转发",
+		duplicate: "重复消息",
+		concurrent: "并发",
+		"heartbeats continue": "心跳持续发送",
+		"on its way": "传输中",
+		"request lost": "请求丢失",
+		arrived: "已到达",
+		"no reply yet": "尚未回复",
+		"no reply": "未回复",
+		ignored: "被忽略",
+		"reply on its way": "回复传输中",
+		"reply held": "回复滞留",
+		"reply lost": "回复丢失",
+		"reply ignored": "回复被忽略",
+		"already voted": "已投过票",
+		"arrives later": "稍后才到达",
+		"sent earlier": "此前已发出",
+		"counts itself": "计入自己",
+		"has it": "已有",
+		"not sent": "未发送",
+		"the leader does not know yet where their logs match": "Leader 尚不知道双方日志在何处一致",
+		"it has not acknowledged earlier entries": "它尚未确认更早的条目",
+		"it is waiting for a snapshot": "它正在等待快照",
+		"# steps down": "# 退位",
+		"# hears no majority, and steps down": "# 收不到多数派的回复，退位",
+		"# withdraws": "# 退出选举",
+		"pre-vote won": "预投票通过",
+		"still the leader": "仍是 Leader",
+		"replaces #": "覆盖 #",
+		"catching up": "追赶日志",
+		"not committed": "未提交",
+		"entry of term #": "任期 # 的条目",
+		"# gives up": "# 放弃等待",
+		"the held message # → # arrives": "滞留的消息 # → # 到达",
+		"# crashed": "# 宕机",
+		"# lost power": "# 断电",
+		"# restarted": "# 重启",
+		"# paused": "# 暂停",
+		"# resumed": "# 恢复运行",
+		"clock jumps": "时钟跳变",
+		"links restored": "链路恢复",
+		"# more pre-votes": "另有 # 次预投票",
+		"1 more pre-vote": "另有 1 次预投票",
+		"this repeats": "如此反复",
+		"# more writes": "另有 # 次写入",
+		"# more reads": "另有 # 次读取",
+		"# more rounds": "另有 # 轮",
+		"1 more election": "另有 1 次选举",
+		"1 more write": "另有 1 次写入",
+		"1 more read": "另有 1 次读取"
 	};
 	// www/translations/settings.ts
 	var SETTING_LABELS = {
@@ -28654,6 +30123,8 @@ ${[...lines, ...below].join("\n")}
 		"What if #?": "如果 #，会怎样？",
 		"What if #, and #?": "如果 #，然后 #，会怎样？",
 		"What if #, #, and #?": "如果 #，#，然后 #，会怎样？",
+		"What if #, …, and #?": "如果 #，……，最后 #，会怎样？",
+		"What if … and then #?": "如果……最后 #，会怎样？",
 		"#’s messages to # are still delayed.": "# 发给 # 的消息仍被延迟。",
 		"#’s messages to # are still lost.": "# 发给 # 的消息仍会丢失。",
 		"One message from # to # will be delayed.": "# 发给 # 的一条消息将被延迟。",
@@ -28664,19 +30135,19 @@ ${[...lines, ...below].join("\n")}
 		"More…": "更多…",
 		Undo: "撤销",
 		Close: "关闭",
-		"Copy link": "复制链接",
-		Copied: "已复制",
+		Share: "分享",
 		Edit: "编辑",
 		"Show the original ending": "显示原来的结局",
 		"Hide the original ending": "隐藏原来的结局",
 		"A story has at most # panels.": "一个故事最多有 # 幅图。",
 		"Continue in the editor": "在编辑器中继续",
+		"Copy link": "复制链接",
+		Copied: "已复制",
 		"This story is too long for a link.": "这个故事太长，无法生成链接。",
 		"Show all steps": "显示全部步骤",
 		"What if…?": "如果…？",
 		"Loading…": "加载中…",
 		"Download failed. Try again": "下载失败，请重试",
-		Share: "分享",
 		"A shared story": "他人分享的故事",
 		"A shared story, based on #": "他人分享的故事，基于 #",
 		"Based on #": "基于 #",
@@ -28745,6 +30216,7 @@ ${[...lines, ...below].join("\n")}
 		...SETTING_LABELS,
 		...CONTROL_LABELS,
 		...STORY_LABELS,
+		...FLOW_LABELS,
 		leader: "Leader",
 		"stale leader": "旧 Leader",
 		follower: "Follower",
@@ -29651,6 +31123,227 @@ ${[...lines, ...below].join("\n")}
 			opening: plainText(rendered(scenario.protocol === "raft" ? [[OPENING, [String(scenario.servers)]]] : [], { labels }))
 		};
 	}
+	// www/state/narration-builder.ts
+	/**
+	* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
+	* a command has other work too.
+	*/
+	var BUDGET_MS = 8;
+	var BUDGET_EVENTS = {
+		answering: 100,
+		playing: 500,
+		paused: 2500
+	};
+	/** The engine looks ahead in slices of this length, so that it simulates little more than the narration reads. */
+	var SLICE_US = 1e6;
+	/** The narration of a scenario with an end is read this many events ahead of the playhead. */
+	var AHEAD_EVENTS = 2e4;
+	/** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
+	var PAST_EVENTS = 1e3;
+	/** How many entries at the end of the logs such a narration knows. */
+	var PAST_ENTRIES = 16;
+	/** The logs get this much time after the last step to become equal. */
+	var SETTLING_US = [1e3, 1e6];
+	/** After a step, all servers usually know of its result within this many heartbeats. */
+	var SETTLING_HEARTBEATS = 2.5;
+	/** A run that never calms down stands still after this many steps. */
+	var MOST_STEPS = 12;
+	/** Where there is nothing more to tell, *Continue* shows this many heartbeats, one each second. */
+	var HEARTBEATS = 4;
+	/** A stage that runs on reads ahead by this many heartbeats at once. */
+	var STRIDE = 10;
+	/** An endless narration starts afresh after this many events, so that its cost does not grow. */
+	var LONGEST_EVENTS = 2e4;
+	var NarrationBuilder = class {
+		#narrator;
+		#branch = -1;
+		#text = "";
+		#teller = null;
+		/** The steps that have been read, and the outcome if nothing follows them. */
+		#steps = [];
+		#pace = [];
+		#options = {};
+		/** `narrator` returns `null` while that code is loading. */
+		constructor(narrator) {
+			this.#narrator = narrator;
+		}
+		/** The narration at the playhead. Simulates ahead of it, so that the next steps are known. `text` is the scenario as it runs. */
+		build(session, frame, text, options = {}) {
+			const { playing, builtIn, runsOn, omitsClients } = options;
+			const before = this.#options;
+			if (builtIn !== before.builtIn || runsOn !== before.runsOn || omitsClients !== before.omitsClients) this.#teller = null;
+			this.#options = options;
+			const Teller = this.#narrator();
+			if (Teller === null) return withoutNarrator(frame, text, options);
+			const teller = this.#tellerFor(Teller, session, frame, text);
+			const knownUs = teller.knownUs;
+			const isReading = readAhead(teller, session, frame, BUDGET_EVENTS[!playing ? "paused" : this.#steps.length === 0 ? "answering" : "playing"]);
+			if (teller.knownUs > knownUs || this.#steps.length === 0) this.#arrange(teller, frame);
+			const next = this.#steps.findIndex((step) => step.atUs > frame.atUs);
+			const at = Math.max(0, (next < 0 ? this.#steps.length : next) - 1);
+			const steps = this.#steps.map((step, i) => i === at ? asOfNow(step, frame, teller) : step);
+			const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame);
+			if (failover && steps[at]) steps[at] = {
+				...steps[at],
+				...failover
+			};
+			if (omitsClients && steps[at]) steps[at] = {
+				...steps[at],
+				unnamed: ["clients"]
+			};
+			if (text === "raft 1\ntitle Your run: five servers\nservers 5\nclients 1\nseed 1\nset storage write-first\nset client-retry never\nset client-window 100\n@0ms  timeout S3\n@70ms C1 put x=1 via S3\n" && frame.atUs >= 2e5 && steps[at]) steps[at] = {
+				...steps[at],
+				...outcome$1(frame),
+				kind: "outcome",
+				...INVITATION
+			};
+			const restUs = isEndless(frame) ? nextRest(steps, teller.commandedUs, frame) : null;
+			return {
+				steps,
+				at,
+				pace: this.#pace,
+				restUs,
+				isReading,
+				flights: teller.flights
+			};
+		}
+		/** The teller so far, or a new one if the run has changed or the playhead has left its part of the run. */
+		#tellerFor(Teller, session, frame, text) {
+			const { branch, seq, atUs } = frame;
+			const teller = this.#teller;
+			const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+			const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
+			if (isNear && !isLong && teller instanceof Teller && branch === this.#branch && text === this.#text) return teller;
+			this.#branch = branch;
+			this.#text = text;
+			this.#teller = new Teller(session, earlierFrame(session, frame), this.#options.omitsClients);
+			this.#teller.readOn(atUs);
+			this.#steps = [];
+			return this.#teller;
+		}
+		#arrange(teller, frame) {
+			const { steps, flights, changedUs, commandedUs, knownUs } = teller;
+			const last = steps.at(-1);
+			const endUs = frame.scenarioEndUs ?? -1;
+			const idleSpeed = idleSpeedOf(frame, this.#options);
+			const written = openingSteps(this.#options.builtIn ?? "", endUs);
+			if (!last || written || Math.max(changedUs, last.atUs) <= endUs) {
+				this.#steps = written ?? steps.map((step) => ({
+					...step,
+					untilUs: Math.min(step.untilUs, endUs)
+				}));
+				this.#pace = paceOf(written ? {
+					steps: splitAtFirstPicture(written),
+					flights: []
+				} : {
+					steps: this.#steps,
+					flights
+				}, knownUs >= endUs ? idleSpeed : void 0);
+				return;
+			}
+			const isCalm = knownUs >= calmUs(teller, frame);
+			const [least, most] = SETTLING_US;
+			const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
+			const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
+			const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
+			let told = [...steps.slice(0, -1), {
+				...last,
+				untilUs: atUs
+			}];
+			if (this.#options.runsOn) told = withLulls(told, frame);
+			this.#steps = isCalm ? [...told, outcomeAfter(last, atUs, atUs)] : told;
+			this.#pace = paceOf({
+				steps: told,
+				flights
+			}, isCalm ? idleSpeed : void 0);
+			if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
+		}
+	};
+	/** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
+	function withLulls(steps, frame) {
+		const settlingUs = SETTLING_HEARTBEATS * longest(frame, "heartbeat");
+		return steps.flatMap((step, i) => {
+			const settledUs = step.atUs + settlingUs;
+			if (steps[i + 1]?.kind !== "gaveUp" || step.untilUs < settledUs + settlingUs) return step;
+			return [{
+				...step,
+				untilUs: settledUs
+			}, outcomeAfter(step, settledUs, step.untilUs)];
+		});
+	}
+	/** The step at the playhead, with a sentence that is true there. */
+	function asOfNow(step, frame, { changedUs }) {
+		const hasExpired = frame.atUs >= (step.expiresUs ?? 1e400);
+		if (step.kind === "outcome" && step.untilUs > step.atUs) return {
+			...step,
+			...outcome$1(frame)
+		};
+		const asOutcome = () => ({
+			...step,
+			explainedIn: void 0,
+			...outcome$1(frame, changedUs <= frame.atUs)
+		});
+		if (step.kind === "outcome" || hasExpired) return asOutcome();
+		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
+		if (step.kind !== "opening" && frame.seq > step.seq + PAST_EVENTS && frame.atUs > (frame.scenarioEndUs ?? 0)) return asOutcome();
+		return {
+			...step,
+			claims: [...step.claims, mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
+		};
+	}
+	/** Whether the scenario has no end, or the run has gone past it. */
+	var isEndless = (frame) => frame.scenarioEndUs === null || hasEnded(frame) && !frame.ended;
+	function nextStride(atUs, frame) {
+		const strideUs = STRIDE * longest(frame, "heartbeat");
+		return Math.ceil(Math.max(atUs, 1) / strideUs) * strideUs;
+	}
+	/** Simulates and reads what the stage needs to know, but at most about this many events. Returns whether it needs more. */
+	function readAhead(teller, session, frame, events) {
+		const { atUs, seq } = frame;
+		const scenarioEndUs = isEndless(frame) ? null : frame.scenarioEndUs;
+		const lastSeq = teller.seq + events;
+		for (;;) {
+			const wantedUs = scenarioEndUs ?? Math.max(calmUs(teller, frame), nextStride(atUs + longest(frame, "heartbeat"), frame));
+			const knowsEnough = scenarioEndUs === null ? (teller.steps.at(-12)?.atUs ?? 0) > atUs : teller.seq > seq + AHEAD_EVENTS;
+			const { knownUs } = teller;
+			if (knownUs >= wantedUs || knowsEnough) return false;
+			if (teller.seq >= lastSeq) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE_US);
+			teller.readOn(Math.min(toUs, session.lookAhead(toUs, BUDGET_MS)), lastSeq - teller.seq);
+			if (teller.knownUs === knownUs) return false;
+		}
+	}
+	/** Nobody waits for a client that tries longer than this. */
+	var LONGEST_WAIT_US = 1e7;
+	/** If nothing is to be told until this time, no election and no client's timeout is still to come. */
+	function calmUs({ steps, commandedUs }, frame) {
+		const waitUs = Math.min(longest(frame, "client-timeout"), LONGEST_WAIT_US);
+		return Math.max(steps.at(-1)?.atUs ?? 0, commandedUs) + 2 * longest(frame, "election-timeout") + waitUs;
+	}
+	function nextRest(steps, commandedUs, frame) {
+		const rests = steps.filter(({ atUs }) => atUs >= commandedUs).filter(({ kind }, i) => kind === "outcome" || (i + 1) % MOST_STEPS === 0);
+		const next = rests.find(({ atUs }) => atUs > frame.atUs);
+		const last = rests.at(-1);
+		if (next || last?.kind !== "outcome") return next?.atUs ?? null;
+		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
+		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
+	}
+	/** The frame with which the narration of a long run begins. */
+	function earlierFrame(session, { scenarioEndUs }) {
+		const [seq, atUs] = [session.seq(), session.atUs()];
+		const fromUs = seq > 2 * PAST_EVENTS ? session.events(seq - PAST_EVENTS, 1)[0]?.atUs : void 0;
+		if (fromUs === void 0) return void 0;
+		const earlier = atUs >= (scenarioEndUs ?? 1e400) && !session.isOver() ? session.copy() : session;
+		earlier.seek(Math.max(0, fromUs - 1));
+		const frame = earlier.frame(0, PAST_ENTRIES, true);
+		if (earlier !== session) {
+			earlier.free();
+			return frame;
+		}
+		session.seek(atUs);
+		while (session.seq() > seq) session.stepBack();
+		return frame;
+	}
 	// www/state/own-narration.ts
 	/** How many seconds it takes to watch the longest election timeout, and an important message. */
 	var TIMEOUT_S = 4;
@@ -29765,7 +31458,10 @@ ${[...lines, ...below].join("\n")}
 			paint: chartPainter(sweep),
 			styles: chart_default
 		});
-		return Object.assign(painters, { wording: wording_exports });
+		return Object.assign(painters, {
+			wording: wording_exports,
+			narrator: Narrator
+		});
 	}
 	function chartPainter(sweep) {
 		const factor = sweep.unit === "ms" ? 1e3 : 1;
@@ -29790,7 +31486,10 @@ ${[...lines, ...below].join("\n")}
 			view: painters ? "stage" : "workbench",
 			controls: "none"
 		});
-		const plan = planFigure(session, scene, painters ?? Object.assign(/* @__PURE__ */ new Map(), { wording: wording_exports }), { presets: scene.cases ? systemPresets() : [] });
+		const plan = planFigure(session, scene, painters ?? Object.assign(/* @__PURE__ */ new Map(), {
+			wording: wording_exports,
+			narrator: Narrator
+		}), { presets: scene.cases ? systemPresets() : [] });
 		if (plan.errors.length > 0) throw new Error(plan.errors.join(" "));
 		if (plan.tables.length > 0) throw new Error(`“${plan.tables[0]}” is a table. Use --view reads instead.`);
 		return {
@@ -31194,7 +32893,7 @@ ${[...lines, ...below].join("\n")}
 					height: HEIGHT
 				}
 			}))).filter(({ at, box }) => Math.min(at.x, box.x) >= left && Math.max(at.x, box.x + width) <= right);
-			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap$1(other, box))) ?? (isInFocus ? places[0] : void 0) ?? {};
+			const { at, box } = places.find(({ box }) => !taken.some((other) => overlap$2(other, box))) ?? (isInFocus ? places[0] : void 0) ?? {};
 			if (!at || !box) return [];
 			taken.push({
 				...box,
@@ -32072,20 +33771,19 @@ ${[...lines, ...below].join("\n")}
 			const press = this.#press;
 			if (!press) return;
 			press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
-			if (press.isDrag) this.#props.seek(timeOnAxis(this.#layout.axis, pointOf(event).x));
+			if (press.isDrag) this.#seekTo(event);
 		};
 		#released = (event) => {
 			const press = this.#press;
 			this.#press = null;
 			if (press?.isDrag) this.#props.dragEnded?.();
 			if (!press || press.isDrag || event.type === "pointercancel") return;
-			const { axis, lanes, body } = this.#layout;
-			const { x, y } = pointOf(event);
-			const atUs = timeOnAxis(axis, x);
-			const lane = lanes.findLast((one) => y >= one.y - 1);
-			const cause = y >= body.y && y <= body.y + body.height && x >= axis.main.left && x <= axis.main.right && atUs <= this.#reachedUs && this.#data !== null ? this.#props.causeAt?.(atUs, lane?.name ?? null) : null;
-			this.#props.seek(cause ?? atUs);
+			this.#seekTo(event);
 		};
+		#seekTo({ currentTarget, clientX }) {
+			const { left } = currentTarget.getBoundingClientRect();
+			this.#props.seek(timeOnAxis(this.#layout.axis, clientX - left));
+		}
 		#keyPressed = (event) => {
 			const { fromUs, toUs } = this.#layout.axis.main;
 			const { atUs } = this.#props.playhead;
@@ -32106,13 +33804,6 @@ ${[...lines, ...below].join("\n")}
 			this.#props.seek(Math.max(0, Math.round(target)));
 		};
 	};
-	function pointOf({ currentTarget, clientX, clientY }) {
-		const { left, top } = currentTarget.getBoundingClientRect();
-		return {
-			x: clientX - left,
-			y: clientY - top
-		};
-	}
 	var timelineDirective = e$1(Timeline);
 	var timeline = (props) => T`${timelineDirective(props)}`;
 	// www/explain/properties.ts
