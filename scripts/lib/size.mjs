@@ -13,6 +13,8 @@ export const BUDGETS = {
   plainCodeBlock: { requests: 4, bytes: 753_000 },
   /** Figures without a chart or a program. */
   codeBlock: { requests: 9, bytes: 845_000 },
+  /** The scripts of the stage's message flow, which load after the first visit. */
+  flow: { requests: 4, bytes: 25_000 },
   iframe: { requests: 9, bytes: 885_000 },
 };
 

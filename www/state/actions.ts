@@ -62,7 +62,9 @@ export type Action =
   /** Selects a row or a message of the flow, and pauses at a time. */
   | {
       readonly type: 'flowSelected';
-      readonly selection: Selection;
+      readonly selection: Extract<Selection, { type: 'round' | 'message' }>;
+      /** Whether the round's sequence diagram opens in place of its card. */
+      readonly showsMessages?: boolean;
       readonly atUs: number;
       readonly watchedUs: number;
     }

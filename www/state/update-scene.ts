@@ -70,8 +70,11 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return select(state, { type: 'client', id: action.id }, isNarrated ? action.operationSeq : null);
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
-    case 'flowSelected':
-      return { watchedUs: action.watchedUs, ...select(state, action.selection), playing: false };
+    case 'flowSelected': {
+      const { selection, watchedUs, showsMessages } = action;
+      const chosen = showsMessages ? { selection, messagesOf: selection.seq } : select(state, selection);
+      return { watchedUs, ...chosen, playing: false };
+    }
     case 'flowToggled':
       // A card or a panel would keep the flow's place.
       return { ...unselected(state), ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };

@@ -86,8 +86,11 @@ function footer(
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const showEach: Action = {
-    type: 'sceneChanged',
-    changes: { selection: { type: 'round', seq: round.id }, messagesOf: round.id },
+    type: 'flowSelected',
+    selection: { type: 'round', seq: round.id },
+    atUs: Math.min(timeOfRound(round).toUs, viewModel.reachedUs),
+    watchedUs: viewModel.reachedUs,
+    showsMessages: true,
   };
   const fromUs = Math.min(...changes.map(({ atUs }) => atUs));
   const later = viewModel.scenario.script.filter(

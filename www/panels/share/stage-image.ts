@@ -11,6 +11,7 @@ import { shownScreen } from '../../state/lesson-screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
+import { roundAt, timeOfRound } from '../flow/cards.ts';
 import type { ImageColumn } from './story.ts';
 
 /** These pictures are HTML, which an SVG cannot hold. */
@@ -42,6 +43,17 @@ function clipOfFlow({ state, viewModel }: PageProps): Scene['clip'] {
   return first && first.atUs < toUs ? { fromUs: first.atUs, toUs } : null;
 }
 
+/** The fields that draw the open sequence diagram of a round or an operation. */
+function openSequence({ state: { scene }, viewModel }: PageProps): StatedScene {
+  const first = typeof scene.messagesOf === 'number' ? viewModel.trace.event(scene.messagesOf) : null;
+  if (first === null) return {};
+  const round = scene.selection?.type === 'round' && roundAt(viewModel, first.seq);
+  if (round) return { pictures: ['sequence'], clip: timeOfRound(round) };
+  const { ops } = viewModel.query((session) => session.lanes(first.atUs, first.atUs));
+  const op = ops.find(({ seq }) => seq === first.seq);
+  return op ? { pictures: ['sequence'], clip: null, follow: { client: op.client, nth: op.nth } } : {};
+}
+
 /** An SVG document, which the editor can open again. */
 export async function stageImage(
   props: PageProps,
@@ -58,6 +70,7 @@ export async function stageImage(
     names: names ?? (mode.type === 'play' ? mode.clientNames : null),
     atUs,
     logFrom,
+    ...openSequence(props),
   };
   const { text } = viewModel;
   const svg = await momentSvg(text, scene, viewModel, {

@@ -38,13 +38,8 @@ function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
   const flow = state.scene.selection?.type === 'round' ? FLOW.request() : null;
   const round = flow?.roundAt(viewModel, Number(messagesOf));
   if (flow && round) {
-    // The playhead may be within the round, or before it.
-    const seen = { ...viewModel, ui: { ...viewModel.ui, atUs: viewModel.reachedUs } };
-    return followedSequence(
-      seen,
-      flow.timeOfRound(round),
-      round.first.isHeartbeat || round.kind === 'heartbeat' ? ['heartbeats'] : [],
-    );
+    const layers = round.kind === 'heartbeat' || round.kind === 'read' ? ['heartbeats'] : [];
+    return followedSequence(viewModel, flow.timeOfRound(round), layers);
   }
   if (typeof messagesOf === 'number') return followedSequence(viewModel, { seq: messagesOf });
   const sequence = viewModel.query((session) => sequenceOfRead(session, state));

@@ -34,6 +34,11 @@ function expectWithin(budget: Budget, names: readonly string[]): void {
   expect(total('', files).gzip, JSON.stringify(files, null, 1)).toBeLessThanOrEqual(budget.bytes);
 }
 
+/** Whether a file has a part of the message flow: its reader, its drawing, its column or its cards. */
+const hasFlow = (name: string): boolean =>
+  name.endsWith('.js') &&
+  /joinedSeq|flow-lifeline|flow-rows|flow-changes/.test(readFileSync(`${SITE}/${name}`, 'utf8'));
+
 /** Opens a figure twice: to see what it downloads, and to see that it asks for all of that without the engine. */
 async function expectFigureWithin(budget: Budget, page: Page, address: string): Promise<void> {
   const requested: string[] = [];
@@ -49,6 +54,7 @@ async function expectFigureWithin(budget: Budget, page: Page, address: string): 
   await page.goto('about:blank');
   const needed = requested.splice(0).sort();
   expectWithin(budget, needed);
+  expect(needed.filter(hasFlow)).toEqual([]);
 
   const release = await hold(page, ENGINE);
   await page.goto(address, { waitUntil: 'commit' });
@@ -63,6 +69,21 @@ fileTest('a first visit stays within its budget', () => {
     BUDGETS.firstVisit,
     firstVisit(SITE).map(({ name }) => name),
   );
+});
+
+test('the stage works before the message flow has loaded, which stays within its budget', async ({
+  page,
+}) => {
+  const requested = new Set<string>();
+  page.on('request', (request) => requested.add(new URL(request.url()).pathname.slice(1)));
+  const release = await hold(page, /\/assets\/column-/);
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms', { waitUntil: 'commit' });
+  await page.getByRole('button', { name: 'Crash S1' }).click();
+  await expect(page.locator('.stage-flow')).toHaveText('Loading…');
+  release();
+  await expect(page.locator('.flow-band')).toHaveText('S1 crashed');
+  expectWithin(BUDGETS.flow, [...requested].filter(hasFlow));
+  expect(firstVisit(SITE).filter(({ name }) => hasFlow(name))).toEqual([]);
 });
 
 for (const [what, text, budget] of [

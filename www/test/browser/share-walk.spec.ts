@@ -172,6 +172,18 @@ for (const [name, url] of Object.entries({
     expect(height).toBeLessThan(1.15 * needed);
   });
 
+test('the stage’s image has the sequence diagram that is open', async ({ page }) => {
+  await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms');
+  for (const clicks of [['.client'], ['.flow-cell[aria-label*="append x=1"]', 'text=Show each message']]) {
+    for (const selector of clicks) await page.locator(selector).dispatchEvent('click');
+    await page.locator('.site-share').click();
+    await choose(page, 'Image');
+    expect(String(await saved(page, 'Save SVG'))).toContain('commits entry 2');
+    await choose(page, 'Close');
+    await button(page, 'Close the messages').click();
+  }
+});
+
 async function openImageOf(page: Page, stops: number): Promise<void> {
   await page.goto(
     `./#raft+1/servers+5/leader+S1/start${'/put+x=1/say'.repeat(stops)}/play=0/figure=1/story=1`,
