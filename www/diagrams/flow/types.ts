@@ -15,8 +15,8 @@ export interface Trip {
   /** When it arrived or was lost; until then, when it is due. */
   endUs: number;
   endSeq: number;
-  heldSeq: number;
-  releasedSeq: number;
+  /** When it was held and released, in turn. */
+  holds: readonly number[];
   isLost: boolean;
 }
 
@@ -145,7 +145,8 @@ const SUCCESSES: readonly RoundResult['kind'][] = [
 
 export const isSuccess = ({ kind }: RoundResult): boolean => SUCCESSES.includes(kind);
 
-const isHeld = ({ heldSeq, releasedSeq }: Trip, seq: number): boolean => heldSeq < seq && releasedSeq >= seq;
+export const isHeld = ({ holds }: Trip, seq = Infinity): boolean =>
+  holds.filter((one) => one < seq).length % 2 === 1;
 
 export function markState(round: FlowRound, mark: FlowMark, seq = Infinity): MarkState {
   const { request, reply } = mark;

@@ -1,7 +1,7 @@
 // The cards that the message flow opens: that of a round, and what a message's card gains when it is opened from a mark.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { type FlowRound, hasReplies, type Trip } from '../../diagrams/flow/types.ts';
+import { type FlowRound, hasReplies, isHeld, type Trip } from '../../diagrams/flow/types.ts';
 import { outcomeRemarks, partsOf, roundLabels } from '../../diagrams/flow/words.ts';
 import { termOf } from '../../diagrams/transmission.ts';
 import type { Ui } from '../../diagrams/types.ts';
@@ -67,7 +67,7 @@ export function withChanges(card: CardContent, id: number, props: PageProps): Ca
     link(other === mark.reply ? 'The reply' : 'The request', showingTrip(other, round, viewModel), props);
   const changes = changesOfMark(round, mark, selected, viewModel.frame.settings);
   // A held message waits for the reader's decision.
-  const isWaiting = selected.heldSeq < Infinity && selected.endSeq === Infinity;
+  const isWaiting = isHeld(selected) && selected.endSeq === Infinity;
   return {
     ...card,
     actions: isWaiting ? card.actions : [],

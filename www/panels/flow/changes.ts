@@ -37,7 +37,7 @@ export function changesOfMark(
   if (reply) offer('The reply is lost', reply, handle('drop', reply));
   // One election timeout is long enough for a retry, or for another term.
   const us = selected.endUs - selected.sentUs + settingValue(settings, 'election-timeout').maxUs;
-  if (selected.heldSeq === Infinity)
+  if (selected.holds.length === 0)
     offer(
       'It arrives late',
       selected,
@@ -46,7 +46,7 @@ export function changesOfMark(
       handle('deliver', selected),
     );
   const receiver = selected === request ? mark.to : round.first.from;
-  if (selected.heldSeq === Infinity && !isClient(receiver) && round.lifelines.get(receiver) !== 'down')
+  if (selected.holds.length === 0 && !isClient(receiver) && round.lifelines.get(receiver) !== 'down')
     offer(`${receiver} crashes first`, selected, fault('crash', [receiver]));
   return changes;
 }

@@ -71,7 +71,7 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     return all.filter((line) => {
       if (line.type !== 'round') return !isStill || (line.seq >= fromSeq && line.seq < seq);
       const isUntouched = line.marks.every(
-        ({ request }) => Math.min(request.heldSeq, request.endSeq) >= (isStill ? seq : endSeq),
+        ({ request }) => (request.holds[0] ?? request.endSeq) >= (isStill ? seq : endSeq),
       );
       if (hasSteps(scenario) && isUntouched && hasJustLeft(line.first, isStill ? atUs : range.toUs))
         return false;

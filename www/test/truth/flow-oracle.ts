@@ -45,6 +45,7 @@ export class FlowOracle {
   readonly #messages: Traced[] = [];
   readonly #replies = new Map<number, Traced>();
   readonly #returns = new Map<number, number>();
+  readonly #configurations: { seq: number; members: number[] }[] = [];
   readonly #facts;
 
   /** The session must be at the end of its run. */
@@ -64,6 +65,8 @@ export class FlowOracle {
       }
       if (event.type === 'Delivered' || event.type === 'Lost') this.#message(event.message).end = traced;
       if (event.type === 'Returned') this.#returns.set(event.op, seq);
+      if (event.type === 'Noted' && event.note.type === 'ConfigurationChanged')
+        this.#configurations.push({ seq, members: Object.values(event.note.configuration).flat() });
       const trigger = this.#events[cause ?? -1]?.event;
       if (trigger?.type === 'Delivered') this.#message(trigger.message).effects.push(traced);
     }
@@ -75,6 +78,12 @@ export class FlowOracle {
 
   #hasFault(afterSeq: number, beforeSeq: number): boolean {
     return this.#faults.some(({ seq }) => seq > afterSeq && seq < beforeSeq);
+  }
+
+  #wasRemoved(server: number, afterSeq: number, beforeSeq: number): boolean {
+    return this.#configurations.some(
+      ({ seq, members }) => seq > afterSeq && seq < beforeSeq && !members.includes(server),
+    );
   }
 
   /** Each message is in exactly one row or fold, or is a routine heartbeat. Each fault has a band, and none is in a fold. */
@@ -243,6 +252,8 @@ export class FlowOracle {
         for (const { server: to, matchIndex } of sender.progress.filter((one) =>
           voters.includes(one.server),
         )) {
+          // A leader forgets what a removed server has, but the row keeps what was counted then.
+          if (this.#wasRemoved(numberOf(to), round.id, seq)) continue;
           const hasAccepted = round.marks.some(
             (mark) => mark.to === to && markState(round, mark, seq) === 'accepted',
           );

@@ -5,7 +5,7 @@ import { changesOfMark, changesOfRound } from '../../panels/flow/changes.ts';
 import { FlowReader } from '../../trace-queries/flow/reader.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { readFlow, sentences, unfolded } from '../flow.ts';
-import { picker, sample } from '../sample.ts';
+import { picker } from '../sample.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 import { FlowOracle } from '../truth/flow-oracle.ts';
 
@@ -122,7 +122,7 @@ function randomRun(seed: number): string {
 
 const SEEDS = Array.from({ length: 500 }, (_, i) => i + 1);
 
-test.each(sample(SEEDS, 5))('the random run %i agrees with its trace', (seed) => {
+test.each(SEEDS)('the random run %i agrees with its trace', (seed) => {
   expect(check(randomRun(seed))).toBeGreaterThan(0);
 });
 

@@ -5,6 +5,7 @@ import {
   type FlowRound,
   hasReplies,
   isElection,
+  isHeld,
   isSuccess,
   markState,
   type RoundKind,
@@ -38,6 +39,7 @@ interface Place {
 
 /** A request can join one of its sender's latest rounds. A slow follower that is further behind gets rows of its own. */
 const OPEN_ROUNDS = 16;
+const NEVER_HELD: readonly number[] = [];
 
 export class FlowMessages {
   readonly #source: SessionView;
@@ -75,8 +77,7 @@ export class FlowMessages {
           this.#send(traced, facts, {
             ...trip,
             endSeq: Infinity,
-            heldSeq: Infinity,
-            releasedSeq: Infinity,
+            holds: NEVER_HELD,
             isLost: false,
           });
         break;
@@ -87,11 +88,9 @@ export class FlowMessages {
       case 'Lost': {
         const place = this.#inFlight.get(event.message);
         if (!place) break;
-        if (event.type === 'Hastened') place.trip.releasedSeq = seq;
-        else if (event.type === 'Held') {
-          place.trip.releasedSeq = Infinity;
-          place.trip.heldSeq = Math.min(place.trip.heldSeq, seq);
-          this.#showIfNew(place);
+        if (event.type === 'Held' || event.type === 'Hastened') {
+          if (isHeld(place.trip) !== (event.type === 'Held')) place.trip.holds = [...place.trip.holds, seq];
+          if (event.type === 'Held') this.#showIfNew(place);
         } else {
           this.#inFlight.delete(event.message);
           Object.assign(place.trip, { endSeq: seq, endUs: atUs, isLost: event.type === 'Lost' });
@@ -196,7 +195,7 @@ export class FlowMessages {
     const { round, mark, trip } = place;
     this.#arrived = place;
     if (isClient(mark.to) && !this.#awaited.has(opOf(round.first))) mark.ignoredSeq = seq;
-    const wasHeld = trip.heldSeq < seq;
+    const wasHeld = trip.holds.length > 0;
     if (wasHeld || this.#rows.isAboveBand(round)) mark.lateSeq = Math.min(mark.lateSeq, seq);
     // The round may have begun before a figure's clip.
     if (wasHeld && !isRoutine(round.first)) this.#rows.show(round);
@@ -214,7 +213,9 @@ export class FlowMessages {
     const { round, mark, trip } = place;
     // A reply that arrives after the majority is not needed, but it is still a yes.
     const wouldCount = round.tally !== null && !round.results.some(isSuccess) && !mark.isRefused;
-    if (trip === mark.reply && (!wouldCount || because === 'nothingNew')) return;
+    if (trip === mark.reply && !wouldCount) return;
+    // A snapshot that brings nothing new is still acknowledged.
+    if (because === 'nothingNew' && hasReplies(round)) return;
     mark.ignoredSeq = seq;
     if (this.#unanswered.delete(trip.endSeq)) this.#showIfNew(place);
     this.#rows.touch(round);

@@ -11,6 +11,7 @@ import {
   isUnderWay,
   tallyAt,
 } from '../../diagrams/flow/types.ts';
+import { statusIn } from '../../diagrams/members.ts';
 import { keyReadBy } from '../../diagrams/sequence/words.ts';
 import { termOf } from '../../diagrams/transmission.ts';
 import type { Name } from '../../diagrams/types.ts';
@@ -151,6 +152,9 @@ export class FlowResults {
         break;
       case 'ConfigurationChanged':
         tenure.voters = null;
+        for (const follower of tenure.followers.keys())
+          if (statusIn(note.configuration, serverNumber(follower)) === 'not a member')
+            tenure.followers.delete(follower);
         break;
       case 'Truncated': {
         const count = note.through - note.from + 1;
