@@ -7,9 +7,9 @@ const HYPHENATED = ['pre-vote', 'no-op'];
 export function settingText(words: string): string {
   return words
     .replace(/^\S+/, (name) => (HYPHENATED.includes(name) ? name : name.replaceAll('-', ' ')))
-    .replace(/(\d)(us|ms|s)\.\.(?=[\d.]+\2\b)/g, '$1..') // both ends of a range share their unit
+    .replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, '$1..') // both ends of a range share their unit
     .replaceAll('..', '–')
-    .replace(/(\d)us\b/g, '$1 µs')
-    .replace(/(\d)(ms\b|s\b|%)/g, '$1 $2')
+    .replace(/\b(\d+)u/g, '$1µ')
+    .replace(/\b(\d+)([\p{L}%])/gu, '$1 $2')
     .replaceAll('->', ' → ');
 }

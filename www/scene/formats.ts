@@ -143,7 +143,7 @@ export const SPEED: Format<number> = {
 };
 
 export const PICTURES: Format<readonly Picture[]> = {
-  expected: `pictures (${PICTURE_LIST}), each followed by its layers, such as “logs indexes”`,
+  expected: `pictures (${PICTURE_LIST}), each followed by its layers as in “logs indexes”`,
   separator: ' ',
   read: readFigurePictures,
   write: (pictures) => pictures.join(' '),
