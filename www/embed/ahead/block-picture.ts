@@ -2,7 +2,6 @@
 
 import { engine, parseScenario } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
-import { AT_END } from '../../scene/formats.ts';
 import { CaptionRenderer } from '../../export/caption.ts';
 import { figurePicture } from '../../export/figure.ts';
 import { HeadlessCanvas } from '../../export/headless/canvas.ts';
@@ -13,6 +12,7 @@ import { LinkMaker } from '../../scenario/links.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
+import { AT_END } from '../../scene/formats.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import { layoutOf } from '../../scene/screen.ts';
 import { urlOf } from '../../scene/url.ts';
@@ -61,7 +61,10 @@ const canvas = new HeadlessCanvas();
 export async function drawBlock(code: string, fenceLine: number, look: BlockLook): Promise<DrawnBlock> {
   await engine();
   if (code.trim() === '')
-    return { errors: [{ line: fenceLine, message: 'This block is empty. Expected a scenario.' }], warnings: [] };
+    return {
+      errors: [{ line: fenceLine, message: 'This block is empty. Expected a scenario.' }],
+      warnings: [],
+    };
   const text = startingAt(fenceLine + 1, code);
   let problems: LineProblems = { errors: syntaxErrors(text), warnings: [] };
   if (problems.errors.length > 0) return problems;
@@ -87,7 +90,8 @@ function requireOwnRun(text: string): void {
 
 /** A plan reports a field that does not fit the run only as a message. */
 const lineOfField = (text: string, message: string): number | undefined =>
-  fieldEntries(text.split('\n')).findLast(({ field }) => field && message.startsWith(invalidField(field)))?.line;
+  fieldEntries(text.split('\n')).findLast(({ field }) => field && message.startsWith(invalidField(field)))
+    ?.line;
 
 async function pictureOf(text: string, { width, theme }: BlockLook): Promise<BlockPicture> {
   const link = figureLinkOf(text);
@@ -100,7 +104,12 @@ async function pictureOf(text: string, { width, theme }: BlockLook): Promise<Blo
     const { tables, story } = figure.plan;
     if (tables.length > 0) throw new NeedsBrowser(`“${tables[0]}” is a table`);
     if (story?.isTooLong) throw new NeedsBrowser('its story has too many stops for one picture');
-    return { seenUs: figure.moment.frame.atUs, alt: altOf(figure, width), wide: svgOf(figure, width), narrow: svgOf(figure, Math.min(width, USUAL_WIDTHS.narrow)) };
+    return {
+      seenUs: figure.moment.frame.atUs,
+      alt: altOf(figure, width),
+      wide: svgOf(figure, width),
+      narrow: svgOf(figure, Math.min(width, USUAL_WIDTHS.narrow)),
+    };
   });
   const linked = showsEnd ? { ...scene, history: { seenUs } } : scene;
   const url = await urlOf({ ...link, scene: linked }, new LinkMaker(await engine()), true);
