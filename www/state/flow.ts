@@ -3,7 +3,7 @@
 import type { Scene } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import { showsOnlyOpening } from './opening.ts';
-import type { State } from './state.ts';
+import { playsAnswer, type State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
 /** Whether the flow fits beside the cluster and the logs. Otherwise it takes the place of the logs. */
@@ -15,6 +15,8 @@ export function offersFlow(viewModel: ViewModel, state: State): boolean {
   const { layout, isWholePage } = screenOf(state);
   const { protocol, program } = viewModel.scenario;
   if (layout !== 'stage' || !isWholePage || state.scene.pictures !== null) return false;
+  // An answer about logs hides the writes that only serve to create its entries.
+  if (playsAnswer(state)) return false;
   return protocol === 'raft' && program === null && !showsOnlyOpening(viewModel, state);
 }
 
