@@ -252,7 +252,9 @@ test.each(SEEDS)(
         control?.dispatchEvent(new MouseEvent(type, { bubbles: true }));
       await page.settle();
     }
-    expect((await page.url()).split('/changes=')[0]).toBe(address);
+    // `rest` is the length of the options, which includes the changes.
+    const authorsPart = (link: string) => link.replace(/\/rest=\d+|\/changes=.*/g, '');
+    expect(authorsPart(await page.url())).toBe(authorsPart(address));
     const inEditor = changed(page.state().figureText ?? '', {});
     expect(withDefaults(figureSceneOf(inEditor))).toEqual(withDefaults(figureSceneOf(text)));
     expect(parseScenario(inEditor)).toEqual(parseScenario(text));

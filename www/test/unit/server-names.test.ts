@@ -118,10 +118,10 @@ describe('hide', () => {
         '@200ms',
         '@100ms C2 put y=2 via Ann\n@200ms',
       );
-      expect(figure(text, { show }).draw(200).markup).toContain('C1');
+      expect(figure(text, { show }).draw(200).markup).toMatch(/\bC1\b/);
       const { markup } = figure(text, { show, hide: 'C1' }).draw(200);
-      expect(markup).toContain('C2');
-      expect(markup).not.toContain('C1');
+      expect(markup).toMatch(/\bC2\b/);
+      expect(markup).not.toMatch(/\bC1\b/); // a path can have a curve such as C146
     },
   );
 
