@@ -7783,7 +7783,7 @@ var pictures = (function(exports) {
 		write: (position) => String(SPEEDS$1[position])
 	};
 	var PICTURES$1 = {
-		expected: `pictures (${PICTURE_LIST}), each followed by its layers, such as “logs indexes”`,
+		expected: `pictures (${PICTURE_LIST}), each followed by its layers as in “logs indexes”`,
 		separator: " ",
 		read: readFigurePictures,
 		write: (pictures) => pictures.join(" ")
@@ -16247,7 +16247,7 @@ ${[...lines, ...below].join("\n")}
 	var HYPHENATED = ["pre-vote", "no-op"];
 	/** `election-timeout 150ms..152ms` becomes “election timeout 150–152 ms”. */
 	function settingText(words) {
-		return words.replace(/^\S+/, (name) => HYPHENATED.includes(name) ? name : name.replaceAll("-", " ")).replace(/(\d)(us|ms|s)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/(\d)us\b/g, "$1 µs").replace(/(\d)(ms\b|s\b|%)/g, "$1 $2").replaceAll("->", " → ");
+		return words.replace(/^\S+/, (name) => HYPHENATED.includes(name) ? name : name.replaceAll("-", " ")).replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/\b(\d+)u/g, "$1µ").replace(/\b(\d+)([\p{L}%])/gu, "$1 $2").replaceAll("->", " → ");
 	}
 	// www/diagrams/timeline/faults.ts
 	function isolationTexts(ui, servers) {
@@ -22641,7 +22641,7 @@ ${[...lines, ...below].join("\n")}
 		"still-leader"
 	];
 	var isSuccess = ({ kind }) => SUCCESSES.includes(kind);
-	var isHeld = ({ heldSeq, releasedSeq }, seq) => heldSeq < seq && releasedSeq >= seq;
+	var isHeld = ({ holds }, seq = 1e400) => holds.filter((one) => one < seq).length % 2 === 1;
 	function markState(round, mark, seq = 1e400) {
 		const { request, reply } = mark;
 		if (request.endSeq >= seq) return isHeld(request, seq) ? "held" : "on its way";
@@ -23215,8 +23215,9 @@ ${[...lines, ...below].join("\n")}
 		return b`<path class="flow-bracket" d=${path} />${place === 1 ? b`<g transform="rotate(-90)">${word}</g>` : A$1}`;
 	}
 	// www/style/flow.css?inline
-	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-unsent, .flow-label {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
+	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-unsent, .flow-label {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  stroke-opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  stroke-opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
 	// www/trace-queries/flow/messages.ts
+	var NEVER_HELD = [];
 	var FlowMessages = class {
 		#source;
 		#rows;
@@ -23254,8 +23255,7 @@ ${[...lines, ...below].join("\n")}
 					if (facts) this.#send(traced, facts, {
 						...trip,
 						endSeq: 1e400,
-						heldSeq: 1e400,
-						releasedSeq: 1e400,
+						holds: NEVER_HELD,
 						isLost: false
 					});
 					break;
@@ -23266,11 +23266,9 @@ ${[...lines, ...below].join("\n")}
 				case "Lost": {
 					const place = this.#inFlight.get(event.message);
 					if (!place) break;
-					if (event.type === "Hastened") place.trip.releasedSeq = seq;
-					else if (event.type === "Held") {
-						place.trip.releasedSeq = 1e400;
-						place.trip.heldSeq = Math.min(place.trip.heldSeq, seq);
-						this.#showIfNew(place);
+					if (event.type === "Held" || event.type === "Hastened") {
+						if (isHeld(place.trip) !== (event.type === "Held")) place.trip.holds = [...place.trip.holds, seq];
+						if (event.type === "Held") this.#showIfNew(place);
 					} else {
 						this.#inFlight.delete(event.message);
 						Object.assign(place.trip, {
@@ -23387,7 +23385,7 @@ ${[...lines, ...below].join("\n")}
 			const { round, mark, trip } = place;
 			this.#arrived = place;
 			if (isClient(mark.to) && !this.#awaited.has(opOf(round.first))) mark.ignoredSeq = seq;
-			const wasHeld = trip.heldSeq < seq;
+			const wasHeld = trip.holds.length > 0;
 			if (wasHeld || this.#rows.isAboveBand(round)) mark.lateSeq = Math.min(mark.lateSeq, seq);
 			if (wasHeld && !isRoutine$1(round.first)) this.#rows.show(round);
 			if (wasHeld && round.seq < seq) {
@@ -23406,7 +23404,8 @@ ${[...lines, ...below].join("\n")}
 		#ignore(place, because, seq) {
 			const { round, mark, trip } = place;
 			const wouldCount = round.tally !== null && !round.results.some(isSuccess) && !mark.isRefused;
-			if (trip === mark.reply && (!wouldCount || because === "nothingNew")) return;
+			if (trip === mark.reply && !wouldCount) return;
+			if (because === "nothingNew" && hasReplies(round)) return;
 			mark.ignoredSeq = seq;
 			if (this.#unanswered.delete(trip.endSeq)) this.#showIfNew(place);
 			this.#rows.touch(round);
@@ -23592,6 +23591,7 @@ ${[...lines, ...below].join("\n")}
 					break;
 				case "ConfigurationChanged":
 					tenure.voters = null;
+					for (const follower of tenure.followers.keys()) if (statusIn(note.configuration, serverNumber(follower)) === "not a member") tenure.followers.delete(follower);
 					break;
 				case "Truncated": {
 					const count = note.through - note.from + 1;
@@ -24142,7 +24142,7 @@ ${[...lines, ...below].join("\n")}
 			const fromSeq = stops.findLast((stop) => stop < seq) ?? 0;
 			return all.filter((line) => {
 				if (line.type !== "round") return !isStill || line.seq >= fromSeq && line.seq < seq;
-				const isUntouched = line.marks.every(({ request }) => Math.min(request.heldSeq, request.endSeq) >= (isStill ? seq : endSeq));
+				const isUntouched = line.marks.every(({ request }) => (request.holds[0] ?? request.endSeq) >= (isStill ? seq : endSeq));
 				if (hasSteps(scenario) && isUntouched && hasJustLeft(line.first, isStill ? atUs : range.toUs)) return false;
 				return !isStill || line.changedSeq >= fromSeq && line.seq < seq;
 			});
