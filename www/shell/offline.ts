@@ -26,7 +26,10 @@ export async function keepForOffline(stageShown: Promise<void>): Promise<void> {
     worker.addEventListener('controlling', () => location.reload());
     worker.messageSkipWaiting();
   };
-  worker.addEventListener('waiting', async () => {
+  let announced: ServiceWorker | undefined;
+  const onWaiting = async (waiting: ServiceWorker | undefined) => {
+    if (waiting === announced) return;
+    announced = waiting;
     // If the page itself is already new, the new service worker can take over at once. Offline, the page is old and needs the old files.
     const isNew = await newerRelease().then(
       (release) => release === null,
@@ -34,9 +37,13 @@ export async function keepForOffline(stageShown: Promise<void>): Promise<void> {
     );
     if (isNew) worker.messageSkipWaiting();
     else offerReload(reload);
-  });
+  };
+  worker.addEventListener('waiting', ({ sw }) => onWaiting(sw));
   worker.addEventListener('activated', deleteOldCaches);
-  await worker.register().catch(() => {}); // `keepPage` tries again
+  const registration = await worker.register().catch(() => undefined); // `keepPage` tries again
+  // Workbox misses an update that the navigation has started, and that is still downloading.
+  const update = registration?.active && registration.installing;
+  update?.addEventListener('statechange', () => update.state === 'installed' && onWaiting(update));
   let extent: Extent = 'visited';
   const store = keepPage(WORKER, () => extent);
   navigator.serviceWorker.addEventListener('controllerchange', store);
