@@ -75,8 +75,16 @@ function pill(words: string, { laneWidth }: FlowLayout): TemplateResult {
 
 function finePrint(words: string, x: number, y: number, layout: FlowLayout): TemplateResult[] {
   const lines = wrapped(words, Math.max(26, layout.laneWidth - 4), SMALL_SIZE).slice(0, 2);
-  return lines.map((line, i) => text('flow-unsent', x, y + 8 + 10 * i - 5 * lines.length, line, SMALL_SIZE));
+  const texts = lines.map((line, i) =>
+    text('flow-unsent', x, y + 8 + 10 * i - 5 * lines.length, line, SMALL_SIZE),
+  );
+  const width = Math.ceil(Math.max(...lines.map((line) => textWidth(line, SMALL_SIZE))));
+  return [gap(x - width / 2, y - 2 - 5 * lines.length, width, 3 + 10 * lines.length), ...texts];
 }
+
+/** Hides the lifelines behind a text. */
+const gap = (x: number, y: number, width: number, height: number): TemplateResult =>
+  svg`<rect class="flow-gap" x=${round(x)} y=${y} width=${round(width)} height=${height} rx="2" />`;
 
 /** After a rewind, a mark that is still pending keeps the state in which it was last seen. */
 function shownState(row: FlowRound, { mark }: PlacedMark, { seq, seenSeq }: FlowView) {
@@ -210,5 +218,5 @@ function clientRow(row: FlowRound, client: Name, view: FlowView): TemplateResult
       <path class="flow-arcs" d="M${from} ${y}H${to}" /><g transform="translate(${to} ${y})">${tip}</g>
       ${isRequest ? nothing : svg`<circle class="flow-tips" cx=${from} cy=${y} r="3" />`}
     </g>
-    ${layout.isStacked ? textsAbove(row, label, view) : [text('flow-label', GUTTER, 14, shown), remarksBeside(row, view, 1)]}`;
+    ${layout.isStacked ? textsAbove(row, label, view) : [edge > layout.left ? gap(GUTTER, 2, edge - GUTTER - 2, 16) : nothing, text('flow-label', GUTTER, 14, shown), remarksBeside(row, view, 1)]}`;
 }

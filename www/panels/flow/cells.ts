@@ -1,4 +1,4 @@
-// The transparent cells over a line of the message flow. They take clicks, show the selection, and carry the texts for screen readers.
+// The transparent cells behind a line of the message flow. They take clicks, show the selection, and carry the texts for screen readers.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { nameOf } from '../../diagrams/appearance.ts';

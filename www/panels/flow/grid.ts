@@ -208,7 +208,7 @@ class FlowGrid extends AsyncDirective {
       ...view.layout.lanes,
     ]);
     const draw = () =>
-      svg`<g class=${marked.selection ? 'is-selected' : nothing} aria-hidden="true">${drawLine(line, view, bracket, marked.isOpen ? '▾' : '▸')}</g>${cellsOf(line, view, marked)}`;
+      svg`${cellsOf(line, view, marked)}<g class="flow-drawing ${marked.selection ? 'is-selected' : ''}" aria-hidden="true">${drawLine(line, view, bracket, marked.isOpen ? '▾' : '▸')}</g>`;
     return svg`<g role="row" aria-labelledby=${cellId(line, 0)} aria-rowindex=${at + 1} transform="translate(0 ${this.#tops[at]})">${guard([line, looks], draw)}</g>`;
   }
 
