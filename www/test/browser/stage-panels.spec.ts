@@ -51,7 +51,7 @@ test('one button makes the reads differ, and a stranger who opens the link sees 
   await openPanel(page, 'Compare reads');
   await button(page, 'Make a read stale').press('Enter');
   await expect(button(page, /^Any server .* stale: x=10/)).toBeFocused();
-  await expect(page).toHaveURL(/put\+x=11.*\/at=[\d.]+ms\/panel=reads\/ask=C1\.S3\.x/);
+  await expect(page).toHaveURL(/put\+x=11.*\/at=[\d.]+ms\/flow=0\/panel=reads\/ask=C1\.S3\.x/);
   const stranger = await context.newPage();
   await stranger.goto(page.url());
   await expect(stranger.locator('.stage-text')).toContainText(
