@@ -23016,8 +23016,12 @@ ${[...lines, ...below].join("\n")}
 	}
 	function finePrint(words, x, y, layout) {
 		const lines = wrapped(words, Math.max(26, layout.laneWidth - 4), SMALL_SIZE).slice(0, 2);
-		return lines.map((line, i) => text("flow-unsent", x, y + 8 + 10 * i - 5 * lines.length, line, SMALL_SIZE));
+		const texts = lines.map((line, i) => text("flow-unsent", x, y + 8 + 10 * i - 5 * lines.length, line, SMALL_SIZE));
+		const width = Math.ceil(Math.max(...lines.map((line) => textWidth(line, SMALL_SIZE))));
+		return [gap(x - width / 2, y - 2 - 5 * lines.length, width, 3 + 10 * lines.length), ...texts];
 	}
+	/** Hides the lifelines behind a text. */
+	var gap = (x, y, width, height) => b`<rect class="flow-gap" x=${round$1(x)} y=${y} width=${round$1(width)} height=${height} rx="2" />`;
 	/** After a rewind, a mark that is still pending keeps the state in which it was last seen. */
 	function shownState(row, { mark }, { seq, seenSeq }) {
 		const now = markState(row, mark, seq);
@@ -23126,7 +23130,11 @@ ${[...lines, ...below].join("\n")}
       <path class="flow-arcs" d="M${from} ${y}H${to}" /><g transform="translate(${to} ${y})">${tip}</g>
       ${isRequest ? A$1 : b`<circle class="flow-tips" cx=${from} cy=${y} r="3" />`}
     </g>
-    ${layout.isStacked ? textsAbove(row, label, view) : [text("flow-label", 18, 14, shown), remarksBeside(row, view, 1)]}`;
+    ${layout.isStacked ? textsAbove(row, label, view) : [
+			edge > layout.left ? gap(18, 2, edge - 18 - 2, 16) : A$1,
+			text("flow-label", 18, 14, shown),
+			remarksBeside(row, view, 1)
+		]}`;
 	}
 	// www/diagrams/flow/flow.ts
 	var REPAIRS = /* @__PURE__ */ new Set([
@@ -23215,7 +23223,7 @@ ${[...lines, ...below].join("\n")}
 		return b`<path class="flow-bracket" d=${path} />${place === 1 ? b`<g transform="rotate(-90)">${word}</g>` : A$1}`;
 	}
 	// www/style/flow.css?inline
-	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-unsent, .flow-label {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 4px;\n  stroke-linejoin: round;\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  stroke-opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  stroke-opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
+	var flow_default$1 = ".flow .is-ahead {\n  opacity: .4;\n}\n\n.flow-head {\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.flow-foot, .flow-unsent, .flow-concurrent {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n}\n\n.flow-gap {\n  fill: var(--card);\n}\n\n.flow-label {\n  fill: var(--term-text);\n}\n\n.flow-by {\n  fill: var(--ink-faint);\n}\n\n.flow-rule {\n  stroke: var(--line);\n}\n\n.flow-lifeline {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-opacity: .6;\n}\n\n.flow-lifeline.of-leader {\n  stroke: var(--term-line);\n  stroke-width: 4px;\n  stroke-opacity: .3;\n}\n\n.flow-lifeline.is-paused {\n  stroke-dasharray: 1.5 4;\n  stroke-opacity: 1;\n}\n\n.flow-arcs {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-call.is-on-its-way > .flow-arcs {\n  stroke-dasharray: 3 3;\n}\n\n.flow-bracket, .flow-late, .flow-sign {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 1.4px;\n}\n\n.flow-cross {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\n.flow-tips, .flow-sender {\n  fill: var(--term);\n}\n\n.flow-sender text {\n  fill: var(--on-term);\n  text-anchor: middle;\n}\n\n.flow-mark :is(rect, circle) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\n.flow-mark text {\n  fill: var(--term-text);\n  text-anchor: middle;\n}\n\n.flow-mark.is-accepted rect {\n  fill: var(--term-soft);\n}\n\n.flow-mark.says-no {\n  --term-line: var(--bad);\n  --term-text: var(--bad);\n}\n\n.flow-mark.is-refused rect {\n  fill: var(--bad-soft);\n}\n\n.flow :is(.is-on-its-way, .is-held, .is-reply-on-its-way, .is-reply-held, .is-reply-lost) rect {\n  stroke-dasharray: 2.5 2;\n}\n\n.flow :is(.is-ignored, .is-reply-ignored, .is-no-reply) {\n  --term-line: var(--ink-faint);\n  --term-text: var(--ink-faint);\n}\n\n.flow-remark {\n  fill: var(--ink-soft);\n}\n\n.flow-remark.at-end {\n  text-anchor: end;\n}\n\n.flow-remark.of-success {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.flow-remark.of-warning {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-remark.of-refusal {\n  fill: var(--bad);\n}\n\n.flow-band {\n  fill: var(--warn);\n  font-weight: 600;\n}\n\n.flow-band rect {\n  fill: var(--warn-soft);\n}\n\n.flow-band.is-repair {\n  fill: var(--good);\n}\n\n.flow-band.is-repair rect {\n  fill: var(--good-soft);\n}\n\n.flow-fold {\n  fill: var(--ink-soft);\n}\n\n.flow-fold rect {\n  fill: var(--quiet);\n}\n\n.flow-aside rect {\n  fill: var(--card);\n}\n";
 	// www/trace-queries/flow/messages.ts
 	var NEVER_HELD = [];
 	var FlowMessages = class {
