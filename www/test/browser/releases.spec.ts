@@ -123,10 +123,12 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   const back = await context.newPage();
   await back.goto(server.address);
   await siteIsStored(back);
+  // Chromium postpones the new worker's activation if the old one is serving requests at that moment,
+  // so the editor's files are requested only afterwards.
+  await expect.poll(() => keptReleases(back)).toEqual(['2']);
   await openEditor(back);
   expect(await releases(back)).toEqual([2]);
   await expect(offer(back)).toHaveCount(0);
-  await expect.poll(() => keptReleases(back)).toEqual(['2']);
   await reloadOffline(back);
   await expect(back.getByRole('textbox', { name: 'Scenario' })).toBeVisible(); // a reload keeps it open
   expect(await releases(back)).toEqual([2]);
