@@ -31267,7 +31267,7 @@ ${[...lines, ...below].join("\n")}
 			if (this.#options.runsOn) this.#pace = withPromptEffects(this.#pace, told);
 		}
 	};
-	/** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
+	/** Playback does not skip ahead to a client's much later timeout. Until then, the stage describes the current state. */
 	function withLulls(steps, frame) {
 		const settlingUs = SETTLING_HEARTBEATS * longest(frame, "heartbeat");
 		return steps.flatMap((step, i) => {

@@ -142,7 +142,7 @@ export class NarrationBuilder {
   }
 }
 
-/** That a client gives up much later is not worth rushing to. Until then, the stage says how things stand. */
+/** Playback does not skip ahead to a client's much later timeout. Until then, the stage describes the current state. */
 function withLulls(steps: readonly NarrationStep[], frame: Frame): NarrationStep[] {
   const settlingUs = SETTLING_HEARTBEATS * longest(frame, 'heartbeat');
   return steps.flatMap((step, i) => {

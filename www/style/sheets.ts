@@ -38,7 +38,7 @@ export const laterSheets = {
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
 export const askSheet = new CSSStyleSheet();
 
-/** The same for figures and stories, for the pictures that `show` chooses, for the timeline and for the message flow. */
+/** The styles of figures, stories, the pictures that `show` chooses, the timeline and the message flow, filled on load. */
 export const figureSheet = new CSSStyleSheet();
 export const storySheet = new CSSStyleSheet();
 export const whatIfSheet = new CSSStyleSheet();

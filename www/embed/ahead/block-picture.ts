@@ -45,7 +45,7 @@ export interface DrawnBlock extends LineProblems {
   readonly picture?: BlockPicture;
 }
 
-/** These fields show something other than the block's own run. */
+/** A block with one of these fields shows something other than its own run. */
 const OTHER_CONTENT = ['chart', 'lesson', 'logs'];
 
 /** A valid block that only the element can draw. */

@@ -14,7 +14,7 @@ import type { PageProps } from '../card.ts';
 import { roundAt, timeOfRound } from '../flow/cards.ts';
 import type { ImageColumn } from './story.ts';
 
-/** These pictures are HTML, which an SVG cannot hold. */
+/** The tables of reads and costs are HTML, so an exported SVG cannot include them. */
 const TABLES: readonly Picture[] = ['reads', 'costs'];
 
 /** The words of `show` for what is on the screen. */

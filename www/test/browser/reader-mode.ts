@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
 interface ReaderArticle {
-  /** Its HTML. */
+  /** The article's HTML. */
   readonly content: string;
   readonly textContent: string;
 }
