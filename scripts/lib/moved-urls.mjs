@@ -17,6 +17,7 @@ export const onlyForwards = (path) => path in MOVED || path.startsWith('start/sc
  */
 const FORMER_ANCHORS = {
   'CHANGELOG.md': {
+    '0110': ['0110-not-released-yet'],
     '0100': ['0100-not-released-yet'],
     '090': ['090-not-released-yet'],
     '080': ['080-not-released-yet'],

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { findBrowser } from '../../../scripts/lib/browser.mjs';
+import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -52,7 +53,7 @@ async function visit(page) {
 }
 
 /**
- * Continues the story with *What if…?*. Returns both kinds of link to the variation, each with the panels that it shows.
+ * Continues the story with *What if…?*. Returns its links.
  *
  * @param {Page} page
  */
@@ -60,11 +61,21 @@ async function vary(page) {
   await page.goto(`${HOME}#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1`);
   await page.locator('.what-if:visible').nth(1).click();
   await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2');
+  return variationLinks(page, /variations=.*crash.*2/);
+}
+
+/**
+ * Returns both kinds of link to the variation on the screen, each with the panels that it shows.
+ *
+ * @param {Page} page
+ * @param {RegExp} address matches the page's URL once that has the last move
+ */
+async function variationLinks(page, address) {
   // In release 0.10.0, *Copy link* stands below the moves.
   for (const share of await page.locator('[data-action=share]').all()) await share.click();
   await press(page, 'Copy link');
   await page.getByText('Copied').waitFor();
-  await page.waitForURL(/variations=.*crash.*2/);
+  await page.waitForURL(address);
   const links = [page.url(), await page.evaluate(() => navigator.clipboard.readText())];
   const recorded = [];
   for (const link of links) {
@@ -81,6 +92,86 @@ async function vary(page) {
     recorded.push({ link: link.replace(HOME, ''), panels });
   }
   return recorded;
+}
+
+/**
+ * Plays *Your own case* with optional rules, and with a system's preset. Returns the links.
+ *
+ * @param {Page} page
+ */
+async function playOwnCases(page) {
+  const recorded = [];
+  for (const [size, rules] of Object.entries({ '7 servers': 'pre-vote.leases', '4 servers': 'etcd' })) {
+    await page.goto('about:blank');
+    await page.goto(HOME + OWN_CASE_URL);
+    await page.getByRole('combobox', { name: 'Number of servers' }).selectOption(size);
+    await page.getByRole('combobox', { name: 'Rules' }).selectOption(rules);
+    await page.waitForURL(new RegExp(rules.slice(-4)));
+    await press(page, 'Split…', 'A', 'B', 'A and B are cut off', 'Ann writes x=1', 'Let it run');
+    await press(page, 'What happens to C?', 'C crashes');
+    recorded.push(...(await variationLinks(page, /crash\+S3/)));
+  }
+  return recorded;
+}
+
+/**
+ * Returns the link that *Share* offers, and the servers that the sender sees.
+ *
+ * @param {Page} page
+ */
+async function shareRun(page) {
+  await press(page, /^Share/);
+  const field = page.getByRole('textbox', { name: /to copy/i });
+  while (!(await field.inputValue()).includes('/is=')) await page.waitForTimeout(100);
+  const link = await field.inputValue();
+  await page.keyboard.press('Escape');
+  const servers = await page
+    .locator('svg.cluster .server')
+    .evaluateAll((all) => all.map((server) => server.getAttribute('aria-label')));
+  return { link: link.replace(HOME, ''), servers };
+}
+
+/**
+ * Presses *Split*, *Write* and *Heal* on the stage, and then selects a round and a message in the flow. Returns a link to each state.
+ *
+ * @param {Page} page
+ */
+async function playOnStage(page) {
+  await page.goto(`${HOME}releases/versions.txt`);
+  await page.evaluate(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+  await page.goto(HOME);
+  await press(page, 'Skip');
+  for (const [label, untilMs] of Object.entries({ Split: 1200, Write: 1500, Heal: 2000 })) {
+    await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: label }).click();
+    await page.locator('raft-playground').evaluate(async (element, ms) => {
+      await Reflect.get(element, 'pause').call(element);
+      await Reflect.get(element, 'seek').call(element, ms);
+    }, untilMs);
+  }
+  const healed = await shareRun(page);
+  const cells = page.getByRole('row', { name: /term [2-9]: vote.*leads/ }).getByRole('gridcell');
+  await cells.first().click({ position: { x: 40, y: 15 } });
+  const round = await shareRun(page);
+  await cells.last().click();
+  return { healed, round, message: await shareRun(page) };
+}
+
+/**
+ * Returns a link to the story of the answer `leader-steps-down`, in which a server refuses a heartbeat of an old term.
+ *
+ * @param {Page} page
+ */
+async function shareAnswerStory(page) {
+  await page.goto(`${HOME}questions/leader-steps-down.html`);
+  const story = (await page.locator('#story').textContent()) ?? '';
+  const lines = story.split('\n').filter((line) => /^\w/.test(line));
+  await page.goto(
+    `${HOME}#${lines.map(encodeURIComponent).join('/').replaceAll('.', '.d')}/view=stage/play=0`,
+  );
+  return (await shareRun(page)).link;
 }
 
 /**
@@ -122,9 +213,9 @@ async function leaveUnsavedDraft(page) {
 
 /**
  * @param {string} site
- * @param {boolean} hasStories whether the release is 0.10.0 or later
+ * @param {(version: string) => boolean} isAtLeast whether the release is that version or a later one
  */
-export async function recordVisit(site, hasStories) {
+export async function recordVisit(site, isAtLeast) {
   const executablePath = await findBrowser();
   const browser = await chromium.launch(executablePath ? { executablePath } : {});
   try {
@@ -134,12 +225,17 @@ export async function recordVisit(site, hasStories) {
       return route.fulfill({ path: join(site, pathname.replace(/\/$/, '/index.html')) });
     });
     const recorded = await visit(page);
-    if (!hasStories) return recorded;
+    if (!isAtLeast('0.10.0')) return recorded;
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     return {
       ...recorded,
       variations: await vary(page),
       linkWithClientNames: await linkWithClientNames(page),
+      ...(isAtLeast('0.11.0') && {
+        ownCases: await playOwnCases(page),
+        stage: await playOnStage(page),
+        linkWithOldTerm: await shareAnswerStory(page),
+      }),
       tabWithUnsavedDraft: await leaveUnsavedDraft(page),
     };
   } finally {

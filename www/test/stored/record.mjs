@@ -16,7 +16,7 @@ const needsSite = isAtLeast('0.8.0');
 if (!commits || needsSite !== Boolean(site))
   throw new Error('Name a version in scripts/releases.json, and from 0.8.0 on the folder of its website.');
 // Playwright needs the real clock and globals, so this comes first.
-const visit = site ? await recordVisit(site, isAtLeast('0.10.0')) : undefined;
+const visit = site ? await recordVisit(site, isAtLeast) : undefined;
 
 const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { encoding: 'utf8' });
 

@@ -300,6 +300,7 @@ describe.each([
   ['0.8.0', '234d29f', { theme: 'light' }],
   ['0.9.0', '8722afa', { theme: 'light' }],
   ['0.10.0', 'b6841ca', {}],
+  ['0.11.0', 'aa6ae68', {}],
 ])('release %s', (_, commit, addedByExport) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;

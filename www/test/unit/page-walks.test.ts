@@ -164,7 +164,7 @@ test.each([
   expect(runOf(tab).undoable).toBeNull();
 });
 
-test.each(['234d29f', '8722afa', 'b6841ca'])(
+test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68'])(
   'Play returns to a run that release %s has kept',
   async (commit) => {
     const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
