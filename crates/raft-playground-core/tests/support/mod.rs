@@ -14,7 +14,7 @@ mod mirror;
 mod outputs;
 
 pub use messages::*;
-use mirror::{Mirror, check_order};
+pub use mirror::{Mirror, check_order};
 pub use outputs::*;
 use raft_core::*;
 use std::collections::{BTreeMap, VecDeque};
