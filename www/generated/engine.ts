@@ -115,11 +115,12 @@ round: Round, } | { "type": "AppendEntriesReply",
 /** Whether the logs match at `prev_log_index`. */
 success: boolean,
 /** After a success, the last index up to which the follower's log is known to match the leader's: `prev_log_index` plus the number
- * of entries. After a refusal, the refused `prev_log_index`, so that the leader recognises a late refusal. */
+ * of entries. After a refusal, the refused `prev_log_index`, so that the leader recognises a late refusal. 0 if the request
+ * was of an earlier term, and its sender may also lead the current one. */
 index: Index,
 /** After a refusal with [`crate::Repair::ConflictHint`]: where the logs may match. */
 conflict: Conflict | null,
-/** The round of the request. */
+/** The round of the request. 0 in a refusal with index 0, because rounds are numbered anew in each term. */
 round: Round, } | { "type": "InstallSnapshot",
 /** The snapshot. */
 snapshot: Snapshot, } | { "type": "InstallSnapshotReply",

@@ -11,7 +11,8 @@ use alloc::vec::Vec;
 
 impl Raft {
     /// Like [`Raft::start`], for a server that uses a configuration only when the host has applied its entry. `applied` is the index of the
-    /// last configuration that the host had applied before the restart. The host must store it.
+    /// last configuration that the host had applied before the restart. The host must store it with that entry's term, and pass 0 if
+    /// the log no longer has the entry: a server can apply a change before its own copy is durable.
     pub fn start_with_applied_changes(
         id: NodeId,
         config: Config,
@@ -23,9 +24,10 @@ impl Raft {
     }
 
     /// Says up to which index the host has applied the log. With `None`, changes count when they are appended. The server acts on this with
-    /// the next [`Input::Configure`](crate::Input::Configure).
+    /// the next [`Input::Configure`](crate::Input::Configure). A change also counts as applied once [`Input::Compact`](crate::Input::Compact)
+    /// covers it, so the host may do these two in either order.
     ///
-    /// To switch a running cluster from `None` to `Some`, give every server an index that no log exceeds. Then no change stops counting.
+    /// To switch a running cluster from `None` to `Some`, give every server the index of the last change in any log. Then no change stops counting.
     pub fn count_changes_through(&mut self, applied: Option<Index>) {
         self.applied = applied;
     }

@@ -163,6 +163,9 @@ pub enum Input {
 /// 5. messages;
 /// 6. `SetTimer`;
 /// 7. the results of reads and of a leadership transfer: `ReadReady`, `ReadRefused` and messages.
+///
+/// The exception is a step that [applies a membership change](crate::Raft::start_with_applied_changes). It can go through this order several
+/// times: a leader first sends heartbeats to the old members, for example, and only then reports the new configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(u64)] // a full-width tag keeps the payload aligned: with a narrower one, moving an output takes more instructions
 pub enum Output {

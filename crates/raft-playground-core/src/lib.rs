@@ -42,6 +42,15 @@
 //!
 //! The example `server` does all this with real files, sockets and clocks.
 //!
+//! # Known limits
+//! Neither of these violates a safety property.
+//! * If membership changes [count when they are applied](Raft::start_with_applied_changes), a cluster can be left without a leader for
+//!   good. For example, A removes itself from the voters A and B, and appends one more entry. B misses both that entry and the news that
+//!   the change is committed. Now A starts no election because it is no voter, and B needs the vote of A, whose log is longer. Transfer
+//!   leadership before you remove a leader, and keep at least three voters.
+//! * A granted pre-vote names only the term in which it was requested. If it is delayed, it counts for a later attempt in the same term,
+//!   and can start an election that deposes a healthy leader.
+//!
 //! # Three servers
 //! ```
 //! use raft_playground_core::*;

@@ -184,9 +184,14 @@ impl Raft {
     pub(crate) fn configuration_in_force(&self) -> &ConfigurationEntry {
         match self.changes_count_through() {
             Some(through) => self.configuration_entry_at(through),
-            None if self.enforces(Rule::EffectiveWhenAppended) => self.latest_configuration(),
-            None => self.configuration_entry_at(self.commit_index),
+            None if self.changes_count_when_committed() => self.configuration_entry_at(self.commit_index),
+            None => self.latest_configuration(),
         }
+    }
+
+    /// Whether this server waits for the commit of a change, without the precautions in `applied_changes.rs`. That is unsafe.
+    pub(crate) fn changes_count_when_committed(&self) -> bool {
+        self.applied.is_none() && !self.enforces(Rule::EffectiveWhenAppended)
     }
 
     /// Switches to the configuration that is now in force.

@@ -9,7 +9,7 @@ use crate::rounds::Rounds;
 use crate::transfer::Transfer;
 use crate::{
     Body, Config, Configuration, Durable, Duration, HardState, IgnoredBecause, Index, Input, Instant, Log,
-    Message, NodeId, Note, Output, Progress, Role, Rule, Rules, Snapshot, Span, Term, Timer,
+    Message, NodeId, Note, Output, Progress, Role, Rule, Snapshot, Span, Term, Timer,
 };
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -133,8 +133,8 @@ impl Raft {
     /// If the host breaks its contract: it reports a write that was never issued, or changes `Config::voters`.
     pub fn step(&mut self, now: Instant, input: Input, out: &mut Vec<Output>) {
         self.now = now;
-        if self.config.rules != Rules::ALL {
-            self.reconfigure(out); // without all rules, a change may still be outstanding
+        if self.changes_count_when_committed() {
+            self.reconfigure(out); // the last step may have committed one
         }
         match input {
             Input::TimerFired(Timer::Election) => self.on_election_timeout(out),

@@ -206,6 +206,9 @@ impl Raft {
         if index > self.log.last_index() {
             return self.ignore(from, IgnoredBecause::Impossible, out);
         }
+        if (index, round) == (Index(0), Round(0)) {
+            return self.ignore(from, IgnoredBecause::NothingNew, out); // the refusal of a request of an earlier term
+        }
         let confirms_leader = self.on_round_reply(i, round);
         self.progress[i].answered_since_look = true;
         self.progress[i].silent_since = self.quorum_timeout.and(Some(self.now));
@@ -343,16 +346,23 @@ impl Raft {
             self.follow_commit_index(append.leader_commit, self.log.last_index(), out);
         }
         let hint = current_term && self.config.repair == Repair::ConflictHint;
+        // The refusal of an old request carries the current term. If its receiver leads that term too, it would take the old index and round
+        // for those of a new request, and confirm a read with them. So they are returned only if another server is known to lead.
+        let (index, round) = if current_term || self.leader.is_some_and(|known| known != leader) {
+            (append.prev_log_index, append.round)
+        } else {
+            (Index(0), Round(0))
+        };
         let body = Body::AppendEntriesReply {
             success: false,
-            index: append.prev_log_index,
+            index,
             conflict: hint.then(|| {
                 let (index, term) = self
                     .log
                     .last_with_term_at_most(append.prev_log_index, append.prev_log_term);
                 Conflict { index, term }
             }),
-            round: append.round,
+            round,
         };
         self.send_when_term_durable(leader, body, out);
     }

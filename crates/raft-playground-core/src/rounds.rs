@@ -2,6 +2,8 @@
 //!
 //! Every AppendEntries carries the number of the leader's latest round, and every reply returns it. A server that replies still recognised
 //! the leader after that round started. When a majority has replied, no other leader can have been elected before the round started.
+//!
+//! Rounds are numbered anew in each term. So the refusal of a request from the leader's earlier term must not return that request's round.
 
 use crate::types::number;
 use crate::{Duration, Instant, Note, Output, Progress, Raft, Role, Rule};

@@ -53,6 +53,7 @@ impl Raft {
             }
         }
         self.write_snapshot(snapshot, None, out);
+        self.follow_applied_changes(out); // the snapshot may cover a change that the host has not reported as applied
     }
 
     /// Sends the snapshot to a follower that needs entries which are no longer in the log.

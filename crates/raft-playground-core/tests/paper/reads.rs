@@ -349,3 +349,40 @@ fn a_read_that_waits_for_an_entry_takes_one_round() {
     cluster.receive(append_reply(2, 1, 2, true, 1));
     assert_eq!(cluster.answers, [(ReadId(1), Index(1))]);
 }
+
+/// Thesis 6.4: only a new round of heartbeats confirms a read. The refusal of a heartbeat from the leader's earlier term carries the current
+/// term, but says nothing about the current rounds or about the follower's log.
+#[test]
+fn the_refusal_of_an_earlier_terms_heartbeat_confirms_nothing() {
+    let mut cluster = Cluster::of(3);
+    cluster.elect(1);
+    cluster.heartbeat(1);
+    let old = cluster.intercept(2).remove(0);
+    cluster.crash_and_restart(1);
+    cluster.elect(1);
+    let refusal = only_message(&cluster.receive(old.clone())).clone();
+    assert_eq!((refusal.term.0, round(&refusal)), (2, 0));
+
+    let asked = cluster.read(1, ReadMode::ReadIndex);
+    assert_eq!(
+        round(sent(&asked)[0]),
+        round(&old),
+        "both terms have a round with this number"
+    );
+    let before = cluster.raft(1).clone();
+    let outputs = cluster.receive(refusal);
+    assert!(ready(&outputs).is_none() && sent(&outputs).is_empty());
+    assert_eq!(*cluster.raft(1), before);
+}
+
+/// A server that cannot lead the current term cannot mistake the refusal either, so it learns which request was refused.
+#[test]
+fn the_refusal_for_a_replaced_leader_names_its_request() {
+    let mut cluster = Cluster::led_by_s1(3);
+    cluster.heartbeat(1);
+    let old = cluster.intercept(2).remove(0);
+    cluster.elect(3);
+    let outputs = cluster.receive(old.clone());
+    assert_eq!(append_result(&outputs), (false, 1));
+    assert_eq!(round(only_message(&outputs)), round(&old));
+}

@@ -166,7 +166,7 @@ fn requests_with_a_stale_term_are_rejected() {
     assert!(matches!(notes(&outputs)[..], [Note::VoteRefused { because: b, .. }] if *b == because));
 
     let outputs = cluster.receive(append(1, 2, 2, (1, 1), &[2], 1));
-    assert_eq!(append_result(&outputs), (false, 1));
+    assert_eq!(append_result(&outputs), (false, 0));
     assert!(!sets_election_timer(&outputs) && commits(&outputs).is_none());
     assert!(matches!(notes(&outputs)[..], [Note::AppendRefused { because: b, .. }] if *b == because));
     assert_eq!(cluster.raft(2).leader(), None);
