@@ -88,6 +88,9 @@ struct Changes {
     /// Snapshots, or `any`
     #[arg(long, value_name = "N", value_parser = count, allow_hyphen_values = true)]
     snapshots: Option<u8>,
+    /// ReadIndex reads, at leaders and followers
+    #[arg(long, value_name = "N", value_parser = whole_number(0..=UNLIMITED - 1), allow_hyphen_values = true)]
+    reads: Option<u8>,
     /// Whether a message can overtake another on the same link
     #[arg(long, value_name = "BOOL", allow_hyphen_values = true)]
     reorder: Option<bool>,
@@ -152,6 +155,7 @@ impl Changes {
         set(&mut bounds.transfers, self.transfers);
         set(&mut bounds.changes, self.changes);
         set(&mut bounds.snapshots, self.snapshots);
+        set(&mut bounds.reads, self.reads);
         set(&mut bounds.reorder, self.reorder);
         set(&mut bounds.instant_disk, self.instant_disk);
         bounds.symmetry = !self.no_symmetry;

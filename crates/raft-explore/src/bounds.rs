@@ -32,6 +32,8 @@ pub(crate) enum TransitionKind {
     Change,
     /// A server takes a snapshot of its committed entries (§7).
     Compact,
+    /// A client reads from a server with ReadIndex (thesis 6.4).
+    Read,
 }
 
 /// What a search covers. It visits every state that the cluster can reach without a step that exceeds a bound.
@@ -69,6 +71,8 @@ pub struct Bounds {
     pub changes: u8,
     /// The number of snapshots.
     pub snapshots: u8,
+    /// The number of ReadIndex reads, each at a leader or at a follower. Every read starts a round, so it cannot be [`UNLIMITED`].
+    pub reads: u8,
     /// The configuration of the servers. The search ignores its `voters`, which follow from `servers` and `spare`, and every duration.
     pub config: Config,
 }
@@ -95,6 +99,7 @@ impl Bounds {
             transfers: 0,
             changes: 0,
             snapshots: 0,
+            reads: 0,
             config: Config::paper(Vec::new()),
         }
     }
@@ -129,6 +134,7 @@ impl fmt::Display for Bounds {
             (self.transfers, "leadership transfers"),
             (self.changes, "configuration changes"),
             (self.snapshots, "snapshots"),
+            (self.reads, "reads"),
         ] {
             match count {
                 0 => {}
@@ -179,6 +185,7 @@ impl Bounds {
             "at most {MAX_MESSAGES} messages are possible"
         );
         assert!(self.max_term <= 15, "at most 15 terms are possible");
+        assert!(self.reads != UNLIMITED, "the number of reads needs a limit");
     }
 
     /// How many steps of each kind the cluster can take.
@@ -193,6 +200,7 @@ impl Bounds {
             (TransitionKind::Transfer, self.transfers),
             (TransitionKind::Change, self.changes),
             (TransitionKind::Compact, self.snapshots),
+            (TransitionKind::Read, self.reads),
         ] {
             budget[kind as usize] = count;
         }

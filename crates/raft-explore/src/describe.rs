@@ -17,6 +17,7 @@ pub(crate) fn step(kind: TransitionKind, server: NodeId, event: &ServerEvent) ->
         Input::TimerFired(Timer::Election) => format!("{server}'s election timer fires"),
         Input::TimerFired(Timer::Heartbeat) => format!("{server}'s heartbeat timer fires"),
         Input::Propose { command, .. } => format!("a client proposes {command:?} to {server}"),
+        Input::Read { .. } => format!("a client reads from {server} with ReadIndex"),
         Input::Message(message) => match kind {
             TransitionKind::Drop => format!("lost: {}", text(message)),
             TransitionKind::Duplicate => format!("duplicated: {}", text(message)),
@@ -64,6 +65,11 @@ fn text(message: &Message) -> String {
             index,
             ..
         } => format!("entries refused at {}", index.0),
+        Body::ReadIndex { .. } => "ReadIndex".into(),
+        Body::ReadIndexReply {
+            index: Some(index), ..
+        } => format!("read index {}", index.0),
+        Body::ReadIndexReply { index: None, .. } => "read refused".into(),
         other => format!("{other:?}"),
     };
     format!("{from} → {to}, term {}: {body}", term.0)

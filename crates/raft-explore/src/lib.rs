@@ -4,7 +4,8 @@
 //! flight. From every state, the search takes every possible step: an election timer fires, a message arrives, is lost or is
 //! duplicated, a write becomes durable, a client proposes a command, or a server loses power and restarts from its disk. The model has
 //! no clock, so any of these steps can come next. In every state, the search checks the properties of Figure 3 in the Raft paper, and
-//! that no server votes twice in one term.
+//! that no server votes twice in one term. With [`Bounds::reads`], it also checks that no ReadIndex read is stale, and that
+//! a majority has received an AppendEntries between the start of the latest read and its answer.
 //!
 //! Three techniques keep the search fast and small:
 //!

@@ -1,5 +1,7 @@
 //! The cluster as a state machine: which steps are possible in a state, and where each of them leads.
 
+mod checks;
+
 use crate::bounds::{Bounds, TransitionKind, UNLIMITED};
 use crate::permute::sorted_ids;
 use crate::properties::{self, Committed, Violated};
@@ -7,8 +9,7 @@ use crate::server::{AfterEvent, ModelServer, ServerEvent};
 use crate::state::{MAX_MESSAGES, MAX_SERVERS, ModelState, NONE};
 use crate::symmetry::{Permutations, SymmetryTable};
 use crate::tables::Interner;
-use raft_core::{Change, Command, Config, Input, ProposalId, Raft, Role, Timer};
-use raft_trace::Property;
+use raft_core::{Body, Change, Command, Config, Input, ProposalId, Raft, ReadMode, Role, Timer};
 
 /// One step of the cluster.
 pub(crate) struct Transition {
@@ -33,6 +34,8 @@ struct ServerStep {
     became_leader: bool,
     log_changed: bool,
     committed: bool,
+    received_append: bool,
+    answered_read: Option<u8>,
     violated: Option<Violated>,
 }
 
@@ -40,6 +43,7 @@ struct ServerStep {
 #[derive(Clone, Copy)]
 struct Summary {
     is_leader: bool,
+    knows_leader: bool,
     has_unsynced_writes: bool,
     held: usize,
     term: u64,
@@ -136,6 +140,7 @@ impl Model {
             messages: [NONE; MAX_MESSAGES],
             committed: self.committed.add(Committed::new(), &self.permutations),
             leaders: 0,
+            unasked: 0,
             budget: self.bounds.budget(),
         };
         state.servers[..servers.len()].copy_from_slice(&servers);
@@ -194,6 +199,17 @@ impl Model {
                 let event = self.compaction(state.servers[place]);
                 self.try_step(state, TransitionKind::Compact, place, event, steps);
             }
+            if summary.knows_leader && state.budget[TransitionKind::Read as usize] > 0 {
+                let event = self.next_read(state);
+                let unasked = (1 << self.bounds.servers) - 1;
+                self.try_step(
+                    &ModelState { unasked, ..*state },
+                    TransitionKind::Read,
+                    place,
+                    event,
+                    steps,
+                );
+            }
             if summary.has_unsynced_writes {
                 self.try_step(state, TransitionKind::Sync, place, self.sync, steps);
             }
@@ -226,6 +242,14 @@ impl Model {
         let index = self.servers.get(server).raft.commit_index();
         let data = [].into();
         self.add_event(ServerEvent::Input(Input::Compact { index, data }))
+    }
+
+    /// The event in which a client begins a read in this state.
+    fn next_read(&mut self, state: &ModelState) -> u32 {
+        let left = state.budget[TransitionKind::Read as usize] - 1;
+        let id = properties::read_id(left, self.committed.get(state.committed));
+        let mode = ReadMode::ReadIndex;
+        self.add_event(ServerEvent::Input(Input::Read { id, mode }))
     }
 
     /// Tries to deliver, lose and duplicate a message. Of equal messages, only the first is tried. Without reordering, only the first
@@ -275,7 +299,7 @@ impl Model {
                 within_bounds = self.summaries[step.server as usize].term <= self.bounds.max_term
                     && sent.all(|message| self.send(&mut next, self.sent[message as usize]));
                 if within_bounds {
-                    violated = self.check(&mut next, place, step);
+                    violated = self.check(state, &mut next, place, step);
                 }
             }
         }
@@ -384,6 +408,7 @@ impl Model {
         let mut permuted = ModelState {
             servers,
             leaders: 0,
+            unasked: 0,
             messages: [NONE; MAX_MESSAGES],
             committed: self.committed.image(state.committed, number),
             ..*state
@@ -391,6 +416,9 @@ impl Model {
         for (place, message) in state.messages.iter().take_while(|m| **m != NONE).enumerate() {
             permuted.messages[place] = self.events.image(*message, number);
             self.sort_last(&mut permuted.messages, place);
+        }
+        for (place, image) in permutation.iter().enumerate() {
+            permuted.unasked |= (state.unasked >> place & 1) << image;
         }
         for term in 1..=self.bounds.max_term {
             if let Some(place) = state.leader_of(term) {
@@ -427,6 +455,7 @@ impl Model {
         let AfterEvent {
             server: next,
             sent,
+            answered_read,
             violated,
         } = self
             .servers
@@ -440,6 +469,11 @@ impl Model {
             became_leader: is_leader(new) && (!is_leader(old) || old.current_term() != new.current_term()),
             log_changed: old.log() != new.log(),
             committed: new.commit_index() > old.commit_index(),
+            received_append: matches!(
+                self.events.get(event),
+                ServerEvent::Input(Input::Message(message)) if matches!(message.body, Body::AppendEntries { .. })
+            ),
+            answered_read,
             violated,
         };
         for message in sent {
@@ -456,6 +490,7 @@ impl Model {
     fn add_server(&mut self, server: ModelServer) -> u32 {
         let summary = Summary {
             is_leader: server.raft.role() == Role::Leader,
+            knows_leader: server.raft.leader().is_some(),
             has_unsynced_writes: server.has_unsynced_writes(),
             held: server.held(),
             term: server.raft.current_term().0,
@@ -479,67 +514,6 @@ impl Model {
             });
         }
         number
-    }
-}
-
-/// The properties of Figure 3, each checked only after the steps that can violate it.
-impl Model {
-    /// Adds what this step of the server at `place` means for the history of the cluster to `state`, the state after the step. Returns the
-    /// property that the step violates.
-    fn check(&mut self, state: &mut ModelState, place: usize, step: ServerStep) -> Option<Violated> {
-        if step.violated.is_some() {
-            step.violated
-        } else if step.became_leader && !self.record_leader(state, place) {
-            Some(Violated::Property(Property::ElectionSafety))
-        } else if step.log_changed && !self.logs_match(state, place) {
-            Some(Violated::Property(Property::LogMatching))
-        } else if step.committed && !self.record_committed(state, place) {
-            Some(Violated::Property(Property::StateMachineSafety))
-        } else if (step.became_leader || step.committed) && !self.leaders_are_complete(state) {
-            Some(Violated::Property(Property::LeaderCompleteness))
-        } else {
-            None
-        }
-    }
-
-    /// Records the leader of a term. Returns false if the term has another leader.
-    fn record_leader(&self, state: &mut ModelState, place: usize) -> bool {
-        let term = self.raft(state, place).current_term().0;
-        match state.leader_of(term) {
-            None => {
-                state.set_leader(term, place);
-                true
-            }
-            Some(other) => other == place,
-        }
-    }
-
-    fn logs_match(&self, state: &ModelState, place: usize) -> bool {
-        let log = self.raft(state, place).log();
-        (0..self.bounds.servers as usize)
-            .all(|other| properties::logs_match(log, self.raft(state, other).log()))
-    }
-
-    /// Records the entries that this server considers committed. Returns false if they contradict the entries committed before.
-    fn record_committed(&mut self, state: &mut ModelState, place: usize) -> bool {
-        let known = self.committed.get(state.committed);
-        let Some(committed) = properties::commit(self.raft(state, place), known) else {
-            return false;
-        };
-        state.committed = self.committed.add(committed, &self.permutations);
-        true
-    }
-
-    fn leaders_are_complete(&self, state: &ModelState) -> bool {
-        let committed = self.committed.get(state.committed);
-        (0..self.bounds.servers as usize)
-            .map(|place| self.raft(state, place))
-            .filter(|raft| raft.role() == Role::Leader)
-            .all(|leader| properties::is_complete(leader, committed))
-    }
-
-    fn raft(&self, state: &ModelState, place: usize) -> &Raft {
-        &self.servers.get(state.servers[place]).raft
     }
 }
 

@@ -1,16 +1,19 @@
 //! The properties of Figure 3 in the Raft paper, as functions of the logs that they speak about.
 
-use raft_core::{Entry, Index, Log, Raft, Term};
+use raft_core::{Configuration, Entry, Index, Log, NodeId, Raft, ReadId, Term};
 use raft_trace::Property;
 use std::fmt;
 
 /// What a step violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Violated {
-    /// One of the properties of Figure 3.
+    /// One of the properties of Figure 3, or Read Freshness.
     Property(Property),
     /// The rule that a server votes at most once per term (§5.2).
     OneVote,
+    /// The rule that a leader answers a read only after it has asked a majority whether it still leads (thesis 6.4). A read that breaks
+    /// this rule becomes stale only after another election, which takes far larger bounds.
+    ReadConfirmation,
 }
 
 impl fmt::Display for Violated {
@@ -18,6 +21,7 @@ impl fmt::Display for Violated {
         match self {
             Violated::Property(property) => property.fmt(f),
             Violated::OneVote => f.write_str("OneVote"),
+            Violated::ReadConfirmation => f.write_str("ReadConfirmation"),
         }
     }
 }
@@ -58,6 +62,29 @@ pub(crate) fn is_complete(leader: &Raft, committed: &Committed) -> bool {
     contains(leader.log(), committed, |_, committed_in| {
         committed_in < leader.current_term()
     })
+}
+
+/// The id of a read that begins now. It includes how many entries are committed, so that the answer can be checked on its own.
+pub(crate) fn read_id(number: u8, committed: &Committed) -> ReadId {
+    ReadId((committed.len() as u64) << 8 | u64::from(number))
+}
+
+/// The `number` of [`read_id`].
+pub(crate) fn read_number(id: ReadId) -> u8 {
+    id.0 as u8
+}
+
+/// Whether a leader and the servers that are not in the bit set `unasked` are a majority.
+pub(crate) fn has_asked_majority(leader: &Raft, unasked: u8) -> bool {
+    let counts = |id: &&NodeId| **id == leader.id() || unasked >> (id.0 - 1) & 1 == 0;
+    let majority_of = |voters: &[NodeId]| 2 * voters.iter().filter(counts).count() > voters.len();
+    let Configuration { voters, outgoing, .. } = leader.configuration();
+    majority_of(voters) && (outgoing.is_empty() || majority_of(outgoing))
+}
+
+/// Read Freshness: whether a read that is answered at `index` sees all entries that were committed when it began (§8).
+pub(crate) fn is_fresh(id: ReadId, index: Index) -> bool {
+    index.0 >= id.0 >> 8
 }
 
 /// Whether the log contains those committed entries for which `required` returns true. If the log has replaced entries by a snapshot,

@@ -1,8 +1,9 @@
 //! One server of the model: the real core with a disk, and what a crash leaves of it.
 
-use crate::properties::Violated;
+use crate::properties::{Violated, is_fresh, read_number};
 use raft_core::{
-    Body, Config, Durable, Input, Instant, Message, NodeId, Output, Raft, Role, Term, Write, WriteId,
+    Body, Config, Durable, Index, Input, Instant, Message, NodeId, Output, Raft, ReadId, Role, Term, Write,
+    WriteId,
 };
 use raft_trace::Property;
 use std::collections::VecDeque;
@@ -39,6 +40,8 @@ pub(crate) struct ModelServer {
 pub(crate) struct AfterEvent {
     pub(crate) server: ModelServer,
     pub(crate) sent: Vec<Message>,
+    /// The number of the latest read that the server answered, to a client or to a follower.
+    pub(crate) answered_read: Option<u8>,
     pub(crate) violated: Option<Violated>,
 }
 
@@ -70,6 +73,7 @@ impl ModelServer {
         let mut after = AfterEvent {
             server: self.clone(),
             sent: Vec::new(),
+            answered_read: None,
             violated: None,
         };
         match event {
@@ -122,7 +126,8 @@ impl AfterEvent {
                     None => self.send(message),
                 },
                 Output::Write(write) => self.server.unsynced.push_back(write),
-                _ => {} // timers, commits, replies to clients and notes do not matter here
+                Output::ReadReady { id, index } => self.record_read(id, index),
+                _ => {} // timers, commits, other replies to clients and notes do not matter here
             }
         }
         let raft = &self.server.raft;
@@ -169,7 +174,22 @@ impl AfterEvent {
         if message.body == (Body::RequestVoteReply { granted: true }) {
             self.record_vote(message.term, message.to);
         }
+        if let Body::ReadIndexReply {
+            id,
+            index: Some(index),
+        } = message.body
+        {
+            self.record_read(id, index);
+        }
         self.sent.push(message);
+    }
+
+    fn record_read(&mut self, id: ReadId, index: Index) {
+        // Reads are numbered by the budget that is left, so a later one has a lower number.
+        self.answered_read = Some(read_number(id).min(self.answered_read.unwrap_or(u8::MAX)));
+        if !is_fresh(id, index) {
+            self.violated = Some(Violated::Property(Property::ReadFreshness));
+        }
     }
 
     /// Checks that the server votes at most once per term (§5.2), even if a crash made it forget its vote.

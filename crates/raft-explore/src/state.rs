@@ -23,6 +23,8 @@ pub(crate) struct ModelState {
     pub(crate) committed: u32,
     /// The leader of each term, in four bits per term: 0 for no leader, otherwise the server's place + 1.
     pub(crate) leaders: u64,
+    /// One bit for each place whose server has received no AppendEntries since the latest read began. 0 if that read is confirmed.
+    pub(crate) unasked: u8,
     /// How many more steps of each kind the bounds allow.
     pub(crate) budget: [u8; KINDS],
 }
@@ -61,6 +63,7 @@ impl ModelState {
             hasher.word(pair(two[0], two[1]));
         }
         hasher.word(self.leaders);
+        hasher.word(self.unasked.into());
         for budget in self.budget.as_chunks::<8>().0 {
             hasher.word(u64::from_le_bytes(*budget));
         }

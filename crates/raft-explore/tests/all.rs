@@ -51,6 +51,14 @@ fn extensions_violate_no_property() {
     let all = [
         config(pre_vote),
         config(pipelined),
+        Bounds { reads: 1, ..small() },
+        Bounds {
+            reads: 2,
+            changes: 1,
+            servers: 2,
+            max_term: 1,
+            ..small()
+        },
         Bounds {
             transfers: 1,
             ..small()
@@ -182,6 +190,46 @@ fn every_missing_rule_leads_to_a_violation() {
     ];
     for (rule, bounds, violated) in expected {
         assert_eq!(without(rule, &bounds), violated, "{}", rule.name());
+    }
+}
+
+#[test]
+fn reads_go_wrong_only_without_one_of_their_rules() {
+    // A leader can restart, win the next term, and then get the refusal of its old heartbeat.
+    let bounds = Bounds {
+        servers: 2,
+        max_term: 2,
+        entries: 0,
+        crashes: 1,
+        reorder: true,
+        reads: 1,
+        ..Bounds::lossy()
+    };
+    complete(&bounds, SearchOrder::DepthFirst);
+    for (rule, violated) in [
+        (Rule::OwnTermRead, Violated::Property(Property::ReadFreshness)),
+        (Rule::ReadRound, Violated::ReadConfirmation),
+        (Rule::ReadMajority, Violated::ReadConfirmation),
+        (Rule::ReadRoundAfter, Violated::ReadConfirmation),
+        (Rule::FreshRounds, Violated::ReadConfirmation),
+    ] {
+        let config = without_rule(rule);
+        let mut search = ModelChecker::new(
+            Bounds {
+                config,
+                ..bounds.clone()
+            },
+            SearchOrder::BreadthFirst,
+        );
+        search.finish();
+        let found = search.counterexample().expect(rule.name());
+        assert_eq!(found.violated, violated, "{}", rule.name());
+        assert!(
+            found
+                .steps
+                .iter()
+                .any(|step| step.starts_with("a client reads from S"))
+        );
     }
 }
 
