@@ -213,7 +213,7 @@ settings! {
         "What percentage of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1).";
     Membership changes_when_applied "membership" bool = false, MEMBERSHIP, RAFT, log "Membership takes effect"
         "When a server adopts a membership change. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
-        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change does not start an election until it has applied it. If you switch to when-applied during a run, only later membership changes are affected.";
+        "With when-applied, the old voters must commit the change, so a cluster without a majority cannot remove a voter. A server that has a committed change does not start an election until it has applied it. If you switch to when-applied during a run, only the changes above the last one in any server’s log are affected.";
     Noop noop "no-op" bool = true, ON_OFF, RAFT, log "New leader’s no-op"
         "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
         "Until then, it cannot commit entries from earlier terms, answer linearizable reads or change the membership.";
@@ -224,7 +224,7 @@ settings! {
         "How a get without a mode reads. log: as a command in the log. stale: from any server. leader-local: from a server that believes it is the leader. read-index: from the leader, after a round of heartbeats. lease: from the leader, without that round while its lease lasts (thesis 6.4).";
     MessageCost message_cost "message-cost" Duration = Duration(0), limits::MESSAGE_COST, BOTH, timing "Cost of a message"
         "How long a server needs to handle a message that it receives, one after another. Messages wait while the server is busy."
-        "So a leader with many followers or clients can be too busy to lead.";
+        "So a leader with many followers or clients can be too busy to lead. A waiting message survives a cut, but not a crash. A process that is paused or waits for its disk handles none, and afterwards starts over with the interrupted one.";
     VoteTimeout vote_timeout "vote-timeout" Duration = Duration::millis(300), TIMER, TWO_PHASE, timing "Vote timeout"
         "How long the coordinator waits for votes before it aborts, and how long a participant that has voted waits for the decision before it asks.";
     AskAgain ask_again "ask-again" Duration = Duration::millis(100), TIMER, TWO_PHASE, timing "Retry after"
@@ -255,7 +255,7 @@ settings! {
         "The percentage of messages that arrive twice.";
     Bandwidth(Scope in Links) bandwidth "bandwidth" Option<Rate> = None, Or("unlimited", RATE), BOTH, network "Bandwidth"
         "How fast a link accepts messages, one after another. A message has 100 bytes plus its content."
-        "The content is 16 bytes and the text for each entry, a whole snapshot, or a client’s request. The latency is added. Snapshots travel on a connection of their own, one at a time, so heartbeats and entries do not wait for them.";
+        "The content is 16 bytes and the text for each entry, a whole snapshot, or a client’s request. The latency is added. Snapshots travel on a connection of their own, one at a time, so heartbeats and entries do not wait for them. The queue belongs to the link, like a router’s buffer, so its messages still arrive after their sender has lost power.";
     Write(Scope in Servers) write "write" Delay = micros(100, 200).into(), DISK, BOTH, disk "Write"
         "How long a disk takes to write to its cache. Add “sometimes 1s 0.1%”, and one write in a thousand takes that long.";
     Fsync(Scope in Servers) fsync "fsync" Delay = millis(1, 3).into(), DISK, BOTH, disk "Fsync"

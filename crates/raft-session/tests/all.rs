@@ -8,6 +8,7 @@ mod applied_changes;
 mod branches;
 mod built_in;
 mod captions;
+mod combined_settings;
 mod expectations;
 mod figures;
 mod fingerprints;

@@ -51,7 +51,7 @@ struct RunningOperation {
     number: u32,
     /// The server that was asked last.
     asked_server: NodeId,
-    /// Servers recognize a repeated request as the same one unless this number differs.
+    /// See [`Request::attempt`].
     attempt: u32,
     /// Whether the client waits for an answer from that server.
     awaiting: bool,
@@ -109,6 +109,14 @@ impl Client {
             };
             env.record(cause, queued);
             self.waiting.push(pending);
+        }
+    }
+
+    /// Begins queued operations, oldest first, as far as there is room.
+    pub(crate) fn begin_waiting(&mut self, cause: Seq, env: &mut Environment) {
+        while !self.waiting.is_empty() && self.has_room(env) {
+            let pending = self.waiting.remove(0);
+            self.begin(pending, Some(cause), env);
         }
     }
 
@@ -223,8 +231,7 @@ impl Client {
         if let (Some(place), Some(cause)) = (self.place_of(number), cause)
             && env.settings.client_retry.is_some()
         {
-            let NodeId(last) = self.running[place].asked_server;
-            self.ask(place, NodeId(last % env.servers + 1), cause, env);
+            self.ask(place, self.running[place].next_server(env), cause, env);
         }
     }
 
@@ -249,6 +256,12 @@ impl Client {
     /// Gives up an operation. It has certainly failed only if every request was refused and none was duplicated.
     fn give_up(&mut self, place: usize, cause: Option<Seq>, env: &mut Environment) {
         let running = &self.running[place];
+        // Retries lead a client away from a server that does not serve it. If there was no time for one, the next operation must move on.
+        let lasted = env.recorder.at - running.invocation.at;
+        let could_retry = env.settings.client_retry.is_some_and(|retry| retry < lasted);
+        if !could_retry && self.contact == Some(running.asked_server) {
+            self.contact = Some(running.next_server(env));
+        }
         let certain = !running.doubtful && !env.settings.forwarding && running.refused == running.asked;
         let outcome = if certain {
             Outcome::Failed
@@ -265,6 +278,9 @@ impl Client {
         };
         let op = env.next_op;
         env.next_op = OpId(op.0 + 1);
+        if operation.reads() {
+            env.open_reads.push(op);
+        }
         if let Some(words) = pending.words {
             env.words.add(op, words);
         }
@@ -319,8 +335,10 @@ impl Client {
         self.contact = Some(to);
         running.asked_server = to;
         running.awaiting = true;
-        if running.asked > 0 && !env.settings.rules.enforces(Rule::ClientSession) {
-            running.attempt += 1; // the servers mistake the retry for a new request
+        if env.settings.rules.enforces(Rule::ClientSession) {
+            running.attempt = 0;
+        } else {
+            running.attempt += 1;
         }
         running.asked += 1;
         let request = running.request(self.id, to);
@@ -340,6 +358,7 @@ impl Client {
         env.wakeups.stop(Wakeup::Ask(self.id, running.number));
         env.wakeups.stop(Wakeup::GiveUp(self.id, running.number));
         let op = running.invocation.op;
+        env.open_reads.retain(|open| *open != op);
         let returned = env.record(
             cause,
             Event::Returned {
@@ -352,8 +371,7 @@ impl Client {
         let due = self.load.after(running.invocation.at, now);
         self.last = Some((running.invocation, outcome));
         if !self.waiting.is_empty() {
-            let pending = self.waiting.remove(0);
-            self.begin(pending, Some(returned), env);
+            self.begin_waiting(returned, env);
         } else if let Some(due) =
             due.filter(|due| self.running.is_empty() || !is_due_before(*due, self.id, env))
         {
@@ -363,6 +381,11 @@ impl Client {
 }
 
 impl RunningOperation {
+    /// The server after the one that was asked last.
+    fn next_server(&self, env: &Environment) -> NodeId {
+        NodeId(self.asked_server.0 % env.servers + 1)
+    }
+
     fn request(&self, from: ClientId, to: NodeId) -> Packet {
         let op = self.invocation.op;
         match self.invocation.operation.clone() {

@@ -156,7 +156,6 @@ impl World {
             Fault::PowerOff => {
                 server.power_off(env);
                 env.network.sender_stopped(id, &mut env.recorder);
-                env.network.resume_delivery(id, env.recorder.at);
             }
             Fault::Restart | Fault::PowerOn if !server.is_up() => self.restart(id, None),
             Fault::Wipe => {
@@ -225,7 +224,6 @@ impl World {
             server.crash(env);
             env.record(None, Event::Crashed { server: id });
             env.network.sender_stopped(id, &mut env.recorder);
-            env.network.resume_delivery(id, env.recorder.at);
         }
     }
 
@@ -338,10 +336,7 @@ impl World {
             return;
         }
         if *setting == Setting::Membership(true) && !self.env.settings.changes_when_applied {
-            let ends = self
-                .servers
-                .iter()
-                .map(|server| server.disk.written().log.last_index());
+            let ends = self.servers.iter().map(Server::last_change);
             self.env.appended_changes_end = ends.max().unwrap_or_default();
         }
         Arc::make_mut(&mut self.env.settings).apply(setting);
@@ -358,6 +353,9 @@ impl World {
         });
         for server in &mut self.servers {
             server.configure(changed, &mut self.env);
+        }
+        for client in &mut self.clients {
+            client.begin_waiting(changed, &mut self.env); // the window may have grown
         }
     }
 

@@ -251,6 +251,9 @@ impl Disk {
     pub(crate) fn recover(&mut self, lies: bool, now: WorldTime) -> Option<(WriteId, Synced)> {
         let postponed = self.postponed.map(|postponed| postponed.last.0);
         self.syncing = self.pending.last().map(|(last, _)| last.id).or(postponed);
+        if self.claimed.is_some() && !lies {
+            self.syncing.get_or_insert(self.synced); // the disk has become honest, and stores what it only claimed
+        }
         let through = self.finish_batch(lies, now);
         self.synced = WriteId(0); // the next process numbers its writes from 1 again
         through

@@ -21,7 +21,7 @@ pub(crate) struct Environment {
     pub(crate) settings: Arc<Settings>,
     /// The changes of settings so far.
     pub(crate) changes: Vec<SettingChange>,
-    /// The end of the longest log when `membership` last became `when-applied`. Changes up to there go on counting when they are appended.
+    /// The last change in any log when `membership` last became `when-applied`. Changes up to there go on counting when they are appended.
     pub(crate) appended_changes_end: Index,
     pub(crate) rng: SeededRng,
     /// The protocol that the servers run.
@@ -32,6 +32,8 @@ pub(crate) struct Environment {
     pub(crate) voters: u32,
     /// The id of the next operation that a client begins.
     pub(crate) next_op: OpId,
+    /// The reads that their clients still wait for, in ascending order. A real server would learn this from a cancellation or a deadline.
+    pub(crate) open_reads: Vec<OpId>,
     /// What the author calls the operations that have begun.
     pub(crate) words: OperationWords,
     /// The author's latest comment.

@@ -2,6 +2,7 @@
 //! There is a link in each direction between any two endpoints.
 
 mod handling;
+mod receiving;
 mod standing;
 mod steered;
 
@@ -14,6 +15,7 @@ use crate::seeded_rng::{Purpose, SeededRng};
 use raft_core::{Duration, NodeId};
 use raft_scenario::{Link, Settings, Steering, limits};
 use raft_trace::{Endpoint, Event, Handling, Letter, LostBecause, MessageId, Packet, Plan, Seq, WorldTime};
+use receiving::Phase;
 use standing::StandingPlan;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -74,8 +76,7 @@ pub(crate) struct InTransit {
     link: u32,
     /// The message of which this one is a duplicate.
     pub(crate) original: Option<MessageId>,
-    /// Whether it has arrived and only waits until its receiver has handled it and all messages before.
-    is_handled: bool,
+    phase: Phase,
     /// Why the message will be lost on its way. `None` if it will arrive.
     pub(crate) drop_reason: Option<LostBecause>,
     /// Whether it is the steering that drops it, and not the operator.
@@ -178,7 +179,7 @@ impl Network {
             letter,
             link: position as u32, // there are at most 110 × 110 links
             original: None,
-            is_handled: false,
+            phase: Phase::OnLink,
             drop_reason,
             is_left_out,
         };
@@ -252,7 +253,7 @@ impl Network {
             letter: original.letter.clone(),
             link: original.link,
             original: Some(original.message),
-            is_handled: false,
+            phase: Phase::OnLink,
             drop_reason: None,
             is_left_out: false,
         }
@@ -322,101 +323,6 @@ impl Network {
             return Some(self.released_at);
         }
         self.arrivals.peek().map(|Reverse(first)| first.at())
-    }
-
-    /// Removes the next message that arrives or is lost; `drop_reason` tells which. A message is also lost if its link
-    /// was closed in the meantime. Returns `None` if the message must wait for its receiver, which needs the time `cost`
-    /// to handle each message.
-    pub(crate) fn pop(&mut self, cost: Duration) -> Option<InTransit> {
-        let (slot, at) = if let Some(slot) = self.released.pop_front() {
-            if self.wait_for_receiver(slot) {
-                return None;
-            }
-            (slot, self.released_at)
-        } else {
-            let Reverse(first) = self.arrivals.pop()?;
-            let slot = first.slot();
-            if self.not_receiving != 0 && self.wait_for_receiver(slot) {
-                return None;
-            }
-            if let Some(in_transit) = &mut self.in_transit[slot as usize]
-                && !self.links[in_transit.link as usize].open
-            {
-                in_transit.drop_reason.get_or_insert(LostBecause::Cut);
-            }
-            (slot, first.at())
-        };
-        if cost > Duration(0) && self.wait_for_processor(slot, at, cost) {
-            return None;
-        }
-        self.remove(slot)
-    }
-
-    /// Makes a message that arrives at a server wait until the server has handled it, after all messages before. Returns
-    /// whether it waits.
-    #[cold]
-    fn wait_for_processor(&mut self, slot: u32, at: WorldTime, cost: Duration) -> bool {
-        let arrived = self.in_transit[slot as usize].as_mut();
-        let Some(arrived) = arrived.filter(|one| !one.is_handled && one.drop_reason.is_none()) else {
-            return false;
-        };
-        let Endpoint::Server(NodeId(receiver)) = arrived.packet.to() else {
-            return false;
-        };
-        arrived.is_handled = true;
-        let free_at = &mut self.free_at[receiver as usize - 1];
-        *free_at = at.max(*free_at) + cost;
-        let handled = Arrival::new(*free_at, arrived.message, slot);
-        self.arrivals.push(Reverse(handled));
-        true
-    }
-
-    /// Stops the delivery of messages to a server. Messages that arrive stay on their links.
-    pub(crate) fn stop_delivery(&mut self, server: NodeId) {
-        self.not_receiving |= 1 << server.0;
-    }
-
-    /// Sorts the messages that wait for a server by the rank of their links. Those of one link keep their order.
-    pub(crate) fn reorder_waiting(&mut self, server: NodeId, rank: impl Fn(u32) -> u64) {
-        let key = |slot: &u32| match &self.in_transit[*slot as usize] {
-            Some(waiting) if waiting.packet.to() == Endpoint::Server(server) => rank(waiting.link),
-            _ => 0,
-        };
-        self.undelivered.sort_by_cached_key(key);
-    }
-
-    /// Delivers the messages that waited for a server, in order.
-    pub(crate) fn resume_delivery(&mut self, server: NodeId, now: WorldTime) {
-        self.not_receiving &= !(1 << server.0);
-        let is_there = |slot: &u32| self.receiver(*slot) == Some(Endpoint::Server(server));
-        let (enter, stay) = self.undelivered.iter().partition(|slot| is_there(slot));
-        self.undelivered = stay;
-        self.released_at = now;
-        self.released.extend::<Vec<u32>>(enter);
-    }
-
-    /// Makes a message wait if its receiver receives nothing and the message would not be lost anyway. Returns whether
-    /// it waits.
-    fn wait_for_receiver(&mut self, slot: u32) -> bool {
-        let Some(in_transit) = &self.in_transit[slot as usize] else {
-            return false;
-        };
-        let open = self.links[in_transit.link as usize].open;
-        let not_receiving = match in_transit.packet.to() {
-            Endpoint::Server(id) => self.not_receiving & 1 << id.0 != 0,
-            Endpoint::Client(_) => false,
-        };
-        let wait_for_receiver = not_receiving && open && in_transit.drop_reason.is_none();
-        if wait_for_receiver {
-            self.undelivered.push(slot);
-        }
-        wait_for_receiver
-    }
-
-    fn receiver(&self, slot: u32) -> Option<Endpoint> {
-        self.in_transit[slot as usize]
-            .as_ref()
-            .map(|in_transit| in_transit.packet.to())
     }
 
     /// Partitions the network. Replaces an earlier partition.

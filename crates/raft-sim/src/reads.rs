@@ -3,7 +3,7 @@
 use raft_core::{Index, ReadId};
 use raft_trace::{ClientId, OpId, Text};
 
-/// Waiting reads. There is at most one per client, because a client runs one operation at a time.
+/// Waiting reads, one for each operation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PendingReads {
     waiting: Vec<Read>,
@@ -14,7 +14,8 @@ pub(crate) struct PendingReads {
 
 #[derive(Clone, Debug)]
 struct Read {
-    id: ReadId,
+    /// One id for each request of the operation, in ascending order. The answer to any of them will do, so a retry never delays a read.
+    ids: Vec<ReadId>,
     client: ClientId,
     op: OpId,
     key: Text,
@@ -23,31 +24,38 @@ struct Read {
 }
 
 impl PendingReads {
-    /// Adds a read. It replaces an earlier read of the same client, which no longer waits for that.
-    pub(crate) fn ask(&mut self, (client, op): (ClientId, OpId), key: Text) -> ReadId {
-        self.waiting.retain(|read| read.client != client);
-        self.asked += 1;
-        let id = ReadId(self.asked);
-        self.waiting.push(Read {
-            id,
+    /// Adds a request for a read. Forgets the client's other reads unless they are still `open`, so that they cannot pile up.
+    pub(crate) fn ask(&mut self, (client, op): (ClientId, OpId), key: Text, open: &[OpId]) -> ReadId {
+        let mut read = self.take(|read| read.op == op).unwrap_or(Read {
+            ids: Vec::new(),
             client,
             op,
             key,
             needs: None,
         });
+        self.waiting
+            .retain(|other| other.client != client || open.binary_search(&other.op).is_ok());
+        self.asked += 1;
+        let id = ReadId(self.asked);
+        read.ids.push(id);
+        self.waiting.push(read);
         id
     }
 
     /// Records that this read can be answered once the log is applied up to `index`.
     pub(crate) fn ready(&mut self, id: ReadId, index: Index) {
-        if let Some(read) = self.waiting.iter_mut().find(|read| read.id == id) {
-            read.needs = Some(index);
+        if let Some(read) = self
+            .waiting
+            .iter_mut()
+            .find(|read| read.ids.binary_search(&id).is_ok())
+        {
+            read.needs.get_or_insert(index);
         }
     }
 
-    /// Removes a read that will not be answered. Returns its client and operation.
+    /// Removes a read if its latest request was refused. Returns its client and operation.
     pub(crate) fn refuse(&mut self, id: ReadId) -> Option<(ClientId, OpId)> {
-        let read = self.take(|read| read.id == id)?;
+        let read = self.take(|read| read.ids.last() == Some(&id))?;
         Some((read.client, read.op))
     }
 

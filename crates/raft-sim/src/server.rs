@@ -190,6 +190,7 @@ impl Server {
         self.unsent.clear();
         self.work.crash();
         env.wakeups.stop_server(self.id);
+        env.network.receiver_stopped(self.id, env.recorder.at);
     }
 
     pub(crate) fn is_up(&self) -> bool {
@@ -255,7 +256,7 @@ impl Server {
         env: &mut Environment,
     ) {
         if self.is_up() {
-            let id = self.reads.ask(asker, key);
+            let id = self.reads.ask(asker, key, &env.open_reads);
             self.step(Input::Read { id, mode }, cause, env);
         }
     }

@@ -15,9 +15,7 @@ use crate::server::Server;
 use crate::wakeups::{Wakeup, Wakeups};
 use raft_core::{Durable, NodeId};
 use raft_scenario::{Command, ConsoleLine, Engine, NoEffect, Scenario, Settings, Timed, limits};
-use raft_trace::{
-    ClientId, Endpoint, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime,
-};
+use raft_trace::{ClientId, Event, LostBecause, OpId, Packet, Protocol, Seq, Step, TraceEvent, WorldTime};
 use std::mem;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -101,6 +99,7 @@ impl World {
                 servers,
                 voters: scenario.voters.unwrap_or(servers),
                 next_op: OpId(0),
+                open_reads: Vec::new(),
                 words: raft_trace::OperationWords::default(),
                 said: None,
                 refusal: None,
@@ -362,19 +361,12 @@ impl World {
     }
 
     fn next_message(&mut self) {
-        let Some(in_transit) = self.env.network.pop(self.env.settings.message_cost) else {
+        let is_up = |id: NodeId| self.servers[id.0 as usize - 1].is_up();
+        let Some(in_transit) = self.env.network.pop(self.env.settings.message_cost, is_up) else {
             return;
         };
-        let drop_reason = match in_transit.packet.to() {
-            Endpoint::Server(id)
-                if in_transit.drop_reason.is_none() && !self.servers[id.0 as usize - 1].is_up() =>
-            {
-                Some(LostBecause::ReceiverDown)
-            }
-            _ => in_transit.drop_reason,
-        };
         let message = in_transit.message;
-        if let Some(because) = drop_reason {
+        if let Some(because) = in_transit.drop_reason {
             if in_transit.is_left_out && because == LostBecause::Dropped {
                 self.env.recorder.remark(Remark::LeftOut);
             }

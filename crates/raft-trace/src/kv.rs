@@ -135,14 +135,20 @@ pub struct Request {
     pub client: ClientId,
     /// The operation's id. A client's later operations have higher ids.
     pub op: OpId,
-    /// Normally 0. If the rule `client-session` is off, each retry increases it, so that the store mistakes the retry
-    /// for a new request.
+    /// Normally 0. While the rule `client-session` is off, it counts the operation's requests from 1, and the store applies every copy of
+    /// them. The log must say so, because all servers must treat an entry alike, even if the rule changes before they apply it.
     pub attempt: u32,
     /// What to do.
     pub operation: Operation,
 }
 
 impl Request {
+    /// Whether the servers skip this request if it is repeated or outdated.
+    #[must_use]
+    pub fn has_session(&self) -> bool {
+        self.attempt == 0
+    }
+
     /// Encodes the request as a command for the log. The command is readable text: `C1.7 put x=1`, or `C1.7+1 put x=1`
     /// if the attempt is not 0.
     #[must_use]
@@ -288,21 +294,27 @@ pub struct KeyValue {
 
 impl KeyValue {
     /// Applies a [`Request`] from the log and returns the answer. The answer to a write is empty. A request that was
-    /// applied before only gets its old answer again. Returns `None` if the command is not a request.
+    /// applied before only gets its old answer again, if it has a session. Returns `None` if the command is not a request.
     pub fn apply(&mut self, command: &Command) -> Option<StoredValue> {
         let ParsedCommand { origin, key, what } = ParsedCommand::read(command)?;
         let (client, op, attempt) = origin;
-        if let Some((last, at, answer)) = self.sessions.get(&client)
-            && (*last, *at) >= (op, attempt)
+        let mut is_latest = true;
+        if let Some((last, _, answer)) = self.sessions.get(&client)
+            && *last >= op
         {
-            return Some(answer.clone());
+            if attempt == 0 {
+                return Some(answer.clone());
+            }
+            is_latest = false;
         }
         let answer = match what {
             Verb::Put(value) => self.write(op, key, Some(value.into())),
             Verb::Del => self.write(op, key, None),
             Verb::Get => self.read(key),
         };
-        self.sessions.insert(client, (op, attempt, answer.clone()));
+        if is_latest {
+            self.sessions.insert(client, (op, attempt, answer.clone()));
+        }
         Some(answer)
     }
 

@@ -170,8 +170,14 @@ fn another_attempt_is_applied_again_with_the_same_tag() {
     assert_eq!(store.read("x"), found(Some("old"), Some(1)));
     apply(&mut store, &request(2, 3, put("x", "newer")));
     apply(&mut store, &request(1, 1, put("x", "old")));
-    apply(&mut store, &attempt(1, 1, 1, put("x", "old")));
     assert_eq!(store.read("x"), found(Some("newer"), Some(3)));
+    apply(&mut store, &request(1, 4, put("x", "newest")));
+    apply(&mut store, &attempt(1, 1, 1, put("x", "old")));
+    assert_eq!(
+        store.read("x"),
+        found(Some("old"), Some(1)),
+        "a late copy without a session"
+    );
 }
 
 #[test]

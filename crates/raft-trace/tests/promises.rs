@@ -217,6 +217,10 @@ fn a_repeated_operation_takes_effect_once() {
     // Two attempts: the server does not recognize the repetition.
     assert_eq!(run(&[(S1, &[(7, 0), (7, 1)])]), twice(1, 2));
     assert_eq!(run(&[(S1, &[(7, 0), (7, 0), (7, 1)])]), twice(1, 3));
+    // Without a session, a copy of the same request counts too, however late it comes.
+    assert_eq!(run(&[(S1, &[(7, 1), (7, 1)])]), twice(1, 2));
+    assert_eq!(run(&[(S1, &[(7, 2), (8, 1), (7, 1)])]), twice(1, 3));
+    assert_eq!(run(&[(S1, &[(7, 0), (8, 1), (9, 1), (7, 1)])]), twice(1, 4));
     // If the later attempt comes first, only that one takes effect.
     assert_eq!(run(&[(S1, &[(7, 1), (7, 0)])]), None);
     // Two operations with the same content are different operations.

@@ -1,6 +1,6 @@
 //! The operator's actions on single messages.
 
-use super::{FASTEST, InTransit, Network, link_name};
+use super::{FASTEST, InTransit, Network, Phase, link_name};
 use crate::arrival::Arrival;
 use crate::recorder::EventRecorder;
 use crate::seeded_rng::{Purpose, SeededRng};
@@ -94,6 +94,7 @@ impl Network {
         self.unschedule(slot);
         if let Some(in_transit) = &mut self.in_transit[slot as usize] {
             in_transit.drop_reason = None;
+            in_transit.phase = Phase::OnLink;
             self.held.insert(place, (slot, recorder.at));
             let message = in_transit.message;
             recorder.record(in_transit.seq, Event::Held { message });

@@ -2,7 +2,7 @@
 
 use super::Server;
 use crate::environment::Environment;
-use raft_core::{Index, Log, Raft, Term};
+use raft_core::{Index, Log, Payload, Raft, Term};
 use raft_trace::Seq;
 
 /// The entry of the last change that a server has applied. Real systems store it with their state machine.
@@ -20,6 +20,19 @@ impl Server {
         let stored = Some(index).filter(|index| log.term_at(*index) == Some(term));
         let through = stored.unwrap_or_default().max(env.appended_changes_end);
         env.settings.changes_when_applied.then_some(through)
+    }
+
+    /// The index of the last change in this server's log, or else of the end of its snapshot.
+    pub(crate) fn last_change(&self) -> Index {
+        let log = self.disk.written().log;
+        let mut index = log.last_index();
+        while log
+            .get(index)
+            .is_some_and(|entry| !matches!(entry.payload, Payload::Configuration(_)))
+        {
+            index = index.prev();
+        }
+        index
     }
 
     /// Lets Raft use the changes that the state machine has applied by now.

@@ -43,7 +43,7 @@ impl Server {
     pub(super) fn halt(&mut self, env: &mut Environment) -> &mut Halted {
         let id = self.id;
         self.halted.get_or_insert_with(|| {
-            env.network.stop_delivery(id);
+            env.network.stop_delivery(id, env.recorder.at);
             let stop = |timer| Some((timer, env.wakeups.stop(Wakeup::Raft(id, timer))?));
             Halted {
                 timers: TIMERS.into_iter().filter_map(stop).collect(),

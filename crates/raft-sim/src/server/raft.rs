@@ -63,7 +63,9 @@ impl Server {
         env: &mut Environment,
     ) {
         let leads = self.process.led_term();
-        if leads.is_some_and(|term| self.proposals.knows(client, op, term)) {
+        if leads.is_some_and(|term| self.proposals.knows(client, op, term))
+            && Request::decode(command).is_some_and(|request| request.has_session())
+        {
             return; // a repeated request; one answer is enough
         }
         let id = proposal_id(client, op);

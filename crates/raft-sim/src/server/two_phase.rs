@@ -100,14 +100,15 @@ impl Server {
         };
         let input = match change_of(&request.operation) {
             Some(change) => {
-                let transaction = transaction_of(client, op);
+                // The protocol expects one transaction at a time from each client, so each session counts as a client.
+                let transaction = transaction_of(request.client, op);
                 participant.asked.retain(|asked| *asked != transaction);
                 participant.asked.push(transaction);
                 Input::Begin { transaction, change }
             }
             None => {
                 let key = request.operation.key().clone();
-                let id = self.reads.ask((client, op), key.clone());
+                let id = self.reads.ask((client, op), key.clone(), &env.open_reads);
                 Input::Read { id, key }
             }
         };
@@ -230,7 +231,10 @@ impl Server {
         let place = participant.asked.iter().position(|asked| *asked == transaction);
         if let Some(place) = place {
             participant.asked.remove(place);
-            let asker = (ClientId(transaction.client), OpId(transaction.number));
+            let asker = (
+                ClientId(transaction.client).of_session(),
+                OpId(transaction.number),
+            );
             self.respond(asker, reply, cause, env);
         }
     }

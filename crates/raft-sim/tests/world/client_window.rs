@@ -57,3 +57,20 @@ fn operations_under_way_at_once_are_retried_safely() {
     let run = run(&format!("{faults}{LOAD}"));
     assert!(succeeded(&run) > 50);
 }
+
+#[test]
+fn a_smaller_window_applies_to_operations_that_already_wait() {
+    let puts: String = (1..=9).map(|n| format!("@300ms C1 put x={n}\n")).collect();
+    let run = run(&format!(
+        "set client-window 3\n@10ms timeout S1\n{puts}@301ms set client-window 1\n@2s end"
+    ));
+    let invoked = run.events(|event| matches!(event, Event::Invoked { .. }).then_some(()));
+    let returned = run.outcomes(1);
+    for n in 3..9 {
+        assert_eq!(
+            invoked[n].0,
+            returned[n - 1].0,
+            "operation {n} begins when all before it have ended"
+        );
+    }
+}

@@ -215,7 +215,7 @@ fn requests(rules: &str) -> Vec<(u32, u32)> {
 #[test]
 fn a_retry_is_the_same_request() {
     assert_eq!(requests(""), [(0, 0), (0, 0), (0, 0), (1, 0)]);
-    assert_eq!(requests("off client-session\n"), [(0, 0), (0, 1), (0, 2), (1, 0)]);
+    assert_eq!(requests("off client-session\n"), [(0, 1), (0, 2), (0, 3), (1, 1)]);
 }
 
 #[test]

@@ -57,10 +57,10 @@ fn without_a_cost_messages_are_handled_when_they_arrive() {
 }
 
 #[test]
-fn messages_that_wait_survive_a_pause_but_not_a_cut() {
+fn messages_that_wait_survive_a_pause_and_a_cut_but_not_a_crash() {
     let run = run(
         "set latency 5ms\nset message-cost 20ms\nset heartbeat 10ms\nset election-timeout 5s..9s\n@10ms timeout S1\n\
-        @500ms pause S2\n@700ms resume S2\n@900ms cut S1->S3\n@1s heal\n@2s end",
+        @500ms pause S2\n@700ms resume S2\n@900ms cut S1->S3\n@1s heal\n@1200ms crash S4\n@1200ms restart S4\n@2s end",
     );
     // What waited at a server at this time, and how it ended.
     let waited = |to, at| -> Vec<_> {
@@ -78,8 +78,20 @@ fn messages_that_wait_survive_a_pause_but_not_a_cut() {
         .partition(|(at, _)| *at < ms(1_000));
     assert!(during_cut.len() > 1 && later.len() > 1);
     assert!(
-        during_cut.iter().all(|(_, end)| *end == Err(LostBecause::Cut)),
-        "{during_cut:?}"
+        during_cut.iter().chain(&later).all(|(_, end)| end.is_ok()),
+        "{during_cut:?} {later:?}"
     );
-    assert!(later.iter().all(|(_, end)| end.is_ok()), "{later:?}");
+    assert_eq!(
+        (paused[0].0, paused[1].0),
+        (ms(720), ms(740)),
+        "a paused process does no work"
+    );
+    let crashed = waited(4, ms(1_200));
+    assert!(crashed.len() > 1);
+    assert!(
+        crashed
+            .iter()
+            .all(|end| *end == (ms(1_200), Err(LostBecause::ReceiverDown))),
+        "{crashed:?}"
+    );
 }

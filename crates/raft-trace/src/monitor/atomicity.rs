@@ -12,13 +12,24 @@ pub(crate) struct Atomicity {
     servers: u32,
     /// For each server: records that are written but not yet durable.
     pending: SortedMap<NodeId, Vec<(WriteId, Record)>>,
+    /// For each server: records that it relies on although they are not durable, because it syncs later or its disk lies.
+    cached: SortedMap<NodeId, Cached>,
     /// All yes votes.
     votes: SortedSet<(TransactionId, NodeId)>,
-    /// For each transaction: the first durable decision, and the server that has it.
+    /// For each transaction: the first final decision, and the server that has it.
     ends: SortedMap<TransactionId, (NodeId, Decision)>,
     /// Since when each server that voted has been waiting for a decision.
     waits_since: SortedMap<(NodeId, TransactionId), WorldTime>,
     longest: Option<Wait>,
+}
+
+/// What a power loss would erase, although the server takes it for durable.
+#[derive(Clone, Debug, Default)]
+struct Cached {
+    /// The transactions with such records, each with its decision if that is among them.
+    decisions: SortedMap<TransactionId, Option<Decision>>,
+    /// The first of these transactions on which the server has sent a vote or a decision.
+    told: Option<TransactionId>,
 }
 
 /// A participant's wait for a decision. It lasts from the first yes vote until the decision is on the participant's
@@ -51,7 +62,18 @@ impl Atomicity {
                 return judged.find_map(|evidence| evidence);
             }
             Event::Synced { server, through } => {
-                return self.synced(*server, *through, event.at);
+                let mut found = None;
+                for &(transaction, decision) in
+                    self.cached.remove(server).unwrap_or_default().decisions.iter()
+                {
+                    if let Some(decision) = decision {
+                        found = found.or(self.decided(*server, transaction, decision));
+                    }
+                }
+                return found.or(self.synced(*server, *through, event.at));
+            }
+            Event::SyncClaimed { server, through } | Event::SyncPostponed { server, through } => {
+                self.cache(*server, *through, event.at);
             }
             Event::PoweredOff {
                 server,
@@ -65,6 +87,10 @@ impl Atomicity {
                     .remove(server)
                     .and_then(|rest| rest.into_iter().next());
                 let torn = torn.filter(|_| *entries > 0);
+                if let Some(transaction) = self.cached.remove(server).and_then(|cached| cached.told) {
+                    let server = *server;
+                    return Some(TwoPhaseEvidence::ToldTooEarly { transaction, server });
+                }
                 return whole.or_else(|| self.on_disk(*server, &torn?.1, event.at));
             }
             Event::Sent {
@@ -107,13 +133,30 @@ impl Atomicity {
 
     fn synced(&mut self, server: NodeId, through: WriteId, at: WorldTime) -> Option<TwoPhaseEvidence> {
         let mut found = None;
-        while let Some(pending) = self.pending.get_mut(&server)
-            && pending.first().is_some_and(|(id, _)| *id <= through)
-        {
-            let (_, record) = pending.remove(0);
+        while let Some(record) = self.take_pending(server, through) {
             found = found.or(self.on_disk(server, &record, at));
         }
         found
+    }
+
+    /// The server may now act on these writes. As with Raft, that violates a property only if a power loss erases them.
+    fn cache(&mut self, server: NodeId, through: WriteId, at: WorldTime) {
+        while let Some(record) = self.take_pending(server, through) {
+            if let Record::Ended(_) = record {
+                continue;
+            }
+            let cached = self.cached.or_insert_with(&server, Cached::default);
+            cached.decisions.insert(record.transaction(), record.decision());
+            if record.decision().is_some() {
+                self.wait_ends(server, record.transaction(), at);
+            }
+        }
+    }
+
+    /// Removes a server's oldest pending record, unless it was written after `through`.
+    fn take_pending(&mut self, server: NodeId, through: WriteId) -> Option<Record> {
+        let pending = self.pending.get_mut(&server)?;
+        (pending.first()?.0 <= through).then(|| pending.remove(0).1)
     }
 
     /// Checks a record that became durable. Before that, a loss of power could still undo the decision, and no other
@@ -121,6 +164,16 @@ impl Atomicity {
     fn on_disk(&mut self, server: NodeId, record: &Record, at: WorldTime) -> Option<TwoPhaseEvidence> {
         let (transaction, decision) = (record.transaction(), record.decision()?);
         self.wait_ends(server, transaction, at);
+        self.decided(server, transaction, decision)
+    }
+
+    /// Checks a decision that is final, because it is durable or other servers know of it.
+    fn decided(
+        &mut self,
+        server: NodeId,
+        transaction: TransactionId,
+        decision: Decision,
+    ) -> Option<TwoPhaseEvidence> {
         match self.ends.get(&transaction).copied() {
             None => {
                 self.ends.insert(transaction, (server, decision));
@@ -166,6 +219,12 @@ impl Atomicity {
         };
         let mut pending = self.pending.get(&server).into_iter().flatten();
         let early = pending.any(|(_, record)| record.transaction() == transaction && promised(record));
-        early.then_some(TwoPhaseEvidence::ToldTooEarly { transaction, server })
+        if early {
+            return Some(TwoPhaseEvidence::ToldTooEarly { transaction, server });
+        }
+        let cached = self.cached.get_mut(&server)?;
+        let decision = *cached.decisions.get(&transaction)?;
+        cached.told.get_or_insert(transaction);
+        self.decided(server, transaction, decision?)
     }
 }

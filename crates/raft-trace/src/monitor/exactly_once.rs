@@ -4,7 +4,7 @@ use super::chain::ChainLink;
 use crate::{ClientId, Evidence, OpId, Request};
 use raft_core::{Command, Entry, Index, NodeId, Payload, SortedMap, Term};
 
-/// Tracks which operations take effect, and reports an operation that takes effect at two log positions.
+/// Tracks which operations take effect, and reports a write that takes effect at two log positions.
 ///
 /// All servers apply the same log; otherwise another property is violated. So it is enough to check each index when the
 /// first server applies it. Commands that can no longer take effect are dropped.
@@ -15,13 +15,14 @@ pub(crate) struct ExactlyOnce {
     ahead: SortedMap<(Index, Term), Command>,
     /// For each client: its last request that took effect.
     sessions: SortedMap<ClientId, Effect>,
+    /// Where each operation first took effect, if it may have requests without a session. Empty in most runs.
+    repeatable: SortedMap<OpId, Index>,
 }
 
 /// A request that took effect.
 #[derive(Clone, Copy, Debug)]
 struct Effect {
     op: OpId,
-    attempt: u32,
     index: Index,
 }
 
@@ -46,7 +47,7 @@ impl ExactlyOnce {
             return None;
         }
         let command = link.and_then(|link| self.take(index, link.term));
-        self.take_effect(server, index, Request::decode_origin(&command?)?)
+        self.take_effect(server, index, &command?)
     }
 
     /// Takes the command of the entry that is being applied. All other commands at this index or before can never be
@@ -60,24 +61,32 @@ impl ExactlyOnce {
         command
     }
 
-    /// Mirrors [`crate::KeyValue::apply`]: a request that is not newer than the client's last one has no effect.
-    fn take_effect(
-        &mut self,
-        server: NodeId,
-        index: Index,
-        (client, op, attempt): (ClientId, OpId, u32),
-    ) -> Option<Evidence> {
+    /// Mirrors [`crate::KeyValue::apply`]: a request with a session has an effect only if it is newer than the session's last one.
+    fn take_effect(&mut self, server: NodeId, index: Index, command: &Command) -> Option<Evidence> {
+        let (client, op, attempt) = Request::decode_origin(command)?;
         let last = self.sessions.get(&client).copied();
-        if last.is_some_and(|last| (last.op, last.attempt) >= (op, attempt)) {
+        if last.is_none_or(|last| last.op < op) {
+            self.sessions.insert(client, Effect { op, index });
+        }
+        if attempt == 0 {
             return None;
         }
-        self.sessions.insert(client, Effect { op, attempt, index });
-        let first = last.filter(|last| last.op == op)?;
+        // The rule may have been switched off between two requests of the last operation.
+        if let Some(last) = last {
+            self.repeatable.insert(last.op, last.index);
+        }
+        let Some(&first) = self.repeatable.get(&op) else {
+            self.repeatable.insert(op, index);
+            return None;
+        };
+        if Request::decode(command)?.operation.reads() {
+            return None;
+        }
         Some(Evidence::AppliedTwice {
             server,
             client: client.of_session(),
             op,
-            first: first.index,
+            first,
             second: index,
         })
     }
