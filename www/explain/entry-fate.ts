@@ -11,9 +11,12 @@ export const FATE_REASONS: Readonly<Record<FateReason, FateLabel>> = {
   AllWinnersHaveIt: 'Every server that can still win an election has it.',
   Rivals: '# can win an election without it.',
   SeveralElections: 'A server without it can win after a leader has truncated other logs.',
+  PartialReplication:
+    'The logs have it in different entries, so a server that receives only part of a leader’s log can win without it.',
   NotSynced: 'Too few disks have synced it, so it can be lost in a power failure.',
   NoWinnerHasIt: 'No server that has it can win an election any more.',
   InNoLog: 'No log has it any more.',
+  Overtaken: 'It reached the log after a newer request from the same client, so the servers skip it.',
   NeverAppended: 'No leader has accepted it.',
   RequestInFlight: 'The request is still on its way.',
   UnsyncedWrites: 'A power failure could leave a log partly overwritten.',

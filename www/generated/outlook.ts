@@ -71,7 +71,7 @@ kept: Array<Reign> | null, };
 export type Fate = "Safe" | "CanBeLost" | "WillBeLost";
 
 /** Why an entry has its fate, or no verdict. */
-export type FateReason = "Committed" | "AllWinnersHaveIt" | "Rivals" | "SeveralElections" | "NotSynced" | "NoWinnerHasIt" | "InNoLog" | "NeverAppended" | "RequestInFlight" | "UnsyncedWrites" | "EntriesInFlight" | "OldLeader" | "OldCandidate" | "ChangingMembers" | "RuleOff" | "LyingDisk" | "ReplacedDisk" | "ImpossibleLogs" | "OtherProtocol";
+export type FateReason = "Committed" | "AllWinnersHaveIt" | "Rivals" | "SeveralElections" | "PartialReplication" | "NotSynced" | "NoWinnerHasIt" | "InNoLog" | "Overtaken" | "NeverAppended" | "RequestInFlight" | "UnsyncedWrites" | "EntriesInFlight" | "OldLeader" | "OldCandidate" | "ChangingMembers" | "RuleOff" | "LyingDisk" | "ReplacedDisk" | "ImpossibleLogs" | "OtherProtocol";
 
 /** Why some answers do not hold for a run, and which ones still do. */
 export type Gap = {
@@ -190,5 +190,7 @@ client: ClientId,
 operation: WordedOperation,
 /** Whether the client was told that the write succeeded. */
 isAcknowledged: boolean,
+/** Whether the run has lost the write after acknowledging it, as captions and pictures report. This is no prediction. */
+isLost: boolean,
 /** The fate and its reason. */
 verdict: EntryFate, };

@@ -9,6 +9,8 @@ export const FATE_LABELS = {
   '# will be lost, unless # sends it again.': '# 将会丢失，除非 # 重新发送。',
   '# is lost, unless # sends it again.': '# 已经丢失，除非 # 重新发送。',
   '# was not written.': '# 没有写入。',
+  '# has no effect.': '# 不会生效。',
+  '# was acknowledged, then lost.': '# 已得到确认，随后却丢失了。',
   'No verdict on #.': '无法判定 # 的结局。',
 
   // The reasons.
@@ -22,10 +24,14 @@ export const FATE_LABELS = {
   'Servers that are down count too, because they may restart.': '宕机的节点也算在内，因为它们可能重启。',
   'A server without it can win after a leader has truncated other logs.':
     '在某个 Leader 截断其他日志之后，没有它的节点也能当选。',
+  'The logs have it in different entries, so a server that receives only part of a leader’s log can win without it.':
+    '它在各日志中位于不同的条目，因此只收到 Leader 部分日志的节点没有它也能当选。',
   'Too few disks have synced it, so it can be lost in a power failure.':
     '已把它落盘的节点太少，断电时它可能丢失。',
   'No server that has it can win an election any more.': '有它的节点都不可能再赢得选举。',
   'No log has it any more.': '所有日志里都已经没有它。',
+  'It reached the log after a newer request from the same client, so the servers skip it.':
+    '它排在同一客户端较新的请求之后进入日志，因此各节点会跳过它。',
   'No leader has accepted it.': '没有 Leader 接受它。',
   'The request is still on its way.': '请求仍在途中。',
   'A power failure could leave a log partly overwritten.': '断电可能让某个日志只被覆盖一部分。',
@@ -49,6 +55,7 @@ export const FATE_LABELS = {
   'Safe: #.': '安全：#。',
   'Can go either way: #.': '可能保留也可能丢失：#。',
   'Lost, unless sent again: #.': '不重发就会丢失：#。',
+  'Acknowledged, then lost: #.': '确认后又丢失：#。',
   'No verdict: #.': '无法判定：#。',
   '# earlier writes': '更早的 # 次写入',
   'This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.':

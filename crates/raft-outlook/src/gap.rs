@@ -177,14 +177,34 @@ fn decides(rule: Rule) -> Option<Decides> {
 
 /// The members according to the most up-to-date disk.
 pub(crate) fn members(scenario: &Scenario, cluster: &ClusterState) -> Configuration {
+    members_at(scenario, cluster, WHOLE_LOG)
+}
+
+const WHOLE_LOG: Index = Index(u64::MAX);
+
+/// The members according to the entries up to `last` on the most up-to-date disk.
+pub(crate) fn members_at(scenario: &Scenario, cluster: &ClusterState, last: Index) -> Configuration {
     let logs = |server: &&ServerState| (server.durable.log.last_term(), server.durable.log.last_index());
     let newest = cluster.servers.iter().max_by_key(logs);
-    let known = newest.and_then(|server| configurations(scenario, server).pop());
+    let known = newest.and_then(|server| configurations(scenario, server, last).pop());
     known.unwrap_or_default()
 }
 
-/// The configurations on a server's disk, from the one with which it begins.
-fn configurations(scenario: &Scenario, server: &ServerState) -> Vec<Configuration> {
+pub(crate) fn have_same_voters(a: &Configuration, b: &Configuration) -> bool {
+    a.voters == b.voters && a.outgoing == b.outgoing
+}
+
+/// Whether a disk has a configuration whose voters are not the initial ones.
+pub(crate) fn have_voters_changed(scenario: &Scenario, cluster: &ClusterState) -> bool {
+    let first = initial(scenario);
+    cluster.servers.iter().any(|server| {
+        let known = configurations(scenario, server, WHOLE_LOG);
+        known.iter().any(|one| !have_same_voters(one, &first))
+    })
+}
+
+/// The configurations on a server's disk, from the one with which it begins up to the index `last`.
+fn configurations(scenario: &Scenario, server: &ServerState, last: Index) -> Vec<Configuration> {
     let mut all = vec![match &server.durable.snapshot {
         Some(snapshot) => (*snapshot.configuration).clone(),
         None => initial(scenario),
@@ -195,7 +215,8 @@ fn configurations(scenario: &Scenario, server: &ServerState) -> Vec<Configuratio
         .iter()
         .any(|timed| matches!(timed.command, Command::Change { .. } | Command::Procedure(_)))
     {
-        for entry in server.durable.log.iter_from(Index(1)) {
+        let first = server.durable.log.base().0.next();
+        for (_, entry) in (first.0..=last.0).zip(server.durable.log.iter_from(first)) {
             if let Payload::Configuration(configuration) = &entry.payload {
                 all.push((**configuration).clone());
             }
@@ -222,7 +243,7 @@ fn of_members(
     let known: Vec<_> = cluster
         .servers
         .iter()
-        .map(|server| (server.id, configurations(scenario, server)))
+        .map(|server| (server.id, configurations(scenario, server, WHOLE_LOG)))
         .collect();
     if known.iter().all(|(_, all)| *all == [initial(scenario)]) {
         return None;

@@ -36,7 +36,7 @@ pub use disks::{DiskLogs, RunMoment};
 pub use election::{Candidacy, RefusedBecause, RefusedVote};
 pub use fate::Outlook;
 pub use gap::{Gap, GapCause};
-pub use live::{EntryFate, FateReason, LiveOutlook, WriteFate};
+pub use live::{EntryFate, FateReason, LiveOutlook, OperationEntries, WriteFate};
 pub use origin::{Origin, OriginSearch};
 pub use question::{Cell, LogsQuestion};
 pub use reign::{Reign, Replication};

@@ -5,7 +5,7 @@ import { FATE_REASONS } from '../../explain/entry-fate.ts';
 import { clientName, serverName } from '../../explain/format.ts';
 import { isDeposed, leaderOf } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
-import type { EntryFate, Fate, WriteFate } from '../../generated/outlook.ts';
+import type { EntryFate, Fate, FateReason, WriteFate } from '../../generated/outlook.ts';
 import type { FateLabel } from '../../translations/fates.ts';
 import { type Phrase, plainText, rendered } from '../../translations/phrase.ts';
 import type { Still } from './storyboard.ts';
@@ -28,8 +28,11 @@ export interface WritesVerdict {
 const MOST_ROWS = 5;
 const MOST_LISTED = 4;
 
+type WriteGroup = Fate | 'AlreadyLost' | null;
+
 /** In the order in which they are shown. */
-const SUMMARIES = new Map<Fate | null, FateLabel>([
+const SUMMARIES = new Map<WriteGroup, FateLabel>([
+  ['AlreadyLost', 'Acknowledged, then lost: #.'],
   ['CanBeLost', 'Can go either way: #.'],
   [null, 'No verdict: #.'],
   ['WillBeLost', 'Lost, unless sent again: #.'],
@@ -54,13 +57,14 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
   if (writes.length === 0 || frame.protocol !== 'raft') return null;
   const rows: VerdictRow[] = [];
   const summaries: string[] = [];
-  for (const [fate, summary] of SUMMARIES) {
+  for (const [group, summary] of SUMMARIES) {
+    const fate = group === 'AlreadyLost' ? 'WillBeLost' : group;
     const others: string[] = [];
-    for (const write of writes.filter(({ verdict }) => verdict.fate === fate).reverse()) {
+    for (const write of writes.filter((one) => groupOf(one) === group).reverse()) {
       const { reason } = write.verdict;
       const isOld = write !== writes.at(-1) && reason === 'Committed' && write.isAcknowledged;
       const isRepetition = fate !== 'CanBeLost' && rows.some((row) => row.reason === reason);
-      if (isOld || isRepetition || rows.length === MOST_ROWS) others.push(operationText(ui, write.operation));
+      if (isOld || isRepetition || rows.length === MOST_ROWS) others.push(writeText(ui, write));
       else
         rows.push({
           write: all.indexOf(write),
@@ -69,7 +73,7 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
           headline: labelOf(
             ui,
             headlineOf(write),
-            operationText(ui, write.operation),
+            writeText(ui, write),
             nameOf(ui, clientName(write.client)),
           ),
           explanation: explanationOf(write.verdict, frame, ui),
@@ -83,6 +87,18 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
   return { rows, summary: summaries.join(' '), assumption: hasFate ? labelOf(ui, ASSUMPTION) : '' };
 }
 
+const BROKEN_GUARANTEES: readonly FateReason[] = ['RuleOff', 'LyingDisk', 'ReplacedDisk'];
+
+/** Without Raft's guarantees the engine predicts nothing, but the verdict still reports a loss that the captions have shown. */
+function groupOf({ isLost, verdict }: WriteFate): WriteGroup {
+  return isLost && BROKEN_GUARANTEES.includes(verdict.reason) ? 'AlreadyLost' : verdict.fate;
+}
+
+/** An author's label is often a clause, which needs quotes inside a sentence. */
+function writeText(ui: Styled, { operation }: WriteFate): string {
+  return operation.words ? `“${operation.words}”` : operationText(ui, operation);
+}
+
 /** A client that retries a refused write begins a new operation. To a reader, both are one write. */
 function withoutRepeated(writes: readonly WriteFate[]): WriteFate[] {
   const keyOf = ({ client, operation }: WriteFate) => JSON.stringify([client, operation]);
@@ -93,11 +109,15 @@ function withoutRepeated(writes: readonly WriteFate[]): WriteFate[] {
   );
 }
 
-function headlineOf({ verdict: { fate, reason }, isAcknowledged }: WriteFate): FateLabel {
+function headlineOf(write: WriteFate): FateLabel {
+  const { fate, reason } = write.verdict;
+  if (groupOf(write) === 'AlreadyLost') return '# was acknowledged, then lost.';
   if (fate === null) return 'No verdict on #.';
   if (fate === 'CanBeLost') return '# can still go either way.';
-  if (fate === 'Safe') return isAcknowledged ? '# is safe.' : '# is safe, although # has no confirmation.';
+  if (fate === 'Safe')
+    return write.isAcknowledged ? '# is safe.' : '# is safe, although # has no confirmation.';
   if (reason === 'NeverAppended') return '# was not written.';
+  if (reason === 'Overtaken') return '# has no effect.';
   return reason === 'InNoLog'
     ? '# is lost, unless # sends it again.'
     : '# will be lost, unless # sends it again.';

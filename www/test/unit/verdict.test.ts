@@ -68,6 +68,7 @@ function movesTo(ending: WriteEnding, cut: CutStory, moves: readonly Move[], wri
 }
 
 const SPLIT = 'own 7 paper 0 split S1.S2.S3 write C1 x=1';
+const WIPED = 'own 5 paper 0 writeReaching C1 x=1 S1 S2.S3 crash S1 wipe S2';
 
 test.each([
   ['own 3 paper 0 crash S1', []],
@@ -105,6 +106,11 @@ test.each([
     'own 5 paper 0 writeReaching C1 x=1 S1 S2 crashAll S1.S5',
     [expect.stringMatching(/C, D or E can win .* because they may restart\.$/)],
   ],
+  [WIPED, [expect.stringMatching(/^No verdict on x=1\. A disk was erased/)]],
+  [
+    `${WIPED} elect S4 run 1500ms`,
+    [expect.stringMatching(/^x=1 was acknowledged, then lost\. A disk was erased/)],
+  ],
   ['own 3 nats 0 write C1 x=1', [expect.stringMatching(/^No verdict on x=1\. .* not synced/)]],
 ])('the verdict after “%s”', (variations, expected) => {
   const { cut, moves } = ownCase(variations);
@@ -120,6 +126,24 @@ test('a write that stays on the old leader after the network heals can be overwr
       /The leader, [BC], lacks it, and its next entry can overwrite it\. It can survive if A wins an election first\.$/,
     ),
   ]);
+});
+
+test.each([
+  [
+    'isolate A;put x=1;elect B;isolate B;retry;crash B',
+    /^x=1 can still go either way\. .* only part of a leader’s log/,
+  ],
+  [
+    'hold Request C1->A;try put x=1 within 100ms;wait 200ms;put y=2;deliver Request C1->A;get x',
+    /^x=1 has no effect\. .* y=2 is safe\./,
+  ],
+  [
+    'put x=1 as "Bob pays";isolate A;put y=1 as "Ann takes the lock"',
+    /^“Ann takes the lock” can still go either way\. .* Safe: “Bob pays”\.$/,
+  ],
+])('the verdict after the steps “%s”', (steps, expected) => {
+  const start = SHARED.replace('set no-op off\n', '');
+  expect(verdictOf(`${start}${steps};say`).join(' ')).toMatch(expected);
 });
 
 test('many writes are summarised', () => {

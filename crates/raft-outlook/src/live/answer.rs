@@ -31,6 +31,8 @@ pub struct WriteFate {
     pub operation: WordedOperation,
     /// Whether the client was told that the write succeeded.
     pub is_acknowledged: bool,
+    /// Whether the run has lost the write after acknowledging it, as captions and pictures report. This is no prediction.
+    pub is_lost: bool,
     /// The fate and its reason.
     pub verdict: EntryFate,
 }
@@ -47,12 +49,16 @@ pub enum FateReason {
     Rivals,
     /// A server without the entry can win, but only after another leader has truncated logs.
     SeveralElections,
+    /// The possible leaders have different entries of the write. A server that gets only a prefix of such a log can win without any.
+    PartialReplication,
     /// The entry is safe once the disks have synced. After a power loss, the `servers` can win without it.
     NotSynced,
     /// No server that has the entry can ever win.
     NoWinnerHasIt,
     /// The entry is gone from all logs.
     InNoLog,
+    /// The write follows a later operation of its client in the log, so the state machine skips it.
+    Overtaken,
     /// No leader has accepted the write.
     NeverAppended,
     /// The client's request may still reach a leader.
@@ -86,8 +92,8 @@ impl EntryFate {
         use FateReason::*;
         let fate = match reason {
             Committed | AllWinnersHaveIt => Some(Fate::Safe),
-            Rivals | SeveralElections | NotSynced => Some(Fate::CanBeLost),
-            NoWinnerHasIt | InNoLog | NeverAppended => Some(Fate::WillBeLost),
+            Rivals | SeveralElections | PartialReplication | NotSynced => Some(Fate::CanBeLost),
+            NoWinnerHasIt | InNoLog | Overtaken | NeverAppended => Some(Fate::WillBeLost),
             RequestInFlight | UnsyncedWrites | EntriesInFlight | OldLeader | OldCandidate
             | ChangingMembers | RuleOff | LyingDisk | ReplacedDisk | ImpossibleLogs | OtherProtocol => None,
         };

@@ -6,16 +6,20 @@
 //! bounds differ, there is no verdict, and the reason is the first of those that makes the difference.
 
 mod answer;
+mod entries;
 mod log_shape;
 mod reach;
 
 pub use answer::{EntryFate, FateReason, WriteFate};
+pub use entries::OperationEntries;
 
 use crate::RunMoment;
-use crate::gap::{GapCause, broken_assumption, members, settings_until};
+use crate::gap::{
+    GapCause, broken_assumption, have_same_voters, have_voters_changed, members, members_at, settings_until,
+};
 use crate::question::LogEnd;
 use log_shape::LogShape;
-use raft_core::{Body, Entry, Index, Payload, Term};
+use raft_core::{Body, Entry, Index, Payload};
 use raft_scenario::Setting;
 use raft_trace::{Packet, ServerState};
 use reach::{Leftover, Reach};
@@ -56,7 +60,7 @@ impl LiveOutlook {
             refusal.get_or_insert(EntryFate::new(FateReason::ImpossibleLogs));
         }
         let members = members(moment.scenario, moment.cluster);
-        let has_changed = disks.gap.is_some();
+        let has_changed = have_voters_changed(moment.scenario, moment.cluster);
         let logs_tell = are_logs_valid
             && (gap.is_none() || disks.gap.is_none())
             && !(has_changed && (members.is_joint() || adopts_changes_late(moment)))
@@ -84,13 +88,12 @@ impl LiveOutlook {
         }
     }
 
-    /// The fate of a write with these entries. Retries can create several, and any of them keeps the write.
+    /// The fate of a write with these entries. A log only counts as having the write if the write takes effect in it.
     #[must_use]
-    pub fn fate(&self, entries: &[(Index, Term)]) -> EntryFate {
-        let ends = || entries.iter().map(|&(index, term)| LogEnd::at(index, term));
-        let has_it = |log: &LogShape| ends().any(|entry| log.has(entry));
-        let written = Endings::of(&self.written.contenders(), &has_it);
-        let synced = Endings::of(&self.synced.contenders(), &has_it);
+    pub fn fate(&self, entries: &OperationEntries) -> EntryFate {
+        let has_it = |log: &LogShape| entries.takes_effect_in(log);
+        let written = Endings::of(&self.written.leader_logs(), &has_it);
+        let synced = Endings::of(&self.synced.leader_logs(), &has_it);
         if self.logs_tell && (written.lost || synced.lost) && (written.kept || synced.kept) {
             return self.undecided(written, &has_it);
         }
@@ -101,24 +104,30 @@ impl LiveOutlook {
         if has_it(&self.committed) && (written.kept || !self.logs_tell) {
             return EntryFate::new(FateReason::Committed);
         }
+        if entries.is_in(&self.committed) && !has_it(&self.committed) {
+            return EntryFate::new(FateReason::Overtaken);
+        }
         let last_commit = self.committed.end();
-        let is_superseded =
-            ends().all(|entry| entry.index <= last_commit.index || entry.term < last_commit.term);
+        let is_behind = |entry: &LogEnd| entry.index <= last_commit.index || entry.term < last_commit.term;
+        let is_superseded = entries.own.iter().all(is_behind);
         if !self.logs_tell && !is_superseded {
             return EntryFate::new(FateReason::ChangingMembers);
         }
-        for (leftover, contenders) in &self.widened {
-            if !is_superseded && Endings::of(contenders, &has_it) != written {
+        for (leftover, logs) in &self.widened {
+            if !is_superseded && Endings::of(logs, &has_it) != written {
                 return EntryFate {
                     servers: Vec::from_iter(leftover.server),
                     ..EntryFate::new(leftover.reason)
                 };
             }
         }
+        let is_skipped = |log: &LogShape| entries.is_in(log) && !has_it(log);
         EntryFate::new(if written.kept && self.logs_tell {
             FateReason::AllWinnersHaveIt
-        } else if entries.is_empty() {
+        } else if entries.own.is_empty() {
             FateReason::NeverAppended
+        } else if !self.written.servers_with(&is_skipped).is_empty() {
+            FateReason::Overtaken
         } else if self.written.servers_with(&has_it).is_empty() {
             FateReason::InNoLog
         } else {
@@ -130,8 +139,10 @@ impl LiveOutlook {
         let rivals = self.written.winners_with(&|log| !has_it(log));
         let (reason, servers) = if !rivals.is_empty() {
             (FateReason::Rivals, rivals)
-        } else if written.lost {
+        } else if !self.written.contenders().iter().all(has_it) {
             (FateReason::SeveralElections, Vec::new())
+        } else if written.lost {
+            (FateReason::PartialReplication, Vec::new())
         } else {
             (
                 FateReason::NotSynced,
@@ -154,10 +165,10 @@ struct Endings {
 }
 
 impl Endings {
-    fn of(contenders: &[LogShape], has_it: &dyn Fn(&LogShape) -> bool) -> Endings {
+    fn of(logs: &[LogShape], has_it: &dyn Fn(&LogShape) -> bool) -> Endings {
         Endings {
-            kept: contenders.iter().any(has_it),
-            lost: !contenders.iter().all(has_it),
+            kept: logs.iter().any(has_it),
+            lost: !logs.iter().all(has_it),
         }
     }
 }
@@ -170,9 +181,18 @@ fn adopts_changes_late(moment: RunMoment<'_>) -> bool {
         .any(|setting| matches!(setting, Setting::Membership(true)))
 }
 
-/// Whether a log, an unsynced write or a message has a configuration entry above this index.
-fn has_uncommitted_change(RunMoment { cluster, .. }: RunMoment<'_>, committed: Index) -> bool {
-    let is_change = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
+/// Whether a log, an unsynced write or a message has an entry above this index that changes the voters.
+fn has_uncommitted_change(
+    RunMoment {
+        scenario, cluster, ..
+    }: RunMoment<'_>,
+    committed: Index,
+) -> bool {
+    let members = members_at(scenario, cluster, committed);
+    let is_change = |entry: &Entry| match &entry.payload {
+        Payload::Configuration(configuration) => !have_same_voters(configuration, &members),
+        Payload::Noop | Payload::Command(_) => false,
+    };
     let has_change = |previous: Index, entries: &[Entry]| {
         let known = committed.0.saturating_sub(previous.0) as usize;
         entries.iter().skip(known).any(is_change)

@@ -161,7 +161,25 @@ impl Reach {
         }
     }
 
-    /// Starts from the synced logs, adds one leftover after the other, and returns the contenders after each.
+    /// The contenders, and the shortest prefixes to which they can cut each other back. Two contenders can take turns as the leader until a
+    /// majority has such a prefix, which then wins. A prefix has every entry that both have, but it may lack a write that they have in
+    /// different entries.
+    pub(super) fn leader_logs(&self) -> Vec<LogShape> {
+        let contenders = self.contenders();
+        let mut found = contenders.clone();
+        for leader in &contenders {
+            for follower in &contenders {
+                if let Some(prefix) = leader.first_step_from(follower)
+                    && !found.iter().any(|known| known.end() == prefix.end())
+                {
+                    found.push(prefix);
+                }
+            }
+        }
+        found
+    }
+
+    /// Starts from the synced logs, adds one leftover after the other, and returns the logs of the possible leaders after each.
     pub(super) fn widened(
         &self,
         moment: RunMoment<'_>,
@@ -171,7 +189,7 @@ impl Reach {
         let cluster = moment.cluster;
         let (mut reach, mut rows) = (self.clone(), Vec::new());
         let mut record =
-            |reach: &Reach, reason, server| rows.push((Leftover { reason, server }, reach.contenders()));
+            |reach: &Reach, reason, server| rows.push((Leftover { reason, server }, reach.leader_logs()));
         for (own, server) in reach.0.iter_mut().zip(&cluster.servers) {
             own.add_unsynced(server, moment);
         }

@@ -1,22 +1,26 @@
 //! The fates of entries and of the clients' writes at the playhead. `raft-outlook/src/live/` decides them.
 
 use super::Session;
-use raft_core::{Index, NodeId, Payload, Term};
-use raft_outlook::{EntryFate, FateReason, LiveOutlook, WriteFate};
-use raft_trace::{Event, Fate, OpId, Outcome, Packet, Request, Seq};
+use raft_core::{Index, NodeId};
+use raft_outlook::{EntryFate, FateReason, LiveOutlook, OperationEntries, WriteFate};
+use raft_trace::{Event, Fate, OpId, Outcome, Packet, Seq};
 
 impl Session {
     /// What becomes of the entry that a server has at the playhead. `None` if it has no such entry.
     #[must_use]
     pub fn entry_fate(&self, server: NodeId, index: Index) -> Option<EntryFate> {
         let entry = self.state.cluster.server(server)?.log.get(index)?;
-        Some(self.live_outlook().fate(&[(index, entry.term)]))
+        Some(
+            self.live_outlook()
+                .fate(&OperationEntries::single(index, entry.term)),
+        )
     }
 
     /// The fates of all writes that have begun before the playhead, in that order.
     #[must_use]
     pub fn write_fates(&self) -> Vec<WriteFate> {
         let outlook = self.live_outlook();
+        let lost = self.lost_writes(self.at);
         let mut fates = Vec::new();
         for (id, entries) in (0..).map(OpId).zip(self.entries_of_operations()) {
             let op = self.history.timeline().op(id);
@@ -32,6 +36,7 @@ impl Session {
                 client: op.client,
                 operation: self.history.words().worded(id, op.operation.clone()),
                 is_acknowledged: matches!(op.returned, Some((at, Outcome::Ok { .. })) if at <= self.at),
+                is_lost: lost.binary_search(&id).is_ok(),
                 verdict,
             });
         }
@@ -44,27 +49,21 @@ impl Session {
     }
 
     /// The entries that each operation has ever had. Only the trace knows those that are in a snapshot or were overwritten.
-    fn entries_of_operations(&self) -> Vec<Vec<(Index, Term)>> {
-        let mut found: Vec<Vec<(Index, Term)>> = Vec::new();
+    fn entries_of_operations(&self) -> Vec<OperationEntries> {
+        let mut found = Vec::new();
         for event in self.trace().iter_from(Seq(0)) {
             if event.seq >= self.seq() {
                 break;
             }
             if matches!(event.event, Event::Invoked { .. }) {
-                found.push(Vec::new());
+                found.push(OperationEntries::default());
             }
             let Event::Written { write, .. } = &event.event else {
                 continue;
             };
             let Some(append) = &write.append else { continue };
             for (index, entry) in (append.first.0..).map(Index).zip(append.entries.iter()) {
-                if let Payload::Command(command) = &entry.payload
-                    && let Some(request) = Request::decode(command)
-                    && let Some(entries) = found.get_mut(request.op.0 as usize)
-                    && !entries.contains(&(index, entry.term))
-                {
-                    entries.push((index, entry.term));
-                }
+                OperationEntries::record(&mut found, index, entry);
             }
         }
         found

@@ -104,7 +104,7 @@ impl Session {
     }
 
     /// The acknowledged writes that are lost at a time, in ascending order. With steps, their results decide.
-    fn lost_writes(&self, at: WorldTime) -> Vec<OpId> {
+    pub(super) fn lost_writes(&self, at: WorldTime) -> Vec<OpId> {
         let missing = || self.history.lost_writes(self.trace().seq_at(at));
         let steps = &self.scenario().steps;
         if steps.is_empty() {

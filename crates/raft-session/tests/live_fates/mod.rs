@@ -117,6 +117,31 @@ fn servers_that_have_just_started_give_the_fates_of_their_logs() {
     }
 }
 
+/// A has x=1 at index 2. B has a no-op there, and x=1 at index 3.
+const RETRIED: &str = "leader A;isolate A;put x=1;elect B;isolate B;retry";
+/// The client has given up on x=1, but its request is still in the network.
+const DELAYED: &str = "leader A;hold Request C1->A;try put x=1 within 100ms;wait 200ms";
+
+#[test]
+fn a_retried_write_is_lost_if_a_server_wins_with_a_prefix_of_the_leaders_log() {
+    let position = Position::after(&format!(
+        "servers A B C;{RETRIED};crash B;heal;restart B;elect B by C;replicate to C through 2;\
+         crash B;leader C;restart B;replicate;get x"
+    ));
+    assert!(position.session().holds("C1 read-nothing"));
+    assert_eq!(first_write(&position).verdict.reason, FateReason::InNoLog);
+}
+
+#[test]
+fn a_new_learner_changes_no_verdict() {
+    for setting in ["", "set membership when-applied;"] {
+        let steps = format!("servers A B C D;voters 3;{setting}leader A;isolate A;put x=1");
+        let with_learner = first_write(&Position::after(&format!("{steps};try learner D"))).verdict;
+        assert_eq!(with_learner.fate, Some(Fate::CanBeLost));
+        assert_eq!(with_learner, first_write(&Position::after(&steps)).verdict);
+    }
+}
+
 #[test]
 fn each_reason_has_a_case() {
     use FateReason::*;
@@ -132,6 +157,28 @@ fn each_reason_has_a_case() {
         ("leader A;isolate A;put x=1;leader B", NoWinnerHasIt),
         ("leader A;put x=1 to nobody;elect B by C;replicate", InNoLog),
         ("leader A;put x=1 to nobody;leader B by C;retry", Committed),
+        (RETRIED, PartialReplication),
+        (&format!("{RETRIED};crash B"), PartialReplication),
+        (
+            &format!("{DELAYED};put y=2;deliver Request C1->A;get x"),
+            Overtaken,
+        ),
+        (
+            &format!("{DELAYED};put y=2;isolate A;deliver Request C1->A"),
+            Overtaken,
+        ),
+        (
+            &format!("clients 2;{DELAYED};C2 put y=2;deliver Request C1->A;get x"),
+            Committed,
+        ),
+        (
+            "voters 2;leader A;isolate A;put x=1;try learner C",
+            AllWinnersHaveIt,
+        ),
+        (
+            "voters 2;leader A;learner C;isolate A;put x=1;try voters A B C",
+            ChangingMembers,
+        ),
         ("leader A;try put x=1 via B", NeverAppended),
         ("leader A;pause A;try put x=1 via A", RequestInFlight),
         ("leader A;isolate A;put x=1;try remove C", ChangingMembers),
