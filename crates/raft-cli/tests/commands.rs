@@ -479,7 +479,7 @@ set client-timeout 300ms
 ";
 
 #[test]
-fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_it_has_no_remedy() {
+fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_the_cluster_has_recovered() {
     let scenario =
         "raft 1;@0s timeout S1;@0s load C1 put after 10ms;@1s partition S1 | S2..S5 C1;@3s heal;@4s end";
     let text = stdout(&raft(&["run", "-"], scenario));
@@ -490,7 +490,7 @@ fn run_tells_a_leader_that_is_cut_off_from_no_leader_and_says_that_it_has_no_rem
     assert!(before(" ms without a leader") + 100 < before(" ms without a working one"));
     let first_election = before(" ms without a working one") - before(" ms from 1000 ms on");
     assert!((30..60).contains(&first_election), "{text}");
-    assert!(text.contains("No remedy was found."), "{text}");
+    assert!(text.contains("The cluster has recovered."), "{text}");
 }
 
 #[test]

@@ -69,3 +69,21 @@ fn run_says_when_no_write_was_acknowledged() {
         assert!(text.contains(line), "{text}");
     }
 }
+
+#[test]
+fn a_cluster_has_recovered_only_if_every_problem_is_over() {
+    let split = "raft 1;@100ms timeout S1;@500ms partition S1 S2 C1 | S3 S4 S5";
+    for (commands, remark) in [
+        ("@1500ms heal;@2s crash leader", "The cluster has recovered."),
+        (
+            "@600ms put x=1;@1500ms heal;@2s crash leader",
+            "The cluster has recovered.",
+        ),
+        ("@600ms put x=1 via S1;@3s heal", "The cluster has recovered."),
+        ("@600ms put x=1 via S1", "No remedy was found."),
+        ("@1500ms heal;@3990ms crash leader", "No remedy was found."),
+    ] {
+        let text = stdout(&raft(&["run", "-"], &format!("{split};{commands};@4s end")));
+        assert!(text.contains(remark), "{commands}: {text}");
+    }
+}

@@ -3,9 +3,11 @@
 use super::facts::StaleReads;
 use super::investigation::Investigation;
 use super::lines::{Lines, ScenarioLine};
+use super::mechanism::Mechanism;
 use super::not_judged::{NotJudged, OpenQuestion, SearchLimit};
 use super::observer::Observer;
 use super::quorum::Quorum;
+use super::service::{Effect, Service};
 use super::trial::Budget;
 use super::trouble::Trouble;
 use raft_core::{Duration, NodeId};
@@ -40,6 +42,8 @@ pub struct Diagnosis {
     pub trial_events: u64,
     /// Whether the author wrote steps, for which no remedy is tried.
     pub(super) has_steps: bool,
+    /// Whether there is a leader, and every trouble is over.
+    pub(super) has_recovered: bool,
     pub(super) stale_reads: Option<StaleReads>,
     /// The lines that were carried out, each with its leader.
     pub(super) lines: Vec<ScenarioLine>,
@@ -74,6 +78,9 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
     }
     let mut refused = observer.orders().refused(run.world(), scenario.ends_at());
     refused.retain(|order| !is_told_by_step(scenario, order));
+    let service = observer.service(until);
+    let has_recovered =
+        observer.leader().is_some() && troubles.iter().all(|trouble| is_over(trouble, &service, run));
     Some(Diagnosis {
         until,
         quorum,
@@ -86,9 +93,27 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         longest_change: observer.longest_change(),
         trial_events: Budget::of(scenario).0,
         has_steps: lines.has_steps,
+        has_recovered,
         stale_reads: observer.stale_reads().cloned(),
         lines: lines.all,
     })
+}
+
+fn is_over(trouble: &Trouble, service: &Service, run: &Run) -> bool {
+    if trouble.lasts || trouble.is_mechanism_current {
+        return false;
+    }
+    if matches!(trouble.effect, Effect::NoLeader | Effect::Behind) {
+        return true;
+    }
+    // Clients also stop waiting when they give up, so recovery takes a later answer or a healed network.
+    if service.answers(&trouble.clients, &(trouble.last..service.until)) > 0 {
+        return true;
+    }
+    let cluster = run.state();
+    matches!(trouble.mechanism, Mechanism::ClientsCutOff { .. })
+        && cluster.groups.is_empty()
+        && cluster.cuts.is_empty()
 }
 
 impl Diagnosis {

@@ -46,7 +46,11 @@ impl Diagnosis {
             && !self.troubles.is_empty()
             && !self.has_steps
         {
-            remarks.push("No remedy was found.".into());
+            if self.has_recovered {
+                remarks.push("The cluster has recovered.".into());
+            } else {
+                remarks.push("No remedy was found.".into());
+            }
         }
         remarks
     }
