@@ -1,4 +1,4 @@
-//! Links to the playground, as the page makes them (`www/scenario/links.ts`).
+//! Links to the playground, as the page makes them (`www/scenario/link-format.ts`).
 
 use crate::packed;
 use crate::picture::SceneText;
@@ -29,24 +29,28 @@ pub(crate) fn fragment(
             fragment = packed;
         }
     }
-    // The length comes first. So if a program cuts the end of a link off, the page notices it.
-    let (format, rest) = fragment.split_at(fragment.find('/').unwrap_or(fragment.len()));
+    // The lengths come first. So if a program cuts the end of a link off, the page notices it.
+    let (format, lines) = fragment.split_at(fragment.find('/').unwrap_or(fragment.len()));
     let read = Permalink::read(&fragment).ok().flatten();
     let unpacked = read.filter(|link| link.note("length").is_none());
     let length = unpacked
         .map(|link| format!("/length={}", link.text.len()))
         .unwrap_or_default();
-    let proof =
-        fingerprint.map(|is| format!("/by={}/is={}{length}", env!("CARGO_PKG_VERSION"), &is[..DIGITS]));
-    let at = at.map(|at| format!("/at={}ms", at.0 as f64 / 1000.0));
-    let mut link = format!(
-        "{format}{}{rest}{}",
-        proof.unwrap_or_default(),
-        at.unwrap_or_default()
-    );
-    for (name, value) in scene {
-        link += &format!("/{name}={}", escaped(value));
+    let mut checks = String::new();
+    if let Some(is) = fingerprint {
+        checks = format!("/by={}/is={}{length}", env!("CARGO_PKG_VERSION"), &is[..DIGITS]);
     }
+    let mut notes = String::new();
+    if let Some(at) = at {
+        notes = format!("/at={}ms", at.0 as f64 / 1000.0);
+    }
+    for (name, value) in scene {
+        notes += &format!("/{name}={}", escaped(value));
+    }
+    if !notes.is_empty() {
+        checks += &format!("/rest={}", notes.len());
+    }
+    let link = format!("{format}{checks}{lines}{notes}");
     if link.len() > LONGEST {
         return Err(
             "this scenario is too long for a link: shorten it, or use --home '' for pictures without links"

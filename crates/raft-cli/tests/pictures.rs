@@ -179,6 +179,10 @@ fn scenarios_in_a_post_become_pictures_with_links() {
         "{text}"
     );
     assert!(
+        text.contains(&format!("/rest={}/servers+3/", "/at=12ms".len())),
+        "{text}"
+    );
+    assert!(
         text.contains("/at=12ms)\n>\n>   <!-- /raft -->\n\n```rust\nraft();\n```\n"),
         "{text}"
     );
