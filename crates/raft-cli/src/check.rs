@@ -10,7 +10,6 @@ use raft_lab::Run;
 use raft_lab::experiments::{check_expectations_of, impossible_beginning};
 use raft_lab::step_wording::{self, Audience};
 use raft_scenario::{Scenario, StepAction, ToldStep, decode};
-use std::path::Path;
 use std::process::ExitCode;
 
 /// Run scenarios and check every `expect` in them
@@ -22,8 +21,6 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     program: library::Program,
 }
-
-const MARKDOWN: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
 
 const AFTER_HELP: &str = "\
 Directories are searched recursively for .raft files. Name a Markdown file to check the blocks that a page would draw.
@@ -105,13 +102,7 @@ fn read_all(files: &Files) -> Result<(Vec<Named>, usize), String> {
 /// The blocks of a Markdown file that a page would draw. Prints why it skips the others.
 /// Any other source stays as it is, and so does a list of steps that is a scenario itself.
 fn blocks_of(source: Source) -> Result<Vec<Source>, String> {
-    let extension = source
-        .path
-        .as_deref()
-        .and_then(Path::extension)
-        .unwrap_or_default();
-    let is_markdown = MARKDOWN.iter().any(|known| extension.eq_ignore_ascii_case(known));
-    let Some(file) = decode(&source.bytes).filter(|_| is_markdown) else {
+    let Some(file) = decode(&source.bytes).filter(|_| source.is_markdown()) else {
         return Ok(vec![source]);
     };
     if source.bytes.len() as u64 >= input::MAX_BYTES {

@@ -13,6 +13,8 @@ pub(crate) const MAX_BYTES: u64 = 1 << 20;
 /// The scenarios of the playground: their names, such as `broken/one-vote`, and their texts.
 const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
+const MARKDOWN: [&str; 5] = ["md", "markdown", "mdx", "qmd", "rmd"];
+
 /// The arguments that name scenarios.
 #[derive(clap::Args)]
 pub(crate) struct Files {
@@ -199,19 +201,49 @@ pub(crate) fn only(mut all: Vec<Named>) -> Result<Named, String> {
 }
 
 impl Source {
+    pub(crate) fn is_markdown(&self) -> bool {
+        let extension = self.path.as_deref().and_then(Path::extension).unwrap_or_default();
+        MARKDOWN.iter().any(|known| extension.eq_ignore_ascii_case(known))
+    }
+
+    /// A Markdown file can also be a scenario itself, such as a list of steps, and then its syntax errors are useful.
+    fn is_post(&self, text: &str) -> bool {
+        self.is_markdown()
+            && Scenario::parse_with(text, js::engine).is_err()
+            && !text.trim_start().starts_with("raft 1")
+    }
+
     /// The text of the scenario. A link is decoded.
     pub(crate) fn text(&self) -> Result<(String, Option<Permalink>), String> {
         let in_place = |error: &dyn std::fmt::Display| format!("{}: {error}", self.name);
         let text = decode(&self.bytes).ok_or_else(|| in_place(&"this is not a text file"))?;
         let Some(link) = Permalink::read(&text).map_err(|e| in_place(&e))? else {
+            if self.is_post(&text) {
+                return Err(in_place(
+                    &"this is a Markdown file, not a scenario: use `raft check` to run its `raft` blocks, or `raft markdown` to draw them",
+                ));
+            }
             return Ok((text, None));
         };
+        if has_moves(&link) {
+            return Err(in_place(
+                &"only the playground can replay the moves in this URL: open it, press Share, and use that link instead",
+            ));
+        }
         let text = match packed::text(&link).map_err(|e| in_place(&e))? {
             Some(unpacked) => unpacked,
             None => linked_text(&link).map_err(|e| in_place(&e))?.into(),
         };
         Ok((text, Some(link)))
     }
+}
+
+/// Whether the page shows a reader's variation instead of the link's scenario. `www/what-if/attempts.ts` defines the format.
+fn has_moves(link: &Permalink) -> bool {
+    let variations = link.note("variations").unwrap_or_default().replace('+', " ");
+    let words: Vec<&str> = variations.split_whitespace().collect();
+    // A fork without moves shows the story itself, and so does the initial cluster of *Your own case*.
+    !matches!(words[..], [] | [.., "at", _, _] | ["own", "5", "paper", "0"])
 }
 
 /// The scenario of a link. A short link names a built-in one.

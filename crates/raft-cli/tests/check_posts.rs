@@ -106,3 +106,19 @@ fn a_post_that_is_too_long_does_not_pass_on_its_first_part() {
     let (status, _, errors) = check(&Folder::new("check-long"), &markup, "\n");
     assert!(status == 2 && errors.contains("1 MiB"), "{errors}");
 }
+
+#[test]
+fn other_commands_point_to_check_unless_the_file_is_a_scenario() {
+    let folder = Folder::new("run-post");
+    let path = folder.0.join("post.md").display().to_string();
+    std::fs::write(&path, "Some text.\n\n```raft\nleader S1\n```\n").unwrap();
+    for command in ["run", "picture", "format"] {
+        let (status, _, errors) = raft(&[command, &path]);
+        assert_eq!((status, errors.lines().count()), (2, 1), "{errors}");
+        assert!(errors.contains("use `raft check`"), "{errors}");
+    }
+    std::fs::write(&path, "1. leader S1\n2. put x=1\n").unwrap();
+    assert_eq!(raft(&["run", &path]).0, 0);
+    std::fs::write(&path, "raft 1\nleadr S1\n").unwrap();
+    assert!(raft(&["run", &path]).2.contains("line 2"));
+}

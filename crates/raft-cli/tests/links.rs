@@ -92,3 +92,20 @@ fn a_short_link_runs_the_scenario_that_it_names() {
     assert_eq!(refused.status.code(), Some(2));
     assert!(stderr(&refused).contains("\"unknown\", which this release does not have"));
 }
+
+#[test]
+fn a_url_with_a_readers_moves_is_refused_and_names_the_link_that_works() {
+    let url = |moves: &str| {
+        format!("https://example.org/#raft+1/servers+A+B+C+D+E/leader+A/variations={moves}/story=1")
+    };
+    for moves in ["own+5+paper+0+crash+S1", "own+3+etcd+0", "at+0+90006+heal"] {
+        for command in ["run", "picture", "check", "format"] {
+            let output = raft(&[command, &url(moves)], "");
+            assert_eq!(output.status.code(), Some(2), "{command} {moves}");
+            assert!(stderr(&output).contains("press Share"), "{}", stderr(&output));
+        }
+    }
+    for no_moves in ["own+5+paper+0", "at+0+90006+heal+at+0+5"] {
+        assert!(raft(&["run", &url(no_moves)], "").status.success(), "{no_moves}");
+    }
+}
