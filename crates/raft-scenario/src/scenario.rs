@@ -1,6 +1,7 @@
 //! A whole scenario.
 
 use crate::experiment::set;
+use crate::parse::server_names::is_clearly_name;
 use crate::{
     Begin, CaseList, Command, Expect, Experiment, Program, Region, Setting, Settings, Timed, ToldStep, Varied,
 };
@@ -122,7 +123,9 @@ impl Scenario {
     pub fn resize(&mut self, servers: u32) {
         self.servers = servers;
         self.names.truncate(servers as usize);
-        if self.names.len() < servers.max(2) as usize {
+        // The parser would reject `servers ann`, because one such word may be a number.
+        let is_ambiguous = matches!(&self.names[..], [only] if !is_clearly_name(only));
+        if self.names.len() < servers as usize || is_ambiguous {
             self.names.clear();
         }
     }

@@ -20,7 +20,7 @@ mod missing_servers;
 mod outline;
 pub(crate) mod parser;
 mod phrases;
-mod server_names;
+pub(crate) mod server_names;
 mod setting;
 mod split;
 mod statements;

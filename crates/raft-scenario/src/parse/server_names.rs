@@ -16,7 +16,7 @@ const QUANTITIES: &str = "zero one two three four five six seven eight nine ten 
     seventeen eighteen nineteen twenty thirty forty fifty sixty seventy eighty ninety hundred many several some few";
 
 /// A single word after `servers` may be a number in any language. So a name must look like `A`, `Oslo` or `node1`.
-fn is_clearly_name(word: &str) -> bool {
+pub(crate) fn is_clearly_name(word: &str) -> bool {
     let stem = word.split('-').next().unwrap_or(word);
     let is_numbered = word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());
     (is_numbered || word.starts_with(|c: char| c.is_ascii_uppercase()))
