@@ -26,6 +26,12 @@ test.each([
   ['an election alone loses nothing', BEHIND, false, 0],
   ['its winner can be deposed', `${BEHIND}; crash C; restart A; leader B; get x`, false, 0],
   ['a commit in its place loses a write', `${BEHIND}; put y=1`, true, 1],
+  [
+    'so does a commit of a later term at a lower index',
+    'servers A B C; off one-change-at-a-time; leader A; isolate A; remove C; remove B; put x=1; leader B',
+    true,
+    1,
+  ],
   ['it stays lost without a leader', `${BEHIND}; put y=1; crash C`, true, 1],
   ['and behind a snapshot', `${BEHIND}; put y=1; put y=2; snapshot C`, true, 1],
   ['it is reported once', `${BEHIND}; put y=1; crash C; restart C; leader C; put y=2`, true, 1],
@@ -87,11 +93,13 @@ class Oracle {
       const { key } = operation;
       const isIt = (cell: LogCell) => cell.operation?.type === 'Put' && cell.operation.key === key;
       const hasIt = (server: ServerFrame) => logs.get(server)?.some(isIt);
-      const index = this.#logs.flat().findLast(isIt)?.index ?? 0;
+      const own = this.#logs.flat().findLast(isIt) ?? { index: 0, term: 0 };
+      const rulesOut = (one: ServerFrame) =>
+        one.commitIndex >= own.index || (logs.get(one)?.[one.commitIndex - 1]?.term ?? 0) > own.term;
       const isMissed = ops.some(
         (op) => op.stale && op.operation.key === key && (op.returnedUs ?? 0) >= fromUs,
       );
-      const isReplaced = !latest.some(hasIt) && latest.some((one) => isMissed || one.commitIndex >= index);
+      const isReplaced = !latest.some(hasIt) && latest.some((one) => isMissed || rulesOut(one));
       if (!isReplaced && servers.some(hasIt) && !this.lost.has(key)) continue;
       const lacking = leaders.filter((one) => !hasIt(one)).map(({ term }) => term);
       const term = Math.max(this.lost.get(key) ?? 0, ...lacking);

@@ -41,20 +41,25 @@ impl AcknowledgedWrite {
         })
     }
 
-    /// The highest commit index among the leaders of the latest term, if all of them lack the write.
-    fn committed_without(&self, cluster: &ClusterState) -> Option<Index> {
-        let latest = cluster.servers.iter().map(|server| server.term).max()?;
-        let mut committed = None;
-        for leader in leaders(cluster).filter(|leader| leader.term == latest) {
+    /// The leaders of the latest term, if all of them lack the write.
+    fn leaders_without<'a>(&self, cluster: &'a ClusterState) -> Vec<&'a ServerState> {
+        let latest = cluster.servers.iter().map(|server| server.term).max();
+        let mut found = Vec::new();
+        for leader in leaders(cluster).filter(|leader| Some(leader.term) == latest) {
             if self.is_on(leader) {
-                return None;
+                return Vec::new();
             }
-            committed = committed.max(Some(leader.commit_index));
+            found.push(leader);
         }
-        committed
+        found
     }
 
-    /// A write is lost if no server has it, or if the latest leader has committed another entry in its place. An election alone does not
+    /// Terms never fall along a log, so a committed entry of a later term rules the write out even from a lower index.
+    fn is_ruled_out_by(&self, leader: &ServerState) -> bool {
+        leader.commit_index >= self.index || leader.log.term_at(leader.commit_index) > Some(self.term)
+    }
+
+    /// A write is lost if no server has it, or if the latest leader has committed an entry that rules it out. An election alone does not
     /// lose it, because the winner may yet be deposed. It stays lost until a later leader has it.
     fn update(&mut self, cluster: &ClusterState) {
         for leader in leaders(cluster) {
@@ -75,7 +80,10 @@ impl AcknowledgedWrite {
                 .any(|leader| self.is_on(leader) && self.missing_in.iter().all(|term| *term <= leader.term));
         } else {
             self.is_lost = !cluster.servers.iter().any(|server| self.is_on(server))
-                || self.committed_without(cluster) >= Some(self.index);
+                || self
+                    .leaders_without(cluster)
+                    .iter()
+                    .any(|leader| self.is_ruled_out_by(leader));
         }
     }
 }
@@ -182,7 +190,7 @@ impl Player {
         let mut explain = |op: OpId, is_stale: &mut bool| {
             if *is_stale
                 && let Some(place) = self.missed_by(op)
-                && (self.writes[place].is_lost || self.writes[place].committed_without(&cluster).is_some())
+                && (self.writes[place].is_lost || !self.writes[place].leaders_without(&cluster).is_empty())
             {
                 *is_stale = false;
                 self.writes[place].is_lost = true;
