@@ -66,9 +66,23 @@ impl<'a> Prospects<'a> {
         } else {
             (
                 Availability::NoLeaderYet,
-                vec![Reason::MayWin(self.ids(candidates))],
+                vec![Reason::MayWin(self.ids(self.front_runners(candidates)))],
             )
         }
+    }
+
+    /// A candidate in the latest term that can still get its votes may win before any other server has a chance.
+    fn front_runners(&self, able: ServerSet) -> ServerSet {
+        let ahead = able
+            & self.running(&|candidate| {
+                let willing = self.running(&|voter| {
+                    voter.term < candidate.term || voter.voted_for.is_none_or(|id| id == candidate.id)
+                });
+                candidate.role == Role::Candidate
+                    && self.voters(candidate) & self.running(&|voter| voter.term > candidate.term) == 0
+                    && self.can_win(candidate, self.supporters(candidate) & willing)
+            });
+        if ahead == 0 { able } else { ahead }
     }
 
     /// The latest leader that can commit a write.
@@ -103,8 +117,17 @@ impl<'a> Prospects<'a> {
     fn threat(&self, leader: &ServerState) -> Option<Reason> {
         let audience = self.audience(leader);
         let ahead = self.deposers_of(leader);
-        let disruptors = self
-            .running(&|server| !contains(audience, server.id) && self.disturbed_by(server) & audience != 0);
+        // With a rule off, a term can have a second leader, whose heartbeats also keep servers from timing out.
+        let mut calm = audience;
+        if leader.role == Role::Leader {
+            for rival in self
+                .members(self.running(&|server| server.role == Role::Leader && server.term == leader.term))
+            {
+                calm |= self.audience(rival) & !self.ahead_of(rival) & !only(rival.id);
+            }
+        }
+        let disruptors =
+            self.running(&|server| !contains(calm, server.id) && self.disturbed_by(server) & audience != 0);
         if disruptors != 0 {
             Some(Reason::Disrupts(self.ids(disruptors)))
         } else if ahead != 0 {
