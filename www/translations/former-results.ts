@@ -50,4 +50,12 @@ export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
   '# tries to replicate, but reaches no follower': '# reaches no follower',
   '# can no longer be committed': '# is discarded',
   'the new leader overwrites # on #': '# is discarded',
+  'After #, # still leads term #': 'After #, # leads term #',
+  '# refuses to vote until it times out too (its own requests are lost)':
+    'the timers of # fire first, and those requests are lost',
+  '# refuse to vote until they time out too (their own requests are lost)':
+    'the timers of # fire first, and those requests are lost',
+  '# asks # for #, using ReadIndex': '# asks # for #',
+  '# asks # for #, using a lease read': '# asks # for #',
+  '# is paused, and the request that # forwards is lost': '# is paused',
 };

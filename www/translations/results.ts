@@ -1,5 +1,6 @@
 // The labels of the results of steps, as in labels.ts (model-translated). `raft-session/src/step_wording` has the English, and a test
 // compares the two. In these texts, `#2` stands for the second value. Only figures with `lang: zh` or `labels` load this file.
+// This file is long because it is one table.
 
 /** A sentence begins with one of these. */
 const HEADLINES = {
@@ -14,6 +15,7 @@ const HEADLINES = {
   '# begins to hand over to #': '# 开始向 # 移交领导权',
   'The transfer to # does not finish': '向 # 的领导权移交没有完成',
   'After #, # leads term #': '# 后，# 是任期 # 的 Leader',
+  'After #, # still leads term #': '# 后，# 仍是任期 # 的 Leader',
   'After #, there is no leader yet': '# 后，还没有 Leader',
   'After #, leaders keep changing': '# 后，Leader 仍在不断更换',
   'After #, nothing can be committed': '# 后，集群无法提交任何条目',
@@ -21,6 +23,8 @@ const HEADLINES = {
   // What a step asks for.
   '# sends # to #': '#1 向 #3 发送 #2',
   '# asks # for #': '# 向 # 读取 #',
+  '# asks # for #, using ReadIndex': '# 通过 ReadIndex 向 # 读取 #',
+  '# asks # for #, using a lease read': '# 通过租约读向 # 读取 #',
   '# asks # to delete #': '# 请求 # 删除 #',
   '# finds no leader for #': '# 找不到 Leader，无法写入 #',
   '# finds no leader to ask for #': '# 找不到 Leader，无法读取 #',
@@ -195,6 +199,9 @@ const DETAILS = {
   '# counts #’s vote twice': '# 把 # 的选票计了两次',
 
   // After a wait.
+  'at first, # and # depose each other': '起初，# 和 # 互相迫使对方退位',
+  '# wins first, but steps down again': '起初，# 曾短暂担任 Leader',
+  '# win first, but step down again': '起初，# 都曾短暂担任 Leader',
   '# are cut off': '# 被隔离',
   'no side of the partition has a majority': '分区的任何一侧都不构成多数派',
   '# hears no heartbeats, times out and wins term #': '# 收不到心跳，超时后赢得任期 #',
@@ -322,7 +329,10 @@ const DETAILS = {
   // Roles and leases.
   '#’s heartbeats to # are lost': '# 发给 # 的心跳丢失',
   '#’s heartbeats reach # before the timeout': '# 的心跳在超时之前到达 #',
-  'the timers of # fire first, and those requests are lost': '# 先超时，但发出的请求都丢失了',
+  '# refuses to vote until it times out too (its own requests are lost)':
+    '# 在自己也超时之前拒绝投票（其发出的请求都丢失了）',
+  '# refuse to vote until they time out too (their own requests are lost)':
+    '# 在自己也超时之前拒绝投票（其发出的请求都丢失了）',
   '#’s attempt in term # fails': '# 在任期 # 的选举失败',
   '# gets too few pre-votes at first': '# 起初没有通过预投票',
   '# is no longer a candidate': '# 不再是 Candidate',
@@ -362,6 +372,9 @@ const DETAILS = {
   'a later # from # reaches #': '#2 之后发出的 #1 到达了 #3',
 
   // Clients.
+  '# answers from its own state, without asking the others': '# 不询问其他节点，直接用自己的状态作答',
+  '# has no effect, because a later request from # was committed first':
+    '# 不会生效，因为 # 之后发出的请求已先提交',
   '# succeeds': '# 成功',
   '#’s answer reaches #: #': '# 的答复到达 #：#',
   '# fails': '# 失败',
@@ -473,6 +486,7 @@ const PARTS = {
   '#, so it asks its followers': '#，因此向 Follower 确认',
 
   // Why an entry is not committed, or a client is not served.
+  '# is paused, and the request that # forwards is lost': '# 已暂停，# 转发的请求丢失了',
   'it is from an earlier term': '它来自之前的任期',
   'it needs a majority of both the old and the new voters': '它需要新旧两组投票者各自的多数派',
   'it needs a majority of the new voters': '它需要新投票者的多数派',

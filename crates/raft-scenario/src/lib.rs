@@ -82,7 +82,7 @@ pub use steering::Steering;
 pub use step_result::{
     Absence, Account, Advice, Aside, Availability, EntryRange, EntrySpread, Headline, LeaseLack,
     MajorityCount, MessageContent, MessageSummary, Objection, Obstacle, Reason, ServerChange, Standing,
-    StepLimit, StepOutcome, StepResult, Victory, VoterList, Withdrawal,
+    StepLimit, StepOutcome, StepResult, Victory, VoterList, WaitTime, Withdrawal,
 };
 pub use steps::{StepAction, ToldStep, Until};
 pub use types::{Contact, Delay, DiskMode, LEADER, Link, Ppm, Rate, Storage};

@@ -36,6 +36,10 @@ pub enum Aside {
     Wins(Victory),
     /// This server has won this term during a `wait`, because it got no heartbeats from a leader that could commit.
     WinsAfterSilence(NodeId, Term),
+    /// Before the last election of a `wait` was won, each of these two has ended the other's leadership.
+    DeposeEachOther(NodeId, NodeId),
+    /// These servers have won earlier elections of a `wait`, and have stepped down again.
+    LeadBriefly(Vec<NodeId>),
     /// This server has begun a series of elections up to this term, of which none has a winner.
     ElectionsFail(NodeId, Term),
     /// While the leader keeps working, failed elections have raised the terms of these servers, up to this one.
@@ -152,6 +156,8 @@ pub enum Aside {
     EndlessRetries,
     /// The log has the step's write more than once.
     TakesEffectOnce,
+    /// This client's write is committed after a later request of its session, so no server applies it.
+    Overtaken(ClientId, WordedOperation),
     /// This server has stopped, because its disk is full.
     DiskFull(NodeId),
     /// The first servers have lost this write with their disks. The second ones still have it.

@@ -1,8 +1,8 @@
 //! What a step did, or could not do.
 
-use super::{Absence, Availability, EntrySpread, MessageSummary};
+use super::{Absence, Availability, EntrySpread, MessageSummary, WaitTime};
 use crate::{Command, NoEffect, Until};
-use raft_core::{ChangeRefusal, Duration, Index, NodeId, Term, TransferRefusal};
+use raft_core::{ChangeRefusal, Index, NodeId, Term, TransferRefusal};
 use raft_trace::{ClientId, Endpoint, Handling, OrderLostBecause, PacketKind, Plan, Text, WordedOperation};
 
 /// The first sentence of an [`Account`](super::Account).
@@ -64,6 +64,8 @@ pub enum Headline {
         value: Option<Text>,
         /// Whether the read missed a write that was acknowledged before it began, and that is not lost.
         is_stale: bool,
+        /// The server that has answered from its own state, if the cluster's reads usually work in another way.
+        unchecked_by: Option<NodeId>,
     },
     /// This client's write has succeeded without an entry of this step.
     Succeeds(ClientId),
@@ -103,7 +105,7 @@ pub enum Headline {
     /// Nothing follows from the delivered message.
     NothingFollows,
     /// This time has passed. The verdict is about this leader, or else about the whole cluster.
-    Waited(Duration, Option<(NodeId, Term)>, Availability),
+    Waited(WaitTime, Option<(NodeId, Term)>, Availability),
     /// These servers are cut off from the others.
     Isolated(Vec<NodeId>),
     /// The commands of a line that takes no time were carried out.
@@ -155,6 +157,8 @@ pub enum Obstacle {
     SteppedDown(NodeId),
     /// This server is down, paused or unreachable.
     Absent(NodeId, Absence),
+    /// This leader is paused, and the step has dropped what this follower sent to it. So a `resume` will not bring the answer.
+    ForwardLost(NodeId, NodeId),
     /// This leader has not committed an entry of its own term (§8).
     NothingCommitted(NodeId),
     /// No majority confirms that this server still leads.

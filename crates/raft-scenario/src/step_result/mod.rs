@@ -12,7 +12,7 @@ pub use change::{EntryRange, ServerChange};
 pub use headline::{Headline, MajorityCount, Objection, Obstacle, StepLimit, Victory};
 pub use message::{MessageContent, MessageSummary};
 pub use reason::{Absence, Advice, Reason, VoterList};
-pub use waited::{Availability, Standing};
+pub use waited::{Availability, Standing, WaitTime};
 
 use crate::Actual;
 use raft_core::{Index, NodeId, Term};
@@ -39,6 +39,8 @@ pub struct StepResult {
     pub actual: Option<Actual>,
     /// All acknowledged writes that are lost at its end, in ascending order.
     pub lost_writes: Vec<OpId>,
+    /// Whether the story so far involves lease reads. Stickiness gives a leader a lease even if nothing uses it.
+    pub uses_leases: bool,
 }
 
 /// The details follow from the scenario, so they need not be hashed.

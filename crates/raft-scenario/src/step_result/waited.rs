@@ -1,7 +1,16 @@
 //! How things stand after a `wait`.
 
 use super::EntryRange;
-use raft_core::NodeId;
+use raft_core::{Duration, NodeId};
+
+/// The time that the result of a `wait` gives. Beside a new leader, readers take it for the length of the outage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WaitTime {
+    /// The length of the wait.
+    Whole(Duration),
+    /// From its start until the leader that the result names has won.
+    UntilWin(Duration),
+}
 
 /// Whether the cluster can commit writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

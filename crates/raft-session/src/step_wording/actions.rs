@@ -2,7 +2,7 @@
 
 use super::phrase::{Phrase, ToPhrase, say};
 use super::phrases::{list, operation_name};
-use raft_core::{Change, NodeId};
+use raft_core::{Change, NodeId, ReadMode};
 use raft_scenario::{Command, Headline, LEADER, Objection, StepAction, StepOutcome, StepResult, ToldStep};
 use raft_trace::{Operation, WordedOperation};
 
@@ -72,6 +72,14 @@ pub(super) fn action(step: &ToldStep, outcome: &StepOutcome) -> Option<Phrase> {
                 true,
             );
             match operation {
+                Operation::Read {
+                    mode: ReadMode::ReadIndex,
+                    ..
+                } => say!("# asks # for #, using ReadIndex", *client, server, key),
+                Operation::Read {
+                    mode: ReadMode::Lease,
+                    ..
+                } => say!("# asks # for #, using a lease read", *client, server, key),
                 _ if operation.reads() => say!("# asks # for #", *client, server, key),
                 Operation::Del { .. } => say!("# asks # to delete #", *client, server, key),
                 _ => say!("# sends # to #", *client, write, server),

@@ -24,9 +24,10 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::HeartbeatsComeFirst(leader, ids) => {
             say!("#’s heartbeats reach # before the timeout", *leader, list(ids)).about(Referent::Heartbeats)
         }
-        Aside::TimersFireFirst(ids) => say!(
-            "the timers of # fire first, and those requests are lost",
-            list(ids)
+        Aside::TimersFireFirst(ids) => agreeing(
+            ids,
+            "# refuses to vote until it times out too (its own requests are lost)",
+            "# refuse to vote until they time out too (their own requests are lost)",
         ),
         Aside::LostAttempt {
             candidate,
@@ -51,6 +52,12 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::WinsAfterSilence(id, term) => {
             say!("# hears no heartbeats, times out and wins term #", *id, *term).about(Referent::Heartbeats)
         }
+        Aside::DeposeEachOther(one, other) => say!("at first, # and # depose each other", *one, *other),
+        Aside::LeadBriefly(ids) => agreeing(
+            ids,
+            "# wins first, but steps down again",
+            "# win first, but step down again",
+        ),
         Aside::ElectionsFail(id, term) => say!(
             "# times out, and elections continue up to term # without a winner",
             *id,
@@ -240,6 +247,11 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::TakesEffectOnce => {
             say!("the log has this write more than once, but it takes effect only once")
         }
+        Aside::Overtaken(client, operation) => say!(
+            "# has no effect, because a later request from # was committed first",
+            request(*client, operation, audience),
+            *client
+        ),
         Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
         Aside::LosesCopy(ids, entry, others) => {
             let loses = say!(

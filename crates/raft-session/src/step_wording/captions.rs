@@ -65,7 +65,11 @@ fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Ph
     let is_vital = |aside: &Aside| {
         matches!(
             aside,
-            Aside::WriteLost(..) | Aside::Violates { .. } | Aside::LosesCopy(..) | Aside::OtherFate(..)
+            Aside::WriteLost(..)
+                | Aside::Overtaken(..)
+                | Aside::Violates { .. }
+                | Aside::LosesCopy(..)
+                | Aside::OtherFate(..)
         )
     };
     let Summary {
@@ -78,8 +82,20 @@ fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Ph
     } else if later == 0 {
         told.extend(action(step, &result.outcome));
     }
+    let mut essential = 1;
+    if let Headline::Reads {
+        unchecked_by: Some(id),
+        ..
+    } = result.accounts[0].headline
+    {
+        clauses.insert(
+            0,
+            say!("# answers from its own state, without asking the others", id),
+        );
+        essential += 1;
+    }
     if later > 0 && !result.asides.iter().any(is_vital) {
-        clauses.truncate(usize::from(later < MAX_HEADLINES));
+        clauses.truncate(if later < MAX_HEADLINES { essential } else { 0 });
         // A leader that resumes can step down at once, and the last step would not tell that.
         if later == 1 && matches!(result.accounts[0].headline, Headline::CarriedOut(_)) {
             for (aside, words) in result.asides.iter().zip(&mut asides) {

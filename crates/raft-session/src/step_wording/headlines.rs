@@ -99,6 +99,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
             is_stale,
             key,
             latest,
+            ..
         } => {
             let key = (audience == Audience::Reader).then_some(&**key);
             let clause = reads(client, key, value.as_deref(), *is_stale);
@@ -197,6 +198,11 @@ fn why(label: &str, clause: Phrase, obstacle: Option<&Obstacle>) -> Phrase {
         Obstacle::KnowsNoLeader(Some(leader)) => say!("it has not yet heard from the leader, #", *leader),
         Obstacle::KnowsNoLeader(None) => say!("it knows no leader"),
         Obstacle::Absent(id, absence) => absent(&[*id], *absence),
+        Obstacle::ForwardLost(leader, follower) => say!(
+            "# is paused, and the request that # forwards is lost",
+            *leader,
+            *follower
+        ),
         Obstacle::NothingCommitted(id) => {
             say!("# has not committed an entry of its own term", *id).about(Referent::Log)
         }

@@ -29,7 +29,7 @@ pub(crate) use phrase::Phrase;
 pub use phrases::Audience;
 
 use accounts::{clauses, paragraph};
-use raft_scenario::{Aside, Headline, Scenario, StepOutcome, StepResult, ToldStep};
+use raft_scenario::{Aside, Headline, Scenario, StepOutcome, StepResult, ToldStep, WaitTime};
 
 use summary::{Summary, Telling};
 
@@ -117,7 +117,13 @@ pub(crate) fn brief(step: &ToldStep, result: &StepResult, scenario: &Scenario) -
 
 /// Equal for results that report the same values, whenever they happened.
 pub(crate) fn digest(result: &StepResult) -> u32 {
-    let mut all = clauses(&result.accounts, Audience::Author);
+    let mut accounts = result.accounts.clone();
+    for account in &mut accounts {
+        if let Headline::Waited(WaitTime::UntilWin(time), ..) = &mut account.headline {
+            time.0 = 0;
+        }
+    }
+    let mut all = clauses(&accounts, Audience::Author);
     for aside in &result.asides {
         all.append(&mut asides::aside(aside, Audience::Author));
     }

@@ -100,6 +100,7 @@ impl Summary {
                     || is_undone(result, place, precedes)
                     // Below the headline, this cause would read as a consequence.
                     || matches!(aside, Aside::HeartbeatsLost(..)) && !precedes
+                    || matches!(aside, Aside::LeaseRunsOut(_) | Aside::LeaseEnds(..)) && !result.uses_leases
                     || verdict.is_some_and(|verdict| is_summed_up(aside, verdict, result))
                     || matches!(aside, Aside::Violates { .. }) && named != Some(place)
                 {
@@ -219,7 +220,7 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
         Aside::Deposed(..) => {
             has(&|other| matches!(other, Aside::Wins(_) | Aside::Write(.., Standing::Replaces(..))))
         }
-        Aside::CouldHaveWon(_) => has(&|other| matches!(other, Aside::OtherFate(..))),
+        Aside::CouldHaveWon(_) | Aside::LeadBriefly(_) => has(&|other| matches!(other, Aside::OtherFate(..))),
         Aside::Committed { .. }
         | Aside::Replaced(..)
         | Aside::Changes(
@@ -284,9 +285,11 @@ fn weight_of(aside: &Aside) -> Weight {
     use Aside as A;
     match aside {
         A::OtherFate(..) => Weight::Luck,
-        A::WriteLost(..) | A::ServedBy(..) | A::Violates { .. } | A::Answered { is_stale: true, .. } => {
-            Weight::Harm
-        }
+        A::WriteLost(..)
+        | A::Overtaken(..)
+        | A::ServedBy(..)
+        | A::Violates { .. }
+        | A::Answered { is_stale: true, .. } => Weight::Harm,
         A::Answered { .. }
         | A::SucceedsEarly(_)
         | A::GivesUp(_)
@@ -294,6 +297,8 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::StillOpen(..)
         | A::Wins(_)
         | A::WinsAfterSilence(..)
+        | A::DeposeEachOther(..)
+        | A::LeadBriefly(_)
         | A::Reaction(_)
         | A::LosesCopy(..)
         | A::SendsNothing(..)

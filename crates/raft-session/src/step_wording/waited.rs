@@ -3,20 +3,20 @@
 use super::phrase::{Phrase, Referent, say};
 use super::phrases::{agreeing, any_of, content_or_index, list, operation_name, rounded};
 use raft_core::{Duration, NodeId, Payload, Term};
-use raft_scenario::{Availability, EntryRange, Field, Standing, Value};
+use raft_scenario::{Availability, EntryRange, Field, Standing, Value, WaitTime};
 use raft_trace::{ClientId, Fate, WordedOperation};
 
-pub(super) fn verdict(time: Duration, leader: Option<(NodeId, Term)>, availability: Availability) -> Phrase {
-    // `1.5s` reads better than `1500ms`, but nothing may be rounded away.
-    let time = match time.0 % 1_000_000 {
-        part if part > 0 && part % 100_000 == 0 => rounded(time),
-        _ => Phrase::value(
-            Referent::Duration,
-            &Field::Time.text(&Value::Number(time.0 as i64)),
-        ),
+pub(super) fn verdict(
+    waited: WaitTime,
+    leader: Option<(NodeId, Term)>,
+    availability: Availability,
+) -> Phrase {
+    let (time, leads) = match waited {
+        WaitTime::Whole(time) => (exact(time), "After #, # still leads term #"),
+        WaitTime::UntilWin(time) => (rounded(time), "After #, # leads term #"),
     };
     let who = match leader {
-        Some((id, term)) => say!("After #, # leads term #", time, id, term),
+        Some((id, term)) => say!(leads, time, id, term),
         None => say!("After #, there is no leader yet", time),
     };
     match availability {
@@ -26,6 +26,17 @@ pub(super) fn verdict(time: Duration, leader: Option<(NodeId, Term)>, availabili
         Availability::NoLeaderYet => who,
         Availability::LeadersChange => say!("After #, leaders keep changing", time),
         Availability::Stuck => say!("After #, nothing can be committed", time),
+    }
+}
+
+/// `1.5s` reads better than `1500ms`, but nothing that the author wrote may be rounded away.
+fn exact(time: Duration) -> Phrase {
+    match time.0 % 1_000_000 {
+        part if part > 0 && part % 100_000 == 0 => rounded(time),
+        _ => Phrase::value(
+            Referent::Duration,
+            &Field::Time.text(&Value::Number(time.0 as i64)),
+        ),
     }
 }
 

@@ -15,12 +15,14 @@ impl Player {
             self.mention_other_leaders(winner);
         }
         self.witness.pass_time(self.now);
+        self.mention_overtaken_write();
         let mut noted = self.witness.asides.take();
         noted.retain_mut(|(_, aside)| self.complete(aside, outcome));
         let lost = self.lost_writes(report, &mut noted);
         let (implied, after) = (self.take_implied(&report.accounts, &noted), self.summary());
         for aside in self.changes(&after, &implied, outcome).into_iter().chain(lost) {
-            noted.push((END, aside));
+            let parts = self.split_commits(aside, &noted);
+            noted.extend(parts.into_iter().map(|part| (END, part)));
         }
         let (mut asides, earlier) = self.in_order(noted, &report.accounts);
         // A reaction belongs to the delivery's own sentence, unless something else has happened in between.

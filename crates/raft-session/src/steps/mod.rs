@@ -17,6 +17,7 @@ mod luck;
 mod messages;
 mod operations;
 mod order;
+mod overtaken;
 mod player;
 mod queries;
 mod replication;
@@ -24,6 +25,7 @@ mod report;
 mod settle;
 mod single;
 mod spread;
+mod succession;
 mod tally;
 mod until;
 mod wait;
@@ -178,6 +180,7 @@ impl Player {
             earlier_asides,
             actual: self.check(&step.action),
             lost_writes: self.lost_so_far(),
+            uses_leases: self.witness.leases.are_used(self.world()),
         }
     }
 

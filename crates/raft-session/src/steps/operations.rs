@@ -257,7 +257,10 @@ impl Player {
         }
         if reads && let Some(Outcome::Ok { value, .. }) = outcome {
             let is_stale = self.stale.contains(&op);
+            let mode = self.operation(op).and_then(|read| self.read_mode(read));
+            let is_unchecked = matches!(mode, Some(ReadMode::Stale | ReadMode::LeaderLocal));
             let headline = Headline::Reads {
+                unchecked_by: (is_unchecked && mode != self.world().settings().reads).then_some(actor),
                 client,
                 key: self.operation(op).map_or("", |read| read.key()).into(),
                 latest: is_stale.then(|| self.acknowledged_before(op)).flatten(),
@@ -336,6 +339,20 @@ impl Player {
         }
     }
 
+    /// Whether the current step has sent messages on this link, and none of them can still arrive.
+    fn has_sent_in_vain(&self, from: NodeId, to: NodeId) -> bool {
+        let timeline = &self.witness.timeline;
+        let is_new = |id| {
+            timeline
+                .first(&|event| matches!(*event, Event::Sent { message, .. } if message == id))
+                .is_some()
+        };
+        timeline.has_sent(from, to)
+            && !self.world().transits().any(|transit| {
+                transit.packet.to() == Endpoint::Server(to) && !transit.is_doomed && is_new(transit.id)
+            })
+    }
+
     /// `None` where the reason is not certain.
     fn why_open(&self, actor: NodeId, op: OpId) -> Option<Obstacle> {
         if let Some(absence) = self.absence(actor) {
@@ -346,10 +363,11 @@ impl Player {
             .leader()
             .filter(|leader| self.passes_on(op) && !self.reaches(actor, *leader))
         {
-            return Some(Obstacle::Absent(
-                leader,
-                self.absence(leader).unwrap_or(Absence::Unreachable),
-            ));
+            let absence = self.absence(leader).unwrap_or(Absence::Unreachable);
+            if absence == Absence::Paused && self.has_sent_in_vain(actor, leader) {
+                return Some(Obstacle::ForwardLost(leader, actor));
+            }
+            return Some(Obstacle::Absent(leader, absence));
         }
         let confirms = self.led_term(actor).is_some()
             && matches!(

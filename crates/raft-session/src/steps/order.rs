@@ -21,7 +21,7 @@ fn rank(aside: &Aside) -> Rank {
     match aside {
         A::Changes(..) | A::Committed { .. } => Rank::Change,
         A::Write(..) | A::MembershipChange(..) | A::AwaitsOwnTerm(..) => Rank::Standing,
-        A::WriteLost(..) | A::Violates { .. } => Rank::Harm,
+        A::WriteLost(..) | A::Overtaken(..) | A::Violates { .. } => Rank::Harm,
         A::Answered { .. } | A::TakesSnapshot(..) | A::Retires(_) => Rank::Consequence,
         _ if is_conclusion(aside) => Rank::Consequence,
         _ => Rank::Cause,
@@ -62,6 +62,39 @@ impl Player {
         }
         let own = self.moment_of_accounts(accounts, &asides).unwrap_or(END);
         (asides, keys.partition_point(|(moment, _)| *moment < own))
+    }
+
+    /// One sentence about several commits has the place of the last. So it is split wherever a leader steps down in between.
+    pub(super) fn split_commits(&self, aside: Aside, noted: &[(MomentNumber, Aside)]) -> Vec<Aside> {
+        let Aside::Committed {
+            ref entries,
+            with_own,
+        } = aside
+        else {
+            return vec![aside];
+        };
+        let part = |first, last, with_own| Aside::Committed {
+            entries: self.entry_range(first, last, &|index| self.run.monitor().committed_term(index)),
+            with_own,
+        };
+        let (mut parts, mut first) = (Vec::new(), entries.first);
+        for (moment, other) in noted {
+            if matches!(
+                other,
+                Aside::Deposed(..) | Aside::LosesQuorum(_) | Aside::Retires(_)
+            ) {
+                let through = self.witness.timeline.committed_by(*moment);
+                if (first..entries.last).contains(&through) {
+                    parts.push(part(first, through, false));
+                    first = through.next();
+                }
+            }
+        }
+        if parts.is_empty() {
+            return vec![aside];
+        }
+        parts.push(part(first, entries.last, with_own));
+        parts
     }
 
     /// `None` if the aside was noted when it happened.

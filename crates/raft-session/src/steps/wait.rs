@@ -5,8 +5,8 @@ use super::luck::Luck;
 use super::player::{Created, Player, TICK};
 use super::report::{Played, Report};
 use super::witness::timeline::{END, MomentNumber};
-use raft_core::{Duration, Note, Payload, Role, Rule};
-use raft_scenario::{Aside, Availability, Command, Headline, Standing, Steering};
+use raft_core::{Duration, NodeId, Note, Payload, Role, Rule};
+use raft_scenario::{Aside, Availability, Command, Headline, Standing, Steering, WaitTime};
 use raft_trace::server_set::servers_where;
 use raft_trace::{ClusterState, Event, ServerState};
 
@@ -16,7 +16,8 @@ const MAX_WRITES: usize = 2;
 impl Player {
     /// With a steering, no election timer fires.
     pub(super) fn wait(&mut self, time: Duration, steering: Option<Steering>) -> Played {
-        let (end, since, before) = (self.now + TICK + time, self.events.len(), self.run.state());
+        let (start, since, before) = (self.now + TICK, self.events.len(), self.run.state());
+        let end = start + time;
         if self.world().steering() != steering.as_ref() {
             self.give(&[Command::Steer(steering.map(Into::into))])?;
         }
@@ -29,15 +30,8 @@ impl Player {
             self.mention(Aside::StillOpen(client, operation));
         }
         let after = self.run.state();
-        let mut winners = Vec::new();
-        for (id, note) in self.notes(since) {
-            if let Note::Became {
-                role: Role::Leader, ..
-            } = note
-            {
-                winners.push(id);
-            }
-        }
+        let wins = self.wins_since(since);
+        let winners: Vec<NodeId> = wins.iter().map(|win| win.server).collect();
         let prospects = Prospects::new(self, &after);
         let (availability, reasons) = prospects.verdict(winners.len());
         let working = prospects.working_leader();
@@ -56,6 +50,7 @@ impl Player {
         let mut asides = review.writes(since);
         asides.extend(review.membership_change());
         if let Some(leader) = working.filter(|_| named.is_some()) {
+            asides.extend(self.earlier_leaders(&before, &wins, since));
             asides.extend(review.old_entries(leader).map(|aside| (END, aside)));
         }
         if let Some(at_election) = &at_election
@@ -82,6 +77,10 @@ impl Player {
         if let Some(leader) = named {
             self.mention_other_leaders(leader);
         }
+        let time = match wins.iter().rfind(|win| Some(win.server) == named) {
+            Some(win) => WaitTime::UntilWin(win.at - start),
+            None => WaitTime::Whole(time),
+        };
         let mut report = Report::done(Headline::Waited(time, self.told_win, availability));
         report.account().reasons = reasons;
         Ok(report)
@@ -177,6 +176,7 @@ impl Review<'_> {
             self.entries.extend(entry);
             // That a value survives matters little if a later write has changed it.
             if let Some(entry) = entry
+                && player.overtaken_write(entry).is_none()
                 && let Some(standing) = self.standing(entry)
                 && !(standing == Standing::Survives && keys.contains(&operation.key()) && !asides.is_empty())
             {

@@ -205,7 +205,10 @@ fn a_caption_without_a_text_begins_with_what_was_asked_for() {
     for (step, wanted) in [
         ("put x=2", "C1 sends x=2 to the leader. Entry 3"),
         ("del x via B", "C1 asks B to delete x. B does not serve C1"),
-        ("get x stale via C", "C1 asks C for x. C1 finds no value"),
+        (
+            "get x stale via C",
+            "C1 asks C for x. C answers from its own state, without asking the others. C1 finds no value",
+        ),
         ("retry", "C1 retries. "),
         ("replicate to C", "The leader replicates to C. Entry 2"),
         ("remove B", "The leader is asked to remove B. Entry 3"),
@@ -216,5 +219,15 @@ fn a_caption_without_a_text_begins_with_what_was_asked_for() {
         ));
         let words = caption(&scenario, 4);
         assert!(words.starts_with(wanted), "{words}");
+    }
+}
+
+#[test]
+fn a_single_server_keeps_its_name_if_the_text_can_state_it() {
+    for (names, winner) in [("A", "A"), ("Oslo Rome", "Oslo"), ("ann bob", "S1")] {
+        let mut scenario = resolved(&format!("servers {names}; elect S1; say"));
+        scenario.servers = 1;
+        let edited = resolved(&scenario.fit_to_header().unwrap().to_string());
+        assert_eq!(caption(&edited, 1), format!("{winner} wins term 1."));
     }
 }

@@ -5,7 +5,7 @@ use crate::answers::stories;
 use raft_core::{Duration, NodeId, Note, Payload, Role, Term};
 use raft_scenario::{
     Absence, Aside, Availability, Command, Headline, Reason, Scenario, Standing, StepAction, StepOutcome,
-    StepResult, ToldStep,
+    StepResult, ToldStep, WaitTime,
 };
 use raft_session::step_wording::Audience;
 use raft_session::{Run, StepPlayer};
@@ -142,6 +142,24 @@ impl Trial<'_> {
         }
     }
 
+    /// A wait that ends just before the given time must not have the new leader yet.
+    fn time_holds(&self, time: WaitTime, result: &StepResult) -> bool {
+        let leads_after =
+            |micros| {
+                let mut player = self.before.clone();
+                player.play(&ToldStep::of(StepAction::Wait(Duration(micros))));
+                player.run().state().servers.iter().any(|server| {
+                    server.role == Role::Leader && Some((server.id, server.term)) == self.leader
+                })
+            };
+        match time {
+            WaitTime::Whole(time) => {
+                time == result.to - result.from && (self.leader.is_none() || leads_after(0))
+            }
+            WaitTime::UntilWin(time) => leads_after(time.0) && (time.0 == 0 || !leads_after(time.0 - 1)),
+        }
+    }
+
     fn reason_holds(&self, reason: &Reason) -> bool {
         let (topology, future) = (self.after.topology(), &self.future);
         let keeps_leading = |id: &NodeId| self.server(*id).role == Role::Leader && future.winners.is_empty();
@@ -273,7 +291,7 @@ fn false_claims(
     counts: &mut BTreeMap<String, u32>,
 ) -> Vec<String> {
     let account = &result.accounts[0];
-    let Headline::Waited(_, leader, verdict) = account.headline else {
+    let Headline::Waited(time, leader, verdict) = account.headline else {
         panic!("{account:?}")
     };
     let trial = Trial {
@@ -284,6 +302,7 @@ fn false_claims(
         future: future(after.run().clone(), result),
     };
     let mut claims = vec![(format!("{verdict:?}"), trial.verdict_holds(verdict))];
+    claims.push((format!("{time:?}"), trial.time_holds(time, result)));
     assert_eq!(
         account.reasons.is_empty(),
         verdict == Availability::Commits,
@@ -353,7 +372,7 @@ fn the_verdict_of_a_wait_and_its_reasons_are_true() {
     println!("{counts:?}");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     for kind in
-        "Commits NoLeaderYet LeadersChange Stuck Write AwaitsOwnTerm CouldHaveWon OtherFate TooFarBehind CampaignsInVain"
+        "UntilWin Commits NoLeaderYet LeadersChange Stuck Write AwaitsOwnTerm CouldHaveWon OtherFate TooFarBehind CampaignsInVain"
             .split(' ')
     {
         assert!(counts.contains_key(kind), "{kind} in {counts:?}");

@@ -9,16 +9,31 @@ use raft_trace::{Endpoint, Event, MessageId, Packet, PacketKind, WorldTime};
 use std::mem;
 
 #[derive(Clone, Default)]
-pub(super) struct Leases {
+pub(crate) struct Leases {
     /// The valid leases, and when they run out.
     valid: Vec<(NodeId, WorldTime)>,
     /// The leaders that have given up their leases for the rest of these terms.
     handed_over: Vec<(NodeId, Term)>,
     /// The lease reads that are on their way to these servers.
     reads: Vec<(MessageId, NodeId)>,
+    was_read_sent: bool,
 }
 
 impl Leases {
+    /// A story that switches off a rule of leases is about them, even before its first read.
+    pub(crate) fn are_used(&self, world: &World) -> bool {
+        let settings = world.settings();
+        let rules = [
+            Rule::LeaseAfterRestart,
+            Rule::LeaseDrift,
+            Rule::LeaseFromSending,
+            Rule::LeaseLostByTransfer,
+        ];
+        self.was_read_sent
+            || settings.reads == Some(ReadMode::Lease)
+            || rules.iter().any(|rule| !settings.rules.enforces(*rule))
+    }
+
     pub(super) fn expire(&mut self, now: WorldTime, asides: &mut Asides) {
         self.valid.retain(|&(leader, until)| {
             if until <= now {
@@ -53,7 +68,10 @@ impl Leases {
     pub(super) fn observe(&mut self, event: &Event, world: &World, asides: &mut Asides) {
         match event {
             Event::Sent { message, packet, .. } => match (packet, packet.to()) {
-                (_, Endpoint::Server(to)) if is_lease_read(packet) => self.reads.push((*message, to)),
+                (_, Endpoint::Server(to)) if is_lease_read(packet) => {
+                    self.was_read_sent = true;
+                    self.reads.push((*message, to));
+                }
                 (Packet::Raft { message }, _)
                     if packet.kind() == PacketKind::TimeoutNow
                         && world.settings().rules.enforces(Rule::LeaseLostByTransfer) =>

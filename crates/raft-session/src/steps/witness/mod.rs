@@ -34,7 +34,7 @@ pub(super) struct Witness {
     pub(super) roles: Roles,
     pub(super) disks: Disks,
     pub(super) messages: Messages,
-    leases: Leases,
+    pub(super) leases: Leases,
     /// When the current step began. `None` if it is a `wait`, in which time is meant to pass.
     acts_since: Option<WorldTime>,
     /// The operations that have not ended.

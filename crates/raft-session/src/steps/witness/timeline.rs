@@ -60,6 +60,17 @@ impl StepTimeline {
         self.first(&|event| matches!(*event, Event::Committed { through, .. } if through >= index))
     }
 
+    /// The highest index that the step has committed up to and including this moment.
+    pub(crate) fn committed_by(&self, moment: MomentNumber) -> Index {
+        let mut highest = Index(0);
+        for (_, event) in self.events.iter().take_while(|(at, _)| *at <= moment) {
+            if let Event::Committed { through, .. } = *event {
+                highest = highest.max(through);
+            }
+        }
+        highest
+    }
+
     /// When the first of these servers wrote the entry that it now has at this index.
     pub(crate) fn written(&self, ids: &[NodeId], index: Index) -> Option<MomentNumber> {
         ids.iter()
