@@ -79,7 +79,7 @@ test('each misconception links to the answer that refutes it', () => {
   expect(linked).toEqual([
     'own-term-commit',
     'term-before-index',
-    'stale-read',
+    'read-round',
     'leader-dies-mid-write',
     'pre-vote',
   ]);
