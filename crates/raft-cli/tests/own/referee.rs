@@ -71,6 +71,49 @@ fn a_refusal_of_an_old_request_must_not_count_as_an_answer_of_today() {
 }
 
 #[test]
+fn a_refusal_of_an_old_request_must_not_confirm_a_read() {
+    // Replication still checks the request's term, so the earlier stages pass.
+    let counting_if =
+        |condition: &str| {
+            with(OF_THIS_TERM, &OF_THIS_TERM.replace("request.term", "reply.term"))
+            .replace("request.round >= read.round", condition)
+            .replace("if (!reply.success) {", "if (!reply.success && request.term === me.currentTerm) {")
+            .replace(
+                "me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex",
+                "if (reply.success) me.matchIndex[peer] = Math.max(me.matchIndex[peer], request.prevLogIndex",
+            )
+            .replace(
+                "me.nextIndex[peer] = me.matchIndex[peer] + 1;\n  for",
+                "if (reply.success) me.nextIndex[peer] = me.matchIndex[peer] + 1;\n  for",
+            )
+        };
+    let any_reply = counting_if("request.round >= read.round");
+    let numbers_each_heartbeat = any_reply.replace(
+        "function Heartbeat(me) {",
+        "function Heartbeat(me) {\n  me.round = (me.round ?? 0) + 1;",
+    );
+    let rounds_rise_with_terms = any_reply.replace(
+        "me.reads = [];",
+        "me.reads = [];\n  me.round = 1000 * me.currentTerm;",
+    );
+    for wrong in [
+        any_reply,
+        numbers_each_heartbeat,
+        counting_if("request.round === read.round"),
+    ] {
+        let exam = examined(&wrong, 13, 0);
+        let rule = exam.judged().wrong_step.as_ref().map(|step| step.rule);
+        assert_eq!(rule, Some(ReadConfirmed), "{wrong}");
+    }
+    for right in [
+        rounds_rise_with_terms,
+        counting_if("reply.success && request.round >= read.round"),
+    ] {
+        assert!(examined(&right, 13, 0).judged().passed(), "{right}");
+    }
+}
+
+#[test]
 fn a_failure_says_the_step_with_its_line_the_rule_and_what_follows() {
     let (status, text) = own(
         "figure-8",

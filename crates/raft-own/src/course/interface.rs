@@ -35,7 +35,7 @@ const NEEDS: &[(usize, &str, &str)] = &[
     (12, r#"send(peer, "InstallSnapshot", { term, ...me.snapshot })"#, "Reaches InstallSnapshot(me, request), which returns { term }."),
     (12, "InstallSnapshotReply(me, reply, request)", "The follower has request.lastIncludedIndex."),
     (13, "Read(me, read)", "A client reads. Call answer(read) when that is safe, in this call or a later one."),
-    (13, "round", "A number in AppendEntries. It comes back as request.round, and tells new heartbeats from old ones."),
+    (13, "round", "A number in AppendEntries. It comes back as request.round, and tells new heartbeats from old ones of the same request.term."),
     (14, "ChangeServers(me, servers)", "A leader appends { term, servers }. me.peers follows the latest such entry at once."),
 ];
 

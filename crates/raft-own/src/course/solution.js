@@ -165,7 +165,7 @@ function AppendEntriesReply(me, reply, request) {
   // 6: An answer to a request of an earlier term is stale, whatever term the follower has reached since.
   if (me.role !== "leader" || request.term !== me.currentTerm) return;
   const peer = reply.from;
-  // 13: The follower still follows, so that counts for all reads that came before this round.
+  // 13: A reply to a request of this term confirms all reads that came before its round. Checking only reply.term would also count a refusal of an old request.
   for (const read of me.reads) {
     if (request.round >= read.round && !read.heard.includes(peer)) read.heard.push(peer);
   }

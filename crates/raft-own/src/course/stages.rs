@@ -25,9 +25,10 @@ const SCENARIOS: [(&str, &str); 14] = [
 ];
 
 /// Runs that a random search seldom finds, with their stages. They have no goals, because a correct program may refuse what happens in them.
-const TRAPS: [(usize, &str); 5] = [
+const TRAPS: [(usize, &str); 6] = [
     (10, include_str!("traps/long-backlog.raft")),
     (12, include_str!("traps/late-snapshot.raft")),
+    (13, include_str!("traps/old-refusal.raft")),
     (14, include_str!("traps/leaving-leader-reads.raft")),
     (14, include_str!("traps/lost-change-in-snapshot.raft")),
     (14, include_str!("traps/member-returns.raft")),
