@@ -1,18 +1,35 @@
 //! Tests the example `server`. Three processes with real files and sockets elect a leader, replicate commands, and lose nothing after `kill
-//! -9`.
+//! -9`. The tests of its limits use its modules directly.
 //!
 //! `cargo test` also builds the examples and puts them into `examples/`, next to the directory of this test. `cargo test --test all`
 //! alone does not build them; `cargo build --example server` does.
 #![cfg(unix)] // for `kill -9`
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)] // real processes run in real time
 
+#[path = "../examples/server/codec.rs"]
+#[allow(dead_code)] // only the storage needs checksums
+mod codec;
+#[path = "../examples/server/machine.rs"]
+#[allow(dead_code)] // the processes test its reads
+mod machine;
+#[path = "../examples/server/network.rs"]
+mod network;
+
+use machine::Machine;
+use network::{MAX_DATA, MAX_ENTRIES, MAX_REQUEST, Peer};
+use raft_playground_core::{
+    Append, Body, Configuration, Durable, Entry, Index, Message, NodeId, Payload, Round, Snapshot, Term,
+    WriteId,
+};
 use std::env;
 use std::fs::{self, OpenOptions};
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::{self, Child, Command};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -225,4 +242,139 @@ impl Drop for StopOnDrop<'_> {
     fn drop(&mut self) {
         self.0.store(true, Ordering::Relaxed);
     }
+}
+
+/// What the module `network` reports, as in the example's `main.rs`.
+enum Event {
+    Message(Message),
+    Client { request: String, answer: Sender<String> },
+}
+
+fn bind() -> (TcpListener, SocketAddr) {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
+    let address = listener.local_addr().expect("an address");
+    (listener, address)
+}
+
+fn listen() -> (SocketAddr, Receiver<Event>) {
+    let (listener, address) = bind();
+    let (sender, events) = mpsc::channel();
+    network::listen(listener, sender);
+    (address, events)
+}
+
+fn message(body: Body) -> Message {
+    Message {
+        from: NodeId(1),
+        to: NodeId(2),
+        term: Term(1),
+        body,
+    }
+}
+
+fn entry(key: &str, value: &str) -> Entry {
+    Entry {
+        term: Term(1),
+        payload: Payload::Command(machine::command(key, value)),
+    }
+}
+
+/// A snapshot of this many bytes, with one value.
+fn snapshot(size: usize) -> Arc<Snapshot> {
+    Arc::new(Snapshot {
+        last_index: Index(1),
+        last_term: Term(1),
+        configuration: Configuration {
+            voters: vec![NodeId(1), NodeId(2)],
+            outgoing: Vec::new(),
+            learners: Vec::new(),
+        }
+        .into(),
+        data: format!("a {}\n", "v".repeat(size - 3)).into_bytes().into(),
+    })
+}
+
+#[test]
+fn a_line_that_is_too_long_is_refused_and_the_next_one_is_served() {
+    let (address, events) = listen();
+    let mut stream = TcpStream::connect(address).expect("a connection");
+    let longest = "v".repeat(MAX_REQUEST - 1);
+    writeln!(stream, "{longest}é and more\n{longest}").expect("both lines are read");
+    let Ok(Event::Client { request, answer }) = events.recv_timeout(SOON) else {
+        panic!("no request arrives");
+    };
+    assert_eq!(request.len(), longest.len());
+    drop(answer);
+    let answers = BufReader::new(stream).lines().map_while(Result::ok);
+    assert_eq!(Vec::from_iter(answers.take(2)), ["too long", "unknown"]);
+}
+
+#[test]
+fn the_table_never_outgrows_a_snapshot() {
+    let almost_full = snapshot(MAX_DATA - "b 12\n".len());
+    let puts = [
+        ("b", "123", "full"),
+        ("b", "12", "ok"),
+        ("c", "1", "full"),
+        ("b", "34", "ok"),
+        ("b", "567", "full"),
+    ];
+    let mut machine = Machine::default();
+    machine.restore(&almost_full);
+    let mut durable = Durable::default();
+    durable.apply(&raft_playground_core::Write {
+        id: WriteId(1),
+        hard_state: None,
+        snapshot: Some(almost_full),
+        append: Some(Append {
+            first: Index(2),
+            entries: Vec::from(puts.map(|(key, value, _)| entry(key, value))).into(),
+        }),
+    });
+    for (key, value, expected) in puts {
+        let (answer, answered) = mpsc::channel();
+        let index = machine.applied().next();
+        machine.put(index, Term(1), answer);
+        machine.apply(&durable.log, index);
+        assert_eq!(answered.try_recv().as_deref(), Ok(expected), "put {key} {value}");
+    }
+    assert_eq!(machine.peek("b"), "value 34");
+    assert_eq!(machine.save().len(), MAX_DATA);
+}
+
+#[test]
+fn the_largest_snapshot_and_the_largest_batch_reach_a_peer() {
+    let batch = Body::AppendEntries {
+        prev_log_index: Index(0),
+        prev_log_term: Term(0),
+        entries: vec![entry("a", &"v".repeat(MAX_REQUEST)); MAX_ENTRIES as usize].into(),
+        leader_commit: Index(0),
+        round: Round(0),
+    };
+    let snapshot = snapshot(MAX_DATA);
+    for body in [batch, Body::InstallSnapshot { snapshot }] {
+        let (address, events) = listen();
+        let sent = message(body);
+        // On a busy machine, a write can time out. Raft then repeats the message too.
+        let received = eventually("the message", || {
+            Peer::new(address).send(&sent);
+            events.recv_timeout(SOON / 3).ok()
+        });
+        assert!(matches!(received, Event::Message(message) if message == sent));
+    }
+}
+
+#[test]
+fn a_peer_that_stops_reading_gets_a_new_connection() {
+    let (listener, address) = bind();
+    let peer = Peer::new(address);
+    let snapshot = snapshot(MAX_DATA); // more than the sockets' buffers hold
+    peer.send(&message(Body::InstallSnapshot { snapshot }));
+    listener.set_nonblocking(true).expect("a socket option");
+    let accept = || {
+        peer.send(&message(Body::TimeoutNow));
+        listener.accept().ok()
+    };
+    let _unread = eventually("the first connection", accept);
+    eventually("a new connection", accept);
 }

@@ -1,5 +1,6 @@
 //! The state machine, a table of values, and the clients that wait for it.
 
+use super::network::MAX_DATA;
 use raft_playground_core::{Command, Entry, Index, Log, Payload, ReadId, Snapshot, Term};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,6 +12,8 @@ const READS: usize = 10_000;
 #[derive(Default)]
 pub(crate) struct Machine {
     values: BTreeMap<String, String>,
+    /// The length in bytes of a snapshot of the values.
+    size: usize,
     applied: Index,
     /// The clients whose commands are in the log, by index and term. They get an answer when the command is applied.
     puts: BTreeMap<Index, (Term, Sender<String>)>,
@@ -58,24 +61,34 @@ impl Machine {
         while self.applied < through {
             self.applied = self.applied.next();
             let entry = log.get(self.applied).expect("what is committed is in the log");
-            self.execute(entry);
+            let result = self.execute(entry);
             // If the term differs, another command replaced the client's command.
             if let Some((term, answer)) = self.puts.remove(&self.applied)
                 && term == entry.term
             {
-                let _ = answer.send("ok".to_owned()); // the client may be gone, here and below
+                let _ = answer.send(result.to_owned()); // the client may be gone, here and below
             }
         }
         self.answer_gets();
     }
 
     /// All servers must get the same result, so this depends only on the command and the values.
-    fn execute(&mut self, entry: &Entry) {
+    fn execute(&mut self, entry: &Entry) -> &'static str {
         if let Payload::Command(command) = &entry.payload
             && let Some((key, value)) = text(command).split_once(' ')
         {
+            let size = match self.values.get(key) {
+                Some(old) => self.size - old.len() + value.len(),
+                None => self.size + key.len() + value.len() + " \n".len(),
+            };
+            // A follower that needs a larger snapshot could never catch up.
+            if size > MAX_DATA {
+                return "full";
+            }
+            self.size = size;
             self.values.insert(key.to_owned(), value.to_owned());
         }
+        "ok"
     }
 
     fn answer_gets(&mut self) {
@@ -110,6 +123,7 @@ impl Machine {
         self.values = pairs
             .map(|(key, value)| (key.to_owned(), value.to_owned()))
             .collect();
+        self.size = snapshot.data.len();
         self.applied = snapshot.last_index;
         self.puts = self.puts.split_off(&self.applied.next());
         self.answer_gets();

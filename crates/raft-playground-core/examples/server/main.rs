@@ -18,6 +18,9 @@
 //! if it is not known whether the request took effect. A client that repeats a `put` may write it twice. Where that matters, requests need
 //! ids (thesis 6.3).
 //!
+//! A snapshot or a batch of entries travels as one message of at most 64 MiB. So a line of about 1 MiB or more gets the answer `too long`,
+//! and a `put` that would grow the table beyond 63 MiB gets `full`. A real server sends snapshots in chunks (§7).
+//!
 //! # How it hosts the core
 //! One thread owns the server, its disk, its timers and its state machine. In each round it handles all events that
 //! have arrived, fires the timers that are due, and proposes the clients' commands. Then it syncs the disk once for all of them (group
@@ -114,6 +117,7 @@ impl Server {
         let config = Config {
             // A busy machine may delay heartbeats for longer than the paper's timeout.
             election_timeout: Span::new(Duration::millis(300), Duration::millis(600)),
+            max_entries: network::MAX_ENTRIES,
             inflight: 4,
             repair: Repair::ConflictHint,
             pre_vote: true,

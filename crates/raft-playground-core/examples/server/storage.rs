@@ -9,7 +9,7 @@ use crate::codec::{Codec, checksum, length};
 use raft_playground_core::{Durable, Write};
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Seek, SeekFrom, Write as _};
-use std::path::{Path, PathBuf};
+use std::path::{self, Path, PathBuf};
 
 const NAME: &str = "raft.log";
 const HEADER: usize = 8;
@@ -24,7 +24,7 @@ pub(crate) struct Storage {
 impl Storage {
     /// Opens or creates the file in this folder, and reads its contents.
     pub(crate) fn open(folder: &Path) -> io::Result<(Storage, Durable)> {
-        fs::create_dir_all(folder)?;
+        create_folder(&path::absolute(folder)?)?;
         let mut options = OpenOptions::new();
         options.read(true).append(true).create(true);
         let mut file = options.open(folder.join(NAME))?;
@@ -75,7 +75,20 @@ impl Storage {
     }
 }
 
-/// Makes the file's name durable. Only Unix allows opening a folder for that.
+/// Creates a folder and its missing parents. A folder's name is stored in its parent, so until the parent is synced, a power failure can
+/// erase the folder with every vote and entry in it.
+fn create_folder(folder: &Path) -> io::Result<()> {
+    let Some(parent) = folder.parent() else {
+        return Ok(());
+    };
+    if !parent.exists() {
+        create_folder(parent)?;
+    }
+    fs::create_dir_all(folder)?;
+    sync_folder(parent)
+}
+
+/// Makes the names in this folder durable. Only Unix allows opening a folder for that.
 fn sync_folder(folder: &Path) -> io::Result<()> {
     if cfg!(unix) {
         File::open(folder)?.sync_all()?;
