@@ -16,6 +16,11 @@ export const onlyForwards = (path) => path in MOVED || path.startsWith('start/sc
  * @type {Record<string, Record<string, string[]>>}
  */
 const FORMER_ANCHORS = {
+  'questions/indexes.md': {
+    'why-do-servers-report-different-indexes-or-an-index-that-is-stuck': [
+      'why-do-servers-report-different-indexes-or-an-index-that-stands-still',
+    ],
+  },
   'CHANGELOG.md': {
     '0110': ['0110-not-released-yet'],
     '0100': ['0100-not-released-yet'],
@@ -164,7 +169,7 @@ export function withFormerAnchors(html, source) {
   let page = html;
   /** @type {(id: string, anchor: string) => void} */
   function insertBefore(id, anchor) {
-    const tag = new RegExp(`<[\\w-]+ id="${id}"`);
+    const tag = new RegExp(`<[\\w-]+( class="[^"]*")? id="${id}"`);
     if (!tag.test(page)) throw new Error(`${source} has no #${id}. Update scripts/lib/moved-urls.mjs.`);
     page = page.replace(tag, `${anchor}$&`);
   }

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
 import { linksOfAnswers } from '../lib/answer-links.mjs';
+import { answerHtml } from '../lib/answer-page.mjs';
 import { notesHtml } from '../lib/answer-prose.mjs';
 import { parseAnswer, readAnswers } from '../lib/answers.mjs';
 import { indexHtml } from '../lib/question-index.mjs';
@@ -102,6 +103,12 @@ test('a follow-up question has an anchor, keywords and links', () => {
   );
   expect(answer).toMatchObject({ notes: 'Note.', followUps: [{ keywords: ['less', '小于'] }] });
   expect(notesHtml(answer)).toMatch(/id="isnt-1-2".*1 &lt; 2.*href="terms.html#why"/s);
+});
+
+test('a reworded follow-up question keeps its former anchor', () => {
+  const answer = answers.find(({ slug }) => slug === 'indexes');
+  const html = answerHtml(answer, undefined, [], { headerHtml: () => '' });
+  expect(html).toMatch(/-stands-still"><\/a><section [^>]*-is-stuck"/);
 });
 
 test.each([
