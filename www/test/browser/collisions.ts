@@ -124,16 +124,21 @@ function measure(host: HTMLElement): string[] {
     return box.right > from && box.left < from + width;
   };
 
+  /** A nested SVG clips at its viewport, but its bounding rectangle is that of its content. */
+  const clipBoxOf = (element: Element): Box => {
+    if (!(element instanceof SVGSVGElement && element.ownerSVGElement))
+      return element.getBoundingClientRect();
+    const matrix = (element.parentNode as SVGGraphicsElement).getScreenCTM() as DOMMatrix;
+    const { x, y } = new DOMPoint(element.x.baseVal.value, element.y.baseVal.value).matrixTransform(matrix);
+    return new DOMRect(x, y, element.width.baseVal.value * matrix.a, element.height.baseVal.value * matrix.d);
+  };
+
   /** Whether a line is whole. One that the reader can scroll to, or that ends with an ellipsis, is no fault. */
   const isInSight = ({ element, name, box }: Line): boolean => {
     for (let around: Element | null = element; around; around = around.parentElement) {
       const { overflow, clipPath } = clippingOf(around);
       if (clipPath === 'inset(50%)') return false; // only screen readers get it
-      if (
-        overflow === 'visible' ||
-        around instanceof SVGTextElement ||
-        isWithin(box, around.getBoundingClientRect())
-      )
+      if (overflow === 'visible' || around instanceof SVGTextElement || isWithin(box, clipBoxOf(around)))
         continue;
       const { textOverflow, webkitLineClamp } = getComputedStyle(around);
       if (!/auto|scroll/.test(overflow) && textOverflow !== 'ellipsis' && webkitLineClamp === 'none')

@@ -186,6 +186,15 @@ test('a text that is scaled down is found', async ({ page }) => {
   expect(await smallFigureTexts(page)).toContain('S1: 6.0 px');
 });
 
+test('a text that its picture cuts off is found', async ({ page }) => {
+  await page.goto('./?embed');
+  await expectReadable(page, 'raft 1', { figure: '', show: 'roles' });
+  await page
+    .locator('.transition text', { hasText: 'finds a higher term' })
+    .evaluate((label) => label.setAttribute('transform', 'translate(0 6)'));
+  expect(await collisions(page)).toContain('svg.picture roles cuts off “finds a higher term” (wide font)');
+});
+
 const AUTHORS_WORDS = {
   en: ['Ann takes the lock', 'Bob waits while Ann holds it', 'Who has the lock?'],
   zh: ['小安加锁', '小明在租约到期之后重新申请这把锁，并且等待多数派确认', '锁在谁手里？'],
