@@ -147,6 +147,7 @@ export const LONG_UNIT_TESTS = [
     'picture-points',
     'pictures',
     'read-reasons',
+    'released-links',
     'released-names',
     'retold-runs',
     'reworded-results',
