@@ -29,6 +29,7 @@ export const LONG_RUST_TESTS = [
   'changes::no_change_is_left_untold_in_',
   'diagnosis_oracle::',
   'every_missing_rule_leads_',
+  'every_retry::',
   'every_run::',
   'histories::long_histories_',
   'histories::zones_and_search_',
