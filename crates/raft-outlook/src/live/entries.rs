@@ -10,6 +10,8 @@ use raft_trace::{ClientId, Request};
 pub struct OperationEntries {
     session: Option<ClientId>,
     pub(super) own: Vec<LogEnd>,
+    /// The own entries that were sent without a session. The state machine never skips them.
+    sessionless: Vec<LogEnd>,
     /// Entries of the session's later operations. The state machine skips an entry that follows one of these (thesis 6.3).
     overtakers: Vec<LogEnd>,
 }
@@ -34,6 +36,9 @@ impl OperationEntries {
         {
             operation.session = Some(request.client);
             operation.own.push(end);
+            if !request.has_session() {
+                operation.sessionless.push(end);
+            }
             operation.overtakers.clear();
             for other in later {
                 if other.session == operation.session {
@@ -48,6 +53,9 @@ impl OperationEntries {
     }
 
     pub(super) fn takes_effect_in(&self, log: &LogShape) -> bool {
+        if self.sessionless.iter().any(|entry| log.has(*entry)) {
+            return true;
+        }
         // A log's entries were recorded in order, and only the first copy can take effect.
         let Some(first) = self.own.iter().find(|entry| log.has(**entry)) else {
             return false;

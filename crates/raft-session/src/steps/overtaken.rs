@@ -34,7 +34,7 @@ impl Player {
 
     /// The write of an entry, if a later request of its session was committed before any copy of it.
     pub(super) fn overtaken_write(&self, entry: &Created) -> Option<Request> {
-        let own = request_of(entry).filter(|request| !request.operation.reads())?;
+        let own = request_of(entry).filter(|request| request.has_session() && !request.operation.reads())?;
         let first = self.created.iter().find(|other| {
             other.op >= entry.op
                 && self.is_committed(other.index, other.term)

@@ -158,6 +158,10 @@ fn each_reason_has_a_case() {
         ("leader A;put x=1 to nobody;elect B by C;replicate", InNoLog),
         ("leader A;put x=1 to nobody;leader B by C;retry", Committed),
         (RETRIED, PartialReplication),
+        (
+            &format!("off client-session;{DELAYED};put y=2;deliver Request C1->A;get x"),
+            Committed,
+        ),
         (&format!("{RETRIED};crash B"), PartialReplication),
         (
             &format!("{DELAYED};put y=2;deliver Request C1->A;get x"),
