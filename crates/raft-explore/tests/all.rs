@@ -222,7 +222,9 @@ fn reads_go_wrong_only_without_one_of_their_rules() {
             SearchOrder::BreadthFirst,
         );
         search.finish();
-        let found = search.counterexample().expect(rule.name());
+        let found = search
+            .counterexample()
+            .unwrap_or_else(|| panic!("{rule:?} is not missed"));
         assert_eq!(found.violated, violated, "{}", rule.name());
         assert!(
             found

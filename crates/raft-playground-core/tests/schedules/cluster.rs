@@ -292,7 +292,7 @@ impl Cluster {
                 }
                 Output::Write(write) => server.unsynced.push_back((write, Vec::new())),
                 Output::SetTimer(Timer::Election, span) => {
-                    server.election_due = Some(server.now.clock + span.min)
+                    server.election_due = Some(server.now.clock + span.min);
                 }
                 Output::StopTimer(Timer::Election) => server.election_due = None,
                 Output::SetTimer(Timer::Heartbeat, _) => server.has_heartbeat_timer = true,

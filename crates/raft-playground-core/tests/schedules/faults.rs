@@ -145,15 +145,7 @@ impl Schedule {
             Action::StallDisk => self.stalled = pick(rng, &[None, None, Some(either)]),
             Action::Partition => self.sides[either] ^= true,
             Action::Heal => self.sides = [false; 5],
-            Action::Failover => {
-                cluster.propose(leader, pick(rng, &[1, 3]));
-                cluster.wait(160);
-                cluster.time_out(any);
-                self.sides = std::array::from_fn(|i| i == leader);
-                self.work();
-                self.work();
-                self.sides[leader] = self.rng.random();
-            }
+            Action::Failover => self.fail_over(leader, any),
             Action::Wait => cluster.wait(rng.random_range(1..60)),
             Action::Timeout => cluster.time_out(any),
             Action::Heartbeat => cluster.heartbeat(leader),
@@ -205,6 +197,16 @@ impl Schedule {
             .chain(0..first)
             .find(leads)
             .unwrap_or(first)
+    }
+
+    fn fail_over(&mut self, leader: usize, successor: usize) {
+        self.cluster.propose(leader, pick(&mut self.rng, &[1, 3]));
+        self.cluster.wait(160);
+        self.cluster.time_out(successor);
+        self.sides = std::array::from_fn(|i| i == leader);
+        self.work();
+        self.work();
+        self.sides[leader] = self.rng.random();
     }
 
     fn work(&mut self) {
