@@ -8,7 +8,10 @@ import { list } from './format.ts';
 type Names = readonly string[];
 
 /** An entry at its place in a log. */
-export type PlacedEntry = Pick<LogCell, 'index' | 'term' | 'text'>;
+export type PlacedEntry = Pick<LogCell, 'index' | 'term' | 'text'> & {
+  /** For a removed entry: whether no client was told that it is done. */
+  readonly isHarmless?: boolean;
+};
 
 export type Claim =
   /** The sentence mentions these servers or clients, and says nothing about their state. */

@@ -195,7 +195,7 @@ function markedLogs(
       one?.index === entry.index && one.term === entry.term;
     const isHarmless = Boolean(entry.isHarmless) && !lost.some(({ position }) => isSame(position));
     const at = told.findIndex((one) => one.server === entry.server && isSame(one));
-    // A sentence already has a place for the entries that it is about, but does not know whether they were acknowledged.
+    // A sentence already has a place for the entries that it is about.
     if (told[at]) told[at] = { ...told[at], isHarmless };
     else deleted.push({ ...entry, isHarmless });
   }
@@ -262,8 +262,11 @@ function struckWrites(ui: Ui, lost: readonly LostWrite[], frame: Frame): Removed
 function withLosses(ui: Ui, struck: readonly RemovedEntry[]): Ui {
   if (struck.length === 0) return ui;
   const removed = [...(ui.spotlight?.removed ?? [])];
-  for (const entry of struck)
-    if (!removed.some(({ server, index }) => server === entry.server && index === entry.index))
-      removed.push(entry);
+  for (const entry of struck) {
+    const at = removed.findIndex(({ server, index }) => server === entry.server && index === entry.index);
+    const told = removed[at];
+    if (!told) removed.push(entry);
+    else if (told.term === entry.term) removed[at] = { ...told, isHarmless: false };
+  }
   return { ...ui, spotlight: { ...ui.spotlight, removed } };
 }

@@ -3,7 +3,7 @@
 import type { RemovedEntry } from '../diagrams/spotlight.ts';
 import type { Session } from '../engine/engine.ts';
 import { isWithoutEffect } from '../engine/scenario.ts';
-import { entriesAt } from '../explain/placed-entries.ts';
+import { entriesRemovedAt } from '../explain/placed-entries.ts';
 import type { Frame, Scenario } from '../generated/engine.ts';
 
 export class OverwrittenEntries {
@@ -32,6 +32,6 @@ function removedAfter(afterUs: number, session: Session, frame: Frame): RemovedE
     const event = session.events(seq, 1)[0]?.event;
     if (event?.type !== 'Noted' || event.note.type !== 'Truncated') return [];
     const { from, through } = event.note;
-    return entriesAt(session, seq, event.server, from, through).map((entry) => ({ ...entry, server }));
+    return entriesRemovedAt(session, seq, event.server, from, through).map((entry) => ({ ...entry, server }));
   });
 }

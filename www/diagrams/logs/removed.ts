@@ -49,7 +49,8 @@ export function struckOut(
       `${nameOf(ui, server)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}`,
   );
   const { width, height } = grid.cell;
-  const { term = 0, isHarmless } = entries[0] ?? {};
+  const term = entries[0]?.term ?? 0;
+  const isHarmless = entries.every((entry) => entry.isHarmless);
   return svg`<g class="removed ${isHarmless ? 'harmless term-none' : termClass(term)}" role="img" aria-label=${spoken.join('. ')} transform=${translate(at)}>${cellShapes(content, grid)}<path class="strike" d="M1 ${height - 1}L${width - 1} 1" /></g>`;
 }
 

@@ -12,7 +12,7 @@ import type {
 } from '../../generated/engine.ts';
 import type { PlacedEntry } from '../claims.ts';
 import { isServer, serverName, serverNumber } from '../format.ts';
-import { entriesAt } from '../placed-entries.ts';
+import { entriesRemovedAt } from '../placed-entries.ts';
 import { reachOf } from '../quorum.ts';
 
 export type Groups = readonly (readonly string[])[];
@@ -149,7 +149,7 @@ export class Cluster {
         if (note.type === 'Became' || note.type === 'VoteCounted') this.#forget(server);
         if (note.type === 'ConfigurationChanged') this.#sides = null;
         if (note.type === 'Truncated')
-          this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
+          this.removed = entriesRemovedAt(this.#session, seq, server, note.from, note.through);
         break;
       }
     }

@@ -3,7 +3,7 @@
 import type { RemovedEntry } from '../../diagrams/spotlight.ts';
 import type { Session } from '../../engine/engine.ts';
 import { serverName } from '../../explain/format.ts';
-import { entriesAt } from '../../explain/placed-entries.ts';
+import { entriesAt, entriesRemovedAt } from '../../explain/placed-entries.ts';
 
 /** An index beyond the end of any log. */
 const END = 2 ** 31;
@@ -13,7 +13,7 @@ export function removedSince(session: Session, fromSeq: number): RemovedEntry[] 
   const removed = new Map<number, RemovedEntry[]>();
   for (const { seq, event } of session.events(fromSeq, Math.max(0, session.seq() - fromSeq))) {
     if (event.type !== 'PoweredOff' && (event.type !== 'Noted' || event.note.type !== 'Truncated')) continue;
-    const had = entriesAt(session, seq, event.server, 1, END);
+    const had = entriesRemovedAt(session, seq, event.server, 1, END);
     const lastKept = entriesAt(session, seq + 1, event.server, 1, END).at(-1)?.index ?? 0;
     const server = serverName(event.server);
     removed.set(

@@ -16,7 +16,7 @@ import type { RemovedEntry } from '../../diagrams/spotlight.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps, startUsOf } from '../../engine/scenario.ts';
 import { finish } from '../../engine/sliced.ts';
-import { isRead, writtenValue } from '../../explain/operation.ts';
+import { acknowledgedAmong } from '../../explain/placed-entries.ts';
 import { isReported } from '../../explain/steps/results.ts';
 import type { Frame, Scenario, StepResultFrame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -130,22 +130,14 @@ function changesAt(frame: Frame, position: number, run: SteppedRun, request: Cha
   };
 }
 
-/** Whether a deleted entry is a committed write whose client has been told so. */
 function isAcknowledged(
-  { server, index, term }: RemovedEntry,
+  { server, index }: RemovedEntry,
   before: Frame,
-  { seq, atUs }: Frame,
+  frame: Frame,
   session: SessionView,
 ): boolean {
-  const write = entryAt(serverIn(before, server), index)?.operation;
-  if (!write || isRead(write) || !session.wasCommittedAt(seq, index, term)) return false;
-  const answered = session
-    .lanes(0, atUs)
-    .ops.filter((op) => op.outcome === 'ok' && (op.returnedUs ?? 0) <= atUs);
-  return answered.some(
-    ({ operation }) =>
-      !isRead(operation) && operation.key === write.key && writtenValue(operation) === writtenValue(write),
-  );
+  const cell = entryAt(serverIn(before, server), index);
+  return acknowledgedAmong(cell ? [cell] : [], session, frame).length > 0;
 }
 
 function shownDifferences(other: Frame, frame: Frame, request: ChangesRequest): FrameDifference[] {
