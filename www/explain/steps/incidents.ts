@@ -1,5 +1,6 @@
 // Tells what happens to the network, what is changed from outside, and how the servers repair their logs afterwards.
 
+import { sendingOf } from '../../engine/causes.ts';
 import type { Event, Note, ServerRole, TraceEvent, Write } from '../../generated/engine.ts';
 import { type Claim, hasRole, mentions, type Statement, sentence } from '../claims.ts';
 import { entries, isServer, list, serverName, verb } from '../format.ts';
@@ -10,12 +11,16 @@ import {
   interventionText,
   orderNoteText,
 } from '../interventions.ts';
+import { messageNoun } from '../message-names.ts';
 import { appendRefusal } from '../refusals.ts';
 import type { Groups } from './cluster.ts';
 import type { NarrationWriter, Say } from './narration.ts';
 import { SettingChanges } from './settings.ts';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { type: T }>;
+
+/** With more receivers of a lost message, the step would have no room to add that the sender crashed. */
+const MOST_RECEIVERS = 4;
 
 export class Incidents {
   readonly #narration: NarrationWriter;
@@ -178,8 +183,21 @@ export class Incidents {
     const { because } = event;
     const packet = because === 'dropped' || because === 'cut' ? this.#narration.packetOf(traceEvent) : null;
     if (packet === null || (because === 'cut' && packet.type !== 'Response')) return;
-    const once = packet.type === 'Response' ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
-    this.#delivery(traceEvent, event, once);
+    if (packet.type !== 'Raft') {
+      this.#delivery(
+        traceEvent,
+        event,
+        packet.type === 'Response' ? `lost ${packet.op}` : `lost ${traceEvent.seq}`,
+      );
+      return;
+    }
+    const { lookup } = this.#narration;
+    const sent = sendingOf(traceEvent.cause, lookup);
+    const { the: message, to } = messageNoun(packet, lookup, sent ? lookup.purpose(sent.seq) : undefined);
+    const say: Say = (names) => ({
+      text: `${message} to ${names.length > MOST_RECEIVERS ? `${names.length} servers` : list(names)} was lost.`,
+    });
+    this.#tell(traceEvent, [to], say, `lost ${message}`);
   }
 
   #note(traceEvent: TraceEvent, server: ServerRole, note: Note): void {

@@ -52,6 +52,8 @@ interface OpenEntry {
   readonly term: number;
   readonly atUs: number;
   isStuck: boolean;
+  /** The followers that have refused a message of the leader since, because their logs did not match. */
+  readonly refusedBy: Set<string>;
 }
 
 /** What an operation does, after "to": `write x=1`. */
@@ -92,8 +94,15 @@ export class Operations {
     else if (event.type === 'Synced') this.#synced(traceEvent);
     else if (event.type === 'Committed') this.#committed(traceEvent, event);
     else if (event.type === 'Returned') this.#returned(traceEvent, event);
+    else if (event.type === 'Noted') this.#noted(event);
     const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
     if (stuck) this.#stuck(traceEvent, stuck);
+  }
+
+  #noted({ server, note }: Of<'Noted'>): void {
+    if (note.type !== 'AppendRefused' || note.because.type === 'StaleTerm') return;
+    for (const { leader, refusedBy } of this.#open)
+      if (leader === note.leader) refusedBy.add(serverName(server));
   }
 
   #invoked({ seq, atUs }: TraceEvent, { client, op, operation }: Of<'Invoked'>): void {
@@ -265,6 +274,7 @@ export class Operations {
       term: leader.term,
       atUs,
       isStuck: false,
+      refusedBy: new Set(),
     };
     this.#open.push(entry);
     const isExample = request === this.#example && this.#exampleEntry === null;
@@ -407,12 +417,13 @@ export class Operations {
     const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
     const isListed = labels.length <= MOST_LISTED;
     const subject = isEven ? verb(labels, 'It is', 'They are') : `${first} is`;
+    const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder))
+      ? 'It has retried after a refusal, and is waiting for acknowledgements.'
+      : 'It is waiting for acknowledgements from a majority.';
     this.#narration.tell(traceEvent, 'written', labels, () => ({
       text: `${name} cannot commit ${isListed ? list(labels) : `${first} and ${inWords(later.length)} more`}.`,
       actors: [name],
-      aside: isMajority(sets)
-        ? 'It has not heard from a majority.'
-        : `${subject} on only ${shareOf(sets, 'disks')}.`,
+      aside: isMajority(sets) ? unacknowledged : `${subject} on only ${shareOf(sets, 'disks')}.`,
       claims: [
         ...(isListed ? waiting : [entry]).map(
           ({ index }): Claim => ({ type: 'entry', names: [name], index, is: 'open' }),

@@ -323,7 +323,7 @@ const sidesWithMajority = (frame: Frame): number => majoritySides(frame).length;
 
 /** Reasons and consequences that leave no trace in the state. */
 const PASSING_ASIDES =
-  /lacks entries|in a later term|more up to date|^S\d reaches only .+ (servers|voters)\.$|never committed|waits until a majority|^A server (votes|whose)|so similar|will be written|has not heard|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |believes the leader is alive|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|older backup|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
+  /lacks entries|in a later term|more up to date|^S\d reaches only .+ (servers|voters)\.$|never committed|waits until a majority|^A server (votes|whose)|so similar|will be written|is waiting for acknowledgements|not committed yet|is on only|^Each |coordinates all|without asking|answers? C|has answered C|look dashed until|may still be|^They |believes the leader is alive|even without|told the others|locked|^A single no|votes are missing|rely on copies|disk has lied|did not wait|was wiped|older copy|older backup|^A client was told|from its own copy|^Any server may answer|voted no|no decision/;
 
 /** What each second sentence claims. */
 const ASIDES: readonly (readonly [RegExp, Claim])[] = [
