@@ -70,7 +70,7 @@ function raftNoun({ term, body }: Message, purpose?: MessagePurpose): string {
     case 'AppendEntriesReply':
       return body.success
         ? `acknowledgement through entry ${body.index}`
-        : `refusal of AppendEntries at entry ${body.index}`;
+        : `refusal of AppendEntries${body.index > 0 ? ` at entry ${body.index}` : ''}`;
     case 'PreVote':
       return `PreVote for term ${term + 1}`;
     case 'PreVoteReply':

@@ -36,7 +36,10 @@ export function textsWithValue(
 /** The number of the round, if a message confirms a read. */
 export function readRoundText(one: Transmission, ui: Styled): string | undefined {
   const body = bodyOf(one);
-  return confirmsRead(one) && body && 'round' in body ? labelOf(ui, 'round #', body.round) : undefined;
+  // A refusal of an old term confirms no round, and carries 0.
+  return confirmsRead(one) && body && 'round' in body && body.round > 0
+    ? labelOf(ui, 'round #', body.round)
+    : undefined;
 }
 
 const notesOn = (source: SequenceSource, arrival: number): Note[] =>

@@ -148,6 +148,7 @@ function raftMessageFacts({ term, body }: Message, entries: readonly LogCell[]):
         ['round', body.round],
       ];
     case 'AppendEntriesReply':
+      if (!body.success && body.index === 0) return [...head, ['success', 'false']]; // a refusal of an old term names no entry
       return [
         ...head,
         ['success', String(body.success)],
