@@ -75,7 +75,8 @@ export type Action =
   | {
       readonly type: 'pastChanged';
       readonly atUs: number;
-      readonly commands: readonly Command[];
+      /** The commands, or the text of a scenario with the same past that contains them. */
+      readonly future: readonly Command[] | string;
       readonly returnUs: number;
     }
   /** Selects the next or previous message. */

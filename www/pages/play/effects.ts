@@ -34,6 +34,7 @@ import { LinkOpener } from './link-opener.ts';
 import { Modes } from './modes.ts';
 import { endOf, navigate } from './navigation.ts';
 import type { ReadComparison } from './read-comparison.ts';
+import { lastCommandIn } from './restored-commands.ts';
 
 /** An edited scenario runs after a pause in typing of this length. */
 const TYPING_PAUSE_MS = 300;
@@ -189,7 +190,7 @@ export class Effects {
         this.#jump(action.atUs, true);
         break;
       case 'pastChanged':
-        run.changePast(action.atUs, action.commands, action.returnUs).catch(run.failed);
+        this.#changePast(action).catch(run.failed);
         break;
       case 'jumpedToEnd':
         if (run.session) this.#jump(endOf(run.session), false);
@@ -227,6 +228,12 @@ export class Effects {
       default:
         if (run.session && navigate(run.session, action, state)) run.moved();
     }
+  }
+
+  #changePast({ atUs, future, returnUs }: Action & { type: 'pastChanged' }): Promise<void> {
+    const { run } = this;
+    if (typeof future !== 'string') return run.changePast(atUs, future, returnUs);
+    return run.replaceFuture(atUs, future, returnUs, lastCommandIn(run.text, this.#store.state.written));
   }
 
   #jump(atUs: number, isPastEnd: boolean): void {

@@ -227,6 +227,25 @@ export class Run {
     this.moved();
   }
 
+  /**
+   * Like {@link changePast}, with the text of the whole new scenario. The new session knows none of the reader's commands, so undo goes
+   * on with `lastCommand`, as after a reload.
+   */
+  async replaceFuture(
+    atUs: number,
+    future: string,
+    returnUs: number,
+    lastCommand: RestoredCommand | null,
+  ): Promise<void> {
+    const { preset, scene } = this.#store.state;
+    const previous = this.#session?.undoable() === undefined ? this.#history.restoredCommand : lastCommand;
+    const before = { text: this.text, preset, previous };
+    const restoredCommand = { label: UNDO_SCENARIO_CHANGE, beforeUs: returnUs, undone: () => before };
+    if (!this.open(future, { preset: null, written: null, isSequel: true, restoredCommand })) return;
+    if ((await this.goTo(atUs + 1)) === 'arrived')
+      this.#store.dispatch({ type: 'sceneChanged', changes: { playing: scene.playing } });
+  }
+
   /** Undoes the last command, otherwise the last change of the scenario. */
   undo(): void {
     const selected = this.#selectedEvent();

@@ -5,7 +5,7 @@ import { type FlowRound, hasReplies, isHeld, type Trip } from '../../diagrams/fl
 import { outcomeRemarks, partsOf, roundLabels } from '../../diagrams/flow/words.ts';
 import { termOf } from '../../diagrams/transmission.ts';
 import type { Ui } from '../../diagrams/types.ts';
-import { commandText } from '../../engine/engine.ts';
+import { commandText, type Session } from '../../engine/engine.ts';
 import { capitalized, time } from '../../explain/format.ts';
 import type { Action } from '../../state/actions.ts';
 import { offersFlow, selectedRound } from '../../state/flow.ts';
@@ -14,9 +14,7 @@ import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
 import type { CardContent } from '../cards/parts.ts';
 import { changesOfMark, changesOfRound, type PastChange } from './changes.ts';
-
-/** Lines of a script that do nothing to the cluster. */
-const INERT = new Set(['say', 'note', 'end', 'steer']);
+import { laterCommands, withEarlierChanges } from './earlier-changes.ts';
 
 export const roundAt = (viewModel: ViewModel, id: number | undefined): FlowRound | undefined =>
   viewModel.query((session) => liveFlow(session, viewModel).reader.rows.rounds.get(id ?? -1));
@@ -92,12 +90,15 @@ function footer(
     watchedUs: viewModel.reachedUs,
     showsMessages: true,
   };
-  const fromUs = Math.min(...changes.map(({ atUs }) => atUs));
-  const later = viewModel.scenario.script.filter(
-    ({ atUs, command }) => atUs > fromUs && !INERT.has(command.type),
-  );
-  const button = ({ label, atUs, commands }: PastChange) =>
-    html`<button type="button" class="button" @click=${() => dispatch({ type: 'pastChanged', atUs, commands, returnUs: viewModel.reachedUs })}>${label}</button>`;
+  const [earliest] = changes.toSorted((a, b) => a.atUs - b.atUs);
+  const later = earliest ? laterCommands(earliest, round, viewModel.scenario.script).discarded : [];
+  function make(change: PastChange): void {
+    // The stage always has a full session. Only `raft picture` has less, and it has no cards.
+    const future = viewModel.query((session) => withEarlierChanges(session as Session, change, round));
+    dispatch({ type: 'pastChanged', atUs: change.atUs, future, returnUs: viewModel.reachedUs });
+  }
+  const button = (change: PastChange) =>
+    html`<button type="button" class="button" @click=${() => make(change)}>${change.label}</button>`;
   const [next] = later;
   return html`<div class="inspect-actions flow-changes" role="group" aria-label="What if…?">
     <p><b>${changes.length > 0 ? 'What if…?' : nothing}</b>${toOther}

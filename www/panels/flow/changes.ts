@@ -65,11 +65,9 @@ export function changesOfRound(round: FlowRound): PastChange[] {
   }
   const label = round.marks.length > 1 ? 'All are lost' : 'It is lost';
   const changes = [{ label, atUs, commands: [...drops, ...laterDrops] }];
-  if (!isClient(from))
-    changes.push({
-      label: `${label}, and ${from} crashes`,
-      atUs,
-      commands: [...drops, fault('crash', [from])],
-    });
+  if (isClient(from)) return changes;
+  const crash = fault('crash', [from]);
+  changes.push({ label: `${label}, and ${from} crashes`, atUs, commands: [...drops, crash] });
+  changes.push({ label: `${from} crashes after sending`, atUs, commands: [crash] });
   return changes;
 }
