@@ -47,7 +47,7 @@ export function singleChange({ before, after }: MemberChange): SingleChange | nu
 }
 
 /** `S1–S3 S5`. An author's names need not have an order, so they make no ranges. */
-function serversText(ui: Styled, ids: readonly number[]): string {
+export function serversText(ui: Styled, ids: readonly number[]): string {
   const runs: number[][] = [];
   for (const id of ids.toSorted((a, b) => a - b)) {
     const run = runs.at(-1);

@@ -18,6 +18,8 @@ export interface Transmission extends Omit<MessageFacts, 'seq' | 'answers'> {
   readonly request: Transmission | null;
   /** The author's words for the operation that it carries, if that is only one. */
   words?: string | undefined;
+  /** For a refusal of a client's request: whether its sender still leads, and is transferring its leadership. */
+  isHandingOver?: boolean;
 }
 
 export const isClient = (name: Name): boolean => name.startsWith('C');
@@ -43,6 +45,12 @@ export function isRefusal(message: Transmission): boolean {
   const body = bodyOf(message);
   if (body?.type === 'InstallSnapshotReply') return body.index === 0;
   return body !== null && ('granted' in body ? !body.granted : 'success' in body && !body.success);
+}
+
+/** Whether a server turns a client's request away without naming a leader. A leader does that only during a transfer (thesis 3.10). */
+export function namesNoLeader({ packet }: Transmission): boolean {
+  const inner = unwrapped(packet);
+  return inner.type === 'Response' && inner.reply.type === 'NotLeader' && inner.reply.leader === null;
 }
 
 export const termOf = ({ packet }: Transmission): number | null =>

@@ -1,11 +1,11 @@
 // Reads the part of a trace that a picture shows, with what the engine knows about each message.
 
 import type { MemberChange } from '../diagrams/members.ts';
-import { type Transmission, unwrapped } from '../diagrams/transmission.ts';
+import { namesNoLeader, type Transmission, unwrapped } from '../diagrams/transmission.ts';
 import type { Name, Ui } from '../diagrams/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import { type Sliced, simulate } from '../engine/sliced.ts';
-import { clientName, serverName } from '../explain/format.ts';
+import { clientName, serverName, serverNumber } from '../explain/format.ts';
 import type { MessageFacts, Packet, TraceEvent } from '../generated/engine.ts';
 import { memberHistory } from './members.ts';
 
@@ -151,6 +151,8 @@ export class TraceExcerpt {
     const message: Transmission = { ...facts, packet, from, to, sent, end: null, isHeld, request };
     const op = carriedOperation(packet);
     if (op !== undefined) message.words = this.source.operation(op)?.words;
+    if (namesNoLeader(message) && sent.cause === answers)
+      message.isHandingOver = this.source.roleAt(sent.seq, serverNumber(from))?.role === 'leader';
     this.#messages.set(sent.seq, message);
     return message;
   }

@@ -5,6 +5,8 @@ export const FLOW_LABELS = {
   'still the leader?': '仍是 Leader？',
   forwarded: '转发',
   duplicate: '重复消息',
+  'handing over': '正在移交',
+  'Cut off at #. Use “clip” for the rest.': '图在 # 处截断，其余部分请用 clip 选取。',
   concurrent: '并发',
   'heartbeats continue': '心跳持续发送',
 
@@ -24,6 +26,8 @@ export const FLOW_LABELS = {
   'sent earlier': '此前已发出',
   'counts itself': '计入自己',
   'has it': '已有',
+  counted: '已计入',
+  'not counted': '未计入',
   'not sent': '未发送',
   'the leader does not know yet where their logs match': 'Leader 尚不知道双方日志在何处一致',
   'it has not acknowledged earlier entries': '它尚未确认更早的条目',

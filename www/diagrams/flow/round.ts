@@ -10,6 +10,7 @@ import { type FlowLayout, GUTTER, heightOf, laneOf, type PlacedMark, placedMarks
 import { type FlowRound, isPending, type MarkState, markState } from './types.ts';
 import {
   answerText,
+  answerWords,
   bystanders,
   clientOf,
   countsItself,
@@ -153,9 +154,12 @@ function remarksOf(row: FlowRound, { ui, seq, seenSeq }: FlowView): (FlowRemark 
 
 const isBold = ({ tone }: FlowRemark): boolean => tone === 'success' || tone === 'warning';
 
-function remarksBeside(row: FlowRound, view: FlowView, most: number): TemplateResult[] {
+function remarksBeside(
+  row: FlowRound,
+  view: FlowView,
+  remarks: ReturnType<typeof remarksOf>,
+): TemplateResult[] {
   const { layout } = view;
-  const remarks = remarksOf(row, view).slice(0, most);
   const bottom = heightOf(row, layout) - (remarks.length > 1 ? 3 : MARK_OFFSET - 4);
   const lines = remarks.map((remark, i) => {
     const words = fitted([remark.text], layout.width - layout.right - 3, SMALL_SIZE, isBold(remark));
@@ -179,7 +183,7 @@ function textsBeside(row: FlowRound, view: FlowView): TemplateResult {
     rest.length > 0
       ? text('flow-label', GUTTER, 33, fitted([rest.join(' ')], room, TEXT_SIZE))
       : text('flow-by', GUTTER, 33, fitted([senderText(ui, row)], room, SMALL_SIZE), SMALL_SIZE);
-  return svg`${text('flow-label', GUTTER, 20, first)}${second}${remarksBeside(row, view, 3)}`;
+  return svg`${text('flow-label', GUTTER, 20, first)}${second}${remarksBeside(row, view, remarksOf(row, view).slice(0, 3))}`;
 }
 
 /** The remarks go from the right edge to the left, as far as they leave room for the label. */
@@ -207,7 +211,16 @@ function clientRow(row: FlowRound, client: Name, view: FlowView): TemplateResult
   const isRequest = row.kind === 'request';
   const server = isRequest ? placed.x : laneOf(row.first.from, layout);
   const label = labelOf(ui, '#: #', nameOf(ui, client), roundLabels(ui, row)[0] ?? '');
-  const shown = fitted([label], server - GUTTER - 14, TEXT_SIZE);
+  const room = server - GUTTER - 14;
+  let shown = fitted([label], room, TEXT_SIZE);
+  let remarks = remarksOf(row, view).slice(0, 1);
+  const answer = answerWords(ui, row);
+  // A lifeline near the label leaves room for only the reply. The operation then stands at the right.
+  if (answer && shown !== label && answer.whole !== answer.reply) {
+    shown = fitted([labelOf(ui, '#: #', nameOf(ui, client), answer.reply)], room, TEXT_SIZE);
+    const [remark = { text: '', tone: 'plain' as const, look: 'flow-remark' }] = remarks;
+    remarks = [{ ...remark, text: `${answer.subject} ${remark.text}`.trim() }];
+  }
   const edge = layout.isStacked ? GUTTER : round(GUTTER + textWidth(shown, TEXT_SIZE) + 4);
   const [from, to, back] = isRequest ? [edge, server, -6] : [server, edge + (state === 'arrived' ? 0 : 5), 6];
   const y = layout.isStacked ? 23 : 10;
@@ -218,5 +231,5 @@ function clientRow(row: FlowRound, client: Name, view: FlowView): TemplateResult
       <path class="flow-arcs" d="M${from} ${y}H${to}" /><g transform="translate(${to} ${y})">${tip}</g>
       ${isRequest ? nothing : svg`<circle class="flow-tips" cx=${from} cy=${y} r="3" />`}
     </g>
-    ${layout.isStacked ? textsAbove(row, label, view) : [edge > layout.left ? gap(GUTTER, 2, edge - GUTTER - 2, 16) : nothing, text('flow-label', GUTTER, 14, shown), remarksBeside(row, view, 1)]}`;
+    ${layout.isStacked ? textsAbove(row, label, view) : [edge > layout.left ? gap(GUTTER, 2, edge - GUTTER - 2, 16) : nothing, text('flow-label', GUTTER, 14, shown), remarksBeside(row, view, remarks)]}`;
 }

@@ -3,7 +3,16 @@
 // Each fact carries the number of its event, so one reading serves every playhead. A fact is known at the playhead `seq` if its number
 // is smaller. What has not happened has the number `Infinity`.
 
-import type { Entry, Event, LogCell, Majority, ProgressState, Refusal } from '../../generated/engine.ts';
+import type {
+  Configuration,
+  Entry,
+  Event,
+  LogCell,
+  Majority,
+  ProgressState,
+  Refusal,
+  WordedOperation,
+} from '../../generated/engine.ts';
 import { bodyOf, type Transmission } from '../transmission.ts';
 import type { Name } from '../types.ts';
 
@@ -31,7 +40,7 @@ export interface FlowMark {
   ignoredSeq: number;
   /** When the receiver crashed with its reply unsent. */
   silencedSeq: number;
-  /** When the request or its reply arrived after being held, or after a later band. */
+  /** When the request or its reply arrived after being held, after a later band, or after the reply to a later row. */
   lateSeq: number;
 }
 
@@ -50,10 +59,22 @@ const WITH_REPLY = [
 /** `request` and `answer` belong to a client's operation. `other` is a TimeoutNow, or a duplicate of a reply. */
 export type RoundKind = (typeof WITH_REPLY)[number] | 'request' | 'answer' | 'other';
 
+/** A change of the members among the entries of a commit. */
+export interface CommittedChange {
+  readonly index: number;
+  readonly configuration: Configuration;
+  readonly removed: readonly Name[];
+}
+
 export type RoundResult =
   | { readonly kind: 'leads' | 'steps-down' | 'withdraws'; readonly server: Name }
   | { readonly kind: 'wins-pre-vote' | 'committed' | 'still-leader' | 'stale' | 'failed' }
-  | { readonly kind: 'commits'; readonly server: Name; readonly index: number }
+  | {
+      readonly kind: 'commits';
+      readonly server: Name;
+      readonly index: number;
+      readonly change: CommittedChange | null;
+    }
   /** `cells` are the first few of the removed entries. */
   | { readonly kind: 'replaces'; readonly cells: readonly LogCell[]; readonly count: number };
 
@@ -74,6 +95,8 @@ export interface FlowRound extends RowBase {
   readonly kind: RoundKind;
   /** The first request as it was sent, for the row's sender and label. */
   readonly first: Transmission;
+  /** For an answer to a client: the operation that it answers. */
+  readonly operation: WordedOperation | null;
   readonly marks: FlowMark[];
   /** The followers to which the leader could not send new entries yet. */
   unsent: ReadonlyMap<Name, ProgressState> | null;
@@ -100,7 +123,7 @@ export interface FlowAside extends RowBase {
   readonly content:
     | RoundResult
     | { readonly kind: 'loses-quorum'; readonly server: Name }
-    | { readonly kind: 'gives-up'; readonly client: Name }
+    | { readonly kind: 'gives-up'; readonly client: Name; readonly operation: WordedOperation | null }
     | { readonly kind: 'arrives'; readonly from: Name; readonly to: Name };
 }
 

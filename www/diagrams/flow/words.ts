@@ -1,14 +1,23 @@
 // The texts of the message flow, with the figure's names and in its language.
 
-import { serverName } from '../../explain/format.ts';
-import type { Event, Frame, ProgressState } from '../../generated/engine.ts';
+import { serverName, serverNumber } from '../../explain/format.ts';
+import { isRead } from '../../explain/operation.ts';
+import { shortened } from '../../explain/operation-result.ts';
+import {
+  type Event,
+  type Frame,
+  ONE_BY_ONE,
+  type ProgressState,
+  type WordedOperation,
+} from '../../generated/engine.ts';
 import type { Label } from '../../translations/labels.ts';
 import { isHidden, labelOf, nameOf, operationText, type Styled, withNames } from '../appearance.ts';
-import { configurationTexts } from '../members.ts';
-import { countText, entryText, messageText, refusalText } from '../sequence/words.ts';
-import { isClient, termOf } from '../transmission.ts';
+import { configurationTexts, serversText } from '../members.ts';
+import { countText, entryText, MAX_VALUE_LENGTH, messageText, refusalText } from '../sequence/words.ts';
+import { isClient, termOf, unwrapped } from '../transmission.ts';
 import type { Name } from '../types.ts';
 import {
+  type CommittedChange,
   entriesOf,
   type FlowAside,
   type FlowBand,
@@ -35,14 +44,56 @@ export interface FlowRemark {
 const joined = (ui: Styled, texts: readonly string[]): string =>
   texts.length === 0 ? '' : texts.reduce((all, text) => labelOf(ui, '#, #', all, text));
 
-const namesText = (ui: Styled, ids: readonly Name[]): string => ids.map((id) => nameOf(ui, id)).join(', ');
+/** A side of a partition whose ranges take more characters is only counted, so that the band has room for the other side. */
+const LONGEST_SIDE = 20;
+
+function namesText(ui: Styled, ids: readonly Name[]): string {
+  const servers = ids.filter((id) => !isClient(id));
+  if (servers.length <= ONE_BY_ONE) return ids.map((id) => nameOf(ui, id)).join(', ');
+  return [
+    serversText(ui, servers.map(serverNumber)),
+    ...ids.filter(isClient).map((id) => nameOf(ui, id)),
+  ].join(', ');
+}
+
+function sideText(ui: Styled, side: readonly Name[]): string {
+  const clients = side.filter(isClient).map((id) => nameOf(ui, id));
+  const count = side.length - clients.length;
+  const names = namesText(ui, side);
+  if (count <= ONE_BY_ONE || names.length <= LONGEST_SIDE) return names;
+  return [labelOf(ui, '# servers', count), ...clients].join(', ');
+}
+
+const operationName = (ui: Styled, operation: WordedOperation): string =>
+  operation.words ? `“${operation.words}”` : shortened(operationText(ui, operation), MAX_VALUE_LENGTH);
+
+/** `C1 gives up (x=1)`. A client can have several operations open. */
+export const withOperation = (
+  ui: Styled,
+  text: string,
+  operation: WordedOperation | null | undefined,
+): string => (operation ? labelOf(ui, '# (#)', text, operationName(ui, operation)) : text);
+
+/** An answer to a client: the operation that it belongs to, the reply, and both together. `null` for other rounds. */
+export function answerWords(ui: Styled, { first, operation }: FlowRound) {
+  const packet = unwrapped(first.packet);
+  if (!operation || packet.type !== 'Response') return null;
+  const [subject, reply] = [operationName(ui, operation), messageText(ui, first)];
+  const { type } = packet.reply;
+  if (type !== 'Done' && type !== 'Accepted')
+    return { subject, reply, whole: labelOf(ui, '#, #', subject, reply) };
+  if (!isRead(operation)) return { subject, reply, whole: `${subject} ${reply}` };
+  // A read's value comes with its key, unless the answer is a duplicate.
+  const isPlain = first.request !== null && !operation.words;
+  return { subject, reply, whole: isPlain ? reply : labelOf(ui, '#, #', subject, reply) };
+}
 
 /** What a round asks, the longest form first. */
 export function roundLabels(ui: Styled, round: FlowRound): string[] {
   const { kind, first } = round;
   if (kind === 'heartbeat') return [labelOf(ui, 'heartbeat')];
   if (kind === 'read') return [labelOf(ui, 'still the leader?')];
-  const text = messageText(ui, first);
+  const text = answerWords(ui, round)?.whole ?? messageText(ui, first);
   const { length, 0: entry } = entriesOf(round);
   if (length === 1 && entry?.payload.type === 'configuration')
     return [text, ...configurationTexts(ui, entry.payload.text)];
@@ -76,6 +127,11 @@ function removedText(ui: Styled, { cells, count }: Extract<RoundResult, { kind: 
   return first.kind === 'noop' ? labelOf(ui, 'no-op') : labelOf(ui, 'entry #', first.index);
 }
 
+function changeText(ui: Styled, { removed, configuration }: CommittedChange): string {
+  if (removed.length > 0) return labelOf(ui, 'removes #', namesText(ui, removed));
+  return configurationTexts(ui, configuration)[0] ?? '';
+}
+
 export function resultText(ui: Styled, result: FlowAside['content']): string {
   switch (result.kind) {
     case 'leads':
@@ -99,7 +155,7 @@ export function resultText(ui: Styled, result: FlowAside['content']): string {
     case 'replaces':
       return labelOf(ui, 'replaces #', removedText(ui, result));
     case 'gives-up':
-      return labelOf(ui, '# gives up', nameOf(ui, result.client));
+      return withOperation(ui, labelOf(ui, '# gives up', nameOf(ui, result.client)), result.operation);
     case 'arrives':
       return labelOf(ui, 'the held message # → # arrives', nameOf(ui, result.from), nameOf(ui, result.to));
   }
@@ -110,6 +166,9 @@ export function outcomeRemarks(ui: Styled, round: FlowRound, seq: number): FlowR
   const results = round.results.filter((result) => result.seq < seq);
   const successes = results.filter(isSuccess);
   const remarks = successes.map((result): FlowRemark => ({ text: resultText(ui, result), tone: 'success' }));
+  for (const result of successes)
+    if (result.kind === 'commits' && result.change)
+      remarks.push({ text: changeText(ui, result.change), tone: 'plain' });
   const tally = successes.length > 0 ? [] : tallyAt(round, seq);
   const tone = isUnderWay(round, seq) ? 'plain' : 'warning';
   if (tally.length > 0) for (const text of countText(ui, tally).split(', ')) remarks.push({ text, tone });
@@ -125,6 +184,21 @@ export function outcomeRemarks(ui: Styled, round: FlowRound, seq: number): FlowR
   return withoutRepeats(remarks);
 }
 
+/**
+ * A word for a mark that alone would suggest another count. For example, the leader may know from another round that a follower has the
+ * entry, and a learner's “ok” never counts. After a success, the row shows no count.
+ */
+function countNote(round: FlowRound, mark: FlowMark, seq: number): Label | null {
+  const { tally, results, kind } = round;
+  if (!tally || mark.request.seq >= seq || results.some((one) => one.seq < seq && isSuccess(one)))
+    return null;
+  const isVoter = tally.sets.some(({ voters }) => voters.includes(mark.to));
+  const isCounted = isVoter && (tally.counted.get(mark.to) ?? Infinity) < seq;
+  if (isCounted === (markState(round, mark, seq) === 'accepted')) return null;
+  if (isCounted) return kind === 'append' ? 'has it' : 'counted';
+  return isVoter ? 'not counted' : 'not a voter';
+}
+
 /** The states whose shapes need a word. */
 const SPELLED_OUT: readonly MarkState[] = [
   'held',
@@ -138,8 +212,12 @@ const SPELLED_OUT: readonly MarkState[] = [
 /** The reasons of the refusals, and what is unusual about the other marks. */
 export function markRemarks(ui: Styled, round: FlowRound, seq: number): FlowRemark[] {
   const [reasons, others]: [FlowRemark[], FlowRemark[]] = [[], []];
+  const noted = new Map<Label, Name[]>();
   for (const mark of round.marks) {
     const { refusal, reply, to } = mark;
+    const note = countNote(round, mark, seq);
+    if (note && !isHidden({ appearance: ui.appearance }, to))
+      noted.set(note, [...(noted.get(note) ?? []), to]);
     if (refusal && reply && reply.seq < seq) {
       const text =
         refusal.type === 'AlreadyVoted' ? labelOf(ui, 'already voted') : refusalText(ui, refusal, to);
@@ -149,6 +227,8 @@ export function markRemarks(ui: Styled, round: FlowRound, seq: number): FlowRema
     if (SPELLED_OUT.includes(state)) others.push({ text: labelOf(ui, state), tone: 'plain' });
     if (mark.lateSeq < seq) others.push({ text: `↓ ${labelOf(ui, 'arrives later')}`, tone: 'plain' });
   }
+  for (const [note, ids] of noted)
+    reasons.unshift({ text: labelOf(ui, '#: #', namesText(ui, ids), labelOf(ui, note)), tone: 'plain' });
   if (round.isEarlier) others.push({ text: `↑ ${labelOf(ui, 'sent earlier')}`, tone: 'plain' });
   return withoutRepeats([...reasons, ...others]);
 }
@@ -167,6 +247,8 @@ export function markText(ui: Styled, round: FlowRound, mark: FlowMark, seq: numb
   if (state === 'request lost' && round.kind === 'answer') parts.push(labelOf(ui, 'reply lost'));
   else if (state !== 'accepted' && state !== 'refused') parts.push(labelOf(ui, state));
   if (mark.lateSeq < seq) parts.push(labelOf(ui, 'arrives later'));
+  const note = countNote(round, mark, seq);
+  if (note) parts.push(labelOf(ui, note));
   return joined(ui, parts);
 }
 
@@ -185,7 +267,7 @@ export const countsItself = (round: FlowRound, seq: number): boolean =>
 /** What a round says of the servers that it does not ask: they lack new entries, or their copies count from an earlier round. */
 export function bystanders(round: FlowRound, seq: number): Map<Name, ProgressState | 'counted'> {
   const found = new Map<Name, ProgressState | 'counted'>(round.unsent);
-  if (round.kind === 'append' && !round.unsent)
+  if (round.kind === 'append')
     for (const { counted } of tallyAt(round, seq)) for (const id of counted) found.set(id, 'counted');
   found.delete(round.first.from);
   return found;
@@ -221,7 +303,7 @@ export function bandText(ui: Styled, { events }: FlowBand): string {
   const last = events.at(-1);
   switch (last?.type) {
     case 'Partitioned':
-      return labelOf(ui, 'partition: #', last.groups.map((group) => namesText(ui, group)).join(' | '));
+      return labelOf(ui, 'partition: #', last.groups.map((group) => sideText(ui, group)).join(' | '));
     case 'Healed':
       return labelOf(ui, 'network healed');
     case 'LinkCut':
@@ -274,7 +356,9 @@ export function lineText(ui: Styled, line: FlowLine, seq: number): string {
   if (line.type === 'aside') {
     const { content } = line;
     const text = resultText(ui, content);
-    return content.kind === 'commits' ? `${nameOf(ui, content.server)} ${text}` : text;
+    if (content.kind !== 'commits') return text;
+    const sentence = `${nameOf(ui, content.server)} ${text}`;
+    return content.change ? labelOf(ui, '# (#)', sentence, changeText(ui, content.change)) : sentence;
   }
   let head = labelOf(ui, '#: #', senderText(ui, line), roundLabels(ui, line)[0] ?? '');
   if (line.joinedSeq < seq) head = labelOf(ui, '# (#)', head, labelOf(ui, 'concurrent'));

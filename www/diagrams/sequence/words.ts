@@ -38,6 +38,7 @@ export function messageText(ui: Styled, message: Transmission): string {
     case 'Query':
       return labelOf(ui, 'get #', shortened(packet.key, MAX_VALUE_LENGTH));
     case 'Response':
+      if (message.isHandingOver) return labelOf(ui, 'handing over');
       return replyText(ui, packet.reply, keyReadBy(message.request));
     default:
       return undescribed(packet);

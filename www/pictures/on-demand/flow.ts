@@ -3,15 +3,17 @@
 import { html, type TemplateResult } from 'lit-html';
 import { belongsInCluster, belongsInLogs } from '../../diagrams/annotations/targets.ts';
 import { isHidden, labelOf, nameOf, type Styled } from '../../diagrams/appearance.ts';
+import { shownOp } from '../../diagrams/cluster/client.ts';
 import { flowDiagram } from '../../diagrams/flow/flow.ts';
 import { flowLayout } from '../../diagrams/flow/layout.ts';
 import { placeNote } from '../../diagrams/flow/notes.ts';
-import type { FlowLine } from '../../diagrams/flow/types.ts';
-import { heartbeatsText } from '../../diagrams/flow/words.ts';
+import { type FlowLine, isUnderWay } from '../../diagrams/flow/types.ts';
+import { heartbeatsText, withOperation } from '../../diagrams/flow/words.ts';
 import { hasJustLeft } from '../../diagrams/transmission.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps, startUsOf, timedSettings } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
+import { duration } from '../../explain/format.ts';
 import type { Frame, Scenario } from '../../generated/engine.ts';
 import { type Annotation, annotationsAt, annotationsOf } from '../../scenario/annotations.ts';
 import { FIELDS } from '../../scene/fields.ts';
@@ -76,7 +78,8 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     yield* readUpTo(seq);
     reader.rows.divide();
   }
-  const all = reader.rows.lines.filter(
+  const read = endSeq > limitSeq ? wholeRounds(reader.rows.lines) : reader.rows.lines;
+  const all = read.filter(
     (line) => isWanted(line, request) && !(hasSteps(scenario) && disablesRules(line, scenario)),
   );
 
@@ -110,12 +113,24 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
       const drawn = lines.slice(0, MOST_LINES);
       const current = stills.length > 0 ? annotationsAt(notes, frame.atUs) : notes;
       const placed = current.map((note) => placeNote(note, drawn, view, frame.atUs));
-      const warning = isCut ? '' : stuckText(frame, request);
+      const cutAt = duration(lines[MOST_LINES]?.atUs ?? reader.atUs);
+      const warning = isCut
+        ? labelOf(ui, 'Cut off at #. Use “clip” for the rest.', cutAt)
+        : stuckText(frame, request);
       const { description, ...drawing } = flowDiagram(drawn, view, foot, placed, warning);
       // A file has one description for all its pictures.
       return isStill ? { ...drawing, description } : drawing;
     },
   };
+}
+
+/** Drops the rounds that were under way where the reading stopped, because their messages would seem never to arrive. */
+function wholeRounds(lines: readonly FlowLine[]): readonly FlowLine[] {
+  // Above the last fold or band, a round that still waits is really stuck.
+  const from = lines.findLastIndex(({ type }) => type === 'fold' || type === 'band');
+  const open = lines.findIndex((line, i) => i > from && line.type === 'round' && isUnderWay(line));
+  const whole = lines.slice(0, open < 0 ? undefined : open);
+  return whole.slice(0, whole.findLastIndex((line) => line.type !== 'round' || line.kind !== 'request') + 1);
 }
 
 /** The flow draws the notes of its clip that neither a cluster nor the logs draw. */
@@ -130,7 +145,16 @@ function isForFlow(note: Annotation, scene: Scene, request: PaintRequest): boole
 function stuckText(frame: Frame, request: PaintRequest): string {
   if (request.hasCluster) return '';
   const stuck = request.changesAt?.(frame)?.stuck.filter((id) => !isHidden(request, id)) ?? [];
-  return stuck.map((id) => labelOf(request, '# gets no answer', nameOf(request, id))).join('; ');
+  return frame.clients
+    .filter(({ id }) => stuck.includes(id))
+    .map((client) =>
+      withOperation(
+        request,
+        labelOf(request, '# gets no answer', nameOf(request, client.id)),
+        shownOp(client)?.operation,
+      ),
+    )
+    .join('; ');
 }
 
 /** A figure names its disabled rules itself, or in the label of a case. */

@@ -8,6 +8,7 @@ import {
   markState,
   tallyAt,
 } from '../../diagrams/flow/types.ts';
+import { lineText } from '../../diagrams/flow/words.ts';
 import type { Session } from '../../engine/engine.ts';
 import type { Packet, TraceEvent } from '../../generated/engine.ts';
 import { unfolded } from '../flow.ts';
@@ -22,6 +23,14 @@ const roundsIn = (lines: readonly FlowLine[]) => unfolded(lines).filter((row) =>
 function endsIn(packet: Packet): string {
   const { from, to } = 'message' in packet ? packet.message : packet;
   return `${/Request|Query/.test(packet.type) ? 'C' : 'S'}${from} ${packet.type === 'Response' ? 'C' : 'S'}${to}`;
+}
+
+/** The servers of `S1, S3–S5`. */
+function serversIn(text: string): string[] {
+  const servers: string[] = [];
+  for (const [, first, last = first] of text.matchAll(/S(\d+)(?:–S(\d+))?/g))
+    for (let id = Number(first); id <= Number(last); id++) servers.push(`S${id}`);
+  return servers;
 }
 
 function saysNo(packet: Packet): boolean {
@@ -271,6 +280,54 @@ export class FlowOracle {
           this.#session.majoritiesAt(id, [], numberOf(first.from)),
           `the voters of row ${id}`,
         );
+  }
+
+  /** A reader who counts the marks of a row gets the number at its right. */
+  checkCounts(lines: readonly FlowLine[], seq = Infinity): void {
+    for (const round of roundsIn(lines)) {
+      const sentence = lineText({}, round, seq);
+      const parts = sentence.split('; ').slice(1);
+      const counts = parts.flatMap((part) => /^(\d+) of \d+/.exec(part)?.[1] ?? []);
+      const marked = parts
+        .filter((part) => /: (ok|yes)(, arrives later)?$|[:,] (counts itself|has it|counted)$/.test(part))
+        .flatMap((part) => serversIn(part.split(':')[0] ?? ''));
+      for (const [i, count] of counts.entries()) {
+        // Only during joint consensus does the reader have to know who votes.
+        const own =
+          counts.length > 1 ? marked.filter((id) => round.tally?.sets[i]?.voters.includes(id)) : marked;
+        assert.equal(own.length, Number(count), `the count disagrees with the marks: ${sentence}`);
+      }
+    }
+  }
+
+  /** Each answer names its operation, whose request has a row above it. Only a leader in a transfer is “handing over”. */
+  checkAnswers(lines: readonly FlowLine[]): void {
+    const requests = new Map<number, string>();
+    for (const round of roundsIn(lines)) {
+      const { packet: outer, sent } = this.#message(round.marks[0]?.request.id ?? -1);
+      const packet = outer.type === 'Forwarded' ? outer.packet : outer;
+      if (!('op' in packet)) continue;
+      const label = /: ([^;]*)/.exec(lineText({}, round, round.seq))?.[1] ?? '';
+      if (packet.type !== 'Response') {
+        requests.set(packet.op, label);
+        continue;
+      }
+      const request = requests.get(packet.op) ?? assert.fail(`“${label}” has no request above it`);
+      const [subject, key] = [request.replace(/^put /, ''), /^get (\S+)$/.exec(request)?.[1]];
+      const isNamed = [`${subject} `, `${subject},`, `“${request}”`, `${key}=`, `no ${key}`].some((start) =>
+        label.startsWith(start),
+      );
+      assert(isNamed, `“${label}” does not name its request “${request}”`);
+      if (!label.endsWith('handing over')) continue;
+      const latest = this.#events.findLast(
+        ({ seq, event }) =>
+          seq < sent.seq &&
+          event.type === 'Noted' &&
+          event.server === packet.from &&
+          /Became|Transfer(Started|Aborted)/.test(event.note.type),
+      );
+      assert.match(JSON.stringify(latest), /TransferStarted/, `row ${round.id} is not handing over`);
+    }
   }
 
   #expectedState(mark: FlowMark, seq: number, held: ReadonlySet<number>): RegExp {

@@ -22,6 +22,7 @@ function check(text: string): number {
   const oracle = new FlowOracle(session);
   oracle.checkCoverage(lines);
   oracle.checkResults(lines);
+  oracle.checkAnswers(lines);
 
   // Shortly after a row appears, its marks are in the most varied states.
   const pick = picker(text.length);
@@ -36,6 +37,7 @@ function check(text: string): number {
     session.seek(atUs);
     const playedLines = readFlow(played, reader).rows.lines;
     oracle.checkPlayhead(playedLines);
+    oracle.checkCounts(playedLines);
     expect(sentences(unfolded(lines), session.seq())).toEqual(sentences(unfolded(playedLines)));
     most = Math.max(most, playedLines.length);
   }
@@ -76,7 +78,9 @@ test.each(BUILT_IN)('in $name, each change of the past does what its button says
     const fates = session
       .events(fromSeq, 1e5)
       .flatMap(({ event }) => ('message' in event && event.message === trip?.id ? event.type : []));
-    expect(fates.join(), label).toMatch(wait ? /^Held,Hastened/ : /^Lost$/);
+    if (label.endsWith('after sending'))
+      expect(session.frame(1, 0).servers.find(({ id }) => id === round.first.from)?.up).toBe(false);
+    else expect(fates.join(), label).toMatch(wait ? /^Held,Hastened/ : /^Lost$/);
     session.undo();
   }
   session.free();
@@ -143,4 +147,18 @@ test('the oracle notices a missing row, a wrong mark, a wrong result and a wrong
   expect(() => oracle.checkPlayhead(lines)).toThrow('to S3');
   write?.results.push(...(noOp?.results ?? []));
   expect(() => oracle.checkResults(lines)).toThrow('is false');
+});
+
+test('the oracle notices a count without its mark, and an answer to another request', () => {
+  const session = ENGINE.open('servers 5; leader S1 by S2 S3; put x=1; put x=2');
+  session.seek(session.scenario().endUs);
+  const oracle = new FlowOracle(session);
+  const { lines, rounds } = readFlow(session).rows;
+  const [first, second] = [...rounds.values()].filter(({ kind }) => kind === 'answer');
+  Object.assign(first ?? {}, { operation: second?.operation });
+  expect(() => oracle.checkAnswers(lines)).toThrow('does not name its request');
+  const [election] = rounds.values();
+  election?.results.pop();
+  election?.marks.shift();
+  expect(() => oracle.checkCounts(lines)).toThrow('the count disagrees');
 });

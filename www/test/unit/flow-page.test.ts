@@ -74,6 +74,8 @@ test('the manual’s first experiment takes at most 16 rows, and no command read
   expect(rows.join('\n')).toMatch(/leads.*2 of 5.*healed.*S3 steps down.*replaces x=2/s);
   expect(rows.length).toBeLessThanOrEqual(16);
   expect(page.reader()).toBe(reader);
+  // Nobody was told that x=2 is done, so its strike is grey.
+  expect([page.has('.removed.harmless'), page.has('.removed:not(.harmless)')]).toEqual([true, false]);
 });
 
 test('it gives away no ending, and keeps what was seen after a rewind', async () => {
@@ -126,6 +128,74 @@ describe('what if', () => {
     await page.click(label);
     await page.wait(600);
     expect(from(page.rows(), /append x=2/).join()).toMatch(expected);
+  });
+
+  test('three appends are lost one after another, then the leader crashes, and a link replays that', async () => {
+    const page = await afterWrite();
+    for (const follower of [/^S1/, /^S2/, /^S4/]) {
+      await page.choose(/append x=2/, follower);
+      expect(page.card()).not.toContain('discards');
+      await page.click('The request is lost');
+      await page.wait(200);
+    }
+    await page.choose(/append x=2/);
+    await page.click('S3 crashes after sending');
+    await page.wait(100);
+    const holders = page.view().frame.servers.filter(({ log }) => log.some(({ text }) => text === 'x=2'));
+    expect(holders.map(({ id, up }) => `${id} ${up}`)).toEqual(['S3 false', 'S5 true']);
+    expect(from(page.rows(), /append x=2/)).toEqual(
+      matching(/S1, S2, S4: request lost; S5: ok/, /^S3 crashed/),
+    );
+    expect((await opened(await page.share())).rows()).toEqual(page.rows());
+  });
+
+  test('changes at different times of a round add up, and each is one undo', async () => {
+    const page = await afterWrite();
+    const texts: string[] = [];
+    for (const [follower, label] of [
+      [/^S5/, 'The reply is lost'],
+      [/^S4/, 'It arrives late'],
+      [/^S1/, 'The request is lost'],
+      [/^S2/, 'It arrives late'],
+    ] as const) {
+      texts.unshift(page.view().text);
+      await page.choose(/append x=2/, follower);
+      await page.click(label);
+      expect(page.scene().playing).toBe(true);
+      await page.wait(500);
+    }
+    expect(from(page.rows(), /append x=2/)[0]).toMatch(
+      /S1: request lost.*S2, S4: ok, arrives later; S5: ok, reply lost/,
+    );
+    expect((await opened(await page.share())).rows()).toEqual(page.rows());
+    for (const text of texts) {
+      await page.click('Undo');
+      expect(page.view().text).toBe(text);
+    }
+  });
+
+  test('a late message still arrives after a change to a later round', async () => {
+    const page = await afterWrite();
+    await page.choose(/append x=2/, /^S4/);
+    await page.click('It arrives late');
+    await page.wait(100);
+    await page.choose(/x=2 done/);
+    await page.click('The reply is lost');
+    await page.wait(500);
+    expect(page.rows().join()).toMatch(/x=2 done; C1: reply lost.*the held message S3 → S4 arrives/);
+  });
+
+  test('the narrator names every loss, and does not take refusals for silence', async () => {
+    const page = await opened();
+    await page.wait(40); // so that the repair takes long enough to be narrated
+    await page.click('Write x=2');
+    await page.wait(200);
+    await page.choose(/append x=2/);
+    await page.click('All are lost');
+    expect(page.root.textContent).toContain('to S1, S2, S4 and S5 was lost.');
+    await page.wait(300);
+    const stuck = page.view().narration?.steps.find(({ text }) => text === 'S3 cannot commit x=2.');
+    expect(stuck?.aside).toContain('It has retried after a refusal');
   });
 
   test('the card warns of later commands, whose rows then go', async () => {

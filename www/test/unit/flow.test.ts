@@ -21,7 +21,7 @@ describe('rows', () => {
     expect(told(`${WRITE}; @2s end`)).toEqual([
       'C1: put x=1; S1: arrived',
       'S1, term 1: append x=1; S1: counts itself; S2, S3: ok; committed',
-      'S1: done; C1: arrived',
+      'S1: x=1 done; C1: arrived',
     ]);
   });
 
@@ -66,8 +66,8 @@ describe('rows', () => {
 
   test('an answer that comes after its client has given up is ignored', () => {
     expect(told(`${WRITE} within 35ms; @200ms end`).slice(2).sort()).toEqual([
-      'C1 gives up',
-      'S1: done; C1: ignored',
+      'C1 gives up (x=1)',
+      'S1: x=1 done; C1: ignored',
     ]);
   });
 
@@ -76,7 +76,7 @@ describe('rows', () => {
       '@100ms learner S4; @300ms crash S2 S3; @310ms C1 put x=1 via S1; @400ms end',
       'servers 4; voters 3',
     );
-    expect(rows.find((row) => row.includes('append x=1'))).toMatch(/S4: ok; 1 of 3$/);
+    expect(rows.find((row) => row.includes('append x=1'))).toMatch(/S4: ok, not a voter; 1 of 3$/);
   });
 
   test('a ReadIndex read shows its confirmation', () => {
@@ -84,6 +84,51 @@ describe('rows', () => {
       /still the leader\?.*; still the leader$/,
     );
   });
+});
+
+test.each([
+  [
+    'a heartbeat has no replies from before the row above it',
+    'servers 4; voters 3; leader S1; add S4',
+    /heartbeat; S4: no[^;\n]*\n/,
+  ],
+  [
+    'a leader refuses because it is handing over',
+    'servers 3; leader S1; drop all TimeoutNow S1->S2; try transfer S1->S2; try put x=2',
+    /S1: x=2, handing over/,
+  ],
+  [
+    'a follower that counts without being sent the entry has it',
+    'servers 5; leader S1; put x=1 to S2; crash S1; restart S1; elect S1 by S2 S3; replicate to S2 S3 through 2',
+    /term 2: append x=1.*S2: has it.*3 of 5/,
+  ],
+  [
+    'a commit without a round names its change',
+    'servers 2; leader S1; crash S2; get x read-index; remove S2',
+    /S1 commits entry 2 \(removes S2\)/,
+  ],
+  [
+    'a reply that others have overtaken arrives later',
+    'servers 3; set restore 200ms; leader S1; put x=1 to S2; snapshot S1; replicate',
+    /snapshot; S3: ok, arrives later/,
+  ],
+  [
+    'an answer below a later request names its own',
+    run(`${WRITE}; @115ms C1 put x=2 via S1; @200ms end`, 'servers 3; set client-window 2'),
+    /put x=2.*x=1 done.*x=2 done/s,
+  ],
+  [
+    'a large partition has ranges',
+    'servers 101; @1ms partition S1..S50 C1 | S51..S101; @2ms end',
+    /^partition: S1–S50, C1 \| S51–S101$/,
+  ],
+  [
+    'a scattered side is counted',
+    'servers 21; @1ms isolate S1 S3 S5 S7 S9 S11 S13 S15 S17 S19; @2ms end',
+    /^partition: 10 servers.* \| 11 servers/,
+  ],
+])('%s', (_, text, expected) => {
+  expect(sentences(flowOf(text)).join('\n')).toMatch(expected);
 });
 
 describe('folds', () => {
@@ -149,6 +194,19 @@ describe('the picture', () => {
       .root.querySelector('.flow-round')
       ?.querySelectorAll('.flow-mark');
     expect(new Set(Array.from(marks ?? [], ({ innerHTML }) => innerHTML)).size).toBe(6);
+  });
+
+  test.each([360, 440, 700])('says at %i px which write has failed, and which has no answer', (width) => {
+    const steps = 'servers A B C; leader A; put x=1 to nobody; put y=1 to nobody; leader B by C; replicate';
+    const texts = figure(steps, { show: 'flow' }).draw(undefined, width).texts('text').join('|');
+    expect(texts).toMatch(/(x=1, try B\|failed|try B\|x=1 failed).*C1 gets no answer \(y=1\)/);
+  });
+
+  test('ends a run that is too long with a whole round, and suggests a clip', () => {
+    const text = 'servers 5; @0ms timeout S1; @100ms load C1 put every 100ms; @300s crash S1; @302s end';
+    const { texts, markup } = figure(text, { show: 'flow' }).draw();
+    expect(markup).not.toMatch(/on-its-way|no-reply-yet/);
+    expect(texts('text').at(-1)).toMatch(/^Cut off at .*s\. Use “clip” for the rest\.$/);
   });
 
   test('groups the other servers of a large cluster', () => {

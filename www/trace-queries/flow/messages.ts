@@ -18,6 +18,7 @@ import {
   isRefusal,
   isReply,
   isRoutine,
+  namesNoLeader,
   opOf,
   type Transmission,
   termOf,
@@ -55,6 +56,8 @@ export class FlowMessages {
   readonly #links = new Map<string, { latest: string; all: Set<string>; bandSeq: number }>();
   /** The operations whose clients still wait. */
   readonly #awaited = new Set<number | null>();
+  /** For each link, the latest row whose reply has arrived. */
+  readonly #answered = new Map<string, FlowRound>();
   #arrived: Place | null = null;
 
   constructor(source: SessionView, rows: FlowRows, results: FlowResults) {
@@ -135,6 +138,8 @@ export class FlowMessages {
     const asked = sent.event.type === 'Sent' ? this.#unanswered.get(facts.answers ?? -1) : undefined;
     const request = asked?.round.first ?? null;
     const message: Transmission = { ...facts, packet, from, to, sent, end: null, isHeld: false, request };
+    if (namesNoLeader(message) && sent.cause === facts.answers)
+      message.isHandingOver = typeof this.#rows.lifelines.get(from) === 'number';
     if (asked) this.#unanswered.delete(asked.trip.endSeq);
     const place =
       asked && hasReplies(asked.round)
@@ -166,20 +171,22 @@ export class FlowMessages {
     };
     const recent = this.#recent.get(message.from) ?? [];
     const open = recent.findLast((round) => isSameRound(round, message));
-    if (open && this.#canJoin(open, message.to, recent)) {
+    if (open && this.#canJoin(open, message, recent)) {
       open.marks.push(mark);
       return { round: open, mark, trip };
     }
     const op = carriedOperation(message.packet);
     if (op !== undefined) message.words = this.#source.operation(op)?.words;
+    const kind = kindOf(message);
     const round: FlowRound = {
       type: 'round',
-      kind: kindOf(message),
+      kind,
       id: trip.seq,
       seq: Infinity,
       atUs: Infinity,
       lifelines: this.#rows.lifelines,
       first: message,
+      operation: kind === 'answer' ? (this.#source.operation(opOf(message) ?? 0) ?? null) : null,
       marks: [mark],
       unsent: null,
       tally: null,
@@ -195,8 +202,11 @@ export class FlowMessages {
   }
 
   /** In an older row, a request would seem to precede the band, the result or the probe that has led to it. */
-  #canJoin(round: FlowRound, to: Name, recent: readonly FlowRound[]): boolean {
+  #canJoin(round: FlowRound, { to, sent }: Transmission, recent: readonly FlowRound[]): boolean {
     if (round.id < this.#rows.bandSeq || round.results.length > 0) return false;
+    // A heartbeat can get its row long after it has left. The earlier replies would then seem to follow the rows in between.
+    const isOvertaken = recent.some((one) => one.id > round.id && this.#rows.isShown(one));
+    if (round.kind === 'heartbeat' && isOvertaken && sent.atUs > round.first.sent.atUs) return false;
     const since = recent.filter((one) => one === round || (this.#rows.isShown(one) && one.seq > round.seq));
     return !since.some(({ marks }) => marks.some((mark) => mark.to === to));
   }
@@ -215,8 +225,18 @@ export class FlowMessages {
     }
     if (trip === mark.reply) {
       this.#showIfNew(place);
+      this.#markIfOvertaken(place, seq);
       this.#results.receiveReply(round, mark, seq);
     } else if (hasReplies(round) || round.kind === 'request') this.#unanswered.set(seq, place);
+  }
+
+  /** Without the mark, a slow reply would seem to precede the replies in the rows below it. */
+  #markIfOvertaken({ round, mark }: Place, seq: number): void {
+    if (!this.#rows.isShown(round)) return;
+    const link = `${round.first.from} ${mark.to}`;
+    const latest = this.#answered.get(link);
+    if (!latest || latest.id < round.id) this.#answered.set(link, round);
+    else if (latest.seq > round.seq) mark.lateSeq = Math.min(mark.lateSeq, seq);
   }
 
   #ignore(place: Place, because: IgnoredBecause, seq: number): void {

@@ -2,6 +2,7 @@
 // configuration, and with a rule off.
 
 import {
+  type CommittedChange,
   type FlowMark,
   type FlowRound,
   indexesOf,
@@ -35,6 +36,8 @@ class Tenure {
   writes: { readonly id: number; readonly first: number }[] = [];
   highestSent = 0;
   hasLostQuorum = false;
+  /** The leader's latest change of the members, until it is committed. */
+  change: CommittedChange | null = null;
   /** Asking the engine for each round would replay a part of the trace. */
   voters: readonly Majority[] | null = null;
 
@@ -93,7 +96,12 @@ export class FlowResults {
   /** `trigger` is the round whose message has caused the event. */
   follow({ event, seq, atUs }: TraceEvent, trigger: FlowRound | null): void {
     if (event.type === 'Returned') {
-      if (trigger === null) this.#rows.addAside({ kind: 'gives-up', client: clientName(event.client) });
+      if (trigger === null)
+        this.#rows.addAside({
+          kind: 'gives-up',
+          client: clientName(event.client),
+          operation: this.#source.operation(event.op) ?? null,
+        });
       else if (event.outcome.type === 'Failed') this.#rows.addResult(trigger, { kind: 'failed' });
       else if (keyReadBy(trigger.first.request) !== null) {
         const read = this.#source.lanes(atUs, atUs).ops.find(({ op }) => op === event.op);
@@ -150,12 +158,17 @@ export class FlowResults {
       case 'QuorumLost':
         tenure.hasLostQuorum = true;
         break;
-      case 'ConfigurationChanged':
+      case 'ConfigurationChanged': {
+        const { index, configuration } = note;
+        const removed = [server, ...tenure.followers.keys()].filter(
+          (id) => statusIn(configuration, serverNumber(id)) === 'not a member',
+        );
+        for (const id of removed) tenure.followers.delete(id);
         tenure.voters = null;
-        for (const follower of tenure.followers.keys())
-          if (statusIn(note.configuration, serverNumber(follower)) === 'not a member')
-            tenure.followers.delete(follower);
+        // With `membership when-applied`, the commit has come first.
+        if (index > (this.#commitIndexes.get(server) ?? 0)) tenure.change = { index, configuration, removed };
         break;
+      }
       case 'Truncated': {
         const count = note.through - note.from + 1;
         const cells = this.#source.logAt(seq, serverNumber(server), note.from, Math.min(count, 4));
@@ -193,13 +206,15 @@ export class FlowResults {
     const tenure = this.#tenureOf(server);
     const covered = tenure.uncommitted.filter((round) => indexesOf(round).last <= index);
     tenure.uncommitted = tenure.uncommitted.filter((round) => indexesOf(round).last > index);
+    const change = tenure.change && tenure.change.index <= index ? tenure.change : null;
+    if (change) tenure.change = null;
     // Without a trigger, the leader's own disk has completed the majority.
     const decisive = trigger ?? covered.at(-1) ?? null;
     for (const round of covered)
       if (round === decisive || (isUnderWay(round) && !rows.isAboveBand(round)))
         rows.addResult(round, { kind: 'committed' });
     if (!decisive || !covered.includes(decisive))
-      rows.addResult(decisive, { kind: 'commits', server, index });
+      rows.addResult(decisive, { kind: 'commits', server, index, change });
   }
 
   #startTally(round: FlowRound, counted: Map<Name, number>): readonly Majority[] {
