@@ -135,7 +135,14 @@ function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): strin
   if (waiting?.reason.kind === 'no-majority') {
     const { server, reached } = waiting.reason;
     const luck = has('lucky') ? ` Its answer is right only because ${question.key} has not changed yet.` : '';
-    return `${reachText(server, reached)}, so it has no majority.${luck}`;
+    const hadNoLeases = rows.some(
+      ({ reason }) => reason.kind === 'no-majority' && reason.lack === 'leases off',
+    );
+    // The rows already say which answers are lucky, and there is no room for both.
+    const more = hadNoLeases
+      ? ' This run had leases off. A leaseholder would answer until its lease expired.'
+      : luck;
+    return `${reachText(server, reached)}, so it has no majority.${more}`;
   }
   if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
   if (has('election')) return 'There is no leader, so four of them must wait for an election.';

@@ -19,7 +19,7 @@ export interface ReadQuestion {
 export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
 
 /** What a server without a majority also lacks for this way to read. */
-type Lack = 'no leader' | 'no lease' | 'lease expired' | null;
+type Lack = 'no leader' | 'leases off' | 'no lease' | 'lease expired' | null;
 
 /** `server` is the one that answered, or else the one that should have. */
 export type Reason = {
@@ -146,10 +146,11 @@ function lackOf(server: string, { way, frame }: Trial): Lack {
   const leader = frame.servers.find(({ id, role }) => id === server && role === 'leader');
   if (!leader) return 'no leader';
   if (way !== 'lease') return null;
+  if (settingValue(frame.settings, 'stickiness') === 'off') return 'leases off';
   // With stickiness, a leader gets a lease when a majority answers it.
   const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
   const wasConfirmed = isMajority(majorities(leader.configuration, [server, ...answered]));
-  return wasConfirmed && settingValue(frame.settings, 'stickiness') === 'on' ? 'lease expired' : 'no lease';
+  return wasConfirmed ? 'lease expired' : 'no lease';
 }
 
 const refusalsOf = ({ read, question }: Trial): readonly ReadMessage[] =>

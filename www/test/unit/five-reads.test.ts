@@ -106,7 +106,7 @@ test('each prepared case makes one more way fail, and the reader can return to t
       "Leader cut off": [
         "✗ x=1, after 21 ms | S1 has only the old value",
         "✗ x=1, after 21 ms | S1 does not know that S4 leads",
-        "waits | no lease: S1 reaches only S2",
+        "waits | leases off: S1 reaches only S2",
         "waits, never stale | S1 reaches only S2",
         "waits, never stale | S1 reaches only S2",
         "S1 answers 1, but x is already 2.",
@@ -131,11 +131,11 @@ test('until the new leader has written, the old one is right by luck, and gets n
     [
       "x=1, after 21 ms | right by luck: x is unchanged",
       "x=1, after 21 ms | right by luck: x is unchanged",
-      "waits | no lease: S1 reaches only S2",
+      "waits | leases off: S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
       "waits, never stale | S1 reaches only S2",
       "Two modes answer 1, and three get no answer.",
-      "S1 reaches only S2, so it has no majority. Its answer is right only because x has not changed yet.",
+      "S1 reaches only S2, so it has no majority. This run had leases off. A leaseholder would answer until its lease expired.",
     ]
   `);
 });
