@@ -259,10 +259,13 @@ function drawArrow({ round: one, fate, path, points }: Arrow, texts: readonly Bo
   // Dashes begin anew in each piece, so a straight arrow is one piece.
   const shaft = segmentsOf(path).length === 1 ? [...points.slice(0, 1), tip] : points;
   const isBulky = one.kind === 'snapshot';
+  const gaps = isBulky ? texts.map((box) => grown(box, 2)) : [...texts];
+  // A cross stays upright, or it would be a plus sign on a diagonal. The shaft ends before it, so that it does not extend one arm.
+  if (fate === 'lost') gaps.push(boxAround(tip, { width: 12, height: 12 }));
   const head = isBulky ? 'M7 0L-6 -7V7Z' : 'M3 0L-6 -4V4Z';
   return svg`<g class=${classes('round', colourOf(one), one.kind === 'reply' && 'answer', isBulky && 'bulky', `is-${fate}`)}>
-    <path class="shaft" d=${lineWithGaps(shaft, isBulky ? texts.map((box) => grown(box, 2)) : texts)} />
-    <path class="tip" d=${fate === 'lost' ? 'M-4 -4l8 8m0 -8l-8 8' : head} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.turn)})" /></g>`;
+    <path class="shaft" d=${lineWithGaps(shaft, gaps)} />
+    <path class="tip" d=${fate === 'lost' ? 'M-4 -4l8 8m0 -8l-8 8' : head} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${fate === 'lost' ? 0 : round(tip.turn)})" /></g>`;
 }
 
 /** The arrows for a screen reader. */

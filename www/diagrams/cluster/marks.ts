@@ -50,9 +50,10 @@ const cutMark = (
   const near = 0.36; // to the sender, so that the marks of both directions and of crossing links stay apart
   const at = freePlace(path, near, CUT_SIGN, texts, size) ?? pointOnPath(path, near);
   const shaft = shorten(path.start, at, 0, 5);
+  const place = `translate(${round(at.x)} ${round(at.y)}) rotate(${round(at.turn)})`;
   const isLong = Math.hypot(at.x - path.start.x, at.y - path.start.y) > 5;
   return svg`<g class="cut-mark"><path d=${isLong ? lineWithGaps(shaft, texts) : ''} />
-    <path transform="translate(${round(at.x)} ${round(at.y)}) rotate(${round(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
+    <path transform=${place} d="M-11 -4.5L-5 0L-11 4.5" /><path transform="${place} translate(5 0) rotate(${-round(at.turn)})" d="M-4.5 -4.5l9 9m0 -9l-9 9" /></g>`;
 };
 
 /** Draws the line of a gesture. It is effective if the gesture would give a command now. */

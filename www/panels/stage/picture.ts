@@ -8,6 +8,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import { clockError } from '../../explain/server-health.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
@@ -73,7 +74,9 @@ export function stagePicture(
     ...viewModel.ui.size,
     ...diagramSizes(props, shapes, card !== nothing || panel !== null, flow?.place === 'beside'),
   };
-  const isSteady = screenOf(state).isFreePlay && (holdsStill(state.page) || !panel);
+  // The steady layout has two lines below a server. A leader's lease and value would leave none for the wrong clock that explains them.
+  const needsMoreLines = panel?.isWide && frame.servers.some((server) => clockError(server, frame) !== null);
+  const isSteady = screenOf(state).isFreePlay && (holdsStill(state.page) || !panel) && !needsMoreLines;
   const latestKey = screenOf(state).isFreePlay ? latestKeyOf(frame) : undefined;
   const ui: Ui = { ...viewModel.ui, size, isEnlarged: screenOf(state).isWholePage, isSteady, latestKey };
   const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, ON_STAGE, dispatch));
