@@ -1,6 +1,8 @@
 // A question about logs as a picture: the table, and below it the answers or the questions.
 
 import { svg } from 'lit-html';
+import { withNames } from '../diagrams/appearance.ts';
+import { tableNames } from '../diagrams/log-table/names.ts';
 import { tableContent, tableLayout } from '../diagrams/log-table/table.ts';
 import { label } from '../diagrams/logs/grid.ts';
 import { wrapped } from '../diagrams/text-size.ts';
@@ -30,11 +32,12 @@ export function questionSvg(answered: Answered, theme: Theme, ask: LogsAddress['
   const layout = tableLayout(table, ANY_SIZE);
   const width = Math.max(NARROWEST, layout.width);
   const words = ask === null ? answersOf(shown) : prompts.map((prompt) => promptWords(prompt, shown.asked));
+  const names = tableNames(shown.asked);
   let y = layout.height;
   const lines = words.flatMap((one) => {
     y += one.text === '' ? 0 : 14;
     return (['text', 'aside'] as const).flatMap((part) =>
-      wrapped(one[part], width, TYPE[part]).map((line) => {
+      wrapped(withNames(names, one[part]), width, TYPE[part]).map((line) => {
         y += 1.4 * TYPE[part];
         return label(
           line,
@@ -50,7 +53,7 @@ export function questionSvg(answered: Answered, theme: Theme, ask: LogsAddress['
   const description = `${logsAsLines(shown.asked).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
   const renderer = new OffscreenRenderer(theme);
   try {
-    return renderer.picture(picture, { title: 'Ask the logs', description });
+    return renderer.picture(picture, { title: 'Ask the logs', description: withNames(names, description) });
   } finally {
     renderer.remove();
   }

@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
+import { serverName } from '../../explain/format.ts';
 import { FATE_NAMES } from '../../explain/logs/answers.ts';
 import {
   highestTerm,
@@ -13,6 +14,7 @@ import {
   termAt,
 } from '../../explain/logs/table.ts';
 import type { Cell, Fate } from '../../generated/outlook.ts';
+import { nameOf } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import {
   cellAt,
@@ -30,6 +32,7 @@ import { textWidth } from '../text-size.ts';
 import { type Size, termClass } from '../types.ts';
 import { keyAction } from './keys.ts';
 import { FOOT_WIDTH, layOutTable, type TableLayout, termGrid, VOTES_HEADING } from './layout.ts';
+import { tableNames } from './names.ts';
 import { canAddEntry, canAddServer, type LogTable, type TableAction } from './types.ts';
 import { choiceBox, spokenVerdict, verdict } from './verdicts.ts';
 
@@ -115,9 +118,9 @@ function row(server: number, drawing: Drawing): TemplateResult {
   const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, table.asked)}` : ''}${isWrong ? '; you answered differently' : ''}`;
   const choose = () => act({ type: 'chosen', cell: own });
   const head = svg`<rect class="hit" width=${round(layout.left)} height=${layout.row} />
-    <rect class="focus" x="1.5" y="1.5" width=${round(layout.left - 3)} height=${layout.row - 3} rx="5" />${rowHead(`S${server}`, layout)}`;
+    <rect class="focus" x="1.5" y="1.5" width=${round(layout.left - 3)} height=${layout.row - 3} rx="5" />${rowHead(nameOf(tableNames(table.asked), serverName(server)), layout)}`;
   const next = { server, index: logOf(table.asked, server).length + 1 };
-  return svg`<g role="row" aria-label="Log of S${server}" transform="translate(0 ${rowTop(server, layout)})">
+  return svg`<g role="row" aria-label="Log of ${serverName(server)}" transform="translate(0 ${rowTop(server, layout)})">
     ${isChosen && table.choosing !== 'servers' ? svg`<rect class="band" width=${layout.width} height=${layout.pitch} rx="6" />` : nothing}
     ${gridCell(own, { role: 'rowheader', name, look, isChosen }, drawing, head)}
     ${logOf(table.asked, server).map((_, at) => entry({ server, index: at + 1 }, drawing))}

@@ -22,8 +22,8 @@ export const FATE_NAMES: Readonly<Record<Fate, string>> = {
 /** What all answers assume, and what they do not say. */
 export const scopeOf = ({ down = [] }: AskedLogs): string =>
   down.length > 0
-    ? `The next election excludes ${servers(down)}. Safety assumes that any server can come back.`
-    : 'From the logs alone: all servers restart, and no message is in flight. Safe is not the same as committed.';
+    ? `The election excludes ${servers(down)} and ignores partitions. Safety assumes any server can come back.`
+    : 'This assumes all servers restart, with no partition or message in flight. Safe is not the same as committed.';
 
 const votersOf = ({ logs, learners }: AskedLogs): number => logs.length - learners.length;
 

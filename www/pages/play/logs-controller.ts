@@ -1,6 +1,7 @@
 // Keeps the answers of *Ask the logs* up to date with its logs, and plays them on the stage.
 
-import type { Session } from '../../engine/engine.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
+import { isRefusal, parseScenario, type Session } from '../../engine/engine.ts';
 import { type Answers, answers } from '../../engine/outlook.ts';
 import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { LogsQuestion } from '../../generated/outlook.ts';
@@ -13,13 +14,30 @@ import type { Answered, AskCommand, Asking } from '../../state/ask/asking.ts';
 import { answerable, subjectOf } from '../../state/ask/exercise.ts';
 import { atPosition, positionIn } from '../../state/ask/position.ts';
 import { isAboutRun } from '../../state/ask/query.ts';
-import { addressOf, exerciseOf, fromAddress, fromRun, termsOf } from '../../state/ask/start.ts';
+import { addressOf, exerciseOf, fromAddress, fromRun, type RunLogs, termsOf } from '../../state/ask/start.ts';
 import { updateAsking } from '../../state/ask/update.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
 const questionOf = ({ logs, learners, term }: AskedLogs): LogsQuestion => ({ logs, learners, term });
+
+function logsOf(session: Session, marksDown: boolean): RunLogs {
+  const down = clusterState(session).servers.flatMap(({ up }, i) => (marksDown && !up ? i + 1 : []));
+  return { ...session.diskLogs(), names: session.scenario().names, down };
+}
+
+/** Gives the servers of a played answer their names. A link can have names that no scenario accepts. */
+function namedScenario(text: string, { names = [], logs }: AskedLogs): string {
+  if (names.length !== logs.length) return text;
+  const named = text.replace(/^servers \d+$/m, `servers ${names.join(' ')}`);
+  try {
+    return parseScenario(named).servers === logs.length ? named : text;
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return text;
+  }
+}
 
 /** Loads what finds the answers. */
 export const loadLogsController = async () => LogsController.bind(null, await answers());
@@ -31,6 +49,8 @@ class LogsController implements Controller {
   #answered: Answered | null = null;
   /** The position at which the view has opened, until the reader does something. */
   #untouched: ModeOf<'logs'> | null = null;
+  /** Whether the run's stopped servers begin as down. A link says for itself which are. */
+  #marksDown = false;
   /** The search for the story of the logs. */
   #search: { readonly key: string; readonly stop: AbortController } | null = null;
   /** The run that plays an answer, and the view that the reader had before. */
@@ -45,6 +65,7 @@ class LogsController implements Controller {
   handle(action: Action): void {
     if (action.type === 'askCommanded') this.#do(action.command);
     if (action.type !== 'logsAsked') return;
+    this.#marksDown = true;
     const last = action.returns && this.#answered?.address.logs === action.logs ? this.#answered : null;
     if (last === null) this.#open(modeOf('logs', { logs: action.logs, ask: action.ask ?? null }));
     else {
@@ -55,6 +76,7 @@ class LogsController implements Controller {
 
   async restore({ mode }: StatedScene): Promise<Field<unknown>[]> {
     this.#leaveAnswer();
+    this.#marksDown = false;
     return mode?.type === 'logs' ? this.#open(mode) : [];
   }
 
@@ -80,7 +102,7 @@ class LogsController implements Controller {
     this.#played = null;
     this.#untouched = position;
     const { asking, missing } = atPosition(
-      this.#withAnswerable(fromAddress(position, () => session.diskLogs())),
+      this.#withAnswerable(fromAddress(position, () => logsOf(session, this.#marksDown))),
       position,
     );
     this.#show(asking);
@@ -112,7 +134,7 @@ class LogsController implements Controller {
     this.#untouched = null;
     if (command.type === 'shown') this.#play(command, answered);
     else if (command.type === 'runChosen')
-      this.#show({ ...fromRun(session.diskLogs()), puzzle: answered.puzzle });
+      this.#show({ ...fromRun(logsOf(session, true)), puzzle: answered.puzzle });
     else this.#show(updateAsking(answered, command));
   }
 
@@ -153,7 +175,7 @@ class LogsController implements Controller {
       apply(problem({ type: 'answerTooLong' }));
       return;
     }
-    this.#run.open(shown.text);
+    this.#run.open(namedScenario(shown.text, asked));
     this.#run.seek(reign === undefined ? 0 : (shown.startsUs[reign] ?? 0));
     this.#played = { session: this.#run.session, view: state.scene.view };
     const mode = modeOf('play', { question: termsOf(asked) });

@@ -5,6 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { ref } from 'lit-html/directives/ref.js';
 import { clamp } from '../../diagrams/geometry.ts';
 import { termClass } from '../../diagrams/types.ts';
+import { serverName } from '../../explain/format.ts';
 import { scopeOf } from '../../explain/logs/answers.ts';
 import { isDown, logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
@@ -88,14 +89,14 @@ function keypad(cell: Cell, props: AskProps): TemplateResult {
   const mark = `Mark S${cell.server} as ${isDown(asked, cell.server) ? 'up' : 'down'}`;
   if (cell.index === 0)
     return html`<button type="button" class="button" title="${mark} (D)" @click=${() => command({ type: 'downToggled' })}>${mark}</button>
-      <button type="button" class="button" ?disabled=${asked.logs.length === 1} title="Remove S${cell.server} (Delete)" @click=${remove}>Remove S${cell.server}</button>${undoButton(props)}`;
+      <button type="button" class="button" ?disabled=${asked.logs.length === 1} title="Remove ${serverName(cell.server)} (Delete)" @click=${remove}>Remove ${serverName(cell.server)}</button>${undoButton(props)}`;
   const own = termAt(asked, cell);
   const count = isLow(state.page) ? 5 : clamp(Math.floor((state.page.width - 110) / 42), 5, 9);
   const around = own || logOf(asked, cell.server).at(-1) || 1;
   const first = clamp(around + 2 - count, 1, HIGHEST_TERM + 1 - count);
   const terms = Array.from({ length: count }, (_, i) => first + i);
   return html`<span class="soft how">Type a term, or choose one:</span>
-    <span class="ask-terms" role="group" aria-label="Term of entry ${shownIndex(asked, cell.index)} of S${cell.server}">${terms.map(
+    <span class="ask-terms" role="group" aria-label="Term of entry ${shownIndex(asked, cell.index)} of ${serverName(cell.server)}">${terms.map(
       (term) =>
         html`<button type="button" class="tool ${termClass(term)}" aria-label="Term ${term}" aria-pressed=${term === own} @click=${() => command({ type: 'termChosen', term })}>${term}</button>`,
     )}</span>

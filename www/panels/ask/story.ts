@@ -4,6 +4,7 @@ import { html, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import { NAMES_WIDTH, reignLogs } from '../../diagrams/log-table/reign.ts';
 import { type Size, termClass } from '../../diagrams/types.ts';
+import { serverName } from '../../explain/format.ts';
 import { aboutReign } from '../../explain/logs/origin.ts';
 import type { Reign } from '../../generated/outlook.ts';
 import type { AskProps } from './props.ts';
@@ -20,7 +21,7 @@ export function storyCards(reigns: Reign[], area: Size, command: AskProps['comma
     const { text, aside } = aboutReign(reign);
     const play = () => command({ type: 'shown', what: { type: 'Story', reigns }, reign: at });
     return html`<li><button type="button" class=${termClass(reign.term)} title="Play term ${reign.term}" @click=${play}>
-      <span class="heading"><b>Term ${reign.term}</b> S${reign.leader} leads</span>${reignLogs(reign, cell)}<span>${text} <span class="soft">${aside}</span></span></button></li>`;
+      <span class="heading"><b>Term ${reign.term}</b> ${serverName(reign.leader)} leads</span>${reignLogs(reign, cell)}<span>${text} <span class="soft">${aside}</span></span></button></li>`;
   };
   return html`<ol class="ask-story" aria-label="The story, term by term" .style=${`--across:${across};--down:${Math.ceil(reigns.length / across)}`}>${reigns.map(card)}</ol>`;
 }

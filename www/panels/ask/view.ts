@@ -1,5 +1,7 @@
 // The view *Ask the logs*: a table of terms or its story, one sentence, and the buttons that play what it says.
 
+import { tableNames } from '../../diagrams/log-table/names.ts';
+import { renamed } from '../renamed.ts';
 import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
@@ -42,13 +44,14 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
     state.problem === null
       ? askWords(answered)
       : { ...askWords(answered), text: noticeOf(state.problem), aside: '', tone: 'bad' };
+  const named = <Part>(part: Part) => renamed(part, tableNames(answered.asked));
   return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
     ${screenOf(state).hasToolbar ? head(props) : nothing}
     <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
-      ${storyOf(answered) ? nothing : html`<div class="ask-tools">${tools(props)}</div>`}
-      <p class=${classes('ask-text', words.tone)} role="status"><span>${words.text}</span> <span class="aside">${words.aside}</span></p>
-      ${screenOf(state).hasPlayback ? footer(props, words) : nothing}
+      ${storyOf(answered) ? nothing : html`<div class="ask-tools">${named(tools(props))}</div>`}
+      <p class=${classes('ask-text', words.tone)} role="status"><span>${named(words.text)}</span> <span class="aside">${named(words.aside)}</span></p>
+      ${screenOf(state).hasPlayback ? named(footer(props, words)) : nothing}
     </div>
     ${openDialog(props)}
   </div>`;
@@ -93,7 +96,11 @@ function picture(props: AskProps): TemplateResult {
   const rows = table.asked.logs.length;
   // Phones show no scrollbar.
   const isCutOff = !reigns && area.height > 0 && hidesRows(tableLayout(table, area), rows, area);
-  const draw = () => (reigns ? storyCards(reigns, area, command) : logTable(table, area, command));
+  const draw = () =>
+    renamed(
+      reigns ? storyCards(reigns, area, command) : logTable(table, area, command),
+      tableNames(table.asked),
+    );
   return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}
     ${isCutOff ? html`<p class="ask-more">↓ Scroll to see all ${rows} logs</p>` : nothing}</div>`;
 }

@@ -1,17 +1,31 @@
 // A question about logs in the page's address.
 
+import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { LogsAddress } from './asking.ts';
 
 const DOWN = /(?:^|\/)\s*down: ?(S\d(?:[ ,]+S\d)*)\s*$/i;
+const NAMES = /\/names:([\p{L}\d_-]{1,16}(?:,[\p{L}\d_-]{1,16})*)$/u;
 
-/** Splits `112/11/13/down:S2` into the logs and the servers that are down. */
-export function splitDown(text: string): { logs: string; down: number[] } {
-  return { logs: text.replace(DOWN, ''), down: DOWN.exec(text)?.[1]?.match(/\d/g)?.map(Number) ?? [] };
+/** Splits `112/11/13/names:A,B,C/down:S2` into the logs, the servers' names, and the servers that are down. */
+export function splitAddress(text: string): { logs: string; names: string[]; down: number[] } {
+  const named = text.replace(DOWN, '');
+  return {
+    logs: named.replace(NAMES, ''),
+    names: NAMES.exec(named)?.[1]?.split(',') ?? [],
+    down: DOWN.exec(text)?.[1]?.match(/\d/g)?.map(Number) ?? [],
+  };
 }
 
-export function joinDown(logs: string, down: readonly number[] = []): string {
-  return down.length === 0 ? logs : `${logs && `${logs}/`}down:S${down.join(',S')}`;
+/** Empty `logs` stand for those of the run, which has its own names. */
+export function joinAddress(
+  logs: string,
+  { names = [], down = [] }: Pick<AskedLogs, 'names' | 'down'>,
+): string {
+  const parts = logs === '' ? [] : [logs];
+  if (logs !== '' && names.length > 0) parts.push(`names:${names.join()}`);
+  if (down.length > 0) parts.push(`down:S${down.join(',S')}`);
+  return parts.join('/');
 }
 
 /** Whether the logs are those of the run, so that a link needs the run too. */
-export const isAboutRun = ({ logs }: LogsAddress): boolean => splitDown(logs).logs === '';
+export const isAboutRun = ({ logs }: LogsAddress): boolean => splitAddress(logs).logs === '';

@@ -7,7 +7,7 @@ import { FIGURES, PUZZLES } from '../../scenario/logs/prepared.ts';
 import { MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
 import { logsInAddress } from '../../scenario/logs/write.ts';
 import type { Answered, Asking, Exercise, LogsAddress } from './asking.ts';
-import { joinDown, splitDown } from './query.ts';
+import { joinAddress, splitAddress } from './query.ts';
 
 /** The questions of an address that names none. */
 const THREE_QUESTIONS = ['win', 'safe', 'arise'] as const;
@@ -52,18 +52,27 @@ export function fromPuzzle(position: number): Asking {
   return { ...fromText(logs), source: 'puzzle', puzzle, exercise: exerciseOf([prompt]) };
 }
 
-export function fromRun({ question, indices, gap }: DiskLogs): Asking {
+export interface RunLogs extends DiskLogs {
+  readonly names: readonly string[];
+  readonly down: readonly number[];
+}
+
+export function fromRun({ question, indices, gap, names, down }: RunLogs): Asking {
   const { length } = question.logs;
   // The records of two-phase commit have no terms.
   const logs = question.logs.map((log) => (gap?.because === 'OtherProtocol' ? [] : log));
-  if (length <= MOST_SERVERS) return { ...BLANK, source: 'run', asked: { ...question, logs, indices }, gap };
+  if (length <= MOST_SERVERS)
+    return { ...BLANK, source: 'run', asked: { ...question, logs, indices, names, down }, gap };
   const notice = `Your run has ${length} servers but only nine fit, so this is the paper’s Figure 7.`;
   return { ...fromFigure('figure-7'), notice };
 }
 
-export function fromAddress({ logs, ask }: LogsAddress, disks: () => DiskLogs): Asking {
-  const parts = splitDown(logs);
-  const asking = withDown(fromName(parts.logs.trim(), disks), parts.down);
+export function fromAddress({ logs, ask }: LogsAddress, disks: () => RunLogs): Asking {
+  const { names, down, ...parts } = splitAddress(logs);
+  let asking = fromName(parts.logs.trim(), disks);
+  if (down.length > 0) asking = withDown(asking, down);
+  if (names.length > 0)
+    asking = { ...asking, asked: { ...asking.asked, names: names.slice(0, asking.asked.logs.length) } };
   return ask === null || asking.field !== null ? asking : { ...asking, exercise: exerciseOf(promptsIn(ask)) };
 }
 
@@ -73,7 +82,7 @@ export function withDown(asking: Asking, servers: readonly number[] = []): Askin
   return { ...asking, asked: { ...asking.asked, down } };
 }
 
-function fromName(logs: string, disks: () => DiskLogs): Asking {
+function fromName(logs: string, disks: () => RunLogs): Asking {
   const name = logs.toLowerCase();
   if (name === 'figure-7' || name === 'figure-8') return fromFigure(name);
   const puzzle = /^puzzle(?:-([1-9]\d*))?$/.exec(name);
@@ -94,17 +103,17 @@ export function promptsIn(ask: string): Prompt[] {
 }
 
 export function addressOf({ source, asked, gap, puzzle, exercise }: Asking): LogsAddress {
-  if (source === 'puzzle') return { logs: joinDown(`puzzle-${puzzle + 1}`, asked.down), ask: null };
+  if (source === 'puzzle') return { logs: joinAddress(`puzzle-${puzzle + 1}`, asked), ask: null };
   // The address of a run without entries would open Figure 7.
   const isEmpty = gap === null && asked.logs.every(({ length }) => length === 0);
   const logs = source === 'own' || isEmpty ? logsInAddress(asked) : source === 'run' ? '' : source;
   return {
-    logs: joinDown(logs, asked.down),
+    logs: joinAddress(logs, asked),
     ask: exercise?.prompts.map(({ about }) => about).join('-') ?? null,
   };
 }
 
-export const termsOf = (asked: Asking['asked']): string => joinDown(logsInAddress(asked), asked.down);
+export const termsOf = (asked: Asking['asked']): string => joinAddress(logsInAddress(asked), asked);
 
 /** The address for others. It needs the run only if the terms alone would get other answers, or other indexes. */
 export function sharedAddress(

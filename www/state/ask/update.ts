@@ -86,7 +86,10 @@ const toggled = <T>(items: readonly T[], item: T): T[] =>
 function undo(asking: Asking): Asking {
   const last = asking.earlier.at(-1);
   if (last === undefined) return asking;
-  const restored = withDown(withLogs(asking, last.logs, null, last.firstIndex ?? 1), last.down);
+  const restored = withDown(
+    withLogs({ ...asking, asked: last }, last.logs, null, last.firstIndex ?? 1),
+    last.down,
+  );
   return { ...restored, earlier: asking.earlier.slice(0, -1) };
 }
 
@@ -163,7 +166,9 @@ function withLogs(
   firstIndex = asking.asked.firstIndex ?? 1,
 ): Asking {
   const down = asking.asked.down?.filter((server) => server <= logs.length) ?? [];
-  const asked = { logs, learners: [], term: 0, firstIndex, down };
+  // Once a server is added or removed, the names no longer match the rows.
+  const names = logs.length === asking.asked.logs.length ? (asking.asked.names ?? []) : [];
+  const asked = { logs, learners: [], term: 0, firstIndex, down, names };
   return {
     ...asking,
     source: 'own',

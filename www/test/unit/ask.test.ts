@@ -311,6 +311,16 @@ test('a question is a link, a frame and a tag, with its answers or without them'
 });
 
 describe('a server that is down', () => {
+  test('in the run is down in its logs too, and the names go into links and played answers', async () => {
+    const view = await asking('', { run: 'servers A B C; @0ms timeout A; @100ms crash A', atUs: 101_000 });
+    expect(view.said()).toContain('S2 and S3 can win the next election while S1 is down.');
+    const { logs } = sharedAddress(view.answered(), null);
+    expect(logs).toBe('1/1/1/names:A,B,C/down:S1');
+    const copy = await asking(logs);
+    copy.press('Let S2 win');
+    expect(copy.effects.run.text).toContain('servers A B C');
+  });
+
   test('changes who can win and the link, but no fate', async () => {
     const view = await asking('figure-8');
     const { fates } = view.table();
