@@ -14,7 +14,7 @@ import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
 import type { CardContent } from '../cards/parts.ts';
 import { changesOfMark, changesOfRound, type PastChange } from './changes.ts';
-import { laterCommands, withEarlierChanges } from './earlier-changes.ts';
+import { laterCommands, withEarlierChanges, withUnseenReplies } from './earlier-changes.ts';
 
 export const roundAt = (viewModel: ViewModel, id: number | undefined): FlowRound | undefined =>
   viewModel.query((session) => liveFlow(session, viewModel).reader.rows.rounds.get(id ?? -1));
@@ -90,11 +90,13 @@ function footer(
     watchedUs: viewModel.reachedUs,
     showsMessages: true,
   };
+  const { script } = viewModel.scenario;
+  const whole = viewModel.query((session) => withUnseenReplies(session, round, script));
   const [earliest] = changes.toSorted((a, b) => a.atUs - b.atUs);
-  const later = earliest ? laterCommands(earliest, round, viewModel.scenario.script).discarded : [];
+  const later = earliest ? laterCommands(earliest, whole, script).discarded : [];
   function make(change: PastChange): void {
     // The stage always has a full session. Only `raft picture` has less, and it has no cards.
-    const future = viewModel.query((session) => withEarlierChanges(session as Session, change, round));
+    const future = viewModel.query((session) => withEarlierChanges(session as Session, change, whole));
     dispatch({ type: 'pastChanged', atUs: change.atUs, future, returnUs: viewModel.reachedUs });
   }
   const button = (change: PastChange) =>

@@ -2,7 +2,8 @@
 // earlier changes. This file picks out the commands to keep, and gives them again together with the new ones.
 
 import type { FlowRound, Trip } from '../../diagrams/flow/types.ts';
-import { commandText, type Session } from '../../engine/engine.ts';
+import { commandText, type Session, type SessionView } from '../../engine/engine.ts';
+import { finish, simulate } from '../../engine/sliced.ts';
 import type { Command, Event, TimedCommand } from '../../generated/engine.ts';
 import { endsOf, firstSeqAt } from '../../trace-queries/excerpt.ts';
 import type { PastChange } from './changes.ts';
@@ -12,6 +13,47 @@ const INERT = new Set(['say', 'note', 'end', 'steer']);
 
 const tripsOf = ({ marks }: FlowRound): Trip[] =>
   marks.flatMap(({ request, reply }) => (reply ? [request, reply] : [request]));
+
+/** How far to look for a reply. A round of 101 servers takes about a thousand events. */
+const MOST_EVENTS = 4000;
+
+/** Adds the replies that the reader has not watched yet in this version of the run. An earlier change may refer to one of them. */
+export function withUnseenReplies(
+  session: SessionView,
+  round: FlowRound,
+  script: readonly TimedCommand[],
+): FlowRound {
+  const known = tripsOf(round).map(({ id }) => id);
+  const last = script.findLast(
+    ({ command }) => command.type === 'handle' && !known.includes(command.message),
+  );
+  if (!last || last.atUs < round.first.sent.atUs) return round;
+  finish(simulate(session, last.atUs, () => session.eventCount() > round.id + MOST_EVENTS));
+  const count = Math.min(MOST_EVENTS, firstSeqAt(session, last.atUs + 1) - round.id);
+  const [events, facts] = [session.events(round.id, count), session.messages(round.id, count)];
+  const marks = round.marks.map((mark) => {
+    const arrival = events.find(
+      ({ event }) => event.type === 'Delivered' && event.message === mark.request.id,
+    );
+    const answer = facts.find(({ answers }) => answers === arrival?.seq);
+    const sent = answer && events[answer.seq - round.id];
+    if (mark.reply || sent?.event.type !== 'Sent') return mark;
+    const { seq, atUs, event } = sent;
+    return {
+      ...mark,
+      reply: {
+        id: event.message,
+        seq,
+        sentUs: atUs,
+        endUs: event.arrivesUs,
+        endSeq: Infinity,
+        holds: [],
+        isLost: false,
+      },
+    };
+  });
+  return { ...round, marks };
+}
 
 /** Sorts the commands after a change into those that it keeps and those that it discards. The ones that it overrides are in neither list. */
 export function laterCommands(

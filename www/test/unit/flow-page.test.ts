@@ -149,30 +149,34 @@ describe('what if', () => {
     expect((await opened(await page.share())).rows()).toEqual(page.rows());
   });
 
-  test('changes at different times of a round add up, and each is one undo', async () => {
-    const page = await afterWrite();
-    const texts: string[] = [];
-    for (const [follower, label] of [
-      [/^S5/, 'The reply is lost'],
-      [/^S4/, 'It arrives late'],
-      [/^S1/, 'The request is lost'],
-      [/^S2/, 'It arrives late'],
-    ] as const) {
-      texts.unshift(page.view().text);
-      await page.choose(/append x=2/, follower);
-      await page.click(label);
-      expect(page.scene().playing).toBe(true);
+  test.each([1, 500])(
+    'changes at different times of a round add up if each is watched for %i ms, and each is one undo',
+    async (ms) => {
+      const page = await afterWrite();
+      const texts: string[] = [];
+      for (const [follower, label] of [
+        [/^S5/, 'The reply is lost'],
+        [/^S4/, 'It arrives late'],
+        [/^S1/, 'The request is lost'],
+        [/^S2/, 'It arrives late'],
+      ] as const) {
+        texts.unshift(page.view().text);
+        await page.choose(/append x=2/, follower);
+        await page.click(label);
+        expect(page.scene().playing).toBe(true);
+        await page.wait(ms);
+      }
       await page.wait(500);
-    }
-    expect(from(page.rows(), /append x=2/)[0]).toMatch(
-      /S1: request lost.*S2, S4: ok, arrives later; S5: ok, reply lost/,
-    );
-    expect((await opened(await page.share())).rows()).toEqual(page.rows());
-    for (const text of texts) {
-      await page.click('Undo');
-      expect(page.view().text).toBe(text);
-    }
-  });
+      expect(from(page.rows(), /append x=2/)[0]).toMatch(
+        /S1: request lost.*S2, S4: ok, arrives later; S5: ok, reply lost/,
+      );
+      expect((await opened(await page.share())).rows()).toEqual(page.rows());
+      for (const text of texts) {
+        await page.click('Undo');
+        expect(page.view().text).toBe(text);
+      }
+    },
+  );
 
   test('a late message still arrives after a change to a later round', async () => {
     const page = await afterWrite();
