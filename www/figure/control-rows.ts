@@ -45,7 +45,7 @@ export function arrangeControls(
   // A slider alone makes room by putting its label above its track.
   const isLoneSlider = scene.slider && inputs.length === 1 && player <= WIDTHS.icon;
   if (together + WIDTHS.shortLink <= room || inputs.length === 0 || isLoneSlider) {
-    // *What if…?* shrinks instead of wrapping, so it never adds a row.
+    // *What if…?* shrinks instead of wrapping, except in a column of under 310 px.
     const whatIf = hasStopButtons && offersWhatIf(scene) ? WIDTHS.whatIf : 0;
     const hasShortLink = together + whatIf + (hasTime ? WIDTHS.time : 0) + WIDTHS.link > room;
     return { rows: 1, hasInputsBelow: false, hasShortLink };
