@@ -11,7 +11,7 @@ const WRAPPER = [
   '.code-toolbar, div.sourceCode, .code-copy-outer-scaffold', // Prism, Pandoc, Quarto
   '.codehilite, figure.shiki, div.nextra-code, [data-rehype-pretty-code-figure]', // Python-Markdown, Fumadocs, Nextra
   '.notranslate[class^=highlight-]', // Sphinx
-  '.code-block, .codeblock, .code-frame',
+  '.code-block, .codeblock, .code-frame, .rp-codeblock',
   '.language-raft, .language-text, div[class*="language-"]:has(> span.lang + pre)',
 ].join();
 
@@ -25,6 +25,7 @@ const NO_LANGUAGE = [
   '.highlighter-rouge.language-plaintext', // Jekyll
   'div.highlight.language-text', // Pygments
   '.language-', // VitePress
+  '.rp-codeblock.language-txt', // Rspress
   '.language-fallback', // Hugo with `guessSyntax`
   '.highlight-default', // Sphinx
   '.language-none', // Prism

@@ -204,13 +204,16 @@ function concernsBlocks({ target, addedNodes, removedNodes }: MutationRecord): b
   );
 }
 
-/** Docusaurus, Next.js and VitePress compare the page with the one that they built, and report an added element as an error. */
+/** Docusaurus, Next.js, Rspress, SvelteKit and VitePress compare the page with the one that they built, and report an added element as an error. */
 function awaitsHydration(): boolean {
   if (document.documentElement.dataset.hasHydrated === 'false') return true;
-  if ('__next_f' in window || document.getElementById('__NEXT_DATA__'))
+  if ('__next_f' in window || document.querySelector('#__NEXT_DATA__, #__rspress_root'))
     return ![...codeBlocks(document).keys(), ...document.querySelectorAll(LIVE_LINK)].every(
       isHydratedByReact,
     );
+  // SvelteKit adds its live region once the page is mounted. A page with `csr = false` has no such global.
+  if (Object.keys(window).some((key) => key.startsWith('__sveltekit_')))
+    return !document.getElementById('svelte-announcer');
   return '__VP_HASH_MAP__' in window && !('__vue_app__' in (document.getElementById('app') ?? {}));
 }
 

@@ -86,13 +86,26 @@ test('a classic script works too, and waits for hydration', async ({ page }) => 
   await expect(servers(page)).toHaveCount(3);
 });
 
-test('in Next.js, a block waits until React has hydrated it', async ({ page }) => {
-  await openPost(page, block('one', 'servers 3'), { head: '<script>self.__next_f = []</script>' });
-  const hydrate = (element: Element) => void Object.assign(element, { __reactProps$x: {} });
-  await page.locator('main').evaluate(hydrate);
-  await page.waitForLoadState('networkidle');
+for (const [name, head] of Object.entries({
+  'Next.js': '<script>self.__next_f = []</script>',
+  Rspress: '<div id="__rspress_root"></div>',
+}))
+  test(`in ${name}, a block waits until React has hydrated it`, async ({ page }) => {
+    await openPost(page, block('one', 'servers 3'), { head });
+    const hydrate = (element: Element) => void Object.assign(element, { __reactProps$x: {} });
+    await page.locator('main').evaluate(hydrate);
+    await page.waitForLoadState('networkidle');
+    await expect(page.locator('#one')).not.toHaveAttribute('translate');
+    await page.locator('#one').evaluate(hydrate);
+    await expect(servers(page)).toHaveCount(3);
+  });
+
+test('in SvelteKit, a block waits until the page is mounted', async ({ page }) => {
+  await openPost(page, block('one', 'servers 3'), { head: '<script>__sveltekit_abc = {}</script>' });
   await expect(page.locator('#one')).not.toHaveAttribute('translate');
-  await page.locator('#one').evaluate(hydrate);
+  await page.evaluate(() =>
+    document.body.insertAdjacentHTML('beforeend', '<div id="svelte-announcer"></div>'),
+  );
   await expect(servers(page)).toHaveCount(3);
 });
 
