@@ -21,11 +21,11 @@ const WAITING_STYLE = 'position:fixed;top:0;left:0;visibility:hidden';
 const BUTTON_STYLE = `all:revert;position:absolute;padding:6px 12px;border:1px solid GrayText;border-radius:8px;
   background:Canvas;color:CanvasText;font:500 14px/1.2 system-ui,sans-serif;white-space:nowrap;cursor:pointer`;
 
-const pictures = new Map<HTMLAnchorElement, LivePicture>();
+const pictures = new Map<HTMLElement, LivePicture>();
 
 /** Gives each marked picture one figure, and removes all others. */
 export function updateLivePictures(): void {
-  const links = new Set([...document.querySelectorAll<HTMLAnchorElement>(LIVE_LINK)].filter(isMarkedPicture));
+  const links = new Set([...document.querySelectorAll<HTMLElement>(LIVE_LINK)].filter(isMarkedPicture));
   for (const [link, picture] of pictures) {
     if (links.has(link) && picture.isCurrent()) continue;
     picture.remove();
@@ -38,8 +38,11 @@ export function updateLivePictures(): void {
     if (!own.has(element)) element.remove();
 }
 
-const isMarkedPicture = (link: HTMLAnchorElement): boolean =>
-  /\/live=1(\/|$)/.test(link.hash) &&
+const fragmentOf = (link: HTMLElement): string =>
+  link instanceof HTMLAnchorElement ? link.hash.slice(1) : (link.dataset.raftLink ?? '');
+
+const isMarkedPicture = (link: HTMLElement): boolean =>
+  /\/live=1(\/|$)/.test(fragmentOf(link)) &&
   link.querySelector('img') !== null &&
   link.querySelector('figcaption') === null && // it would disappear with the link
   !link.isContentEditable;
@@ -60,7 +63,7 @@ function layoutAround(link: Element): number[] {
 }
 
 class LivePicture {
-  readonly #link: HTMLAnchorElement;
+  readonly #link: HTMLElement;
   readonly #fragment: string;
   readonly #figure = document.createElement('raft-playground') as RaftPlaygroundElement;
   readonly #button = document.createElement('button');
@@ -74,11 +77,11 @@ class LivePicture {
   /** A story cannot shrink to the height of its picture. */
   #isStory = false;
 
-  constructor(link: HTMLAnchorElement) {
+  constructor(link: HTMLElement) {
     this.#link = link;
-    this.#fragment = link.hash.slice(1);
+    this.#fragment = fragmentOf(link);
     for (const element of this.added) element.setAttribute(MARK, '');
-    this.#changes.observe(link, { attributeFilter: ['href'] });
+    this.#changes.observe(link, { attributeFilter: ['href', 'data-raft-link'] });
     this.#load().catch((thrown) => {
       this.#figure.remove();
       console.warn('This picture stays, because its figure cannot be drawn.', link, thrown);
@@ -86,8 +89,10 @@ class LivePicture {
   }
 
   isCurrent(): boolean {
-    const { hash, parentNode } = this.#link;
-    return hash.slice(1) === this.#fragment && (this.#figure.parentNode ?? parentNode) === parentNode;
+    const { parentNode } = this.#link;
+    return (
+      fragmentOf(this.#link) === this.#fragment && (this.#figure.parentNode ?? parentNode) === parentNode
+    );
   }
 
   remove(): void {

@@ -5,9 +5,10 @@ import type { LineWarning } from '../../generated/engine.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { USUAL_WIDTHS } from '../../state/figure/surroundings.ts';
-import { LEAST_SCALE } from '../live-links.ts';
+import { LEAST_SCALE, withFolderSlash } from '../live-links.ts';
 import type { MarkdownFile, MarkdownNode, RemarkRaftOptions } from '../types/remark.d.ts';
 import { type BlockLook, type BlockPicture, drawBlock, type SizedSvg } from './block-picture.ts';
+import { escapeForSvelte, isMdsvexFile, keepBracesEncoded, unescapeCode } from './mdsvex.ts';
 
 /** The address of the project's website; empty if the build does not know it. */
 declare const PUBLISHED_AT: string;
@@ -16,31 +17,84 @@ const WIDTHS = { min: 320, max: 2000 };
 /** What a small screen has left and right of its column, together. */
 const PAGE_MARGINS = 64;
 
+/** As in `raft check`, the label may have a highlighter's options: `raft{2}`, `raft:line-numbers`, `{.raft}`. */
+const RAFT_LABEL = /^\{?\.?raft=?(?:[{},:]|$)/i;
+
+interface Settings extends BlockLook {
+  readonly home: string | undefined;
+}
+
 export default function remarkRaft(options?: Readonly<RemarkRaftOptions> | null) {
-  const { home, ...look } = checkedOptions(options ?? {});
-  return async (tree: MarkdownNode, file: MarkdownFile): Promise<undefined> => {
+  const settings = checkedOptions(options ?? {});
+  return (tree: MarkdownNode, file: MarkdownFile): Promise<undefined> | undefined => {
     const blocks = [...figureBlocks(tree)];
-    if (blocks.length === 0) return;
-    const offset = await removedLines(file);
-    const located = ({ line, message }: LineWarning) => `${file.path ?? 'Markdown'}:${line}: ${message}`;
-    const failures: string[] = [];
-    for (const { node, text, siblings } of blocks) {
-      const { position } = node;
-      const { picture, errors, warnings } = await drawBlock(text, offset + (position?.start.line ?? 1), look);
-      // Site generators do not print a vfile's messages.
-      for (const warning of warnings) console.warn(`raft-playground: ${located(warning)}`);
-      failures.push(...errors.map(located));
-      // Unlike raw HTML or JSX, hast works in both Markdown and MDX.
-      const data = picture
-        ? { hName: 'p', hChildren: [linkedPicture(picture, home)] }
-        : { hName: 'div', hChildren: [plainFigure(text, home)] };
-      siblings[siblings.indexOf(node)] = { type: 'paragraph', children: [], position, data };
-    }
-    if (failures.length > 0) throw new Error(failures.join('\n'));
+    if (blocks.length === 0) return undefined; // a promise would make `processSync` throw
+    if (isCalledSynchronously())
+      throw new Error(
+        `${pathOf(file)}: raft-playground/remark draws blocks asynchronously. Use “process” or “run” instead of “processSync” or “runSync”.`,
+      );
+    return replaceBlocks(blocks, file, settings);
   };
 }
 
-function checkedOptions(options: RemarkRaftOptions): BlockLook & { readonly home: string | undefined } {
+const pathOf = ({ path, filename }: MarkdownFile): string => path ?? filename ?? 'Markdown';
+
+/** unified's own error does not say which plugin is asynchronous, and only the stack tells a plugin how it was called. */
+function isCalledSynchronously(): boolean {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = Infinity; // each earlier plugin adds frames
+  const { stack = '' } = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return /\b(process|run)Sync \(.*[\\/]unified[\\/]/.test(stack);
+}
+
+async function replaceBlocks(
+  blocks: readonly FigureBlock[],
+  file: MarkdownFile,
+  { home, ...look }: Settings,
+): Promise<undefined> {
+  const offset = await removedLines(file);
+  const located = ({ line, message }: LineWarning) => `${pathOf(file)}:${line}: ${message}`;
+  const isMdsvex = isMdsvexFile(file);
+  const literal = (text: string) => (isMdsvex ? escapeForSvelte(text) : text);
+  const failures: string[] = [];
+  for (const { node, text, siblings } of blocks) {
+    const { position } = node;
+    const code = isMdsvex ? unescapeCode(text, file) : text;
+    const { picture, errors, warnings } = await drawBlock(code, offset + (position?.start.line ?? 1), look);
+    // Site generators do not print a vfile's messages.
+    for (const warning of warnings) console.warn(`raft-playground: ${located(warning)}`);
+    failures.push(...errors.map(located));
+    // Unlike raw HTML or JSX, hast works in both Markdown and MDX.
+    const data = picture
+      ? { hName: 'p', hChildren: [livePicture({ ...picture, alt: literal(picture.alt) }, home)] }
+      : { hName: 'div', hChildren: [plainFigure(literal(code), home)] };
+    siblings[siblings.indexOf(node)] = { type: 'paragraph', children: [], position, data };
+  }
+  if (failures.length > 0) failBuild(failures.join('\n'), file);
+}
+
+/**
+ * If a plugin throws for a Markdown file of a collection, Astro 6 and early versions of 7 only log the error. They cache and publish the post
+ * without its content, and the next build is silent. Exiting prevents both. MDX files fail properly.
+ */
+function failBuild(message: string, file: MarkdownFile): never {
+  if (isAstroBuild() && file.path && !file.path.endsWith('.mdx')) {
+    console.error(`raft-playground: ${message}`);
+    process.exit(1);
+  }
+  throw new Error(message);
+}
+
+/** `sync` and `check` fill the cache that `build` reads. A command that watches files must keep running. */
+function isAstroBuild(): boolean {
+  const [, program = '', ...args] = process.argv;
+  if (!/[\\/]astro(\.m?js)?$/.test(program) || args.includes('--watch')) return false;
+  const command = args.find((arg) => ['dev', 'build', 'sync', 'check'].includes(arg));
+  return command !== undefined && command !== 'dev';
+}
+
+function checkedOptions(options: RemarkRaftOptions): Settings {
   const { home, width = USUAL_WIDTHS.wide, theme = 'page', ...others } = options;
   const invalid = (name: keyof RemarkRaftOptions, expected: string) =>
     new Error(`raft-playground/remark: “${name}” takes ${expected}, not ${JSON.stringify(options[name])}.`);
@@ -52,7 +106,7 @@ function checkedOptions(options: RemarkRaftOptions): BlockLook & { readonly home
   if (!Number.isInteger(width) || width < WIDTHS.min || width > WIDTHS.max)
     throw invalid('width', `a whole number from ${WIDTHS.min} to ${WIDTHS.max}`);
   if (!['page', 'light', 'dark'].includes(theme)) throw invalid('theme', 'page, light or dark');
-  return { home, width, theme };
+  return { home: home && withFolderSlash(home), width, theme };
 }
 
 interface FigureBlock {
@@ -64,7 +118,7 @@ interface FigureBlock {
 function* figureBlocks({ children = [] }: MarkdownNode): Generator<FigureBlock> {
   for (const node of children) {
     yield* figureBlocks(node);
-    if (node.type !== 'code' || node.lang?.toLowerCase() !== 'raft') continue;
+    if (node.type !== 'code' || !RAFT_LABEL.test(node.lang ?? '')) continue;
     const text = (node.value ?? '').replace(/\r\n?/g, '\n');
     if (!optsOut(text)) yield { node, text, siblings: children };
   }
@@ -84,15 +138,22 @@ async function removedLines({ path, value }: MarkdownFile): Promise<number> {
 }
 
 /** The images are data URLs, so they need no request and no folder that depends on the generator. */
-function linkedPicture({ fragment, alt, wide, narrow }: BlockPicture, home: string | undefined): object {
-  const urlOf = ({ svg }: SizedSvg) => `data:image/svg+xml,${encodeURIComponent(svg.replace(/>\n */g, '>'))}`;
+function livePicture({ fragment, alt, wide, narrow }: BlockPicture, home: string | undefined): object {
+  const urlOf = ({ svg }: SizedSvg) =>
+    keepBracesEncoded(`data:image/svg+xml,${encodeURIComponent(svg.replace(/>\n */g, '>'))}`);
   const sizeOf = ({ width, height }: SizedSvg) => ({ width, height });
   const media = `(max-width:${Math.ceil(LEAST_SCALE * wide.width) + PAGE_MARGINS}px)`;
   const picture = element('picture', {}, [
     element('source', { media, srcSet: urlOf(narrow), ...sizeOf(narrow) }),
     element('img', { src: urlOf(wide), alt, ...sizeOf(wide), style: 'max-width:100%;height:auto' }),
   ]);
-  return element('a', { href: `${home ?? PUBLISHED_AT}#${fragment}`, dataRaftHome: home }, [picture]);
+  const playground = home ?? PUBLISHED_AT;
+  if (playground === '') return element('span', { dataRaftLink: fragment }, [picture]);
+  // A playground on the same host is not one of the generator's routes. `rel` says so to SvelteKit's router and link check, and
+  // `target` to those of Docusaurus, which replaces every link of a `.md` file with its own component.
+  const target = playground.startsWith('/') ? '_top' : undefined;
+  const href = `${playground}#${fragment}`;
+  return element('a', { href, rel: ['external'], target, dataRaftHome: home }, [picture]);
 }
 
 /** A code block would reach the site's highlighter, which may refuse its language. */

@@ -1,7 +1,7 @@
 // A remark plugin that draws `raft` code blocks while a site is built.
 
 export interface RemarkRaftOptions {
-  /** The URL of the playground that pictures and figures link to. Default: the project's website. */
+  /** The URL of the playground that pictures and figures link to. Default: the project's website, or else no link. */
   home?: string | undefined;
   /** The width of your column in pixels, from 320 to 2000. Phones get a narrower picture. Default: 680. */
   width?: number | undefined;
@@ -23,12 +23,16 @@ export interface MarkdownNode {
 export interface MarkdownFile {
   readonly path?: string | undefined;
   readonly value?: unknown;
+  /** mdsvex sets these two instead of `path` and `value`. */
+  readonly filename?: string | undefined;
+  readonly contents?: unknown;
 }
 
 /**
  * Turns each `raft` block into a picture, which `raft-playground/markdown` makes interactive in the browser.
  * The transformer rejects, naming the file and line, if a block is invalid or an `expect` fails.
+ * For a file without a block, it returns synchronously.
  */
 export default function remarkRaft(
   options?: Readonly<RemarkRaftOptions> | null,
-): (tree: MarkdownNode, file: MarkdownFile) => Promise<undefined>;
+): (tree: MarkdownNode, file: MarkdownFile) => Promise<undefined> | undefined;

@@ -109,9 +109,10 @@ freshTest('a figure replaces its picture at the same moment, and the text stays 
 for (const [screen, column] of [
   [1280, 720],
   [390, 358],
+  [390, 342],
   [360, 328],
 ] as const)
-  test(`the README’s figure from the remark plugin comes alive in place at ${screen} px`, async ({
+  test(`the README’s figure from the remark plugin comes alive in place in a column of ${column} px`, async ({
     page,
   }) => {
     const [, text = ''] = /^```raft\n(.*?)^```/ms.exec(readFileSync('README.md', 'utf8')) ?? [];
@@ -124,7 +125,19 @@ for (const [screen, column] of [
     await expect(figure(page, 'one').getByRole('button', { name: 'Next' })).toBeVisible();
     await expect(figure(page, 'one').getByRole('link')).toHaveAttribute('href', new RegExp(`^${HOME}#`));
     expect(await topsOf(page, 'hr')).toEqual([expect.closeTo(before, 0)]);
+    const whatIf = page.getByRole('button', { name: 'What if…?' });
+    expect(await whatIf.evaluate((button) => button.scrollWidth - button.clientWidth)).toBe(0);
   });
+
+test('a picture without a link comes alive, and follows a live preview', async ({ page }) => {
+  const fragment = new URL(url).hash.slice(1);
+  await openPost(page, 680, `<p id="one"><span data-raft-link="${fragment}">${IMAGE}</span></p>`);
+  await addScript(page);
+  await expect(image(page, 'one')).toBeHidden();
+  await expect(figure(page, 'one').locator('.figure-sentence')).toHaveText('Two.');
+  await page.locator('#one > span').evaluate((span) => span.removeAttribute('data-raft-link'));
+  await expect(image(page, 'one')).toBeVisible();
+});
 
 test('a playing figure whose picture shows the end starts from the beginning', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -3,6 +3,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runInThisContext } from 'node:vm';
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { readAnswers } from '../../../scripts/lib/answers.mjs';
 import type { HastElement } from '../../../scripts/lib/remark-html.mjs';
@@ -85,10 +86,77 @@ test('a figure that plays its steps is pictured at their end, where its link ope
   expect(href).not.toContain('/at=');
 });
 
+test.each([
+  ['/raft', '/raft/', '_top'],
+  ['/raft-playground.html', '/raft-playground.html', '_top'],
+  ['https://your.host/raft/releases/0.11.0', 'https://your.host/raft/releases/0.11.0/', undefined],
+])('the home %s is linked as %s, outside the site’s router', async (home, dataRaftHome, target) => {
+  const { outer, href } = await drawn(HEAD, { home });
+  expect(href.split('#')[0]).toBe(dataRaftHome);
+  expect(outer.properties).toEqual({ href, dataRaftHome, rel: ['external'], target });
+});
+
+test('without a playground, a picture has its run but no link', async () => {
+  const { href } = await drawn(HEAD);
+  vi.stubGlobal('PUBLISHED_AT', '');
+  const { outer } = await drawn(HEAD);
+  expect([outer.tagName, outer.properties]).toEqual(['span', { dataRaftLink: href.split('#')[1] }]);
+});
+
+test.each([
+  ['with', 'say "{a} <b>"'],
+  ['without', 'say "&#123;a&#125; &lt;b&gt;"'],
+])('mdsvex %s a highlighter gets no text that Svelte would evaluate', async (_, line) => {
+  const file = { filename: 'post.svx', contents: `${HEAD}say "{a} <b>"` };
+  const children = [block(`${HEAD}${line}\n#| at: end`), block(`${HEAD}${line}\n#| show: reads`)];
+  await remarkRaft()({ type: 'root', children }, file);
+  for (const node of children) {
+    const json = JSON.stringify(node);
+    expect(json).toContain(String.raw`{'\\x7b'}a{'\\x7d'} {'\\x3c'}b>`);
+    expect(json).not.toMatch(/%7[BD]/);
+  }
+  expect(warnings[0]).toContain('post.svx:10: ');
+});
+
+test('processSync works without a block, and is named as the cause with one', () => {
+  const processSync = runInThisContext('(function processSync(work) { return work(); })', {
+    filename: '/node_modules/unified/lib/index.js',
+  });
+  const run = (children: MarkdownNode[]) =>
+    processSync(() => remarkRaft()({ type: 'root', children }, { path: 'post.md' }));
+  expect(run([])).toBeUndefined();
+  expect(() => run([block(HEAD)])).toThrow(/^post.md: raft-playground.* instead of “processSync”/);
+});
+
+test.each([
+  ['/bin/astro build', true],
+  ['/bin/astro.mjs --silent check', true],
+  ['/bin/astro check --watch', false],
+  ['/bin/astro dev --mode build', false],
+  ['/astro/bin/vite build', false],
+])('a mistake ends the process of %s: %s', async (command, exits) => {
+  const { argv } = process;
+  process.argv = ['node', ...command.split(' ')];
+  const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
+  const error = vi.spyOn(console, 'error').mockReturnValue();
+  onTestFinished(() => {
+    process.argv = argv;
+    vi.restoreAllMocks();
+  });
+  await expect(drawn(`${HEAD}crash Z`)).rejects.toThrow('post.md:14: ');
+  expect(exit.mock.calls).toEqual(exits ? [[1]] : []);
+  expect(error.mock.calls).toEqual(exits ? [[expect.stringContaining('post.md:14: ')]] : []);
+});
+
+test.each(['raft{2}', 'Raft:line-numbers', '{.raft}'])('a block labelled %s is drawn', async (lang) => {
+  expect(await transformed([{ ...block(HEAD), lang }])).toMatchObject([{ data: { hName: 'p' } }]);
+});
+
 test('nested blocks are drawn, and other code stays', async () => {
   const others = [
     { ...block(HEAD), lang: 'text' },
     { ...block(HEAD), lang: null },
+    { ...block(HEAD), lang: 'raft-log' },
     block('#| figure: false\nwrong'),
   ];
   expect(await transformed(structuredClone(others))).toEqual(others);
