@@ -4,7 +4,6 @@ export default {
   title: 'Notes',
   url: 'https://your.blog/',
   baseUrl: '/',
-  onBrokenLinks: 'ignore', // the navigation bar links to a home page, which this site lacks
   markdown: { format: 'detect' }, // the test needs both Markdown and MDX
   clientModules: ['./raft.js'],
   plugins: [['@docusaurus/plugin-content-pages', { path: 'posts', remarkPlugins: [remarkRaft] }]],

@@ -107,10 +107,10 @@ for (const [name, generator] of Object.entries(GENERATORS))
     test.beforeEach(async ({ page }) => {
       errors = [];
       page.on('pageerror', ({ message }) => errors.push(message));
-      // Frameworks report a failed hydration here.
+      // Frameworks report a failed hydration here, some only as a warning.
       page.on('console', (message) => {
-        if (message.type() === 'error' && !message.location().url.includes('favicon'))
-          errors.push(message.text());
+        const isError = message.type() === 'error' || /hydrat/i.test(message.text());
+        if (isError && !message.location().url.includes('favicon')) errors.push(message.text());
       });
     });
     test.afterEach(() => expect(errors).toEqual([]));

@@ -1,4 +1,4 @@
-// An author installs the packed package, and adds its remark plugin to Astro or Docusaurus.
+// An author installs the packed package, and adds its remark plugin to Astro, Docusaurus or SvelteKit, with their default link checks.
 
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -9,32 +9,67 @@ import { EXAMPLES } from '../../../scripts/lib/generators.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { GENERATORS, type Generator, runIn, siteOf } from './sites.ts';
 
-const FORMATS = ['md', 'mdx'];
+interface RemarkSite extends Pick<Generator, 'example' | 'command'> {
+  readonly config: string;
+  readonly formats: readonly string[];
+  readonly fileOf: (post: string, format: string) => string;
+}
+
+const WITH_MDX = {
+  formats: ['md', 'mdx'],
+  fileOf: (post: string, format: string) => `posts/${post}.${format}`,
+};
+const SITES: Readonly<Record<string, RemarkSite>> = {
+  Astro: { ...(GENERATORS.Astro as Generator), ...WITH_MDX, config: 'astro.config.mjs' },
+  Docusaurus: { ...(GENERATORS.Docusaurus as Generator), ...WITH_MDX, config: 'docusaurus.config.mjs' },
+  SvelteKit: {
+    example: 'sveltekit',
+    command: 'vite build',
+    config: 'vite.config.js',
+    formats: ['md'],
+    fileOf: (post, format) => `src/routes/${post}/+page.${format}`,
+  },
+};
+
+const [, README_BLOCK = ''] = /^```raft\n(.*?)\n```/ms.exec(readFileSync('README.md', 'utf8')) ?? [];
 const SENTENCE = '北京 <b>leads</b> {all} & 100% *now*.';
 const STORY = `raft 1\nservers A B C\nleader A\nsay "${SENTENCE}"\ncrash A\nsay "Gone."`;
-const TABLE = `${readFileSync('scenarios/leader-crash.raft', 'utf8')}#| show: reads`;
+const CAPTION = `A "table" of <b>{all}</b> &amp; 'more'`;
+const TABLE = `${readFileSync('scenarios/leader-crash.raft', 'utf8')}#| show: reads\n#| caption: ${CAPTION}`;
 
 /** In a classic bundle, markdown.js looks for the engine's file beside the bundle before it imports the engine. */
 const OPTIONAL_FILE = /favicon|\/js\/assets\/.*\.bin$/;
 
-/** The content begins at line 9. */
-const post = (name: string, content: string): string =>
-  `---\ntitle: Post\n---\n\n# The ${name} post\n\n[To md](/md/) [To mdx](/mdx/) [To start](/start/)\n\n${content}\n\nThe end.\n`;
 const block = (text: string): string => `\`\`\`raft\n${text}\n\`\`\``;
 
-function createSite(folder: string, example: string): void {
+/** The content begins at line 9. Returns the file. */
+function writePost(folder: string, site: RemarkSite, name: string, format: string, content: string): string {
+  const links = [...site.formats, 'start'].map((post) => `[To ${post}](/${post}/)`).join(' ');
+  const file = join(folder, site.fileOf(name, format));
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, `---\ntitle: Post\n---\n\n# The ${name} post\n\n${links}\n\n${content}\n\nThe end.\n`);
+  return file;
+}
+
+function createSite(folder: string, site: RemarkSite): void {
   rmSync(folder, { recursive: true, force: true });
-  cpSync(join(EXAMPLES, example), folder, { recursive: true });
-  for (const path of ['posts', 'node_modules']) mkdirSync(join(folder, path));
+  cpSync(join(EXAMPLES, `${site.example}-remark`), folder, { recursive: true });
+  mkdirSync(join(folder, 'node_modules'));
   runIn(
     folder,
     `npm pack "${resolve(SITE, 'embed')}" && tar -xzf *.tgz && mv package node_modules/raft-playground`,
   );
-  writeFileSync(join(folder, 'posts/start.md'), post('start', 'No figure.'));
-  for (const format of FORMATS) {
-    writeFileSync(join(folder, `posts/${format}.${format}`), post(format, block(STORY)));
-    writeFileSync(join(folder, `posts/table-${format}.${format}`), post('table', block(TABLE)));
+  writePost(folder, site, 'start', 'md', 'No figure.');
+  for (const format of site.formats) {
+    writePost(folder, site, format, format, block(STORY));
+    writePost(folder, site, `table-${format}`, format, block(TABLE));
+    writePost(folder, site, `readme-${format}`, format, block(README_BLOCK));
   }
+}
+
+/** Docusaurus only warns of a broken anchor. */
+function build(folder: string, command: string): void {
+  expect(runIn(folder, command)).not.toMatch(/broken (link|anchor)/i);
 }
 
 async function expectFigure(page: Page): Promise<void> {
@@ -67,10 +102,10 @@ async function expectTakeoverInPlace(page: Page, url: string, scheme: 'light' | 
 process.env.PW_TEST_SCREENSHOT_NO_FONTS_READY = '1'; // fonts are never ready while the scripts are held back
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-for (const name of ['Astro', 'Docusaurus'])
+for (const [name, generator] of Object.entries(SITES))
   test.describe(`the remark plugin in ${name}`, () => {
     test.describe.configure({ mode: 'default' }); // one build for all its tests
-    const { example, command } = GENERATORS[name] as Generator;
+    const { command, config, formats } = generator;
     const site = siteOf(`${name} remark`);
     const folder = dirname(site);
     let blog: Awaited<ReturnType<typeof serve>>;
@@ -79,23 +114,23 @@ for (const name of ['Astro', 'Docusaurus'])
     test.beforeAll(async () => {
       test.setTimeout(900_000);
       blog = await serve(site, '0');
-      createSite(folder, `${example}-remark`);
-      runIn(folder, command);
+      createSite(folder, generator);
+      build(folder, command);
     });
     test.afterAll(() => blog.close());
 
     test.beforeEach(({ page }) => {
       errors = [];
       page.on('pageerror', ({ message }) => errors.push(message));
-      // React reports a failed hydration here.
+      // React reports a failed hydration as an error, and Svelte as a warning.
       page.on('console', (message) => {
-        if (message.type() === 'error' && !OPTIONAL_FILE.test(message.location().url))
-          errors.push(message.text());
+        const isError = message.type() === 'error' || /hydrat/i.test(message.text());
+        if (isError && !OPTIONAL_FILE.test(message.location().url)) errors.push(message.text());
       });
     });
     test.afterEach(() => expect(errors).toEqual([]));
 
-    for (const format of FORMATS) {
+    for (const format of formats) {
       for (const [scheme, width] of [
         ['light', 1280],
         ['dark', 390],
@@ -109,13 +144,20 @@ for (const name of ['Astro', 'Docusaurus'])
         await page.goto(`${blog.address}table-${format}/`);
         await expect(page.locator('.figure-table')).toBeVisible();
         await expect(page.locator('pre:visible')).toHaveCount(0);
+        await expect(page.locator('.about span')).toHaveText(CAPTION);
+      });
+
+      test(`the README’s block in .${format} comes alive`, async ({ page }) => {
+        await page.goto(`${blog.address}readme-${format}/`);
+        await expect(page.getByRole('button', { name: 'What if…?' })).toBeVisible();
+        await expect(page.locator('a[href^="#raft"]')).toHaveCount(0);
       });
     }
 
     test('pictures come alive after client-side navigation', async ({ page }) => {
       await page.goto(`${blog.address}start/`, { waitUntil: 'networkidle' });
       await page.evaluate(() => Object.assign(window, { isFirstDocument: true }));
-      for (const next of ['md', 'mdx', 'start', 'md']) {
+      for (const next of [...formats, 'start', 'md']) {
         await page.getByRole('link', { name: `To ${next}`, exact: true }).click();
         await expect(page.getByRole('heading', { name: `The ${next} post` })).toBeVisible();
         if (next === 'start') await expect(page.locator('raft-playground')).toHaveCount(0);
@@ -124,11 +166,26 @@ for (const name of ['Astro', 'Docusaurus'])
       expect(await page.evaluate(() => 'isFirstDocument' in window)).toBe(true);
     });
 
-    for (const format of FORMATS)
+    test('pictures can link to a playground on the same host', async ({ page }) => {
+      const file = join(folder, config);
+      writeFileSync(
+        file,
+        readFileSync(file, 'utf8').replace('[remarkRaft]', "[[remarkRaft, { home: '/raft' }]]"),
+      );
+      build(folder, command);
+      for (const format of formats) {
+        await page.goto(`${blog.address}readme-${format}/`);
+        await expect(page.locator('a:has(picture)')).toHaveAttribute('href', /^\/raft\/#raft/);
+        await expect(page.getByRole('link', { name: /^Open/ })).toHaveAttribute('href', /\/raft\/#raft/);
+        await page.goto(`${blog.address}${format}/`);
+        await expectFigure(page);
+      }
+    });
+
+    for (const format of formats)
       test(`a failed expectation in .${format} stops the build`, () => {
-        const file = join(folder, `posts/wrong.${format}`);
-        writeFileSync(file, post('wrong', block(`${STORY}\nexpect leader A`)));
-        expect(() => runIn(folder, command)).toThrow(`wrong.${format}:16: \`expect leader A\` does not hold`);
+        const file = writePost(folder, generator, 'wrong', format, block(`${STORY}\nexpect leader A`));
+        expect(() => runIn(folder, command)).toThrow(`${file}:16: \`expect leader A\` does not hold`);
         rmSync(file);
       });
   });

@@ -79,6 +79,7 @@ export const GENERATORS: Readonly<Record<string, Generator>> = {
     kind: 'app',
     urlOf: (post) => `${post}/`,
   },
+  Rspress: { example: 'rspress', posts: 'docs', command: 'rspress build', kind: 'app' },
   Astro: {
     example: 'astro',
     posts: 'src/pages',
@@ -147,8 +148,8 @@ export function buildSite(
   runIn(folder, command);
 }
 
-/** Runs a shell command that can use the installed generators. */
-export function runIn(folder: string, command: string): void {
+/** Runs a shell command that can use the installed generators, and returns its output. */
+export function runIn(folder: string, command: string): string {
   const PATH = [resolve(INSTALLED, 'node_modules/.bin'), resolve(INSTALLED, 'python/bin'), process.env.PATH];
   const { status, stdout, stderr } = spawnSync(command, {
     shell: true,
@@ -158,4 +159,5 @@ export function runIn(folder: string, command: string): void {
     encoding: 'utf8',
   });
   if (status !== 0) throw new Error(`“${command}” failed in ${folder}:\n${stdout}${stderr}`);
+  return stdout + stderr;
 }

@@ -1,0 +1,4 @@
+import 'raft-playground/markdown';
+
+export const prerender = true;
+export const trailingSlash = 'always';
