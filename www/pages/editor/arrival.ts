@@ -9,6 +9,7 @@ import { fieldsIn } from '../../scene/url.ts';
 import { query } from '../../shell/address.ts';
 import { messageOf } from '../../shell/errors.ts';
 import { noticeOf } from '../../state/problems.ts';
+import { surveyRun } from '../../state/run-survey.ts';
 import { figureFields } from '../play/link-opener.ts';
 import { scenarioErrors } from '../run/scenario-errors.ts';
 import {
@@ -20,7 +21,6 @@ import {
   unsavedDrafts,
 } from './drafts.ts';
 import { exampleText, FIRST_EXAMPLE, namedText } from './examples.ts';
-import { surveyRun } from './options/survey.ts';
 import { entryBeforeReload, readTabEntry } from './tab-entry.ts';
 import { variationOf } from './variation.ts';
 

@@ -13,13 +13,13 @@ import { readFigureText } from '../../scene/figure-text.ts';
 import { CLIP } from '../../scene/formats.ts';
 import { isFigure, type Scene, writeScene } from '../../scene/scene.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
+import { type RunSurvey, surveyRun } from '../../state/run-survey.ts';
 import { isOwnRun, type State, stagePanelOf } from '../../state/state.ts';
 import { sharedText } from '../../state/your-run.ts';
 import type { Arrival } from './arrival.ts';
 import { asDraft, reopened } from './drafts.ts';
 import { withoutIdleLines } from './idle-lines.ts';
 import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options/draft.ts';
-import { type RunSurvey, surveyRun } from './options/survey.ts';
 import { departureBehind, isUnchanged, type PlayedText } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 

@@ -7,10 +7,10 @@ import { beforeAll, expect, test } from 'vitest';
 import { articleText } from '../../../scripts/lib/article-text.mjs';
 import { finish } from '../../engine/sliced.ts';
 import { draftOf } from '../../pages/editor/options/draft.ts';
-import { surveyRun } from '../../pages/editor/options/survey.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { warningsOf } from '../../state/figure/warnings.ts';
+import { surveyRun } from '../../state/run-survey.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
 

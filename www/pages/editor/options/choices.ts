@@ -26,9 +26,9 @@ import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { SPEEDS, speedLabel } from '../../../scene/speed.ts';
 import { isTimeless, statedPictures } from '../../../state/figure/outline.ts';
 import { layersAfter } from '../../../state/figure/painters.ts';
+import type { RunSurvey } from '../../../state/run-survey.ts';
 import { type EditDraft, type FigureDraft, usesField } from './draft.ts';
 import { withPictures } from './kinds.ts';
-import type { RunSurvey } from './survey.ts';
 
 export interface ChoiceProps {
   readonly draft: FigureDraft;

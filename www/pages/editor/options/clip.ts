@@ -6,8 +6,8 @@ import { clamp } from '../../../diagrams/geometry.ts';
 import { hasWindow, timeOf } from '../../../diagrams/show.ts';
 import { time } from '../../../explain/format.ts';
 import { unlessTyping } from '../../../panels/unless-typing.ts';
+import type { Landmark, RunSurvey } from '../../../state/run-survey.ts';
 import { clipOf, clipWith, type DraftChanges, type FigureDraft, isStill, STEP_US } from './draft.ts';
-import type { Landmark, RunSurvey } from './survey.ts';
 
 export type ClipHandle = 'fromUs' | 'toUs' | 'momentUs';
 

@@ -8,8 +8,8 @@ import { withFields } from '../../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../../scene/figure-link.ts';
 import { type Scene, type StatedScene, withDefaults, writeScene } from '../../../scene/scene.ts';
 import { isTimeless, statedPictures } from '../../../state/figure/outline.ts';
+import type { RunSurvey } from '../../../state/run-survey.ts';
 import { type OwnSentence, sentencesOf, withScript, withSentences } from '../sentences.ts';
-import type { RunSurvey } from './survey.ts';
 
 export interface FigureDraft {
   readonly text: string;

@@ -12,9 +12,9 @@ import { withFigure } from '../../../export/figure-files.ts';
 import { PICTURES } from '../../../pictures/table.ts';
 import { type Scene, withDefaults } from '../../../scene/scene.ts';
 import { isTimeless } from '../../../state/figure/outline.ts';
+import type { RunSurvey } from '../../../state/run-survey.ts';
 import { justAfter, type OwnSentence, withSentence } from '../sentences.ts';
 import { changedText, type DraftChanges, type FigureDraft, usesField, usualPictures } from './draft.ts';
-import type { RunSurvey } from './survey.ts';
 
 export type Kind = PictureName | 'storyboard';
 

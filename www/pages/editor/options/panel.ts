@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { finish, type Sliced } from '../../../engine/sliced.ts';
+import { type RunSurvey, surveyInSlices } from '../../../state/run-survey.ts';
 import type { LiveText } from '../live-text.ts';
 import type { Reading } from '../reading.ts';
 import { choices } from './choices.ts';
 import { type ClipHandle, clipTrack } from './clip.ts';
 import { changedText, clipWith, type DraftChanges, draftOf, type FigureDraft, hasClip } from './draft.ts';
-import { type RunSurvey, surveyInSlices } from './survey.ts';
 
 interface OptionValues {
   readonly draft: FigureDraft;

@@ -1,13 +1,13 @@
-// What the editor offers from a run: how far a clip can reach, the moments worth marking, and the clients' operations.
+// What the editor and *Share* offer from a run: how far a clip can reach, the moments worth marking, and the clients' operations.
 
-import { clusterState } from '../../../engine/cluster-state.ts';
-import { openSession, type Session } from '../../../engine/engine.ts';
-import { finish, type Sliced, simulate } from '../../../engine/sliced.ts';
-import { time } from '../../../explain/format.ts';
-import { isRead } from '../../../explain/operation.ts';
-import type { MarkKind, OpFrame } from '../../../generated/engine.ts';
-import type { Scene } from '../../../scene/scene.ts';
-import { longest } from '../../../state/narration.ts';
+import { clusterState } from '../engine/cluster-state.ts';
+import { openSession, type Session } from '../engine/engine.ts';
+import { finish, type Sliced, simulate } from '../engine/sliced.ts';
+import { time } from '../explain/format.ts';
+import { isRead } from '../explain/operation.ts';
+import type { MarkKind, OpFrame } from '../generated/engine.ts';
+import type { Scene } from '../scene/scene.ts';
+import { longest } from './narration.ts';
 
 export interface Landmark {
   readonly atUs: number;
