@@ -71,7 +71,7 @@ export const SETTINGS = [
     initial: "off",
     group: "timing",
     protocol: "raft",
-    label: "Pre-vote",
+    label: "PreVote",
     description: "Before a server increases its term, it asks whether it could win an election (thesis 9.6).",
   },
   {
@@ -131,7 +131,7 @@ export const SETTINGS = [
     initial: "off",
     group: "timing",
     protocol: "raft",
-    label: "Check quorum",
+    label: "CheckQuorum",
     description: "A leader steps down if no majority has replied for an election timeout (thesis 6.2).",
   },
   {

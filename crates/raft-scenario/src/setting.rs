@@ -180,7 +180,7 @@ settings! {
         "How many AppendEntries a leader sends to a follower before it waits for a reply (thesis 10.2.2).";
     Repair repair "repair" Repair = Repair::StepBack, REPAIRS, RAFT, log "Log repair"
         "How a leader finds the point up to which a follower’s log matches. After each refusal it goes back one entry (step-back) or at least one term (conflict-hint) (§5.3).";
-    PreVote pre_vote "pre-vote" bool = false, ON_OFF, RAFT, timing "Pre-vote"
+    PreVote pre_vote "pre-vote" bool = false, ON_OFF, RAFT, timing "PreVote"
         "Before a server increases its term, it asks whether it could win an election (thesis 9.6).";
     Apply apply "apply" Span = millis(0, 0), limits::APPLY, RAFT, log "Apply an entry"
         "How long a server needs to apply an entry to its state machine. Replies wait for this."
@@ -193,7 +193,7 @@ settings! {
     Restore restore "restore" Duration = Duration(0), limits::RESTORE, RAFT, log "Snapshot restore"
         "How long a server needs to restore a received snapshot. It acknowledges the snapshot only then."
         "Until then it keeps its old state.";
-    CheckQuorum check_quorum "check-quorum" bool = false, ON_OFF, RAFT, timing "Check quorum"
+    CheckQuorum check_quorum "check-quorum" bool = false, ON_OFF, RAFT, timing "CheckQuorum"
         "A leader steps down if no majority has replied for an election timeout (thesis 6.2).";
     QuorumTimeout quorum_timeout "quorum-timeout" Option<Duration> = None, Or("auto", TIMER), RAFT, timing "Quorum timeout"
         "With CheckQuorum, a leader steps down as soon as no majority has replied for this long, like LeaderLeaseTimeout in hashicorp/raft. With auto, it checks once per election timeout."

@@ -7,6 +7,7 @@ import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { type ControlsProps, withExplanation } from './panel.ts';
 import { rules } from './rules.ts';
+import { matchesSearch } from './search.ts';
 import { clocks, disk, log, members } from './servers.ts';
 import { settingRow, settings } from './setting.ts';
 import { start } from './start.ts';
@@ -39,7 +40,7 @@ export const groupsWithWarnings = (panel: ControlsProps): readonly Group[] =>
 /** The controls of all groups whose name, label or explanation contains a text. */
 export function searchResults(find: string, panel: ControlsProps): TemplateResult {
   const { protocol } = panel.viewModel.frame;
-  const fits = (...words: string[]) => words.join(' ').toLowerCase().includes(find);
+  const fits = (...words: string[]) => matchesSearch(find, words);
   const known = SETTINGS.filter(
     (one) => isAvailable(one, protocol) && fits(one.name, one.label, one.description),
   );

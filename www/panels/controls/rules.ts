@@ -6,13 +6,14 @@ import { set } from '../../scenario/commands.ts';
 import { RULE_CHAPTERS, type Rule } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import { type ControlsProps, withExplanation } from './panel.ts';
+import { matchesSearch } from './search.ts';
 import { toggle } from './setting.ts';
 
 /** All rules by chapter, or those that contain the text `find`. */
 export function rules(panel: ControlsProps, find = ''): readonly TemplateResult[] {
   return RULE_CHAPTERS.flatMap(({ title, rules }) => {
     const found = rules.filter(({ name, label, description }) =>
-      `${name} ${label} ${description}`.toLowerCase().includes(find),
+      matchesSearch(find, [name, label, description]),
     );
     return found.length === 0 ? [] : [html`<h3>${title}</h3>`, ...found.map((rule) => row(rule, panel))];
   });

@@ -70,6 +70,7 @@ export function settingRow(word: SettingWord, panel: ControlsProps): TemplateRes
   const shown = ends.map((text, end) => state.fields[fieldOf(end)] ?? text);
   /** The commands for these texts in the fields. A range keeps its rare part. */
   const commandsIn = (texts: readonly string[]) =>
+    percentageRefusal(word, texts) ??
     entered((read) => {
       const [first = '', last = first] = texts;
       if (typeof current === 'object')
@@ -92,6 +93,17 @@ export function settingRow(word: SettingWord, panel: ControlsProps): TemplateRes
   ${canBeRare(word) && typeof current === 'object' ? sometimesField(word, current, apply, panel) : nothing}`;
   const className = `setting ${before === null ? '' : 'changed'} ${kind}`;
   return html`${withExplanation(name, content, description, commandsIn(shown), panel, className)}${exceptionChips(word, scopes, panel)}`;
+}
+
+/** The engine would refuse a percentage beyond its limits too, but may word that in ppm, which the field does not show. */
+function percentageRefusal(
+  { kind, limits, values }: SettingWord,
+  [text = '']: readonly string[],
+): string | null {
+  const value = VALUE_FIELDS[kind] === 'share' ? parseValue('share', text) : null;
+  const [least = -Infinity, most = Infinity] = limits;
+  if (typeof value !== 'number' || (least <= value && value <= most)) return null;
+  return `Enter a percentage from ${values[0]} to ${values[1]}, instead of “${text.trim()}”.`;
 }
 
 let stepDefaults: Settings | undefined;

@@ -209,7 +209,7 @@ test('the settings of a real system are applied together, at the start or later 
   await page.getByRole('button', { name: 'Start with these settings' }).click();
   await chooseControls(page, 'Timing');
   await expect(page.getByLabel('Election timeout, at most', { exact: true })).toHaveValue('1900ms');
-  await expect(page.getByRole('switch', { name: 'Pre-vote' })).toBeChecked();
+  await expect(page.getByRole('switch', { name: 'PreVote' })).toBeChecked();
   await expect(page.getByText('more than 15 s to watch')).toBeVisible();
   await page.getByRole('button', { name: /^Play at/ }).click();
   await expect(page.getByText('more than 15 s to watch')).toHaveCount(0);

@@ -108,3 +108,20 @@ test('the inspector explains why a vote was refused and why an entry is not comm
     expect.stringMatching(/^What happens to it\?/),
   ]);
 });
+
+test('Find a control accepts each spelling of a term', async () => {
+  const page = await open();
+  for (const typed of ['PreVote', 'pre-vote', 'pre vote', 'pre_vote']) {
+    await page.fill('Find a control', typed);
+    expect(page.names(/^(PreVote|Ask before starting an election)$/), typed).toHaveLength(2);
+  }
+});
+
+test('a drift beyond its limits is refused in percent', async () => {
+  const page = await open();
+  await page.fill('Find a control', 'drift');
+  await page.fill('Drift', '-60%');
+  expect(page.texts('[role=alert]').join()).toContain('from -50% to 50%, instead of “-60%”');
+  await page.fill('Drift', '-50%');
+  expect(page.names(/^Reset Drift/)).toHaveLength(1);
+});
