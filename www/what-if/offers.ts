@@ -147,7 +147,7 @@ function addForCluster(
 }
 
 function addFaults(add: Add, server: ServerFrame, frame: Frame, isTouched: boolean): void {
-  const { id, up, unsynced } = server;
+  const { id, up, unsynced, syncedIndex, writtenIndex } = server;
   const can = possibleActions(server, frame);
   const leader = leaderOf(frame)?.id;
   if (can.restart) add(isTouched ? RANK.possible : RANK.likely, 'restart', id); // at once, it would only undo the crash
@@ -156,6 +156,8 @@ function addFaults(add: Add, server: ServerFrame, frame: Frame, isTouched: boole
   if (can.pause) add(RANK.rare, 'pause', id);
   if (can.pause) add(RANK.rare, 'freeze', id);
   if (can.powerOff && up && unsynced > 0) add(RANK.usual, 'powerOff', id);
+  // `unsynced` leaves out what a server has acknowledged without a sync, as with `sync-every` or a disk that lies.
+  else if (can.powerOff && syncedIndex < writtenIndex) add(RANK.rare, 'powerOff', id);
   if (can.wipe) add(RANK.rare, 'wipe', id);
   for (const { from, to } of frame.cuts) if (from === id) add(RANK.rare, 'mend', from, to);
 

@@ -9,6 +9,7 @@ import { hasAll, systemPresets } from '../../scenario/system-presets.ts';
 import { PRESETS } from '../../state/figure/presets.ts';
 import { readAttempts, undone, writeAttempts } from '../../what-if/attempts.ts';
 import { cutFor, variationText } from '../../what-if/cut-story.ts';
+import { offersFor } from '../../what-if/offers.ts';
 import { RULE_SETS } from '../../what-if/own-case.ts';
 import { playableMoves } from '../../what-if/replay.ts';
 import { serverChoicesFor } from '../../what-if/server-choices.ts';
@@ -126,4 +127,16 @@ test('each choice of servers leads to moves that the engine carries out', () => 
 
 test.each(['article.md', 'article.zh.md'])('%s links to it', (name) => {
   expect(readFileSync(`www/start/${name}`, 'utf8')).toContain(OWN_CASE_URL);
+});
+
+test.each([
+  ['nats 0', true],
+  ['nats 0 write C1 x=1', true],
+  ['nats 0 write C1 x=1 run 45s', true],
+  ['nats 0 write C1 x=1 crash S2', true],
+  ['nats 0 write C1 x=1 powerOff S2', false],
+  ['etcd 0 write C1 x=1', false],
+])('after “%s”, B can lose power: %s', (moves, isOffered) => {
+  const offers = offersFor({ ...played(`own 3 ${moves}`), readModes: [] });
+  expect(offers.some(({ move }) => move.join(' ') === 'powerOff S2')).toBe(isOffered);
 });
