@@ -418,7 +418,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     // A fingerprint needs the whole run, so only a link that is about to be used gets one.
     for (const withFingerprint of approach ? [false, true] : [false]) {
       const url = await urlOf(opened, this.#links.open, withFingerprint);
-      const remixed = run && (await this.#links.remix.make(run, {}, false));
+      const remixed = run && (await this.#links.remix.make(run, {}, withFingerprint));
       if (this.#linked !== scene) return;
       this.#open.href = scene.chart
         ? `${home}?experiments=${encodeURIComponent(scene.chart)}`

@@ -15,6 +15,8 @@ const LONGEST_LINK = 8000;
 /** How long the search for a fingerprint may take, and how long one slice of it is. */
 const SEARCH_MS = 2000;
 const SLICE_MS = 40;
+/** A table of results has dozens of links, so each may cost only milliseconds. */
+const SHORT_RUN_EVENTS = 10_000;
 /** A variation of release 0.10.0. Its link had no checks, but always ended in notes. */
 const UNCHECKED_VARIATION = /^raft 1\ntitle (What if |如果).*\nsay ""\n(try|wait) /s;
 
@@ -102,6 +104,26 @@ function encodeRun(engine: LinkEngine, text: string): EncodedRun {
 /** A link of any length, for a caller that cannot wait for compression or for a fingerprint. */
 export const immediateLink = (engine: LinkEngine, text: string, notes?: LinkNotes): string =>
   writeLink(encodeRun(engine, text), notes);
+
+/** Like {@link immediateLink}, with a fingerprint if the run is short enough to simulate without a noticeable delay. */
+export function checkedLink(engine: LinkEngine, text: string, notes?: LinkNotes): string {
+  return writeLink({ ...encodeRun(engine, text), fingerprint: shortRunFingerprint(engine, text) }, notes);
+}
+
+function shortRunFingerprint(engine: LinkEngine, text: string): string | null {
+  const { endUs, program } = parseScenario(text);
+  if (program !== null) return null; // one event of a program can take any time
+  const run = engine.open(text);
+  try {
+    for (let before = -1; before < run.eventCount() && run.eventCount() < SHORT_RUN_EVENTS; ) {
+      before = run.eventCount();
+      if (run.playTo(endUs, 1) >= endUs) return run.fingerprint();
+    }
+    return null;
+  } finally {
+    run.free();
+  }
+}
 
 /** Makes links. It keeps the compressed text and the fingerprint of the latest scenario. */
 export class LinkMaker {

@@ -18,7 +18,7 @@ import { RaftPlayground } from '../play/element.ts';
 import breakSheet from './break.css?inline';
 import challengeSheet from './challenge.css?inline';
 import { type Attempt, type ChallengeActions, type ChallengeView, challengePage } from './challenge-view.ts';
-import { linksTo } from './run-links.ts';
+import { editorLinkTo } from './run-links.ts';
 import { type FoundRun, startSearch } from './search.ts';
 import { commandsOf, commandsUsed, solutionOf, startOf } from './solution.ts';
 
@@ -129,7 +129,7 @@ class ChallengePage extends Page {
 
   get #editLink(): string | null {
     const run = this.#attempt.commands > 0 ? this.#run : null;
-    return run && ENGINE.value ? linksTo(ENGINE.value, run.text).edit : null;
+    return run && ENGINE.value ? editorLinkTo(ENGINE.value, run.text) : null;
   }
 
   protected view(): TemplateResult {

@@ -5,7 +5,7 @@ import { rankOf } from '../../diagrams/chart/distribution.ts';
 import { meaning, measureOf } from '../../diagrams/chart/measures.ts';
 import { caseName, chartCaption, chartData, formsOf } from '../../diagrams/chart/model.ts';
 import { type ChartData, type Form, lookOf, type Mark, type Published } from '../../diagrams/chart/types.ts';
-import { immediateLink, type LinkEngine } from '../../scenario/links.ts';
+import { checkedLink, type LinkEngine } from '../../scenario/links.ts';
 import { BUILT_IN } from './catalog.ts';
 import { isSameCluster, PUBLICATIONS, type Publication, publishedFor } from './published.ts';
 import type { Results } from './results.ts';
@@ -105,7 +105,7 @@ export class OutcomeBuilder {
     const known = this.#links.get(key);
     if (known !== undefined) return known;
     const scene = { view: 'stage', at: beginsMs > 0 ? `${beginsMs}ms` : undefined };
-    const link = `./#${immediateLink(this.#engine, this.#results.scenario(index, run), scene)}`;
+    const link = `./#${checkedLink(this.#engine, this.#results.scenario(index, run), scene)}`;
     this.#links.set(key, link);
     return link;
   }

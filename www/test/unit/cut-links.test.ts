@@ -1,7 +1,7 @@
 // A link that has lost its end says so.
 
 import { beforeAll, expect, test } from 'vitest';
-import { type LinkedRun, LinkMaker, openLink } from '../../scenario/links.ts';
+import { checkedLink, type LinkedRun, LinkMaker, openLink } from '../../scenario/links.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
@@ -43,4 +43,10 @@ test.each([
   await page.open(link);
   expect(page.notice()).toContain(notice);
   expect(page.session() !== null).toBe(hasRun);
+});
+
+test('a link that cannot wait has all the checks, unless its run is long', async () => {
+  const text = 'raft 1\n@1s crash leader\n';
+  expect(checkedLink(ENGINE, text)).toBe(await new LinkMaker(ENGINE).make({ text }, {}, true));
+  expect(checkedLink(ENGINE, `${text}@3600s end`)).not.toContain('/is=');
 });
