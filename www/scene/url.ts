@@ -56,13 +56,19 @@ function notesOf(fields: SceneText): LinkNotes {
     const value = fields.get(name);
     if (value !== undefined) notes[inFragment] = value || (format === FLAG ? '1' : ' '); // a link must not end with `=`
   }
-  return notes;
+  // A reader's moves are the longest field. At the end, a cut within them costs no other field.
+  const { variations, ...others } = notes;
+  return { ...others, variations };
 }
 
 /** The fields in a URL's query and in the notes of its fragment. */
 export function fieldsIn(query: URLSearchParams, notes: LinkNotes): Map<string, string> {
   const fields = new Map<string, string>();
-  const isFigure = notes.figure !== undefined || query.has('figure');
+  const saysFigure = notes.figure !== undefined || query.has('figure');
+  // Until 0.11.0, `figure` and `story` followed the moves, so a link that is cut within these has lost both.
+  const isCutStory = !saysFigure && notes.variations !== undefined;
+  if (isCutStory) fields.set('figure', '').set('story', '');
+  const isFigure = saysFigure || isCutStory;
   for (const { name, inFragment = name, only } of ALL_FIELDS) {
     const isTaken = ALL_FIELDS.some((other) => other.inFragment === name);
     const value = (isTaken ? undefined : notes[inFragment]) ?? query.get(name);
