@@ -23,6 +23,7 @@ const AROUND = {
   paragraph: 12,
   panel: 28,
   whatIf: 37,
+  showHow: 31,
   case: 27,
   part: 16,
 };
@@ -52,8 +53,10 @@ export function storyHeight(
   );
   for (const text of [plan.rulesOff, plan.verdict?.summary, plan.verdict?.assumption, footnotes.join(' ')])
     if (text) height += AROUND.part + textHeight(text, WIDTH, 0.875);
-  for (const { headline, explanation } of plan.verdict?.rows ?? [])
+  for (const { headline, explanation, fate } of plan.verdict?.rows ?? []) {
     height += AROUND.part + textHeight(`${headline} ${explanation}`, WIDTH, 1.1);
+    if (fate === 'CanBeLost' && offersWhatIf(scene)) height += AROUND.showHow;
+  }
   if (plan.verdict) height += 2 * AROUND.part; // the line above its rows
   const legend = pictures.get('legend');
   if (legend) height += AROUND.part + legend.height;

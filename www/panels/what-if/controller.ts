@@ -30,6 +30,7 @@ import {
 } from '../../what-if/attempts.ts';
 import { type Continuation, continuationOf } from '../../what-if/continuation.ts';
 import { cutFor, cutStory, runsOf, variationText } from '../../what-if/cut-story.ts';
+import type { Move } from '../../what-if/moves.ts';
 import { FIRST_SETUP, RULE_SETS } from '../../what-if/own-case.ts';
 import { playableMoves } from '../../what-if/replay.ts';
 import type { PageProps } from '../card.ts';
@@ -39,6 +40,7 @@ import { isOwnPage, websiteOf } from '../share/website.ts';
 import { foldOf, stillAt } from './fold.ts';
 import { editorLink, linkTo, visit } from './links.ts';
 import { type MoveMenu, SUGGESTED } from './menus.ts';
+import { revealMenu, revealOpener, revealPanel } from './reveal.ts';
 import { ShowHowButtons } from './show-how.ts';
 import {
   damageNotice,
@@ -83,6 +85,8 @@ class WhatIfController {
   #notice: VariationProps['notice'] = null;
   #latest: PlayedAttempt | undefined;
   #menu: MoveMenu = SUGGESTED;
+  /** For each press of *Show how*, the attempts before it, by the text of those after it. One *Undo* takes back all its moves. */
+  readonly #beforeShowHow = new Map<string, Attempts>();
   #keyListeners: AbortController | undefined;
   #showsOriginal = false;
   #pressed: HTMLElement | undefined;
@@ -98,11 +102,16 @@ class WhatIfController {
     return this.props.state.figureText ?? this.props.viewModel.text;
   }
 
-  async press(button: HTMLElement, point: ForkPoint): Promise<void> {
+  press(button: HTMLElement, point: ForkPoint): Promise<void> {
+    return this.#open(button, point, withFork(readAttempts(this.props.state.scene.variations ?? ''), point));
+  }
+
+  /** Shows a variation that forks at `point`, here or on another page. */
+  async #open(button: HTMLElement, point: ForkPoint, attempts: Attempts): Promise<void> {
     const { state, dispatch } = this.props;
     const host = (button.getRootNode() as Partial<ShadowRoot>).host as HTMLElement | undefined;
     const isConfined = state.isEmbedded && (window.parent !== window || Boolean(host?.closest(SLIDE)));
-    const elsewhere = this.#elsewhere(point, isConfined);
+    const elsewhere = this.#elsewhere(point, attempts, isConfined);
     const url = elsewhere && websiteOf(state) && (await linkTo(state, elsewhere));
     if (url) return visit(state, url);
     // The page has reserved a height for the figure alone.
@@ -110,18 +119,18 @@ class WhatIfController {
     this.#pressed = button;
     this.#showsOriginal = false;
     dispatch({ type: 'paused' });
-    this.#change(withFork(readAttempts(state.scene.variations ?? ''), point));
+    this.#change(attempts);
   }
 
   /** A story with times continues on the stage, and one without room on the story page. */
-  #elsewhere(point: ForkPoint, isConfined: boolean): SceneLink | null {
+  #elsewhere(point: ForkPoint, attempts: Attempts, isConfined: boolean): SceneLink | null {
     const played = runsOf(this.#story, this.props.state.scene)[point.caseIndex];
     if (played && !hasSteps(played.scenario))
       return { run: { text: played.text }, scene: { view: 'stage', atUs: point.atUs, playing: false } };
     if (!isConfined) return null;
     const { run, scene } = figureLinkOf(this.#story);
     const { controls: _, loop: __, ...rest } = scene;
-    return { run, scene: { ...rest, story: true, variations: writeAttempts(withFork([], point)) } };
+    return { run, scene: { ...rest, story: true, variations: writeAttempts(attempts.slice(-1)) } };
   }
 
   shown(width: number): ShownVariation | undefined {
@@ -197,11 +206,21 @@ class WhatIfController {
   #verdictButtons(plan: FigurePlan, attempts: Attempts): VariationProps['buttonsOf'] {
     const { state } = this.props;
     const askLogs = (logs: string) => visit(state, `${websiteOf(state)}?logs=${logs}`);
-    return (row) =>
-      this.#showHow.of(row, plan, {
-        play: (moves) => this.#change(moves.reduce(withMove, attempts)),
-        askLogs: websiteOf(state) ? askLogs : undefined,
-      });
+    const play = (moves: readonly Move[], button: HTMLElement) => {
+      const after = moves.reduce(withMove, attempts);
+      const fork = attempts.at(-1);
+      this.#beforeShowHow.set(writeAttempts(after), attempts);
+      if (fork && !state.scene.variations) void this.#open(button, fork, after);
+      else this.#change(after);
+    };
+    return (row) => this.#showHow.of(row, plan, { play, askLogs: websiteOf(state) ? askLogs : undefined });
+  }
+
+  #undo(): void {
+    const key = writeAttempts(this.#attempts);
+    const before = this.#notice?.at === 'moves' ? this.#playable : undone(this.#attempts);
+    this.#change(this.#beforeShowHow.get(key) ?? before, '[data-action=undo]');
+    this.#beforeShowHow.delete(key);
   }
 
   get #canUndo(): boolean {
@@ -223,7 +242,7 @@ class WhatIfController {
     );
     // A reload returns to where the reader was. A new case begins with its setup.
     const isNewCase = attempt.setup && attempt.moves.length === 0;
-    if (!this.#latest && !isNewCase && isOwnPage(this.props.state)) this.#reveal();
+    if (!this.#latest && !isNewCase && isOwnPage(this.props.state)) this.#afterRendering(revealPanel);
     // The browser's *Back* can change the moves under an open menu.
     if (before?.continuation.moves.join() !== moves.join()) this.#menu = SUGGESTED;
     this.#latest = { forkKey, movesKey, continuation, notice };
@@ -238,13 +257,9 @@ class WhatIfController {
     },
     keyPressed: (event) => this.#keyPressed(event),
     move: (move) => this.#change(withMove(this.#playable, move)),
-    undo: () =>
-      this.#change(
-        this.#notice?.at === 'moves' ? this.#playable : undone(this.#attempts),
-        '[data-action=undo]',
-      ),
+    undo: () => this.#undo(),
     openMenu: (menu) => this.#showMenu(menu),
-    closeMenu: () => this.#showMenu(SUGGESTED, '[data-action=more]'),
+    closeMenu: () => this.#showMenu(SUGGESTED),
     pressServer: (id) => this.#pressServer(id),
     startOwnCase: () => {
       const { state } = this.props;
@@ -315,10 +330,11 @@ class WhatIfController {
       );
   }
 
-  #showMenu(menu: MoveMenu, focused?: string): void {
+  #showMenu(menu: MoveMenu): void {
+    const closed = this.#menu;
     this.#menu = menu;
     this.#redraw();
-    this.#reveal(focused);
+    this.#afterRendering(menu === SUGGESTED ? (section) => revealOpener(section, closed) : revealMenu);
   }
 
   #store(attempts: Attempts): void {
@@ -331,18 +347,11 @@ class WhatIfController {
 
   #change(attempts: Attempts, focused?: string): void {
     this.#store(attempts);
-    if (attempts.length > 0) this.#reveal(focused);
+    if (attempts.length > 0) this.#afterRendering((section) => revealPanel(section, focused));
     else requestAnimationFrame(() => this.#pressed?.focus());
   }
 
-  /** After the next rendering, shows the moves and the latest panel. If both do not fit, a new caption matters more. */
-  #reveal(focused = '.moves h3'): void {
-    requestAnimationFrame(() => {
-      const find = (selector: string) => this.#section?.querySelector<HTMLElement>(selector);
-      (find(focused) ?? find('.moves h3'))?.focus({ preventScroll: true });
-      find('.moves')?.scrollIntoView({ block: 'nearest' });
-      if (this.#menu === SUGGESTED && !this.#notice)
-        find('.story-panel:last-child figcaption')?.scrollIntoView({ block: 'nearest' });
-    });
+  #afterRendering(reveal: (section: Element) => void): void {
+    requestAnimationFrame(() => this.#section && reveal(this.#section));
   }
 }

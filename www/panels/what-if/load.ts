@@ -43,10 +43,9 @@ export async function pressWhatIf(
 
 /** `width` is that of the story. */
 export function shownVariation(props: PageProps, width: number) {
-  const { scene, figure, isEmbedded } = props.state;
+  const { scene, figure } = props.state;
   if (scene.variations) return WHAT_IF.request()?.whatIfOf(props).shown(width);
-  // An embed has no room for more panels until a reader presses *What if…?*.
-  const plan = isEmbedded ? undefined : figure?.plan;
+  const plan = figure?.plan;
   if (!plan?.verdict?.rows.some(({ fate }) => fate === 'CanBeLost')) return undefined;
   return WHAT_IF.request()?.whatIfOf(props).sharedVerdict(plan, plan.verdict);
 }

@@ -59,7 +59,7 @@ function moreRows(props: MenuProps): TemplateResult[] {
   const { cut, servers, actions } = props;
   const { wording } = cut;
   const row = (name: string, buttons: unknown) =>
-    html`<div class="moves-more" role="group" aria-label=${name}><b>${name}</b><div class="moves-row">${buttons}</div></div>`;
+    html`<div class="moves-more" role="group" tabindex="-1" aria-label=${name}><b>${name}</b><div class="moves-row">${buttons}</div></div>`;
   const ofCluster = row(wording.label('Cluster'), buttonsOf(props, null));
   if (servers.length <= MOST_SERVERS_IN_FULL)
     return [ofCluster, ...servers.map((id) => row(wording.name(id), buttonsOf(props, id)))];

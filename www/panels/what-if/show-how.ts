@@ -13,7 +13,7 @@ const ENDINGS = [
 ] as const;
 
 export interface ShowHowActions {
-  play(moves: readonly Move[]): void;
+  play(moves: readonly Move[], button: HTMLElement): void;
   /** Missing if there is no website to link to. */
   readonly askLogs: ((logs: string) => void) | undefined;
 }
@@ -59,14 +59,14 @@ export class ShowHowButtons {
   of(row: VerdictRow, ui: Styled, { play, askLogs }: ShowHowActions): unknown {
     if (row.fate !== 'CanBeLost') return nothing;
     const ways = this.#found.get(row);
-    const button = (text: string, press: () => void) =>
+    const button = (text: string, press: (event: Event) => void) =>
       html`<button type="button" class="variation-link" @click=${press}>${text}</button>`;
     const fallback = labelOf(ui, 'Open in Ask the logs');
     const slots = ENDINGS.map(([, key], i) => {
       const label = labelOf(ui, key);
       const moves = ways?.[i];
       let content: unknown = nothing;
-      if (moves) content = button(label, () => play(moves));
+      if (moves) content = button(label, ({ currentTarget }) => play(moves, currentTarget as HTMLElement));
       else if (askLogs && ways?.indexOf(null) === i) content = button(fallback, () => askLogs(this.#logs()));
       return html`<span data-label=${label} data-fallback=${fallback}>${content}</span>`;
     });

@@ -127,7 +127,7 @@ export function serverButtons(
       isChosen = menu.chosen.includes(id);
       label = isChosen ? 'Deselect #' : 'Select #';
     }
-    return svg`<g class=${classes(isChosen && 'is-chosen')}>${serverButton(box, server, cut.wording.label(label, id), () => actions.pressServer(id))}</g>`;
+    return svg`<g data-menu=${id} class=${classes(isChosen && 'is-chosen')}>${serverButton(box, server, cut.wording.label(label, id), () => actions.pressServer(id))}</g>`;
   }
   const buttons = pictures.map(({ box, servers = [] }) => servers.map((server) => button(box, server)));
   return svg`<g class="figure-servers">${buttons}</g>`;

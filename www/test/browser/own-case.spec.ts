@@ -146,6 +146,30 @@ for (const viewport of [
       },
     );
 
+freshTest(
+  'the focus and newly opened moves stay in the window, and Escape returns to the server',
+  async ({ page }) => {
+    for (const [width, height] of [
+      [1366, 768],
+      [683, 384],
+      [390, 700],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await page.goto('about:blank');
+      await page.goto(`./${OWN_CASE_URL.replace('5+paper+0', '7+nats+0+write+C1+x=1+split+S1.S2')}`);
+      for (const name of ['Ann writes x=2', 'Undo', 'More…', 'What happens to B?']) {
+        await button(page, name).press('Enter');
+        await rendered(page);
+        await expect(page.locator('.variation :focus'), name).toBeInViewport({ ratio: 0.9 });
+        if (name === 'More…') await expect(page.locator('.moves-more button').first()).toBeInViewport();
+      }
+      await page.keyboard.press('Escape');
+      await expect(button(page, 'What happens to B?')).toBeFocused();
+      await expect(button(page, 'What happens to B?')).toBeInViewport();
+    }
+  },
+);
+
 test('the keyboard makes a split, changes the size, and undoes both', async ({ page }) => {
   await page.goto(`./${OWN_CASE_URL}`);
   await button(page, 'Split…').press('Enter');

@@ -2,8 +2,9 @@
 // Which figures have *What if…?*, and what it shows.
 
 import { beforeAll, expect, test } from 'vitest';
+import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { element, opened } from '../drawn-figure.ts';
-import { loadPage } from '../drawn-page.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
 
 beforeAll(loadPage);
 
@@ -114,4 +115,32 @@ test('the verdict is in the story’s language, and Show how adds moves that can
   expect(page.texts('.variation [role=status]').join()).toContain('x=1 将会丢失');
   await page.click('撤销');
   expect(page.texts('.story-verdict b')).toEqual(['x=1 可能保留，也可能丢失。']);
+});
+
+test('an embedded case has Show how, and one Undo takes back all its moves', async () => {
+  const text = 'servers A B C\nleader A\nstart\nsay "One."\nisolate A\nput x=1\ncrash B\nsay "Two."';
+  const page = await figure('story what-if-after="1"', text);
+  const buttons = async () => {
+    await page.settle();
+    return page.texts('.show-how button');
+  };
+  await expect.poll(buttons, { timeout: 60_000 }).toContain('Show how it is lost');
+  await page.click('Show how it is lost');
+  expect(page.texts('.variation .story-number').length).toBeGreaterThan(1);
+  await page.click('Undo');
+  expect(page.texts('.variation .story-number')).toEqual([]);
+});
+
+test('a case’s URL that is cut within its moves shows the moves before the cut', async () => {
+  const released = OWN_CASE_URL.replace('paper+0', 'paper+0+crash+S2+crash+S3');
+  const current = await (await drawnPage(`${released}/lang=zh`)).url();
+  for (const [url, notice] of [
+    [released, /damaged at “cra”/],
+    [current, /“cra”.*\p{sc=Han}/u],
+  ] as const) {
+    const page = await drawnPage(url.replace(/sh\+S3.*/, ''));
+    await page.settle();
+    expect(page.root.querySelectorAll('.variation.is-page .story-panel')).toHaveLength(2);
+    expect(page.root.querySelector('.moves [role=alert]')?.textContent).toMatch(notice);
+  }
 });
