@@ -1,6 +1,7 @@
 // *Share* on an answer that is still static. The build has prepared all that it needs, so no engine loads.
 
 import { withAddress } from '../export/svg-text.ts';
+import { answerLink } from '../panels/share/follow-up.ts';
 import { imageNotLoaded } from '../panels/share/image-box.ts';
 import type { Snippet } from '../panels/share/snippets.ts';
 import { type ImageColumn, shareableStory } from '../panels/share/story.ts';
@@ -18,17 +19,17 @@ export function shareAnswer(source: HTMLElement, story: EncodedRun): void {
     if (!response.ok) imageNotLoaded();
     return withAddress(await response.text(), home);
   }
-  const snippet: Snippet = {
+  const ownPage = new URL(`${slug}.html`, location.href).href;
+  const whole: Snippet = {
     title,
     alt,
-    ownPage: new URL(`${slug}.html`, location.href).href,
+    ownPage,
     url: { query: '', fragment: writeLink(story, { figure: '1', story: '1' }) },
     scene: { story: true },
     figureText: source.textContent,
     room: { height: Number(height), style: 'display:block' },
     livePicture: { file: `${slug}.svg`, draw: () => image('wide') },
   };
-  openShare(
-    shareableStory([{ label: 'This answer', stem: slug, image, snippet: async () => snippet }], home),
-  );
+  const snippet = async (isEmbedded: boolean) => (isEmbedded ? whole : { ...whole, ...answerLink(ownPage) });
+  openShare(shareableStory([{ label: 'This answer', stem: slug, image, snippet }], home));
 }

@@ -15,6 +15,7 @@ import { readAttempts } from '../../what-if/attempts.ts';
 import { shownVariationText } from '../../what-if/replay.ts';
 import type { PageProps } from '../card.ts';
 import { embedSnippet, linkSnippet, titleOf } from './figure-snippet.ts';
+import { answerLink } from './follow-up.ts';
 import type { Shareable } from './form.ts';
 import { type StoryOptions, type StoryVersion, shareableStory } from './story.ts';
 import { isOwnPage, websiteOf } from './website.ts';
@@ -110,7 +111,7 @@ function versionOf({ label, text, atUs = 0, linked, ownPage }: FigureSource, sta
     async snippet(isEmbedded, withFingerprint) {
       if (isEmbedded) return { ...(await embedSnippet(text, withFingerprint)), livePicture };
       const snippet = await linkSnippet(linked?.text ?? text, withFingerprint, linked?.changes);
-      return { ...snippet, ...(ownPage && { ownPage }) };
+      return { ...snippet, ...(ownPage && answerLink(ownPage)) };
     },
   };
 }
