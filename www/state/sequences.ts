@@ -3,24 +3,32 @@
 import type { Sequence } from '../diagrams/sequence/types.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { ReadRow } from '../explain/five-reads.ts';
+import type { Scene } from '../scene/scene.ts';
 import { sequenceOf } from '../trace-queries/sequence/model.ts';
 import { inCopy } from './five-ways.ts';
 import type { FiveReads } from './stage-panels.ts';
 import type { State } from './state.ts';
 
-const ofRows = new WeakMap<ReadRow, Sequence | null>();
+/** A row of Compare reads, played in a copy of the run. */
+export interface PlayedRead {
+  readonly sequence: Sequence;
+  /** The scenario with this read, and the field that selects it. */
+  readonly text: string;
+  readonly follow: Scene['follow'];
+}
 
-/** The messages of the read that the scene names. */
-export function sequenceOfRead(session: SessionView, { scene, stagePanels }: State): Sequence | null {
+const ofRows = new WeakMap<ReadRow, PlayedRead | null>();
+
+/** The read whose messages the scene shows. */
+export function shownRead(session: SessionView, { scene, stagePanels }: State): PlayedRead | null {
   const reads = stagePanels.fiveReads;
   const row = reads?.rows.find(({ way }) => way === scene.messagesOf);
   if (!reads || !row) return null;
-  if (!ofRows.has(row)) ofRows.set(row, sequenceOfRow(session, reads, row));
+  if (!ofRows.has(row)) ofRows.set(row, playRow(session, reads, row));
   return ofRows.get(row) ?? null;
 }
 
-/** Runs a row of Compare reads in a copy.  */
-function sequenceOfRow(session: SessionView, reads: FiveReads, { commands }: ReadRow): Sequence | null {
+function playRow(session: SessionView, reads: FiveReads, { commands }: ReadRow): PlayedRead | null {
   return atMomentOf(reads, session, (copy) => {
     // The row's own times may not fit this copy. A read at a scenario's `end` begins 1 µs after it, and playing a row removes that `end`.
     const { beganUs, endedUs } = copy.tryRead(commands);
@@ -30,9 +38,9 @@ function sequenceOfRow(session: SessionView, reads: FiveReads, { commands }: Rea
     const op = copy
       .lanes(beganUs, beganUs)
       .ops.findLast(({ client, invokedUs }) => client === reads.question.client && invokedUs === beganUs);
-    return op
-      ? sequenceOf(copy, { follow: { seq: op.seq }, range: { fromUs: beganUs, toUs: endedUs } })
-      : null;
+    if (!op) return null;
+    const sequence = sequenceOf(copy, { follow: { seq: op.seq }, range: { fromUs: beganUs, toUs: endedUs } });
+    return { sequence, text: copy.text(), follow: { client: op.client, nth: op.nth } };
   });
 }
 

@@ -1,13 +1,14 @@
 // The image of a run at the playhead: the stage's pictures above its sentence.
 
 import { hasWindow, type Picture } from '../../diagrams/show.ts';
-import { momentSvg } from '../../export/figure-files.ts';
+import { type FigureRequest, figureFile, momentSvg } from '../../export/figure-files.ts';
 import { IMAGE_WIDTHS } from '../../export/story.ts';
 import { withText } from '../../export/svg-text.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
 import { type Scene, type StatedScene, writeScene } from '../../scene/scene.ts';
 import { isFlowOpen } from '../../state/flow.ts';
 import { shownScreen } from '../../state/lesson-screen.ts';
+import { type PlayedRead, shownRead } from '../../state/sequences.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
@@ -54,6 +55,33 @@ function openSequence({ state: { scene }, viewModel }: PageProps): StatedScene {
   return op ? { pictures: ['sequence'], clip: null, follow: { client: op.client, nth: op.nth } } : {};
 }
 
+/** A read of *Compare reads* happens only in a copy of the run, so the image shows that copy. */
+async function readImage(
+  { text, follow, sequence: { fromUs, toUs } }: PlayedRead,
+  stage: StatedScene,
+  look: Pick<FigureRequest, 'width' | 'theme' | 'signal'>,
+): Promise<string> {
+  const clip = fromUs < toUs ? { fromUs, toUs } : null;
+  const scene: StatedScene = {
+    ...stage,
+    mode: { type: 'figure', read: {} },
+    pictures: ['sequence'],
+    narration: 'none',
+    follow,
+    clip,
+    atUs: toUs,
+  };
+  const carriedText = figureTextOf(text, writeScene(scene));
+  const file = await figureFile(text, scene, {
+    ...look,
+    format: 'svg',
+    atUs: toUs,
+    carriedText,
+    report() {},
+  });
+  return file.text();
+}
+
 /** An SVG document, which the editor can open again. */
 export async function stageImage(
   props: PageProps,
@@ -72,11 +100,10 @@ export async function stageImage(
     logFrom,
     ...openSequence(props),
   };
+  const look = { width: IMAGE_WIDTHS[column], theme, signal };
+  const read = viewModel.query((session) => shownRead(session, state));
+  if (read) return readImage(read, scene, look);
   const { text } = viewModel;
-  const svg = await momentSvg(text, scene, viewModel, {
-    width: IMAGE_WIDTHS[column],
-    theme,
-    signal,
-  });
+  const svg = await momentSvg(text, scene, viewModel, look);
   return withText(svg, figureTextOf(text, writeScene(scene)));
 }

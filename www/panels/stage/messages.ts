@@ -5,7 +5,7 @@ import { clientName } from '../../explain/format.ts';
 import { operation } from '../../explain/operation.ts';
 import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { followedSequence, sequenceArea } from '../../pictures/on-demand/sequence.ts';
-import { sequenceOfRead } from '../../state/sequences.ts';
+import { shownRead } from '../../state/sequences.ts';
 import type { PageProps } from '../card.ts';
 import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
@@ -42,8 +42,8 @@ function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
     return followedSequence(viewModel, flow.timeOfRound(round), layers);
   }
   if (typeof messagesOf === 'number') return followedSequence(viewModel, { seq: messagesOf });
-  const sequence = viewModel.query((session) => sequenceOfRead(session, state));
-  if (sequence === null) return html`<p class="soft">There are no messages to show.</p>`;
+  const sequence = viewModel.query((session) => shownRead(session, state))?.sequence;
+  if (!sequence) return html`<p class="soft">There are no messages to show.</p>`;
   // A row of Compare reads has run to its end in a copy.
   return sequenceArea(sequence, { ...viewModel.ui, atUs: sequence.toUs });
 }
