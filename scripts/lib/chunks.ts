@@ -113,6 +113,7 @@ const OFFLINE_STAGE = [
   'panels/stage/',
   'panels/overlays.ts',
   'panels/share/stage-image.ts',
+  'panels/share/figure-snippet.ts',
   'pictures/on-demand/flow.ts',
   'panels/reads.ts',
   'pages/play/read-comparison.ts',

@@ -122,6 +122,8 @@ export interface RaftPlaygroundAttributes {
   clip?: string;
   /** Restarts playback when it reaches the end. */
   loop?: boolean | '';
+  /** Replays a run from the stage. The first *Play* starts at the beginning of the clip, overwritten entries stay struck out until the next command, and `flow` shows only its latest rows, without notes. */
+  replay?: boolean | '';
   /** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
   follow?: string;
   /** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */

@@ -35,6 +35,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'hide': "What the pictures leave out: any of timers, term-numbers, roles, servers, clients, heartbeats, changes, legend, what-if, arrows and rules, or single servers and clients, such as S3 or C1. Like every field, it also takes the names of a line such as servers A B C.",
   'clip': "The part of the run that plays, such as 450ms..1200ms. at defaults to its start.",
   'loop': "Restarts playback when it reaches the end.",
+  'replay': "Replays a run from the stage. The first Play starts at the beginning of the clip, overwritten entries stay struck out until the next command, and flow shows only its latest rows, without notes.",
   'follow': "Limits the sequence diagram to one operation: C1 2 is the second operation of C1.",
   'modes': "The rows of the picture compare: any of log, read-index, lease, leader-local and stale.",
   'buttons': "Adds one button per line, such as Crash the leader: crash leader or Like etcd: preset etcd, optionally followed by when and a condition. Another run: reseed takes the next seed.",

@@ -151,6 +151,8 @@ export const FIELDS = {
     clip: optional('clip', CLIP),
     /** Restarts playback when it reaches the end. */
     loop: field('loop', FLAG, false),
+    /** Replays a run from the stage. The first *Play* starts at the beginning of the clip, overwritten entries stay struck out until the next command, and `flow` shows only its latest rows, without notes. */
+    isReplay: field('replay', FLAG, false),
     /** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
     follow: optional('follow', FOLLOW),
     /** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */

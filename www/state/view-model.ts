@@ -192,6 +192,7 @@ export class ViewModelBuilder {
     const reached = this.#reach(parts.text, Math.max(frame.atUs, state.scene.watchedUs ?? 0));
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isOnStage && inspection?.conclusion) || narration?.steps[narration.at];
+    const keepsOverwritten = layout === 'stage' || state.scene.isReplay;
     return {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
       violation,
@@ -212,7 +213,8 @@ export class ViewModelBuilder {
         // The stage chooses its own columns, so only it knows how far they can scroll.
         logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
-        overwritten: layout === 'stage' ? this.#overwrittenAt(frame, parts.scenario, reached.revision) : [],
+        ...(state.scene.isReplay && { latestKey: latestKeyOf(frame) }),
+        overwritten: keepsOverwritten ? this.#overwrittenAt(frame, parts.scenario, reached.revision) : [],
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
@@ -427,6 +429,12 @@ export class ViewModelBuilder {
     }
     return this.#scenario.parts;
   }
+}
+
+/** The key of the operation that began last. Without one it is empty, and each server shows any of its values. */
+export function latestKeyOf({ clients }: Frame): string {
+  const [latest] = clients.flatMap(({ current, last }) => current ?? last ?? []).sort((a, b) => b.op - a.op);
+  return latest?.operation.key ?? '';
 }
 
 /** A frame that also has the clients which the scenario adds later. The space-time diagram shows their future. */

@@ -38,6 +38,7 @@ export function figureControls(
   const hasPlayer = hasStopButtons ? movesByItself(played) : hasPlayButton(played);
   const hasReset = isChanged || hasInputs(scene);
   if (!hasPlayer && !hasReset && !hasStopButtons) return nothing;
+  const isAtEnd = frame.atUs >= (toUs ?? Infinity) && (figure.hasPlayed || !scene.isReplay);
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
   const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).hasPlayback;
   const { hasInputsBelow, hasShortLink } = arrangeControls(figure.plan, scene, width);
@@ -45,7 +46,7 @@ export function figureControls(
     ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}`;
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
     ${hasStopButtons ? stopButtons(figure.plan, ui, isAdvancing, (by) => dispatch({ type: 'figureStepped', by }), afterLastStop) : nothing}
-    ${hasPlayer ? playButton(props, afterNarration(props) ?? { isAtEnd: frame.atUs >= (toUs ?? Infinity) }) : nothing}
+    ${hasPlayer ? playButton(props, afterNarration(props) ?? { isAtEnd }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${hasStopButtons ? playerWhatIf(props, figure.plan) : nothing}
     ${hasInputsBelow ? nothing : inputs}

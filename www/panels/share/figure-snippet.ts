@@ -3,7 +3,7 @@
 import { withNames } from '../../diagrams/appearance.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import { parseScenario } from '../../engine/engine.ts';
-import { figureSentence } from '../../export/figure.ts';
+import { figureSentence, type PlannedFigure } from '../../export/figure.ts';
 import { withFigure } from '../../export/figure-files.ts';
 import { elementHeight, reservedStyle, USUAL_WIDTHS } from '../../figure/height.ts';
 import { panelsOf } from '../../figure/panels.ts';
@@ -12,6 +12,7 @@ import { altText, storyAlt, UNTITLED } from '../../figure/story-text.ts';
 import { PICTURES } from '../../pictures/table.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import type { StatedScene } from '../../scene/scene.ts';
+import type { ToldMoment } from '../../state/sentence.ts';
 import { snippetOf } from './link-snippet.ts';
 import type { Snippet } from './snippets.ts';
 
@@ -25,6 +26,20 @@ export function linkSnippet(
   return snippetOf(figureLinkOf(text, changes), titleOf(text), withFingerprint);
 }
 
+type Room = NonNullable<Snippet['room']>;
+
+function roomOf({ plan, scene }: PlannedFigure, moment: ToldMoment): Room {
+  return {
+    height: scene.story
+      ? storyHeight(plan, moment, scene)
+      : elementHeight(plan, moment, scene, USUAL_WIDTHS.wide),
+    style: reservedStyle(plan, moment, scene),
+  };
+}
+
+export const measuredRoom = ({ text = '', scene }: Snippet): Promise<Room> =>
+  withFigure(text, scene, (figure) => roomOf(figure, figure.momentAt(figure.scene.atUs)));
+
 export async function embedSnippet(
   text: string,
   withFingerprint: boolean,
@@ -36,12 +51,7 @@ export async function embedSnippet(
   const drawn = await withFigure(text, snippet.scene, async (figure) => {
     const { plan, scene } = figure;
     const moment = figure.momentAt(scene.atUs);
-    const room = {
-      height: scene.story
-        ? storyHeight(plan, moment, scene)
-        : elementHeight(plan, moment, scene, USUAL_WIDTHS.wide),
-      style: reservedStyle(plan, moment, scene),
-    };
+    const room = roomOf(figure, moment);
     if (plan.story && plan.form.kind === 'stills')
       return { room, alt: storyAlt(title, plan, panelsOf(plan, moment).panels) };
     const shown = plan.pictures.filter(isPictureName).map((name) => PICTURES[name].about);

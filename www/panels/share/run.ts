@@ -11,6 +11,7 @@ import { PANES } from '../../scene/fields.ts';
 import { isGuided, modeOf, type StatedScene, type View, withDefaults } from '../../scene/scene.ts';
 import { DEFAULT_SPEED, SPEEDS, speedLabel } from '../../scene/speed.ts';
 import { joinUrl, type SceneLink } from '../../scene/url.ts';
+import { isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { sharedText, sharedTitle } from '../../state/your-run.ts';
@@ -21,6 +22,7 @@ import type { Chosen, Shareable, ShareTab } from './form.ts';
 import { imageNotLoaded } from './image-box.ts';
 import { checkbox, radioGroup, selectOption } from './inputs.ts';
 import { snippetOf } from './link-snippet.ts';
+import { replayLink } from './replay.ts';
 import { isArticle, type Snippet } from './snippets.ts';
 
 interface Options {
@@ -33,6 +35,7 @@ interface Options {
   readonly plays: boolean;
   /** Whether an embedded stage has the five controls, instead of one button. */
   readonly explores: boolean;
+  readonly hasFlow: boolean;
   /** The look of the image. */
   readonly isNarrow: boolean;
   readonly isDark: boolean;
@@ -58,6 +61,7 @@ const ABOUT: Readonly<Record<ShareTab, string>> = {
 };
 
 const IMAGE = new Lazy(() => import('./stage-image.ts'));
+const FIGURE = new Lazy(() => import('./figure-snippet.ts'));
 
 export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Options> {
   const title = sharedTitle(props.viewModel, props.state);
@@ -67,10 +71,18 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<Opti
     ifTooLong: TOO_LONG,
     async snippet(chosen, withFingerprint) {
       const options = withDefaultOptions(chosen, props);
-      return {
-        ...(await snippetOf(linkWith(options, shown, props), title, withFingerprint)),
-        theme: options.theme,
-      };
+      const { theme, hasFlow } = options;
+      const link = linkWith(options, shown, props);
+      if (!link.run || !embedsReplay(options, props))
+        return { ...(await snippetOf(link, title, withFingerprint)), theme };
+      const request = { text: link.run.text, opening: link.scene, storyUs: storyUsOf(props), hasFlow };
+      const replay = await replayLink(request, props.state.scene);
+      const snippet = await snippetOf(replay, title, withFingerprint);
+      // If the figure cannot be measured, it gets a default height, and scales its pictures to fit.
+      const room = await FIGURE.load()
+        .then(({ measuredRoom }) => measuredRoom(snippet))
+        .catch(() => null);
+      return { ...snippet, theme, ...(room && { room }) };
     },
     image(chosen) {
       const { isNarrow, isDark } = withDefaultOptions(chosen, props);
@@ -125,10 +137,17 @@ function withDefaultOptions(chosen: Chosen<Options>, props: PageProps): Options 
     speed,
     plays: start !== 'moment' && !embeds && mode.type === 'play',
     explores: panel !== null,
+    hasFlow: isFlowOpen(props.viewModel, props.state),
     isNarrow: props.state.layout === 'narrow',
     isDark: false,
     ...chosen,
   };
+}
+
+/** A scenario with cases becomes a figure of all its cases by itself, and one clip would not fit them. */
+function embedsReplay({ tab, view, explores }: Options, { state, viewModel }: PageProps): boolean {
+  const isPlainStage = tab === 'embed' && view === 'stage' && !explores;
+  return isPlainStage && !isGuided(state.scene.mode) && !viewModel.scenario.cases;
 }
 
 function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLink {
@@ -159,7 +178,7 @@ function linkWith(options: Options, shown: SceneLink, props: PageProps): SceneLi
     const { seq = null, isPastEnd = null } = moment.history ?? {};
     return { run, scene: { ...look, atUs, history: { seq, isPastEnd } } };
   }
-  const offersReplay = !embeds && !plays && atUs > 0;
+  const offersReplay = (!embeds || view === 'stage') && !plays && atUs > 0;
   return { run, scene: { ...moment, ...look, sinceUs: !offersReplay ? null : storyUs < atUs ? storyUs : 0 } };
 }
 
@@ -181,11 +200,9 @@ const imageLooks = ({ isNarrow, isDark }: Options, choose: Choose): TemplateResu
     ${checkbox('Dark', isDark, (isDark) => choose({ isDark }))}
   </div>`;
 
-function looks(
-  { tab, view, theme, speed, plays, explores }: Options,
-  choose: Choose,
-  { state }: PageProps,
-): TemplateResult {
+function looks(options: Options, choose: Choose, props: PageProps): TemplateResult {
+  const { tab, view, theme, speed, plays, explores, hasFlow } = options;
+  const { state, viewModel } = props;
   const embeds = tab === 'embed';
   const isFreePlay = !isGuided(state.scene.mode);
   const fixed = SPEEDS.map((_, at) => [at, speedLabel(at)] as const);
@@ -196,6 +213,7 @@ function looks(
     ${selectOption('Speed', view === 'stage' ? speed : (speed ?? DEFAULT_SPEED), speeds, (speed) => choose({ speed }))}
     ${isFreePlay ? checkbox('Play automatically', plays, (plays) => choose({ plays })) : nothing}
     ${isFreePlay && embeds && view === 'stage' ? checkbox('With the five controls', explores, (explores) => choose({ explores })) : nothing}
+    ${embedsReplay(options, props) && offersFlow(viewModel, state) ? checkbox('With the message flow', hasFlow, (hasFlow) => choose({ hasFlow })) : nothing}
   </div>`;
 }
 
@@ -204,10 +222,14 @@ function preview({ url, scene, theme }: Snippet, tab: ShareTab): TemplateResult 
   if (url === null) return nothing;
   const link = joinUrl('', url);
   const hasPanel = scene.view === 'stage' && scene.mode?.type === 'play' && scene.mode.panel !== null;
-  const controls = hasPanel ? 'explore' : tab === 'embed' && isArticle(scene) ? 'play' : 'none';
+  const controls = hasPanel
+    ? 'explore'
+    : tab === 'embed' && (scene.isReplay || isArticle(scene))
+      ? 'play'
+      : 'none';
   return html`${keyed(
     `${link} ${theme} ${controls}`,
-    html`<raft-playground class="share-preview ${hasPanel || scene.mode?.type === 'lesson' ? 'tall' : ''}" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
+    html`<raft-playground class="share-preview ${hasPanel || scene.isReplay || scene.mode?.type === 'lesson' ? 'tall' : ''} ${scene.isReplay ? 'of-replay' : ''}" controls=${controls} inert link=${link} theme=${theme || nothing} ?playing=${scene.playing}></raft-playground>`,
   )}`;
 }
 

@@ -27,6 +27,7 @@ const FIGURE_ONLY = [
   'buttons',
   'slider',
   'rerun',
+  'replay',
   'cases',
   'storyboard',
   'story',

@@ -453,6 +453,9 @@ function unknownKeys({ labels, names }: Scene, { regions }: Scenario, { wording 
   return errors;
 }
 
+/** The most that a picture of a replay takes. A partitioned cluster would otherwise push the controls out of the window. */
+const REPLAY_HEIGHT = 300;
+
 function roomFor(
   { session, cases, scene }: Planning,
   scenarios: Scenarios,
@@ -466,6 +469,7 @@ function roomFor(
     frame: withMostServers({ ...most('servers'), clients: most('clients').clients }, scene, scenarios[0]),
     annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
     partitions,
+    ...(scene.isReplay && { height: REPLAY_HEIGHT }),
   };
 }
 

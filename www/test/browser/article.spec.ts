@@ -28,7 +28,7 @@ test('the share dialog offers the stage for other pages, also from the workbench
   const text = page.getByRole('textbox', { name: 'Text to copy' });
   await page.getByRole('button', { name: 'Embed', exact: true }).click();
   await expect(text).toHaveValue(
-    /<raft-playground view="stage" theme="page" Style="display:flex;height:428px">/,
+    /<raft-playground figure view="stage" show="cluster logs" .* replay Style="display:block;height:/,
   );
   await page.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(text).toHaveValue(/^<iframe .*\/by=/);

@@ -184,6 +184,70 @@ test('the stage’s image has the sequence diagram that is open', async ({ page 
   }
 });
 
+test('the stage’s image has the open sequence diagram of a read mode', async ({ page }) => {
+  await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms/panel=reads');
+  await button(page, 'Show the messages: ReadIndex').click();
+  await page.locator('.site-share').click();
+  await choose(page, 'Image');
+  const svg = String(await saved(page, 'Save SVG'));
+  expect(svg).toContain(encodeURIComponent('show: sequence'));
+  expect(svg).toContain('of 5: still the leader');
+});
+
+test('the link to an answer keeps the follow-up question, also after the player has loaded', async ({
+  page,
+}) => {
+  await page.goto(PARTITION);
+  await page.locator('.follow-up h2 a').first().click();
+  await page.waitForURL(/#./);
+  for (const presses of [[], ['Play', 'Show all steps']]) {
+    for (const name of presses) await button(page, name).first().click();
+    await page.locator('.story-panel:visible').first().waitFor();
+    await page.locator('[data-story=share]:visible').click();
+    await expect(toCopy(page)).toHaveValue(page.url());
+    await choose(page, 'Close');
+  }
+});
+
+freshTest(
+  'the embed of a run fits a wide and a narrow post, and replays the run',
+  async ({ page, context }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto('./#raft+1/0ms+timeout+S1/50ms+C1+put+x=1+via+S1/view=stage/at=200ms');
+    for (const [name, ms] of Object.entries({ Split: 210, Write: 800, Heal: 1000 })) {
+      await page.locator('[data-control]', { hasText: name }).click();
+      await page.evaluate((ms) => document.querySelector('raft-playground')?.seek(ms), ms);
+    }
+    await page.locator('.site-share').click();
+    await choose(page, 'Embed');
+    await expect(toCopy(page)).toHaveValue(/^<div>.*\/is=/s);
+    const body = `<!doctype html><meta charset="utf-8"><body style="margin:20px">${await toCopy(page).inputValue()}`;
+    const post = await context.newPage();
+    await post.route('**/post.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+    for (const width of [740, 390]) {
+      await post.setViewportSize({ width, height: 1000 });
+      await post.goto('./post.html');
+      const slider = post.getByRole('slider', { name: 'Time' });
+      await expect(slider).toHaveValue(/^(1000000|1e\+6)$/);
+      await expect(slider).toBeInViewport();
+      await expect(post.locator('.removed[role=img]').first()).toBeVisible();
+      await expect(post.locator('svg.flow .flow-round').first()).toBeVisible();
+      const squeeze = await post
+        .locator('.figure-pictures div > svg')
+        .first()
+        .evaluate((svg) => svg.clientHeight / Number(svg.getAttribute('height')));
+      expect(squeeze).toBeGreaterThan(0.9);
+      const firstMs = await post.evaluate(async () => {
+        const embed = document.querySelector('raft-playground');
+        await embed?.play();
+        await embed?.pause();
+        return embed?.currentTime;
+      });
+      expect(firstMs).toBeLessThan(210);
+    }
+  },
+);
+
 async function openImageOf(page: Page, stops: number): Promise<void> {
   await page.goto(
     `./#raft+1/servers+5/leader+S1/start${'/put+x=1/say'.repeat(stops)}/play=0/figure=1/story=1`,

@@ -10,7 +10,7 @@ import type { Controller, PlayResult } from '../../run/controller.ts';
 import { PATIENCE_MS, type Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
 import { FigureControls } from './controls.ts';
-import { isAtEnd } from './open-figure.ts';
+import { isAtEnd, type OpenFigure } from './open-figure.ts';
 import { FigurePlanner } from './planner.ts';
 import { FigurePlayhead } from './playhead.ts';
 
@@ -48,9 +48,16 @@ export class FigureController implements Controller {
     // Before the clip, the link has already given up on reaching it.
     const patienceMs = atUs < (stated.clip?.fromUs ?? 0) ? 0 : PATIENCE_MS;
     if (opensUs !== this.#store.state.scene.atUs) await this.#run.goTo(opensUs, { patienceMs });
-    if (playing && stopUs === null && figure === this.#planner.current && isAtEnd(figure))
+    if (playing && stopUs === null && figure === this.#planner.current && this.#startsOver(figure))
       await this.#run.inSlices(this.#controls.playAgain(figure));
     return changes ? [FIELDS.history.changes] : [];
+  }
+
+  /** Whether playback begins at the start. A replay opens at the moment that was shared, which a new reader has not seen come about. */
+  #startsOver(figure: OpenFigure): boolean {
+    const { scene, figure: shown } = this.#store.state;
+    const isUntouched = !shown?.hasPlayed && scene.atUs === this.#playhead.opening.atUs;
+    return isAtEnd(figure) || (scene.isReplay && isUntouched);
   }
 
   leave(): void {
@@ -84,7 +91,7 @@ export class FigureController implements Controller {
         void run.goTo(plan.fromUs);
         return true;
       case 'playToggled':
-        if (scene.playing && isAtEnd(figure)) void run.inSlices(this.#controls.playAgain(figure));
+        if (scene.playing && this.#startsOver(figure)) void run.inSlices(this.#controls.playAgain(figure));
         return true;
       case 'commandsWritten':
         if (!isFigure(scene)) return false;

@@ -1,0 +1,44 @@
+// The default embed of a run: a figure that opens at the sender's moment, and plays their commands and what follows from them.
+
+import type { Picture } from '../../diagrams/show.ts';
+import { editScenario, parseScenario } from '../../engine/engine.ts';
+import { startUsOf } from '../../engine/scenario.ts';
+import { finishInSlices } from '../../export/time-slices.ts';
+import type { Scene, StatedScene } from '../../scene/scene.ts';
+import type { SceneLink } from '../../scene/url.ts';
+import { surveyInSlices } from '../../state/run-survey.ts';
+
+export interface ReplayRequest {
+  readonly text: string;
+  /** The moment at which the embed opens, and the look that the sender has chosen. */
+  readonly opening: StatedScene;
+  /** The time just before the sender's first command. */
+  readonly storyUs: number;
+  readonly hasFlow: boolean;
+}
+
+/** `stage` is the sender's scene. */
+export async function replayLink(request: ReplayRequest, stage: Scene): Promise<SceneLink> {
+  const { opening, storyUs, hasFlow } = request;
+  const scenario = parseScenario(request.text);
+  const { atUs = startUsOf(scenario), history: { seq = null, isPastEnd } = {} } = opening;
+  // The stage runs on past the scenario's end, but a clip cannot.
+  const script = scenario.script.filter(({ command }) => command.type !== 'end');
+  const text = isPastEnd ? editScenario(request.text, { script }) : request.text;
+  const { settledUs } = await finishInSlices(surveyInSlices(text, atUs));
+  const fromUs = Math.min(atUs, Math.max(storyUs, startUsOf(scenario)));
+  const toUs = Math.max(atUs, settledUs);
+  const usual: Picture[] = ['cluster', 'logs'];
+  const scene: StatedScene = {
+    ...opening,
+    mode: { type: 'figure', read: {} },
+    controls: 'play',
+    isReplay: true,
+    pictures: (stage.pictures ?? usual).concat(hasFlow ? 'flow' : []),
+    clip: fromUs < toUs ? { fromUs, toUs } : null,
+    names: stage.names ?? (stage.mode.type === 'play' ? stage.mode.clientNames : null),
+    atUs,
+    history: { seq },
+  };
+  return { run: { text }, scene };
+}

@@ -1,0 +1,102 @@
+// @vitest-environment happy-dom
+// The default embed of a run opens at the sender's moment, and plays all that they did.
+
+import { beforeAll, expect, test } from 'vitest';
+import { shareableRun } from '../../panels/share/run.ts';
+import { snippetText } from '../../panels/share/snippets.ts';
+import { readersCommands } from '../../scenario/readers-start.ts';
+import { element, opened } from '../drawn-figure.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { picker, sample } from '../sample.ts';
+
+beforeAll(loadPage);
+
+const STAGE = '#raft+1/0ms+timeout+S1/view=stage/at=100ms';
+
+async function wait(page: DrawnPage, ms: number): Promise<void> {
+  page.dispatch({ type: 'scrubbed', atUs: page.scene().atUs + 1000 * ms });
+  await page.settle();
+}
+
+async function embedOf(sender: DrawnPage, chosen = {}) {
+  const props = { viewModel: sender.view(), state: sender.state(), dispatch: sender.dispatch };
+  const link = sender.effects.link()?.();
+  if (!link) throw new Error('The page has no link.');
+  const snippet = await shareableRun(props, link).snippet({ tab: 'embed', ...chosen }, false);
+  const markup = snippetText('tag', snippet, 'https://raft.example/') ?? '';
+  const embed = await opened(element(markup.replace(/<script.*/, '')));
+  expect(embed.refusals).toEqual([]);
+  return embed;
+}
+
+const momentOf = (page: DrawnPage) => [page.scene().atUs, page.frame().servers, page.view().ui.overwritten];
+
+const SEEDS = Array.from({ length: 24 }, (_, seed) => seed);
+
+test.each(sample(SEEDS, 11))('the embed of the clicks with seed %i plays each of them', async (seed) => {
+  const pick = picker(seed);
+  const hasFlow = seed % 2 === 0;
+  const sender = await drawnPage(`${STAGE}/flow=${Number(hasFlow)}`);
+  for (let clicks = pick([2, 3, 5]); clicks > 0; clicks--) {
+    const labels = Array.from(sender.root.querySelectorAll('[data-control]'), (one) =>
+      (one.getAttribute('aria-label') ?? one.textContent).trim(),
+    );
+    await sender.click(pick(labels.filter((label) => /^(Write|Crash|Restart|Split|Heal)/.test(label))));
+    const ms = pick([0, 5, 80, 700]);
+    if (ms > 0) await wait(sender, ms);
+  }
+  await wait(sender, pick([0, 0, -50]));
+  const commands = [...readersCommands(sender.view().scenario, sender.state().written.opened)];
+
+  const embed = await embedOf(sender);
+  expect(momentOf(embed)).toEqual(momentOf(sender));
+  expect(embed.controls()).toEqual(['Play', 'Time']);
+  expect(embed.root.querySelector('svg.flow') !== null).toBe(hasFlow);
+  const height = () => embed.root.querySelector('.figure-pictures svg')?.getAttribute('height');
+  const openingHeight = height();
+  await embed.click('Play');
+  expect(embed.scene().atUs).toBeLessThan(commands[0]?.atUs ?? 0);
+  expect(height()).toBe(openingHeight);
+  await embed.playTo(60_000);
+  expect(embed.scene().atUs).toBeGreaterThan(commands.at(-1)?.atUs ?? Infinity);
+  expect(embed.controls()).toEqual(['Play again', 'Time']);
+});
+
+test('an overwritten write stays struck out, and only the first Play starts over', async () => {
+  const sender = await drawnPage(STAGE);
+  for (const [label, ms] of Object.entries({ Split: 5, Write: 600, Heal: 150 })) {
+    await sender.click(label);
+    await wait(sender, ms);
+  }
+  const embed = await embedOf(sender);
+  expect(embed.root.querySelector('.removed[role=img]')?.getAttribute('aria-label')).toContain('x=1');
+  await embed.click('Play');
+  await embed.seek(300);
+  await embed.click('Play');
+  expect(embed.scene().atUs).toBe(300_000);
+  expect((await embedOf(sender, { plays: true })).scene()).toMatchObject({ atUs: 99_000, playing: true });
+  expect((await embedOf(sender, { start: 'start' })).scene().atUs).toBe(0);
+  expect((await embedOf(sender, { explores: true })).scene().sinceUs).toBe(99_000);
+});
+
+test.each([
+  '0ms+timeout+S1/200ms+end/at=900ms/pastend=1',
+  'servers+A+B+C/leader+A/start/put+x=1/crash+A/at=2000ms/pastend=1',
+  'servers+A+B+C/leader+A/start/put+x=1/crash+A/play=0',
+  'protocol+two-phase-commit/10ms+C1+put+x=1/at=30ms',
+])('the embed of %s opens at the same moment', async (link) => {
+  const sender = await drawnPage(`#raft+1/${link}/view=stage`);
+  expect(sender.refusals).toEqual([]);
+  const embed = await embedOf(sender);
+  expect(momentOf(embed)).toEqual(momentOf(sender));
+  expect(embed.controls()).toEqual(['Play', 'Time']);
+});
+
+test('a snippet of 0.11.0 keeps its fixed height, and plays on from its moment', async () => {
+  const text = 'raft 1\n@0ms timeout S1\n@100ms crash S1';
+  const embed = await opened(element(`<raft-playground view="stage" at="110ms">${text}</raft-playground>`));
+  expect(embed.root.querySelector('.figure.fitted')).not.toBeNull();
+  expect(embed.controls()).toEqual(['Play']);
+  await embed.click('Play');
+  expect(embed.scene().atUs).toBe(110_000);
+});
