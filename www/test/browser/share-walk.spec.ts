@@ -50,7 +50,7 @@ async function copiedFrame(page: Page): Promise<{ src: string; height: number }>
 
 async function command(page: Page, pick: Pick): Promise<void> {
   await page
-    .getByRole('button', { name: pick([/^Write/, /^(Crash|Restart)/]) })
+    .getByRole('button', { name: pick([/^Write/, /^(Crash|Restart)/]), disabled: false })
     .first()
     .click();
   for (let steps = pick([1, 2, 3]); steps > 0; steps--) await page.keyboard.press('ArrowRight');
