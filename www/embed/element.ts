@@ -30,6 +30,7 @@ import { sheetOf } from '../style/sheets.ts';
 import figureStyle from './as-figure.css?inline';
 import style from './embed.css?inline';
 import articleStyle from './in-article.css?inline';
+import { withFolderSlash } from './live-links.ts';
 import { followPage, toggleSheet } from './page-theme.ts';
 import type { RaftCommandResult } from './raft-playground.d.ts';
 import { fitToSlide } from './slide-room.ts';
@@ -392,7 +393,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     const home = this.getAttribute('home') ?? EmbeddedPlayground.home;
     const { href, protocol } = Object.assign(document.createElement('a'), { href: home });
     const isValid = home !== '' && /^(https?|file):/.test(protocol);
-    this.setHost({ playgroundUrl: isValid ? href.replace(/[?#].*$/s, '') : '' });
+    this.setHost({ playgroundUrl: isValid ? withFolderSlash(href.replace(/[?#].*$/s, '')) : '' });
     void this.#setLinks();
   }
 

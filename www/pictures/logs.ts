@@ -112,11 +112,9 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
   const entries = scenario.protocol === 'raft' && { entries: entriesLegend(stops) };
   const chosen = chosenLook({ ...base, ...entries }, request);
   const lostWrites = lostWritesIn(session);
+  const hasLoss = (frame: Frame) => lostWrites(frame).length > 0;
   const hasLegend =
-    !stops ||
-    layers.length > 0 ||
-    latestTerm(stops, false) > 0 ||
-    (request.stills ?? stops).some((one) => lostWrites(one).length > 0);
+    !stops || layers.length > 0 || latestTerm(stops, false) > 0 || (request.stills ?? stops).some(hasLoss);
   const sharesLegend = Boolean(request.stills ?? request.caseLabels);
   const notes = new FigureAnnotations(session, scenario, request);
   const changes = changesOfStills(scene, request);
@@ -142,6 +140,7 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
         isPlain,
         lines,
         sharesLegend,
+        showsNews: looksLikeStage(scene, ui),
         changed: changes.get(frame.atUs),
         hasCopies: !chosen.hasOnlyTerms && frame.protocol === 'raft' && !isHidden(ui, 'legend'),
       };
@@ -178,6 +177,10 @@ function painting(base: LogsLook, session: SessionView, scene: Scene, request: P
     },
   };
 }
+
+/** The embed and the image of a run keep the stage's column of overwritten entries. */
+const looksLikeStage = ({ isReplay }: Scene, { overwritten = [] }: Ui): boolean =>
+  isReplay || overwritten.length > 0;
 
 function markedLogs(
   frame: Frame,

@@ -55,6 +55,5 @@ export function ownCaseStory({ servers, rules }: ClusterSetup, lang: string | nu
   const text = [...header, ...settingLines, 'leader A', 'start', `say "${caption}"`].join('\n');
   const fields = new Map<string, string>();
   if (lang) fields.set('lang', lang);
-  if (servers === 1) fields.set('names', 'S1=A'); // `editScenario` drops the name of a single server
   return asFigureText(preset ? editScenario(text, { settings: preset.settings }) : text, fields);
 }

@@ -1,5 +1,6 @@
 // Finds ordinary moves after which an undecided write is lost, or committed. Each candidate is replayed, so the moves end as promised.
 
+import { clusterState } from '../engine/cluster-state.ts';
 import { isRefusal, openSession, type Session } from '../engine/engine.ts';
 import { serverName } from '../explain/format.ts';
 import { operationLabel } from '../explain/operation.ts';
@@ -7,6 +8,7 @@ import { isMajority, leaderOf, majorities, reachedBy } from '../explain/quorum.t
 import type { Frame, Scenario, ServerFrame } from '../generated/engine.ts';
 import type { EntryFate, WriteFate } from '../generated/outlook.ts';
 import { logsInAddress } from '../scenario/logs/write.ts';
+import { joinAddress } from '../state/ask/query.ts';
 import { maxStills } from '../state/figure/storyboard.ts';
 import { type CutStory, withMoves } from './cut-story.ts';
 import { inPanels, type Move, serverSet } from './moves.ts';
@@ -171,7 +173,12 @@ export function logsAfter(cut: CutStory, moves: readonly Move[]): string {
   try {
     session.seek(session.scenario().endUs);
     const { logs, learners } = session.diskLogs().question;
-    return logsInAddress({ logs: logs.filter((_, i) => !learners.includes(i + 1)) });
+    const isVoter = (_: unknown, i: number) => !learners.includes(i + 1);
+    const voters = clusterState(session).servers.filter(isVoter);
+    return joinAddress(logsInAddress({ logs: logs.filter(isVoter) }), {
+      names: session.scenario().names.filter(isVoter),
+      down: voters.flatMap(({ up }, i) => (up ? [] : i + 1)),
+    });
   } finally {
     session.free();
   }

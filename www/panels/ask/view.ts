@@ -21,6 +21,7 @@ import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
+import { problemButtons } from '../notice.ts';
 import { openDialog } from '../on-demand.ts';
 import { choiceButton } from '../stage/choice.ts';
 import { isLow } from '../stage/shapes.ts';
@@ -50,7 +51,7 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
     <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
       ${storyOf(answered) ? nothing : html`<div class="ask-tools">${named(tools(props))}</div>`}
-      <p class=${classes('ask-text', words.tone)} role="status"><span>${named(words.text)}</span> <span class="aside">${named(words.aside)}</span></p>
+      <p class=${classes('ask-text', words.tone)} role="status"><span>${named(words.text)}</span> <span class="aside">${state.problem?.type === 'runDiffers' ? problemButtons(state.problem, dispatch) : named(words.aside)}</span></p>
       ${screenOf(state).hasPlayback ? named(footer(props, words)) : nothing}
     </div>
     ${openDialog(props)}

@@ -9,10 +9,10 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { clockError } from '../../explain/server-health.ts';
-import type { Frame } from '../../generated/engine.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
+import { latestKeyOf } from '../../state/view-model.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openSite } from '../cluster-card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
@@ -139,12 +139,6 @@ function diagramSizes(
     cluster: keepsShape ? shape : filling('cluster'),
     logs: hasColumns ? reduced(logs, Math.max(1, centredIn(wholeLogs, WIDE_LOGS).zoom)) : filling('logs'),
   };
-}
-
-/** The key of the operation that began last. Without one it is empty, and each server shows any of its values. */
-function latestKeyOf({ clients }: Frame): string {
-  const [latest] = clients.flatMap(({ current, last }) => current ?? last ?? []).sort((a, b) => b.op - a.op);
-  return latest?.operation.key ?? '';
 }
 
 /** How much the diagrams are enlarged if the cluster has this area. */

@@ -356,7 +356,7 @@ test('Share leads to the playground, not to the page around the element', async 
   );
   await page.getByRole('button', { name: 'Copy HTML' }).click();
   await expect.poll(text).toContain(`src="${script}"`);
-  await setHome('/raft/');
+  await setHome('/raft');
   await expect.poll(text).toContain(`href="${new URL('/raft/', empty)}#raft+1/`);
   await setHome('');
   await expect(page.getByText('This page does not name a playground')).toBeVisible();

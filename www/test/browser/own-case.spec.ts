@@ -81,7 +81,7 @@ const CASES: AskedCase[] = [
       [/5 servers.*PreVote and leases/, 5],
       [/between A and E/, 5],
       [/E gets 1 of 5 pre-votes/, 5],
-      [/A leads term 1 and can commit/, 5],
+      [/A still leads term 1 and can commit/, 5],
     ],
   },
   {
@@ -202,7 +202,7 @@ test('a case with no room for an example links to Ask the logs instead', async (
   await page.goto(`./${OWN_CASE_URL.replace('paper+0', `paper+0+${moves}`)}`);
   await expect(page.locator('.show-how button')).toHaveText(['Open in Ask the logs']);
   await button(page, 'Open in Ask the logs').click();
-  await expect(page.getByRole('gridcell', { name: 'S1, index 2, term 1, can be lost' })).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: 'A, index 2, term 1, can be lost' })).toBeVisible();
 });
 
 test('one click leads there from Scenarios, the search, an answer and a story', async ({ page }) => {

@@ -7,7 +7,7 @@ import { WAYS } from '../../explain/ways-to-read.ts';
 import { READ_CASES } from '../../scenario/read-question.ts';
 import type { Action } from '../../state/actions.ts';
 import { askFiveWays } from '../../state/five-ways.ts';
-import { sequenceOfRead } from '../../state/sequences.ts';
+import { shownRead } from '../../state/sequences.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { scenarioTexts } from '../scenarios.ts';
@@ -340,7 +340,7 @@ test.each([
   await shown(page, ({ played }) => played !== null);
   for (const way of WAYS) {
     page.dispatch({ type: 'sceneChanged', changes: { messagesOf: way } });
-    expect(sequenceOfRead(page.session(), page.state()), way).not.toBeNull();
+    expect(shownRead(page.session(), page.state()), way).not.toBeNull();
   }
 });
 

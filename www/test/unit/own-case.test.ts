@@ -94,7 +94,7 @@ test('a joining server gets the next letter and the leader’s side', () => {
 });
 
 test.each(['paper', 'etcd'])('a single server keeps its letter, with the rules “%s”', (rules) => {
-  expect(played(`own 1 ${rules} 0 join S2`).text).toMatch(/S1\W+A\b.*S2\W+B\b/s);
+  expect(played(`own 1 ${rules} 0 join S2`).text).toMatch(/S2=B$.*^servers A$/ms);
 });
 
 test('a new partition replaces the old one, and keeps a cut link', () => {

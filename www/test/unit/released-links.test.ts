@@ -79,6 +79,7 @@ test.each([
   ['a shared case', visit.ownCases[1].link.replace(/.*is=\w+/, OTHER_RUN)],
   ['a built-in scenario', `${OTHER_RUN}/scenario=first-value/play=0`],
   ['a figure', `${OTHER_RUN}/servers+3/leader+S1/figure=1`],
+  ['Ask the logs', `?logs${OTHER_RUN}/servers+3/leader+S1`],
 ])('a link to %s offers its release if the run differs', async (_, link) => {
   expect(await offeredUrl(link)).toBe(`releases/0.11.0/${link}`);
 });
