@@ -21,20 +21,20 @@ pub(super) fn recover(cluster: &mut Cluster) -> bool {
     false
 }
 
-/// Whether the cluster has met the documented limit of changes that count when they are applied. A server has applied the loss of its
-/// vote, so it starts no election. Another one does not know that yet and needs this vote, but its log is shorter.
+/// Whether the cluster has met the documented limit of changes that count when they are applied. Two servers disagree on whether the one
+/// with the longer log is a voter, because only one has applied a change. That server starts no election, and the other needs its vote.
 pub(super) fn is_deadlock_of_applied_changes(cluster: &Cluster) -> bool {
     let last_entry = |raft: &Raft| (raft.log().last_term(), raft.log().last_index());
-    let blocks = |removed: &Raft, candidate: &Raft| {
-        !removed.configuration().is_voter(removed.id())
-            && candidate.configuration().is_voter(removed.id())
-            && candidate.change_to_apply().is_some()
-            && last_entry(removed) > last_entry(candidate)
+    let blocks = |passive: &Raft, candidate: &Raft| {
+        !passive.configuration().is_voter(passive.id())
+            && candidate.configuration().is_voter(passive.id())
+            && (candidate.change_to_apply().is_some() || passive.change_to_apply().is_some())
+            && last_entry(passive) > last_entry(candidate)
     };
     let all = || cluster.servers.iter().map(|server| &server.raft);
     cluster.settings.changes_when_applied
         && all().all(|raft| raft.role() != Role::Leader)
-        && all().any(|removed| all().any(|candidate| blocks(removed, candidate)))
+        && all().any(|passive| all().any(|candidate| blocks(passive, candidate)))
 }
 
 fn serves_all_members(cluster: &mut Cluster, leader: usize) -> bool {
