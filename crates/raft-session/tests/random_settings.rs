@@ -36,12 +36,29 @@ fn scenario(seed: u64) -> Scenario {
 
 #[test]
 fn all_properties_hold_with_the_mechanisms_of_hashicorp_raft() {
-    let mut found = Vec::new();
-    for seed in 0..if option_env!("SWEEP").is_some() {
-        5_000
+    assert_no_violation(100, scenario);
+}
+
+#[test]
+fn all_properties_hold_with_overlapping_operations_on_busy_servers() {
+    assert_no_violation(40, |seed| {
+        let mut scenario = scenario(seed);
+        scenario.settings.extend([
+            Setting::ClientWindow(4),
+            Setting::MessageCost(Duration::micros(300)),
+        ]);
+        scenario
+    });
+}
+
+fn assert_no_violation(sample: u64, scenario: fn(u64) -> Scenario) {
+    let seeds = if option_env!("SWEEP").is_some() {
+        50 * sample
     } else {
-        100
-    } {
+        sample
+    };
+    let mut found = Vec::new();
+    for seed in 0..seeds {
         let scenario = scenario(seed);
         let mut run = Run::new(&scenario);
         run.until(scenario.ends_at());

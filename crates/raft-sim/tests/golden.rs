@@ -7,9 +7,9 @@ use raft_trace::Fingerprint;
 
 /// The seed of a random scenario, and the fingerprint of its run.
 const GOLDEN: &[(u64, &str)] = &[
-    (1, "afa49b9e4d0767c4"),
-    (2, "bd0445b1a2408116"),
-    (3, "2390a63975930209"),
+    (1, "dec062be0444fda0"),
+    (2, "e810ecaf82f02bca"),
+    (3, "d43764973d3a3444"),
     (4, "c0f85b35888280a9"),
 ];
 

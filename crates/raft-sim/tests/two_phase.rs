@@ -38,6 +38,9 @@ fn scenario(seed: u64) -> Scenario {
         chance.one_of(&["on", "on", "off"]),
         chance.one_of(&["0", "20000", "-20000"]),
     );
+    if seed % 4 == 1 {
+        text += "set client-window 4\nset message-cost 200us\n";
+    }
     for client in 1..=clients {
         let (gets, every) = (chance.one_of(&["0%", "50%"]), chance.one_of(&[20, 60, 150]));
         let _ = writeln!(text, "@0ms load C{client} mixed {gets} every {every}ms");

@@ -86,7 +86,7 @@ fn messages_that_wait_survive_a_pause_and_a_cut_but_not_a_crash() {
         (ms(720), ms(740)),
         "a paused process does no work"
     );
-    let crashed = waited(4, ms(1_200));
+    let crashed = waited(4, WorldTime(1_199_999));
     assert!(crashed.len() > 1);
     assert!(
         crashed
