@@ -28,8 +28,10 @@ export default function remarkRaft(options?: Readonly<RemarkRaftOptions> | null)
   const settings = checkedOptions(options ?? {});
   return (tree: MarkdownNode, file: MarkdownFile): Promise<undefined> | undefined => {
     const blocks = [...figureBlocks(tree)];
-    if (blocks.length === 0) return undefined; // a promise would make `processSync` throw
-    if (isCalledSynchronously())
+    const isSynchronous = isCalledSynchronously();
+    // A promise would make `processSync` throw.
+    if (blocks.length === 0) return isSynchronous ? undefined : Promise.resolve(undefined);
+    if (isSynchronous)
       throw new Error(
         `${pathOf(file)}: raft-playground/remark draws blocks asynchronously. Use “process” or “run” instead of “processSync” or “runSync”.`,
       );

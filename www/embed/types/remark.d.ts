@@ -31,8 +31,8 @@ export interface MarkdownFile {
 /**
  * Turns each `raft` block into a picture, which `raft-playground/markdown` makes interactive in the browser.
  * The transformer rejects, naming the file and line, if a block is invalid or an `expect` fails.
- * For a file without a block, it returns synchronously.
+ * unified's `processSync` works only for a file without a block.
  */
 export default function remarkRaft(
   options?: Readonly<RemarkRaftOptions> | null,
-): (tree: MarkdownNode, file: MarkdownFile) => Promise<undefined> | undefined;
+): (tree: MarkdownNode, file: MarkdownFile) => Promise<undefined>;

@@ -125,6 +125,7 @@ test('processSync works without a block, and is named as the cause with one', ()
   const run = (children: MarkdownNode[]) =>
     processSync(() => remarkRaft()({ type: 'root', children }, { path: 'post.md' }));
   expect(run([])).toBeUndefined();
+  expect(remarkRaft()({ type: 'root', children: [] }, {})).toBeInstanceOf(Promise);
   expect(() => run([block(HEAD)])).toThrow(/^post.md: raft-playground.* instead of “processSync”/);
 });
 
