@@ -286,7 +286,7 @@ function whyIgnored(because: IgnoredBecause): string {
     case 'notWaiting':
       return 'The server is no longer waiting for this reply.';
     case 'nothingNew':
-      return 'The message says nothing new: it is a duplicate, or a later one overtook it.';
+      return 'The message says nothing new: it is a duplicate, a later one overtook it, or it answers an old request.';
     case 'impossible':
       return 'Such a message cannot occur while every server follows the rules.';
     case 'stranger':

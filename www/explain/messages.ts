@@ -254,11 +254,11 @@ function describeReplicationMessage(
             'A follower acknowledges entries only after its disk has reported them as synced (Figure 2, thesis 3.8).',
           ),
         };
-      // Every log matches at index 0, so only the term can be the reason.
+      // The built-in Raft refuses an old term in this way, but a user's program may have any reason.
       if (body.index === 0)
         return {
-          what: `${from} tells ${to} that its request is from an old term.`,
-          why: 'The reply carries the later term (§5.1).',
+          what: `${from} refuses AppendEntries from ${to}.`,
+          why: 'The refusal names no entry, so the leader learns only the sender’s term (§5.1).',
         };
       return {
         what: `${from} refuses AppendEntries from ${to} at entry ${body.index}.`,

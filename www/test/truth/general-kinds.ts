@@ -144,7 +144,8 @@ export const RAFT_KINDS: Kinds = {
   'The leader will retry from an earlier entry (§5.3).': always,
   'The message belongs to an earlier term (§5.1).': always,
   'The server is no longer waiting for this reply.': always,
-  'The message says nothing new: it is a duplicate, or a later one overtook it.': always,
+  'The message says nothing new: it is a duplicate, a later one overtook it, or it answers an old request.':
+    always,
   'Such a message cannot occur while every server follows the rules.': always,
   'The sender is not a member of the cluster.': always,
   // Messages.
