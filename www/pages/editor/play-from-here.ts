@@ -6,7 +6,7 @@ import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, identityOf } from '../../engine/scenario.ts';
 import type { Command, Scenario, TimedCommand } from '../../generated/engine.ts';
-import { immediateLink, type LinkEngine } from '../../scenario/links.ts';
+import { checkedLink, type LinkEngine } from '../../scenario/links.ts';
 import { hasSameHeader } from '../../scenario/readers-start.ts';
 import { TIME } from '../../scene/formats.ts';
 import { Stored } from '../../shell/storage.ts';
@@ -87,7 +87,7 @@ function playableSteps({ text, lines }: Reading): string {
 /** Remembers the text, and returns the fragment of a link that plays on from it. */
 export function depart(engine: LinkEngine, { text, run, atUs }: PlayOn, entry: EditorEntry): string {
   departures.write(JSON.stringify([{ text, run, entry }, ...remembered()].slice(0, REMEMBERED)));
-  return immediateLink(engine, run, { view: 'stage', at: TIME.write(atUs), play: '1' });
+  return checkedLink(engine, run, { view: 'stage', at: TIME.write(atUs), play: '1' });
 }
 
 function remembered(): PlayedText[] {
