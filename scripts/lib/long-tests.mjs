@@ -114,6 +114,7 @@ export const LONG_UNIT_TESTS = [
     'drawn-messages',
     'editor-walks',
     'editor-ways',
+    'embedded-run',
     'export',
     'figure',
     'figure-editing',

@@ -2584,7 +2584,7 @@ var pictures = (function(exports) {
 	/** The name of a transaction: `C1.7`. */
 	var transactionName = ({ client, number }) => `C${client}.${number}`;
 	/** What a transaction changes: `x=1` or `del x`. */
-	var changeText = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
+	var changeText$1 = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
 	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
 	function twoPhaseNoun({ from, to, transaction, body }) {
 		const name = transactionName(transaction);
@@ -2927,8 +2927,8 @@ var pictures = (function(exports) {
 	function struckOut(entries, content, at, grid, ui) {
 		const spoken = entries.map(({ server, index, term, text }) => `${nameOf$1(ui, server)} has removed entry ${index}: ${withNames(ui, text)}, term ${term}`);
 		const { width, height } = grid.cell;
-		const { term = 0, isHarmless } = entries[0] ?? {};
-		return b`<g class="removed ${isHarmless ? "harmless term-none" : termClass(term)}" role="img" aria-label=${spoken.join(". ")} transform=${translate(at)}>${cellShapes(content, grid)}<path class="strike" d="M1 ${height - 1}L${width - 1} 1" /></g>`;
+		const term = entries[0]?.term ?? 0;
+		return b`<g class="removed ${entries.every((entry) => entry.isHarmless) ? "harmless term-none" : termClass(term)}" role="img" aria-label=${spoken.join(". ")} transform=${translate(at)}>${cellShapes(content, grid)}<path class="strike" d="M1 ${height - 1}L${width - 1} 1" /></g>`;
 	}
 	/** Each entry stays in its column. */
 	var REMOVED = { draw(s, { grid, hasOnlyTerms, ui }) {
@@ -5007,8 +5007,9 @@ var pictures = (function(exports) {
 		const near = .36;
 		const at = freePlace(path, near, CUT_SIGN, texts, size) ?? pointOnPath(path, near);
 		const shaft = shorten(path.start, at, 0, 5);
+		const place = `translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${round$1(at.turn)})`;
 		return b`<g class="cut-mark"><path d=${Math.hypot(at.x - path.start.x, at.y - path.start.y) > 5 ? lineWithGaps(shaft, texts) : ""} />
-    <path transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${round$1(at.turn)})" d="M-11 -4.5L-5 0L-11 4.5M0 -5L10 5M0 5L10 -5" /></g>`;
+    <path transform=${place} d="M-11 -4.5L-5 0L-11 4.5" /><path transform="${place} translate(5 0) rotate(${-round$1(at.turn)})" d="M-4.5 -4.5l9 9m0 -9l-9 9" /></g>`;
 	};
 	/** Draws the line of a gesture. It is effective if the gesture would give a command now. */
 	var drawGesture = (gesture, isEffective, layout) => {
@@ -5769,7 +5770,7 @@ var pictures = (function(exports) {
     ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A$1}
     ${alikeOf(s).length > 1 ? pile(r) : A$1}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered || s.removed ? A$1 : cross$2(layout)}
+    ${s.up ? marksAround(props) : s.unpowered ? A$1 : cross$2(layout)}
     ${inside.drawn}
     ${ui.isRecorded ? A$1 : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => b` ${drawn}`)}
@@ -8236,6 +8237,8 @@ isOn: optional("figure", FLAG) },
 			clip: optional("clip", CLIP),
 			/** Restarts playback when it reaches the end. */
 			loop: field("loop", FLAG, false),
+			/** Replays a run from the stage. The first *Play* starts at the beginning of the clip, overwritten entries stay struck out until the next command, and `flow` shows only its latest rows, without notes. */
+			isReplay: field("replay", FLAG, false),
 			/** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
 			follow: optional("follow", FOLLOW),
 			/** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
@@ -10850,10 +10853,15 @@ isOn: optional("figure", FLAG) },
 		if (!tip) return b``;
 		const shaft = segmentsOf(path).length === 1 ? [...points.slice(0, 1), tip] : points;
 		const isBulky = one.kind === "snapshot";
+		const gaps = isBulky ? texts.map((box) => grown(box, 2)) : [...texts];
+		if (fate === "lost") gaps.push(boxAround(tip, {
+			width: 12,
+			height: 12
+		}));
 		const head = isBulky ? "M7 0L-6 -7V7Z" : "M3 0L-6 -4V4Z";
 		return b`<g class=${classes("round", colourOf$1(one), one.kind === "reply" && "answer", isBulky && "bulky", `is-${fate}`)}>
-    <path class="shaft" d=${lineWithGaps(shaft, isBulky ? texts.map((box) => grown(box, 2)) : texts)} />
-    <path class="tip" d=${fate === "lost" ? "M-4 -4l8 8m0 -8l-8 8" : head} transform="translate(${round$1(tip.x)} ${round$1(tip.y)}) rotate(${round$1(tip.turn)})" /></g>`;
+    <path class="shaft" d=${lineWithGaps(shaft, gaps)} />
+    <path class="tip" d=${fate === "lost" ? "M-4 -4l8 8m0 -8l-8 8" : head} transform="translate(${round$1(tip.x)} ${round$1(tip.y)}) rotate(${fate === "lost" ? 0 : round$1(tip.turn)})" /></g>`;
 	}
 	/** The arrows for a screen reader. */
 	function spokenRounds(rounds, ui) {
@@ -11298,7 +11306,7 @@ isOn: optional("figure", FLAG) },
 				if (purpose === "heartbeat" || purpose === "readRound") return "heartbeat";
 				if (purpose === "commit") return `AppendEntries with commit index ${body.leaderCommit}`;
 				return body.entries.length === 0 ? `probe for entry ${body.prevLogIndex}` : `AppendEntries with ${entries(body.prevLogIndex + 1, body.prevLogIndex + body.entries.length)}`;
-			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries at entry ${body.index}`;
+			case "AppendEntriesReply": return body.success ? `acknowledgement through entry ${body.index}` : `refusal of AppendEntries${body.index > 0 ? ` at entry ${body.index}` : ""}`;
 			case "PreVote": return `PreVote for term ${term + 1}`;
 			case "PreVoteReply": return body.granted ? "pre-vote" : "refusal of a pre-vote";
 			case "TimeoutNow": return "TimeoutNow message";
@@ -11372,6 +11380,11 @@ isOn: optional("figure", FLAG) },
 		if (body?.type === "InstallSnapshotReply") return body.index === 0;
 		return body !== null && ("granted" in body ? !body.granted : "success" in body && !body.success);
 	}
+	/** Whether a server turns a client's request away without naming a leader. A leader does that only during a transfer (thesis 3.10). */
+	function namesNoLeader({ packet }) {
+		const inner = unwrapped(packet);
+		return inner.type === "Response" && inner.reply.type === "NotLeader" && inner.reply.leader === null;
+	}
 	var termOf = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
 	/** The operation of a client's request, or of the reply to it. */
 	function opOf({ packet }) {
@@ -11423,7 +11436,9 @@ isOn: optional("figure", FLAG) },
 			case "TwoPhase": return twoPhaseText(ui, packet.message.body);
 			case "Request": return commandText(ui, packet.command);
 			case "Query": return labelOf(ui, "get #", shortened$1(packet.key, 20));
-			case "Response": return replyText(ui, packet.reply, keyReadBy(message.request));
+			case "Response":
+				if (message.isHandingOver) return labelOf(ui, "handing over");
+				return replyText(ui, packet.reply, keyReadBy(message.request));
 			default: return undescribed(packet);
 		}
 	}
@@ -11505,7 +11520,7 @@ isOn: optional("figure", FLAG) },
 	}
 	function twoPhaseText(ui, body) {
 		switch (body.type) {
-			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText(body.change), 20));
+			case "Prepare": return labelOf(ui, "prepare #", shortened$1(changeText$1(body.change), 20));
 			case "Vote":
 				if (body.refused === null) return labelOf(ui, "yes");
 				return noBecause(ui, labelOf(ui, body.refused.type === "Locked" ? "the key is locked" : "already decided"));
@@ -12383,6 +12398,24 @@ isOn: optional("figure", FLAG) },
 			text: kind === "configuration" ? "a configuration" : text
 		};
 	});
+	/** Like {@link entriesAt}, for the entries that the event removes. Only acknowledged writes are struck out in red. */
+	function entriesRemovedAt(session, seq, server, from, through) {
+		const acknowledged = acknowledgedAmong(session.logAt(seq, server, from, through - from + 1), session, session.events(seq, 1)[0]);
+		return entriesAt(session, seq, server, from, through).map((entry) => ({
+			...entry,
+			isHarmless: !acknowledged.some(({ index }) => index === entry.index)
+		}));
+	}
+	/** The entries that hold a write whose client has been told that it is done. A retry that succeeded with another entry does not count. */
+	function acknowledgedAmong(cells, session, { seq, atUs }) {
+		const writes = cells.filter(({ operation }) => operation && !isRead(operation));
+		if (writes.length === 0) return [];
+		const committed = writes.filter(({ index, term }) => session.wasCommittedAt(seq, index, term));
+		const answersEarly = hasCommand(session.scenario(), (command) => command.type === "operation" && command.operation.type === "LeaderWrite");
+		if (committed.length === 0 && !answersEarly) return [];
+		const answered = session.lanes(0, atUs).ops.filter((op) => op.outcome === "ok" && (op.returnedUs ?? 0) <= atUs && !isRead(op.operation));
+		return writes.filter((cell) => answered.some(({ operation }) => operation.key === cell.operation?.key && writtenValue(operation) === writtenValue(cell.operation) && (operation.type === "LeaderWrite" || committed.includes(cell))));
+	}
 	// www/explain/steps/cluster.ts
 	/** What has happened to data on disks that Raft does not survive. */
 	var DISK_FAILURES = {
@@ -12497,7 +12530,7 @@ isOn: optional("figure", FLAG) },
 					const { note, server } = event;
 					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
 					if (note.type === "ConfigurationChanged") this.#sides = null;
-					if (note.type === "Truncated") this.removed = entriesAt(this.#session, seq, server, note.from, note.through);
+					if (note.type === "Truncated") this.removed = entriesRemovedAt(this.#session, seq, server, note.from, note.through);
 					break;
 				}
 			}
@@ -13652,11 +13685,9 @@ isOn: optional("figure", FLAG) },
 			stuck: stuckClients(scenario, before, frame)
 		};
 	}
-	/** Whether a deleted entry is a committed write whose client has been told so. */
-	function isAcknowledged({ server, index, term }, before, { seq, atUs }, session) {
-		const write = entryAt(serverIn(before, server), index)?.operation;
-		if (!write || isRead(write) || !session.wasCommittedAt(seq, index, term)) return false;
-		return session.lanes(0, atUs).ops.filter((op) => op.outcome === "ok" && (op.returnedUs ?? 0) <= atUs).some(({ operation }) => !isRead(operation) && operation.key === write.key && writtenValue(operation) === writtenValue(write));
+	function isAcknowledged({ server, index }, before, frame, session) {
+		const cell = entryAt(serverIn(before, server), index);
+		return acknowledgedAmong(cell ? [cell] : [], session, frame).length > 0;
 	}
 	function shownDifferences(other, frame, request) {
 		const { pictures } = request;
@@ -14357,6 +14388,8 @@ isOn: optional("figure", FLAG) },
 		if (label !== void 0) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
 		return errors;
 	}
+	/** The most that a picture of a replay takes. A partitioned cluster would otherwise push the controls out of the window. */
+	var REPLAY_HEIGHT = 300;
 	function roomFor({ session, cases, scene }, scenarios, range, partitions) {
 		const frames = (cases.length > 0 ? cases : [{ session }]).map((one) => one.session.frame(0, 3, true));
 		const most = (part) => frames.reduce((a, b) => b[part].length > a[part].length ? b : a);
@@ -14366,7 +14399,8 @@ isOn: optional("figure", FLAG) },
 				clients: most("clients").clients
 			}, scene, scenarios[0]),
 			annotations: scenarios.map((one) => annotatedPeriods(one, range)).filter(({ length }) => length > 0),
-			partitions
+			partitions,
+			...scene.isReplay && { height: REPLAY_HEIGHT }
 		};
 	}
 	/** The pictures need room for the largest cluster that a slider can choose, or that the steps grow to. */
@@ -20344,6 +20378,7 @@ ${[...lines, ...below].join("\n")}
 			};
 			const op = carriedOperation(packet);
 			if (op !== void 0) message.words = this.source.operation(op)?.words;
+			if (namesNoLeader(message) && sent.cause === answers) message.isHandingOver = this.source.roleAt(sent.seq, serverNumber(from))?.role === "leader";
 			this.#messages.set(sent.seq, message);
 			return message;
 		}
@@ -20722,7 +20757,7 @@ ${[...lines, ...below].join("\n")}
 	/** The number of the round, if a message confirms a read. */
 	function readRoundText(one, ui) {
 		const body = bodyOf(one);
-		return confirmsRead(one) && body && "round" in body ? labelOf(ui, "round #", body.round) : void 0;
+		return confirmsRead(one) && body && "round" in body && body.round > 0 ? labelOf(ui, "round #", body.round) : void 0;
 	}
 	var notesOn = (source, arrival) => source.events(arrival + 1, REACTION$1).flatMap(({ cause, event }) => cause === arrival && event.type === "Noted" ? event.note : []);
 	/** For a message that does not fit its receiver's term, votes or log. */
@@ -21884,7 +21919,8 @@ ${[...lines, ...below].join("\n")}
 			...entries
 		}, request);
 		const lostWrites = lostWritesIn(session);
-		const hasLegend = !stops || layers.length > 0 || latestTerm(stops, false) > 0 || (request.stills ?? stops).some((one) => lostWrites(one).length > 0);
+		const hasLoss = (frame) => lostWrites(frame).length > 0;
+		const hasLegend = !stops || layers.length > 0 || latestTerm(stops, false) > 0 || (request.stills ?? stops).some(hasLoss);
 		const sharesLegend = Boolean(request.stills ?? request.caseLabels);
 		const notes = new FigureAnnotations(session, scenario, request);
 		const changes = changesOfStills(scene, request);
@@ -21910,6 +21946,7 @@ ${[...lines, ...below].join("\n")}
 					isPlain,
 					lines,
 					sharesLegend,
+					showsNews: looksLikeStage(scene, ui),
 					changed: changes.get(frame.atUs),
 					hasCopies: !chosen.hasOnlyTerms && frame.protocol === "raft" && !isHidden(ui, "legend")
 				};
@@ -21950,6 +21987,8 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
+	/** The embed and the image of a run keep the stage's column of overwritten entries. */
+	var looksLikeStage = ({ isReplay }, { overwritten = [] }) => isReplay || overwritten.length > 0;
 	function markedLogs(frame, ui, look, changes, lost) {
 		const dispatch = ui.dispatch ?? (() => {});
 		if (!changes) return stageLogs(frame, ui, look, dispatch);
@@ -22023,7 +22062,15 @@ ${[...lines, ...below].join("\n")}
 	function withLosses(ui, struck) {
 		if (struck.length === 0) return ui;
 		const removed = [...ui.spotlight?.removed ?? []];
-		for (const entry of struck) if (!removed.some(({ server, index }) => server === entry.server && index === entry.index)) removed.push(entry);
+		for (const entry of struck) {
+			const at = removed.findIndex(({ server, index }) => server === entry.server && index === entry.index);
+			const told = removed[at];
+			if (!told) removed.push(entry);
+			else if (told.term === entry.term) removed[at] = {
+				...told,
+				isHarmless: false
+			};
+		}
 		return {
 			...ui,
 			spotlight: {
@@ -22200,8 +22247,9 @@ ${[...lines, ...below].join("\n")}
 		const leader = frame.servers.find(({ id, role }) => id === server && role === "leader");
 		if (!leader) return "no leader";
 		if (way !== "lease") return null;
+		if (settingValue(frame.settings, "stickiness") === "off") return "leases off";
 		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
-		return isMajority$1(majorities(leader.configuration, [server, ...answered])) && settingValue(frame.settings, "stickiness") === "on" ? "lease expired" : "no lease";
+		return isMajority$1(majorities(leader.configuration, [server, ...answered])) ? "lease expired" : "no lease";
 	}
 	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
 	function silenceOf(trial) {
@@ -22350,7 +22398,8 @@ ${[...lines, ...below].join("\n")}
 		if (waiting?.reason.kind === "no-majority") {
 			const { server, reached } = waiting.reason;
 			const luck = has("lucky") ? ` Its answer is right only because ${question.key} has not changed yet.` : "";
-			return `${reachText(server, reached)}, so it has no majority.${luck}`;
+			const more = rows.some(({ reason }) => reason.kind === "no-majority" && reason.lack === "leases off") ? " This run had leases off. A leaseholder would answer until its lease expired." : luck;
+			return `${reachText(server, reached)}, so it has no majority.${more}`;
 		}
 		if (waiting) return `${capitalized(reasonText(waiting.reason, waiting.way, question))}.`;
 		if (has("election")) return "There is no leader, so four of them must wait for an election.";
@@ -22831,13 +22880,51 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/diagrams/flow/words.ts
 	var joined = (ui, texts) => texts.length === 0 ? "" : texts.reduce((all, text) => labelOf(ui, "#, #", all, text));
-	var namesText = (ui, ids) => ids.map((id) => nameOf$1(ui, id)).join(", ");
+	/** A side of a partition whose ranges take more characters is only counted, so that the band has room for the other side. */
+	var LONGEST_SIDE = 20;
+	function namesText(ui, ids) {
+		const servers = ids.filter((id) => !isClient(id));
+		if (servers.length <= 9) return ids.map((id) => nameOf$1(ui, id)).join(", ");
+		return [serversText(ui, servers.map(serverNumber)), ...ids.filter(isClient).map((id) => nameOf$1(ui, id))].join(", ");
+	}
+	function sideText(ui, side) {
+		const clients = side.filter(isClient).map((id) => nameOf$1(ui, id));
+		const count = side.length - clients.length;
+		const names = namesText(ui, side);
+		if (count <= 9 || names.length <= LONGEST_SIDE) return names;
+		return [labelOf(ui, "# servers", count), ...clients].join(", ");
+	}
+	var operationName = (ui, operation) => operation.words ? `“${operation.words}”` : shortened$1(operationText(ui, operation), 20);
+	/** `C1 gives up (x=1)`. A client can have several operations open. */
+	var withOperation = (ui, text, operation) => operation ? labelOf(ui, "# (#)", text, operationName(ui, operation)) : text;
+	/** An answer to a client: the operation that it belongs to, the reply, and both together. `null` for other rounds. */
+	function answerWords(ui, { first, operation }) {
+		const packet = unwrapped(first.packet);
+		if (!operation || packet.type !== "Response") return null;
+		const [subject, reply] = [operationName(ui, operation), messageText(ui, first)];
+		const { type } = packet.reply;
+		if (type !== "Done" && type !== "Accepted") return {
+			subject,
+			reply,
+			whole: labelOf(ui, "#, #", subject, reply)
+		};
+		if (!isRead(operation)) return {
+			subject,
+			reply,
+			whole: `${subject} ${reply}`
+		};
+		return {
+			subject,
+			reply,
+			whole: first.request !== null && !operation.words ? reply : labelOf(ui, "#, #", subject, reply)
+		};
+	}
 	/** What a round asks, the longest form first. */
 	function roundLabels(ui, round) {
 		const { kind, first } = round;
 		if (kind === "heartbeat") return [labelOf(ui, "heartbeat")];
 		if (kind === "read") return [labelOf(ui, "still the leader?")];
-		const text = messageText(ui, first);
+		const text = answerWords(ui, round)?.whole ?? messageText(ui, first);
 		const { length, 0: entry } = entriesOf$1(round);
 		if (length === 1 && entry?.payload.type === "configuration") return [text, ...configurationTexts(ui, entry.payload.text)];
 		if (length < 2 || length > 3) return [text];
@@ -22862,6 +22949,10 @@ ${[...lines, ...below].join("\n")}
 		if (!first || count > 1) return labelOf(ui, "# entries", count);
 		return first.kind === "noop" ? labelOf(ui, "no-op") : labelOf(ui, "entry #", first.index);
 	}
+	function changeText(ui, { removed, configuration }) {
+		if (removed.length > 0) return labelOf(ui, "removes #", namesText(ui, removed));
+		return configurationTexts(ui, configuration)[0] ?? "";
+	}
 	function resultText(ui, result) {
 		switch (result.kind) {
 			case "leads": return labelOf(ui, "# leads", nameOf$1(ui, result.server));
@@ -22875,7 +22966,7 @@ ${[...lines, ...below].join("\n")}
 			case "still-leader": return labelOf(ui, "still the leader");
 			case "commits": return labelOf(ui, "commits entry #", result.index);
 			case "replaces": return labelOf(ui, "replaces #", removedText(ui, result));
-			case "gives-up": return labelOf(ui, "# gives up", nameOf$1(ui, result.client));
+			case "gives-up": return withOperation(ui, labelOf(ui, "# gives up", nameOf$1(ui, result.client)), result.operation);
 			case "arrives": return labelOf(ui, "the held message # → # arrives", nameOf$1(ui, result.from), nameOf$1(ui, result.to));
 		}
 	}
@@ -22887,6 +22978,10 @@ ${[...lines, ...below].join("\n")}
 			text: resultText(ui, result),
 			tone: "success"
 		}));
+		for (const result of successes) if (result.kind === "commits" && result.change) remarks.push({
+			text: changeText(ui, result.change),
+			tone: "plain"
+		});
 		const tally = successes.length > 0 ? [] : tallyAt(round, seq);
 		const tone = isUnderWay(round, seq) ? "plain" : "warning";
 		if (tally.length > 0) for (const text of countText(ui, tally).split(", ")) remarks.push({
@@ -22908,6 +23003,19 @@ ${[...lines, ...below].join("\n")}
 		});
 		return withoutRepeats(remarks);
 	}
+	/**
+	* A word for a mark that alone would suggest another count. For example, the leader may know from another round that a follower has the
+	* entry, and a learner's “ok” never counts. After a success, the row shows no count.
+	*/
+	function countNote(round, mark, seq) {
+		const { tally, results, kind } = round;
+		if (!tally || mark.request.seq >= seq || results.some((one) => one.seq < seq && isSuccess(one))) return null;
+		const isVoter = tally.sets.some(({ voters }) => voters.includes(mark.to));
+		const isCounted = isVoter && (tally.counted.get(mark.to) ?? 1e400) < seq;
+		if (isCounted === (markState(round, mark, seq) === "accepted")) return null;
+		if (isCounted) return kind === "append" ? "has it" : "counted";
+		return isVoter ? "not counted" : "not a voter";
+	}
 	/** The states whose shapes need a word. */
 	var SPELLED_OUT = [
 		"held",
@@ -22920,8 +23028,11 @@ ${[...lines, ...below].join("\n")}
 	/** The reasons of the refusals, and what is unusual about the other marks. */
 	function markRemarks(ui, round, seq) {
 		const [reasons, others] = [[], []];
+		const noted = /* @__PURE__ */ new Map();
 		for (const mark of round.marks) {
 			const { refusal, reply, to } = mark;
+			const note = countNote(round, mark, seq);
+			if (note && !isHidden({ appearance: ui.appearance }, to)) noted.set(note, [...noted.get(note) ?? [], to]);
 			if (refusal && reply && reply.seq < seq) {
 				const text = refusal.type === "AlreadyVoted" ? labelOf(ui, "already voted") : refusalText(ui, refusal, to);
 				reasons.push({
@@ -22939,6 +23050,10 @@ ${[...lines, ...below].join("\n")}
 				tone: "plain"
 			});
 		}
+		for (const [note, ids] of noted) reasons.unshift({
+			text: labelOf(ui, "#: #", namesText(ui, ids), labelOf(ui, note)),
+			tone: "plain"
+		});
 		if (round.isEarlier) others.push({
 			text: `↑ ${labelOf(ui, "sent earlier")}`,
 			tone: "plain"
@@ -22956,6 +23071,8 @@ ${[...lines, ...below].join("\n")}
 		if (state === "request lost" && round.kind === "answer") parts.push(labelOf(ui, "reply lost"));
 		else if (state !== "accepted" && state !== "refused") parts.push(labelOf(ui, state));
 		if (mark.lateSeq < seq) parts.push(labelOf(ui, "arrives later"));
+		const note = countNote(round, mark, seq);
+		if (note) parts.push(labelOf(ui, note));
 		return joined(ui, parts);
 	}
 	var WHY_UNSENT = {
@@ -22968,7 +23085,7 @@ ${[...lines, ...below].join("\n")}
 	/** What a round says of the servers that it does not ask: they lack new entries, or their copies count from an earlier round. */
 	function bystanders(round, seq) {
 		const found = new Map(round.unsent);
-		if (round.kind === "append" && !round.unsent) for (const { counted } of tallyAt(round, seq)) for (const id of counted) found.set(id, "counted");
+		if (round.kind === "append") for (const { counted } of tallyAt(round, seq)) for (const id of counted) found.set(id, "counted");
 		found.delete(round.first.from);
 		return found;
 	}
@@ -22996,7 +23113,7 @@ ${[...lines, ...below].join("\n")}
 	function bandText(ui, { events }) {
 		const last = events.at(-1);
 		switch (last?.type) {
-			case "Partitioned": return labelOf(ui, "partition: #", last.groups.map((group) => namesText(ui, group)).join(" | "));
+			case "Partitioned": return labelOf(ui, "partition: #", last.groups.map((group) => sideText(ui, group)).join(" | "));
 			case "Healed": return labelOf(ui, "network healed");
 			case "LinkCut":
 			case "LinkMended": return linksText(ui, events);
@@ -23043,7 +23160,9 @@ ${[...lines, ...below].join("\n")}
 		if (line.type === "aside") {
 			const { content } = line;
 			const text = resultText(ui, content);
-			return content.kind === "commits" ? `${nameOf$1(ui, content.server)} ${text}` : text;
+			if (content.kind !== "commits") return text;
+			const sentence = `${nameOf$1(ui, content.server)} ${text}`;
+			return content.change ? labelOf(ui, "# (#)", sentence, changeText(ui, content.change)) : sentence;
 		}
 		let head = labelOf(ui, "#: #", senderText(ui, line), roundLabels(ui, line)[0] ?? "");
 		if (line.joinedSeq < seq) head = labelOf(ui, "# (#)", head, labelOf(ui, "concurrent"));
@@ -23209,9 +23328,8 @@ ${[...lines, ...below].join("\n")}
 		}));
 	}
 	var isBold = ({ tone }) => tone === "success" || tone === "warning";
-	function remarksBeside(row, view, most) {
+	function remarksBeside(row, view, remarks) {
 		const { layout } = view;
-		const remarks = remarksOf(row, view).slice(0, most);
 		const bottom = heightOf(row, layout) - (remarks.length > 1 ? 3 : 7);
 		const lines = remarks.map((remark, i) => {
 			const words = fitted([remark.text], layout.width - layout.right - 3, SMALL_SIZE, isBold(remark));
@@ -23226,7 +23344,7 @@ ${[...lines, ...below].join("\n")}
 		const lines = roundLabels(ui, row).map((label) => wrapped(label, room, TEXT_SIZE));
 		const [first = "", ...rest] = lines.find(({ length }) => length <= 2) ?? lines.at(-1) ?? [];
 		const second = rest.length > 0 ? text("flow-label", 18, 33, fitted([rest.join(" ")], room, TEXT_SIZE)) : text("flow-by", 18, 33, fitted([senderText(ui, row)], room, SMALL_SIZE), SMALL_SIZE);
-		return b`${text("flow-label", 18, 20, first)}${second}${remarksBeside(row, view, 3)}`;
+		return b`${text("flow-label", 18, 20, first)}${second}${remarksBeside(row, view, remarksOf(row, view).slice(0, 3))}`;
 	}
 	/** The remarks go from the right edge to the left, as far as they leave room for the label. */
 	function textsAbove(row, label, view) {
@@ -23252,7 +23370,22 @@ ${[...lines, ...below].join("\n")}
 		const isRequest = row.kind === "request";
 		const server = isRequest ? placed.x : laneOf(row.first.from, layout);
 		const label = labelOf(ui, "#: #", nameOf$1(ui, client), roundLabels(ui, row)[0] ?? "");
-		const shown = fitted([label], server - 18 - 14, TEXT_SIZE);
+		const room = server - 18 - 14;
+		let shown = fitted([label], room, TEXT_SIZE);
+		let remarks = remarksOf(row, view).slice(0, 1);
+		const answer = answerWords(ui, row);
+		if (answer && shown !== label && answer.whole !== answer.reply) {
+			shown = fitted([labelOf(ui, "#: #", nameOf$1(ui, client), answer.reply)], room, TEXT_SIZE);
+			const [remark = {
+				text: "",
+				tone: "plain",
+				look: "flow-remark"
+			}] = remarks;
+			remarks = [{
+				...remark,
+				text: `${answer.subject} ${remark.text}`.trim()
+			}];
+		}
 		const edge = layout.isStacked ? 18 : round$1(18 + textWidth(shown, TEXT_SIZE) + 4);
 		const [from, to, back] = isRequest ? [
 			edge,
@@ -23274,7 +23407,7 @@ ${[...lines, ...below].join("\n")}
     ${layout.isStacked ? textsAbove(row, label, view) : [
 			edge > layout.left ? gap(18, 2, edge - 18 - 2, 16) : A$1,
 			text("flow-label", 18, 14, shown),
-			remarksBeside(row, view, 1)
+			remarksBeside(row, view, remarks)
 		]}`;
 	}
 	// www/diagrams/flow/flow.ts
@@ -23428,6 +23561,8 @@ ${[...lines, ...below].join("\n")}
 		#links = /* @__PURE__ */ new Map();
 		/** The operations whose clients still wait. */
 		#awaited = /* @__PURE__ */ new Set();
+		/** For each link, the latest row whose reply has arrived. */
+		#answered = /* @__PURE__ */ new Map();
 		#arrived = null;
 		constructor(source, rows, results) {
 			this.#source = source;
@@ -23514,6 +23649,7 @@ ${[...lines, ...below].join("\n")}
 				isHeld: false,
 				request
 			};
+			if (namesNoLeader(message) && sent.cause === facts.answers) message.isHandingOver = typeof this.#rows.lifelines.get(from) === "number";
 			if (asked) this.#unanswered.delete(asked.trip.endSeq);
 			const place = asked && hasReplies(asked.round) ? this.#addReply(asked, message, trip) : this.#addRequest(message, trip);
 			this.#inFlight.set(trip.id, place);
@@ -23544,7 +23680,7 @@ ${[...lines, ...below].join("\n")}
 			};
 			const recent = this.#recent.get(message.from) ?? [];
 			const open = recent.findLast((round) => isSameRound(round, message));
-			if (open && this.#canJoin(open, message.to, recent)) {
+			if (open && this.#canJoin(open, message, recent)) {
 				open.marks.push(mark);
 				return {
 					round: open,
@@ -23554,14 +23690,16 @@ ${[...lines, ...below].join("\n")}
 			}
 			const op = carriedOperation(message.packet);
 			if (op !== void 0) message.words = this.#source.operation(op)?.words;
+			const kind = kindOf(message);
 			const round = {
 				type: "round",
-				kind: kindOf(message),
+				kind,
 				id: trip.seq,
 				seq: 1e400,
 				atUs: 1e400,
 				lifelines: this.#rows.lifelines,
 				first: message,
+				operation: kind === "answer" ? this.#source.operation(opOf(message) ?? 0) ?? null : null,
 				marks: [mark],
 				unsent: null,
 				tally: null,
@@ -23580,8 +23718,10 @@ ${[...lines, ...below].join("\n")}
 			};
 		}
 		/** In an older row, a request would seem to precede the band, the result or the probe that has led to it. */
-		#canJoin(round, to, recent) {
+		#canJoin(round, { to, sent }, recent) {
 			if (round.id < this.#rows.bandSeq || round.results.length > 0) return false;
+			const isOvertaken = recent.some((one) => one.id > round.id && this.#rows.isShown(one));
+			if (round.kind === "heartbeat" && isOvertaken && sent.atUs > round.first.sent.atUs) return false;
 			return !recent.filter((one) => one === round || this.#rows.isShown(one) && one.seq > round.seq).some(({ marks }) => marks.some((mark) => mark.to === to));
 		}
 		#deliver(place, seq) {
@@ -23601,8 +23741,17 @@ ${[...lines, ...below].join("\n")}
 			}
 			if (trip === mark.reply) {
 				this.#showIfNew(place);
+				this.#markIfOvertaken(place, seq);
 				this.#results.receiveReply(round, mark, seq);
 			} else if (hasReplies(round) || round.kind === "request") this.#unanswered.set(seq, place);
+		}
+		/** Without the mark, a slow reply would seem to precede the replies in the rows below it. */
+		#markIfOvertaken({ round, mark }, seq) {
+			if (!this.#rows.isShown(round)) return;
+			const link = `${round.first.from} ${mark.to}`;
+			const latest = this.#answered.get(link);
+			if (!latest || latest.id < round.id) this.#answered.set(link, round);
+			else if (latest.seq > round.seq) mark.lateSeq = Math.min(mark.lateSeq, seq);
 		}
 		#ignore(place, because, seq) {
 			const { round, mark, trip } = place;
@@ -23685,6 +23834,8 @@ ${[...lines, ...below].join("\n")}
 		writes = [];
 		highestSent = 0;
 		hasLostQuorum = false;
+		/** The leader's latest change of the members, until it is committed. */
+		change = null;
 		/** Asking the engine for each round would replay a part of the trace. */
 		voters = null;
 		constructor(role = "follower", term = 0) {
@@ -23738,7 +23889,8 @@ ${[...lines, ...below].join("\n")}
 			if (event.type === "Returned") {
 				if (trigger === null) this.#rows.addAside({
 					kind: "gives-up",
-					client: clientName(event.client)
+					client: clientName(event.client),
+					operation: this.#source.operation(event.op) ?? null
 				});
 				else if (event.outcome.type === "Failed") this.#rows.addResult(trigger, { kind: "failed" });
 				else if (keyReadBy(trigger.first.request) !== null) {
@@ -23792,10 +23944,18 @@ ${[...lines, ...below].join("\n")}
 				case "QuorumLost":
 					tenure.hasLostQuorum = true;
 					break;
-				case "ConfigurationChanged":
+				case "ConfigurationChanged": {
+					const { index, configuration } = note;
+					const removed = [server, ...tenure.followers.keys()].filter((id) => statusIn(configuration, serverNumber(id)) === "not a member");
+					for (const id of removed) tenure.followers.delete(id);
 					tenure.voters = null;
-					for (const follower of tenure.followers.keys()) if (statusIn(note.configuration, serverNumber(follower)) === "not a member") tenure.followers.delete(follower);
+					if (index > (this.#commitIndexes.get(server) ?? 0)) tenure.change = {
+						index,
+						configuration,
+						removed
+					};
 					break;
+				}
 				case "Truncated": {
 					const count = note.through - note.from + 1;
 					const cells = this.#source.logAt(seq, serverNumber(server), note.from, Math.min(count, 4));
@@ -23839,12 +23999,15 @@ ${[...lines, ...below].join("\n")}
 			const tenure = this.#tenureOf(server);
 			const covered = tenure.uncommitted.filter((round) => indexesOf(round).last <= index);
 			tenure.uncommitted = tenure.uncommitted.filter((round) => indexesOf(round).last > index);
+			const change = tenure.change && tenure.change.index <= index ? tenure.change : null;
+			if (change) tenure.change = null;
 			const decisive = trigger ?? covered.at(-1) ?? null;
 			for (const round of covered) if (round === decisive || isUnderWay(round) && !rows.isAboveBand(round)) rows.addResult(round, { kind: "committed" });
 			if (!decisive || !covered.includes(decisive)) rows.addResult(decisive, {
 				kind: "commits",
 				server,
-				index
+				index,
+				change
 			});
 		}
 		#startTally(round, counted) {
@@ -24309,6 +24472,27 @@ ${[...lines, ...below].join("\n")}
 		const pastOf = ({ settings, script }) => JSON.stringify([settings, script.filter(({ atUs, command }) => atUs <= untilUs && command.type !== "end")]);
 		return a === b || pastOf(a) === pastOf(b);
 	}
+	// www/pictures/latest-flow.ts
+	/** The height of the lines. With this much, the whole figure still fits a laptop's window. */
+	var MOST_HEIGHT = 216;
+	/** Draws the latest lines before the playhead. The height is the same at every moment. */
+	function latestFlow(lines, view, foot, isStill = false) {
+		const wholeHeight = lines.reduce((sum, line) => sum + heightOf(line, view.layout), 0);
+		const room = Math.min(wholeHeight, MOST_HEIGHT);
+		const latest = [];
+		let used = 0;
+		for (const line of lines.filter(({ seq }) => seq < view.seq).reverse()) {
+			used += heightOf(line, view.layout);
+			if (used > room) break;
+			latest.unshift(line);
+		}
+		const { svg, description } = flowDiagram(latest, view, foot);
+		return {
+			svg,
+			height: 24 + room + 24,
+			...isStill && { description }
+		};
+	}
 	// www/pictures/on-demand/flow.ts
 	var flow_default = {
 		about: "the message flow of the clip: one row for each round, with its answers and its result",
@@ -24325,12 +24509,15 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** A longer picture would be several screens high. */
 	var MOST_LINES = 140;
-	function* paint$4(session, scene, request) {
-		const { range, stills = [], stillBefore } = request;
-		const scenario = session.scenario();
+	function requireSupport(scenario, request) {
 		requireRaft("flow", scenario);
 		requireServers("flow", scenario, request);
 		if (scenario.program !== null) throw new FieldError(FIELDS.common.pictures, "“flow” needs the built-in Raft. Use “sequence” for a program.");
+	}
+	function* paint$4(session, scene, request) {
+		const { range, stills = [], stillBefore } = request;
+		const scenario = session.scenario();
+		requireSupport(scenario, request);
 		yield* simulate(session, range.fromUs);
 		const limitSeq = firstSeqAt(session, range.fromUs) + MAX_EVENTS;
 		yield* simulate(session, range.toUs, () => session.eventCount() > limitSeq);
@@ -24353,7 +24540,7 @@ ${[...lines, ...below].join("\n")}
 			yield* readUpTo(seq);
 			reader.rows.divide();
 		}
-		const all = reader.rows.lines.filter((line) => isWanted(line, request) && !(hasSteps(scenario) && disablesRules(line, scenario)));
+		const all = (endSeq > limitSeq ? wholeRounds(reader.rows.lines) : reader.rows.lines).filter((line) => isWanted(line, request) && !(hasSteps(scenario) && disablesRules(line, scenario)));
 		/** A still shows what has changed since the one before it. What leaves as a step ends belongs to the next step. */
 		function linesAt({ seq, atUs }) {
 			const isStill = stills.length > 0;
@@ -24374,7 +24561,7 @@ ${[...lines, ...below].join("\n")}
 				const lines = linesAt(frame);
 				let foot = hasSteps(scenario) ? "" : heartbeatsText(ui, frame);
 				if (lines.length === 0) foot = labelOf(ui, "no messages to show");
-				const isCut = frame.seq > (lines[MOST_LINES]?.seq ?? limitSeq);
+				const isCut = frame.seq > (scene.isReplay ? limitSeq : lines[MOST_LINES]?.seq ?? limitSeq);
 				if (isCut) foot = labelOf(ui, "further messages omitted");
 				const view = {
 					ui,
@@ -24382,9 +24569,11 @@ ${[...lines, ...below].join("\n")}
 					seq: frame.seq,
 					seenSeq: frame.seq
 				};
+				if (scene.isReplay) return latestFlow(lines, view, foot, isStill);
 				const drawn = lines.slice(0, MOST_LINES);
 				const placed = (stills.length > 0 ? annotationsAt(notes, frame.atUs) : notes).map((note) => placeNote(note, drawn, view, frame.atUs));
-				const warning = isCut ? "" : stuckText(frame, request);
+				const cutAt = duration(lines[MOST_LINES]?.atUs ?? reader.atUs);
+				const warning = isCut ? labelOf(ui, "Cut off at #. Use “clip” for the rest.", cutAt) : stuckText(frame, request);
 				const { description, ...drawing } = flowDiagram(drawn, view, foot, placed, warning);
 				return isStill ? {
 					...drawing,
@@ -24392,6 +24581,13 @@ ${[...lines, ...below].join("\n")}
 				} : drawing;
 			}
 		};
+	}
+	/** Drops the rounds that were under way where the reading stopped, because their messages would seem never to arrive. */
+	function wholeRounds(lines) {
+		const from = lines.findLastIndex(({ type }) => type === "fold" || type === "band");
+		const open = lines.findIndex((line, i) => i > from && line.type === "round" && isUnderWay(line));
+		const whole = lines.slice(0, open < 0 ? void 0 : open);
+		return whole.slice(0, whole.findLastIndex((line) => line.type !== "round" || line.kind !== "request") + 1);
 	}
 	/** The flow draws the notes of its clip that neither a cluster nor the logs draw. */
 	function isForFlow(note, scene, request) {
@@ -24403,7 +24599,8 @@ ${[...lines, ...below].join("\n")}
 	/** A missing answer has no row. Without a cluster, nothing else would show that a client still waits. */
 	function stuckText(frame, request) {
 		if (request.hasCluster) return "";
-		return (request.changesAt?.(frame)?.stuck.filter((id) => !isHidden(request, id)) ?? []).map((id) => labelOf(request, "# gets no answer", nameOf$1(request, id))).join("; ");
+		const stuck = request.changesAt?.(frame)?.stuck.filter((id) => !isHidden(request, id)) ?? [];
+		return frame.clients.filter(({ id }) => stuck.includes(id)).map((client) => withOperation(request, labelOf(request, "# gets no answer", nameOf$1(request, client.id)), shownOp(client)?.operation)).join("; ");
 	}
 	/** A figure names its disabled rules itself, or in the label of a case. */
 	function disablesRules(line, scenario) {
@@ -28281,11 +28478,11 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .crossed {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/figure-lettering.css?inline
-	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n";
+	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .removed-index {\n  fill: var(--bad);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n\nsvg.logs .removed-index {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n  unicode-bidi: plaintext;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.annotation {\n  pointer-events: none;\n  text-anchor: middle;\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.annotation rect {\n  fill: light-dark(#fff0b8, #4d4012);\n}\n\n.annotation path {\n  fill: none;\n  stroke: light-dark(#9a7400, #d9b84a);\n  stroke-width: 1.2px;\n}\n\nspan.mention {\n  color: var(--term-text);\n  -webkit-text-stroke: .035em;\n}\n\ntspan.mention {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n";
 	// www/style/reads.css?inline
@@ -29074,6 +29271,8 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/explain/steps/incidents.ts
+	/** With more receivers of a lost message, the step would have no room to add that the sender crashed. */
+	var MOST_RECEIVERS = 4;
 	var Incidents = class {
 		#narration;
 		#settings = new SettingChanges();
@@ -29204,8 +29403,15 @@ ${[...lines, ...below].join("\n")}
 			const { because } = event;
 			const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
 			if (packet === null || because === "cut" && packet.type !== "Response") return;
-			const once = packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`;
-			this.#delivery(traceEvent, event, once);
+			if (packet.type !== "Raft") {
+				this.#delivery(traceEvent, event, packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`);
+				return;
+			}
+			const { lookup } = this.#narration;
+			const sent = sendingOf(traceEvent.cause, lookup);
+			const { the: message, to } = messageNoun(packet, lookup, sent ? lookup.purpose(sent.seq) : void 0);
+			const say = (names) => ({ text: `${message} to ${names.length > MOST_RECEIVERS ? `${names.length} servers` : list$1(names)} was lost.` });
+			this.#tell(traceEvent, [to], say, `lost ${message}`);
 		}
 		#note(traceEvent, server, note) {
 			if (this.#narration.isRestless) return;
@@ -29552,8 +29758,13 @@ ${[...lines, ...below].join("\n")}
 			else if (event.type === "Synced") this.#synced(traceEvent);
 			else if (event.type === "Committed") this.#committed(traceEvent, event);
 			else if (event.type === "Returned") this.#returned(traceEvent, event);
+			else if (event.type === "Noted") this.#noted(event);
 			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
 			if (stuck) this.#stuck(traceEvent, stuck);
+		}
+		#noted({ server, note }) {
+			if (note.type !== "AppendRefused" || note.because.type === "StaleTerm") return;
+			for (const { leader, refusedBy } of this.#open) if (leader === note.leader) refusedBy.add(serverName(server));
 		}
 		#invoked({ seq, atUs }, { client, op, operation }) {
 			const last = this.#last.get(client);
@@ -29718,7 +29929,8 @@ ${[...lines, ...below].join("\n")}
 				index,
 				term: leader.term,
 				atUs,
-				isStuck: false
+				isStuck: false,
+				refusedBy: /* @__PURE__ */ new Set()
 			};
 			this.#open.push(entry);
 			const isExample = request === this.#example && this.#exampleEntry === null;
@@ -29860,10 +30072,11 @@ ${[...lines, ...below].join("\n")}
 			const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
 			const isListed = labels.length <= MOST_LISTED$1;
 			const subject = isEven ? verb(labels, "It is", "They are") : `${first} is`;
+			const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder)) ? "It has retried after a refusal, and is waiting for acknowledgements." : "It is waiting for acknowledgements from a majority.";
 			this.#narration.tell(traceEvent, "written", labels, () => ({
 				text: `${name} cannot commit ${isListed ? list$1(labels) : `${first} and ${inWords$1(later.length)} more`}.`,
 				actors: [name],
-				aside: isMajority$1(sets) ? "It has not heard from a majority." : `${subject} on only ${shareOf(sets, "disks")}.`,
+				aside: isMajority$1(sets) ? unacknowledged : `${subject} on only ${shareOf(sets, "disks")}.`,
 				claims: [...(isListed ? waiting : [entry]).map(({ index }) => ({
 					type: "entry",
 					names: [name],
@@ -30013,7 +30226,7 @@ ${[...lines, ...below].join("\n")}
 			const change = this.#changes.get(name);
 			if (change === void 0) return;
 			const narration = this.#narration;
-			const what = changeText(change);
+			const what = changeText$1(change);
 			switch (note.type) {
 				case "Began":
 					narration.tell(traceEvent, "votesRequested", [server], () => ({
@@ -30146,9 +30359,11 @@ ${[...lines, ...below].join("\n")}
 		AllWinnersHaveIt: "Every server that can still win an election has it.",
 		Rivals: "# can win an election without it.",
 		SeveralElections: "A server without it can win after a leader has truncated other logs.",
+		PartialReplication: "The logs have it in different entries, so a server that receives only part of a leader’s log can win without it.",
 		NotSynced: "Too few disks have synced it, so it can be lost in a power failure.",
 		NoWinnerHasIt: "No server that has it can win an election any more.",
 		InNoLog: "No log has it any more.",
+		Overtaken: "It reached the log after a newer request from the same client, so the servers skip it.",
 		NeverAppended: "No leader has accepted it.",
 		RequestInFlight: "The request is still on its way.",
 		UnsyncedWrites: "A power failure could leave a log partly overwritten.",
@@ -30168,6 +30383,7 @@ ${[...lines, ...below].join("\n")}
 	var MOST_LISTED = 4;
 	/** In the order in which they are shown. */
 	var SUMMARIES = /* @__PURE__ */ new Map([
+		["AlreadyLost", "Acknowledged, then lost: #."],
 		["CanBeLost", "Can go either way: #."],
 		[null, "No verdict: #."],
 		["WillBeLost", "Lost, unless sent again: #."],
@@ -30188,18 +30404,19 @@ ${[...lines, ...below].join("\n")}
 		if (writes.length === 0 || frame.protocol !== "raft") return null;
 		const rows = [];
 		const summaries = [];
-		for (const [fate, summary] of SUMMARIES) {
+		for (const [group, summary] of SUMMARIES) {
+			const fate = group === "AlreadyLost" ? "WillBeLost" : group;
 			const others = [];
-			for (const write of writes.filter(({ verdict }) => verdict.fate === fate).reverse()) {
+			for (const write of writes.filter((one) => groupOf(one) === group).reverse()) {
 				const { reason } = write.verdict;
 				const isOld = write !== writes.at(-1) && reason === "Committed" && write.isAcknowledged;
 				const isRepetition = fate !== "CanBeLost" && rows.some((row) => row.reason === reason);
-				if (isOld || isRepetition || rows.length === MOST_ROWS) others.push(operationText(ui, write.operation));
+				if (isOld || isRepetition || rows.length === MOST_ROWS) others.push(writeText(ui, write));
 				else rows.push({
 					write: all.indexOf(write),
 					fate,
 					reason,
-					headline: labelOf(ui, headlineOf(write), operationText(ui, write.operation), nameOf$1(ui, clientName(write.client))),
+					headline: labelOf(ui, headlineOf(write), writeText(ui, write), nameOf$1(ui, clientName(write.client))),
 					explanation: explanationOf(write.verdict, frame, ui)
 				});
 			}
@@ -30213,17 +30430,33 @@ ${[...lines, ...below].join("\n")}
 			assumption: hasFate ? labelOf(ui, ASSUMPTION) : ""
 		};
 	}
+	var BROKEN_GUARANTEES = [
+		"RuleOff",
+		"LyingDisk",
+		"ReplacedDisk"
+	];
+	/** Without Raft's guarantees the engine predicts nothing, but the verdict still reports a loss that the captions have shown. */
+	function groupOf({ isLost, verdict }) {
+		return isLost && BROKEN_GUARANTEES.includes(verdict.reason) ? "AlreadyLost" : verdict.fate;
+	}
+	/** An author's label is often a clause, which needs quotes inside a sentence. */
+	function writeText(ui, { operation }) {
+		return operation.words ? `“${operation.words}”` : operationText(ui, operation);
+	}
 	/** A client that retries a refused write begins a new operation. To a reader, both are one write. */
 	function withoutRepeated(writes) {
 		const keyOf = ({ client, operation }) => JSON.stringify([client, operation]);
 		const latest = new Map(writes.map((write) => [keyOf(write), write]));
 		return writes.filter((write) => write.verdict.fate !== "WillBeLost" || write.isAcknowledged || latest.get(keyOf(write)) === write);
 	}
-	function headlineOf({ verdict: { fate, reason }, isAcknowledged }) {
+	function headlineOf(write) {
+		const { fate, reason } = write.verdict;
+		if (groupOf(write) === "AlreadyLost") return "# was acknowledged, then lost.";
 		if (fate === null) return "No verdict on #.";
 		if (fate === "CanBeLost") return "# can still go either way.";
-		if (fate === "Safe") return isAcknowledged ? "# is safe." : "# is safe, although # has no confirmation.";
+		if (fate === "Safe") return write.isAcknowledged ? "# is safe." : "# is safe, although # has no confirmation.";
 		if (reason === "NeverAppended") return "# was not written.";
+		if (reason === "Overtaken") return "# has no effect.";
 		return reason === "InNoLog" ? "# is lost, unless # sends it again." : "# will be lost, unless # sends it again.";
 	}
 	function explanationOf({ reason, rule, servers, keepers }, frame, ui) {
@@ -30294,7 +30527,13 @@ ${[...lines, ...below].join("\n")}
 		"# refuse, and their replies are lost": "# are unreachable",
 		"# tries to replicate, but reaches no follower": "# reaches no follower",
 		"# can no longer be committed": "# is discarded",
-		"the new leader overwrites # on #": "# is discarded"
+		"the new leader overwrites # on #": "# is discarded",
+		"After #, # still leads term #": "After #, # leads term #",
+		"# refuses to vote until it times out too (its own requests are lost)": "the timers of # fire first, and those requests are lost",
+		"# refuse to vote until they time out too (their own requests are lost)": "the timers of # fire first, and those requests are lost",
+		"# asks # for #, using ReadIndex": "# asks # for #",
+		"# asks # for #, using a lease read": "# asks # for #",
+		"# is paused, and the request that # forwards is lost": "# is paused"
 	};
 	// www/translations/controls.ts
 	var CONTROL_LABELS = {
@@ -30321,6 +30560,8 @@ ${[...lines, ...below].join("\n")}
 		"still the leader?": "仍是 Leader？",
 		forwarded: "转发",
 		duplicate: "重复消息",
+		"handing over": "正在移交",
+		"Cut off at #. Use “clip” for the rest.": "图在 # 处截断，其余部分请用 clip 选取。",
 		concurrent: "并发",
 		"heartbeats continue": "心跳持续发送",
 		"on its way": "传输中",
@@ -30338,6 +30579,8 @@ ${[...lines, ...below].join("\n")}
 		"sent earlier": "此前已发出",
 		"counts itself": "计入自己",
 		"has it": "已有",
+		counted: "已计入",
+		"not counted": "未计入",
 		"not sent": "未发送",
 		"the leader does not know yet where their logs match": "Leader 尚不知道双方日志在何处一致",
 		"it has not acknowledged earlier entries": "它尚未确认更早的条目",
@@ -30556,6 +30799,8 @@ ${[...lines, ...below].join("\n")}
 		"# will be lost, unless # sends it again.": "# 将会丢失，除非 # 重新发送。",
 		"# is lost, unless # sends it again.": "# 已经丢失，除非 # 重新发送。",
 		"# was not written.": "# 没有写入。",
+		"# has no effect.": "# 不会生效。",
+		"# was acknowledged, then lost.": "# 已得到确认，随后却丢失了。",
 		"No verdict on #.": "无法判定 # 的结局。",
 		"It has reached a majority, and is committed.": "它已复制到多数派，并且已经提交。",
 		"Every server that can still win an election has it.": "所有还能赢得选举的节点都有它。",
@@ -30565,9 +30810,11 @@ ${[...lines, ...below].join("\n")}
 		"It can survive if # wins an election first.": "如果 # 先赢得选举，它仍可能保留。",
 		"Servers that are down count too, because they may restart.": "宕机的节点也算在内，因为它们可能重启。",
 		"A server without it can win after a leader has truncated other logs.": "在某个 Leader 截断其他日志之后，没有它的节点也能当选。",
+		"The logs have it in different entries, so a server that receives only part of a leader’s log can win without it.": "它在各日志中位于不同的条目，因此只收到 Leader 部分日志的节点没有它也能当选。",
 		"Too few disks have synced it, so it can be lost in a power failure.": "已把它落盘的节点太少，断电时它可能丢失。",
 		"No server that has it can win an election any more.": "有它的节点都不可能再赢得选举。",
 		"No log has it any more.": "所有日志里都已经没有它。",
+		"It reached the log after a newer request from the same client, so the servers skip it.": "它排在同一客户端较新的请求之后进入日志，因此各节点会跳过它。",
 		"No leader has accepted it.": "没有 Leader 接受它。",
 		"The request is still on its way.": "请求仍在途中。",
 		"A power failure could leave a log partly overwritten.": "断电可能让某个日志只被覆盖一部分。",
@@ -30583,6 +30830,7 @@ ${[...lines, ...below].join("\n")}
 		"Safe: #.": "安全：#。",
 		"Can go either way: #.": "可能保留也可能丢失：#。",
 		"Lost, unless sent again: #.": "不重发就会丢失：#。",
+		"Acknowledged, then lost: #.": "确认后又丢失：#。",
 		"No verdict: #.": "无法判定：#。",
 		"# earlier writes": "更早的 # 次写入",
 		"This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.": "前提：节点可能宕机，消息可能丢失，但磁盘不丢数据，成员也不再变更。",
@@ -31045,11 +31293,14 @@ ${[...lines, ...below].join("\n")}
 			"# begins to hand over to #": "# 开始向 # 移交领导权",
 			"The transfer to # does not finish": "向 # 的领导权移交没有完成",
 			"After #, # leads term #": "# 后，# 是任期 # 的 Leader",
+			"After #, # still leads term #": "# 后，# 仍是任期 # 的 Leader",
 			"After #, there is no leader yet": "# 后，还没有 Leader",
 			"After #, leaders keep changing": "# 后，Leader 仍在不断更换",
 			"After #, nothing can be committed": "# 后，集群无法提交任何条目",
 			"# sends # to #": "#1 向 #3 发送 #2",
 			"# asks # for #": "# 向 # 读取 #",
+			"# asks # for #, using ReadIndex": "# 通过 ReadIndex 向 # 读取 #",
+			"# asks # for #, using a lease read": "# 通过租约读向 # 读取 #",
 			"# asks # to delete #": "# 请求 # 删除 #",
 			"# finds no leader for #": "# 找不到 Leader，无法写入 #",
 			"# finds no leader to ask for #": "# 找不到 Leader，无法读取 #",
@@ -31207,6 +31458,9 @@ ${[...lines, ...below].join("\n")}
 			"#’s vote does not count": "# 的选票不计入",
 			"the votes of # do not count": "# 的选票不计入",
 			"# counts #’s vote twice": "# 把 # 的选票计了两次",
+			"at first, # and # depose each other": "起初，# 和 # 互相迫使对方退位",
+			"# wins first, but steps down again": "起初，# 曾短暂担任 Leader",
+			"# win first, but step down again": "起初，# 都曾短暂担任 Leader",
 			"# are cut off": "# 被隔离",
 			"no side of the partition has a majority": "分区的任何一侧都不构成多数派",
 			"# hears no heartbeats, times out and wins term #": "# 收不到心跳，超时后赢得任期 #",
@@ -31320,7 +31574,8 @@ ${[...lines, ...below].join("\n")}
 			"# leave the joint configuration": "# 退出联合共识",
 			"#’s heartbeats to # are lost": "# 发给 # 的心跳丢失",
 			"#’s heartbeats reach # before the timeout": "# 的心跳在超时之前到达 #",
-			"the timers of # fire first, and those requests are lost": "# 先超时，但发出的请求都丢失了",
+			"# refuses to vote until it times out too (its own requests are lost)": "# 在自己也超时之前拒绝投票（其发出的请求都丢失了）",
+			"# refuse to vote until they time out too (their own requests are lost)": "# 在自己也超时之前拒绝投票（其发出的请求都丢失了）",
 			"#’s attempt in term # fails": "# 在任期 # 的选举失败",
 			"# gets too few pre-votes at first": "# 起初没有通过预投票",
 			"# is no longer a candidate": "# 不再是 Candidate",
@@ -31354,6 +31609,8 @@ ${[...lines, ...below].join("\n")}
 			"# still acknowledges entry #, in its reply to a heartbeat": "# 仍在对心跳的回复中确认了条目 #",
 			"# still acknowledges entry #, in a later reply": "# 仍在之后的回复中确认了条目 #",
 			"a later # from # reaches #": "#2 之后发出的 #1 到达了 #3",
+			"# answers from its own state, without asking the others": "# 不询问其他节点，直接用自己的状态作答",
+			"# has no effect, because a later request from # was committed first": "# 不会生效，因为 # 之后发出的请求已先提交",
 			"# succeeds": "# 成功",
 			"#’s answer reaches #: #": "# 的答复到达 #：#",
 			"# fails": "# 失败",
@@ -31450,6 +31707,7 @@ ${[...lines, ...below].join("\n")}
 			"# acknowledged-by leader": "#，仅由 Leader 确认",
 			"#, which is stale": "#，这是过期读",
 			"#, so it asks its followers": "#，因此向 Follower 确认",
+			"# is paused, and the request that # forwards is lost": "# 已暂停，# 转发的请求丢失了",
 			"it is from an earlier term": "它来自之前的任期",
 			"it needs a majority of both the old and the new voters": "它需要新旧两组投票者各自的多数派",
 			"it needs a majority of the new voters": "它需要新投票者的多数派",
@@ -32135,6 +32393,7 @@ ${[...lines, ...below].join("\n")}
 		"buttons",
 		"slider",
 		"rerun",
+		"replay",
 		"cases",
 		"storyboard",
 		"story",

@@ -45,9 +45,7 @@ const MOST_LINES = 140;
 /** A lesson shows the latest lines, because its picture does not scroll by itself. */
 const LINES_IN_LESSON = 9;
 
-function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
-  const { range, stills = [], stillBefore } = request;
-  const scenario = session.scenario();
+function requireSupport(scenario: Scenario, request: PaintRequest): void {
   requireRaft('flow', scenario);
   requireServers('flow', scenario, request);
   if (scenario.program !== null)
@@ -55,6 +53,12 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
       FIELDS.common.pictures,
       '“flow” needs the built-in Raft. Use “sequence” for a program.',
     );
+}
+
+function* paint(session: SessionView, scene: Scene, request: PaintRequest): Sliced<Painting> {
+  const { range, stills = [], stillBefore } = request;
+  const scenario = session.scenario();
+  requireSupport(scenario, request);
 
   yield* simulate(session, range.fromUs);
   const limitSeq = firstSeqAt(session, range.fromUs) + MAX_EVENTS;
