@@ -44,13 +44,20 @@ pub(crate) fn fragment(
     if let Some(at) = at {
         notes = format!("/at={}ms", at.0 as f64 / 1000.0);
     }
+    // Authors delete the mark of a live picture by hand, and the link must then still count as whole.
+    let mut live_mark = String::new();
     for (name, value) in scene {
-        notes += &format!("/{name}={}", escaped(value));
+        let part = if name == "live" {
+            &mut live_mark
+        } else {
+            &mut notes
+        };
+        *part += &format!("/{name}={}", escaped(value));
     }
     if !notes.is_empty() {
         checks += &format!("/rest={}", notes.len());
     }
-    let link = format!("{format}{checks}{lines}{notes}");
+    let link = format!("{format}{checks}{lines}{notes}{live_mark}");
     if link.len() > LONGEST {
         return Err(
             "this scenario is too long for a link: shorten it, or use --home '' for pictures without links"

@@ -372,9 +372,12 @@ fn a_live_picture_has_a_mark_and_room_for_the_controls_which_later_runs_keep() {
     let live_picture = picture(&folder, 1);
     assert_eq!(warnings, "");
     let seen = note(&live, "seen").unwrap();
+    // `rest` does not count the mark, so an author can delete it.
+    let (added, rest) = (format!("/seen={seen}"), note(&plain, "rest").unwrap());
+    let longer_rest = rest.parse::<usize>().unwrap() + added.len();
     assert_eq!(
-        live.replace("/live=1", "").replace(&format!("/seen={seen}"), ""),
-        plain
+        live.replace("/live=1", "").replace(&added, ""),
+        plain.replace(&format!("/rest={rest}"), &format!("/rest={longer_rest}"))
     );
     assert!(height(&live_picture) >= height(&plain_picture) + 30);
 
