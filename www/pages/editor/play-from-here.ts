@@ -5,6 +5,7 @@ import { withCase } from '../../engine/cases.ts';
 import { editScenario, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { hasSteps, identityOf } from '../../engine/scenario.ts';
+import { withServerNames } from '../../engine/server-names.ts';
 import type { Command, Scenario, TimedCommand } from '../../generated/engine.ts';
 import { checkedLink, type LinkEngine } from '../../scenario/links.ts';
 import { hasSameHeader } from '../../scenario/readers-start.ts';
@@ -65,12 +66,9 @@ function afterLastStep(reading: Reading): PlayOn {
 
 /** The stage has no field `names`, but it shows those of the line `servers`. They go there if the language allows them. */
 function withFieldNames(run: string, { scene, scenario }: Reading): string {
-  const size = outlineOf(run).statements.find(({ subject }) => subject === 'servers');
-  if (!size || !scene.names || scenario.names.length > 0) return run;
+  if (!scene.names || scenario.names.length > 0) return run;
   const names = Array.from({ length: scenario.servers }, (_, i) => scene.names?.[`S${i + 1}`]);
-  const named = `${run.slice(0, size.from)}servers ${names.join(' ')}${run.slice(size.to)}`;
-  const outline = outlineOf(named);
-  return outline.errors.length === 0 && identityOf(outline.names) === identityOf(names) ? named : run;
+  return withServerNames(run, names);
 }
 
 function playableSteps({ text, lines }: Reading): string {

@@ -1,8 +1,9 @@
 // Keeps the answers of *Ask the logs* up to date with its logs, and plays them on the stage.
 
 import { clusterState } from '../../engine/cluster-state.ts';
-import { isRefusal, parseScenario, type Session } from '../../engine/engine.ts';
+import type { Session } from '../../engine/engine.ts';
 import { type Answers, answers } from '../../engine/outlook.ts';
+import { withServerNames } from '../../engine/server-names.ts';
 import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { LogsQuestion } from '../../generated/outlook.ts';
 import type { Field } from '../../scene/fields.ts';
@@ -25,18 +26,6 @@ const questionOf = ({ logs, learners, term }: AskedLogs): LogsQuestion => ({ log
 function logsOf(session: Session, marksDown: boolean): RunLogs {
   const down = clusterState(session).servers.flatMap(({ up }, i) => (marksDown && !up ? i + 1 : []));
   return { ...session.diskLogs(), names: session.scenario().names, down };
-}
-
-/** Gives the servers of a played answer their names. A link can have names that no scenario accepts. */
-function namedScenario(text: string, { names = [], logs }: AskedLogs): string {
-  if (names.length !== logs.length) return text;
-  const named = text.replace(/^servers \d+$/m, `servers ${names.join(' ')}`);
-  try {
-    return parseScenario(named).servers === logs.length ? named : text;
-  } catch (thrown) {
-    if (!isRefusal(thrown)) throw thrown;
-    return text;
-  }
 }
 
 /** Loads what finds the answers. */
@@ -175,7 +164,8 @@ class LogsController implements Controller {
       apply(problem({ type: 'answerTooLong' }));
       return;
     }
-    this.#run.open(namedScenario(shown.text, asked));
+    const { names, logs } = asked;
+    this.#run.open(names?.length === logs.length ? withServerNames(shown.text, names) : shown.text);
     this.#run.seek(reign === undefined ? 0 : (shown.startsUs[reign] ?? 0));
     this.#played = { session: this.#run.session, view: state.scene.view };
     const mode = modeOf('play', { question: termsOf(asked) });
