@@ -257,7 +257,7 @@ function describeReplicationMessage(
       // The built-in Raft refuses an old term in this way, but a user's program may have any reason.
       if (body.index === 0)
         return {
-          what: `${from} refuses AppendEntries from ${to}.`,
+          what: `${from} tells ${to} that it has refused its AppendEntries.`,
           why: 'The refusal names no entry, so the leader learns only the sender’s term (§5.1).',
         };
       return {

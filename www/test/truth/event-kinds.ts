@@ -414,7 +414,7 @@ export const MESSAGE_KINDS: Kinds = {
   ),
   '{S} tells {S} that their logs match through entry {n}.': sends('AppendEntriesReply'),
   '{S} refuses AppendEntries from {S} at entry {n}.': sends('AppendEntriesReply'),
-  '{S} refuses AppendEntries from {S}.': sends('AppendEntriesReply'),
+  '{S} tells {S} that it has refused its AppendEntries.': sends('AppendEntriesReply'),
   'The refusal names no entry, so the leader learns only the sender’s term (§5.1).': always,
   '{S} sends {S} its snapshot through entry {n}.': sends('InstallSnapshot'),
   '{S} refuses the snapshot from {S}.': sends('InstallSnapshotReply'),

@@ -41,7 +41,7 @@ fn branches_share_their_past() {
 fn two_sides_of_a_partition_with_different_logs_take_little_memory() {
     let before = in_use();
     let mut session = open(
-        "clients 2\n@0ms timeout S1\n@0ms load C1 put every 100ms within 100ms\n@0ms load C2 put every 100ms\n\
+        "clients 2\n@0ms timeout S1\n@0ms load C1 put every 100ms via S1 within 100ms\n@0ms load C2 put every 100ms\n\
          @1s partition S1 S2 C1 | S3 S4 S5 C2",
     );
     session.play_to(WorldTime(10 * MINUTE));
