@@ -120,7 +120,7 @@ success: boolean,
 index: Index,
 /** After a refusal with [`crate::Repair::ConflictHint`]: where the logs may match. */
 conflict: Conflict | null,
-/** The round of the request. 0 in a refusal with index 0, because rounds are numbered anew in each term. */
+/** The round of the request. Like `index`, it can be 0 in the refusal of an earlier term. */
 round: Round, } | { "type": "InstallSnapshot",
 /** The snapshot. */
 snapshot: Snapshot, } | { "type": "InstallSnapshotReply",

@@ -46,7 +46,7 @@
 //! Neither of these violates a safety property.
 //! * If membership changes [count when they are applied](Raft::start_with_applied_changes), a cluster can be left without a leader for
 //!   good. For example, A removes itself from the voters A and B, and appends one more entry. B misses both that entry and the news that
-//!   the change is committed. Now A starts no election because it is no voter, and B needs the vote of A, whose log is longer. A new
+//!   the change is committed. Now A starts no election because it is not a voter, and B needs the vote of A, whose log is longer. A new
 //!   voter can block the others in the same way, if it has the longest log but has not learned that its addition is committed.
 //! * A granted pre-vote names only the term in which it was requested. If it is delayed, it counts for a later attempt in the same term,
 //!   and can start an election that deposes a healthy leader.

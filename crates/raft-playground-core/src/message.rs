@@ -83,7 +83,7 @@ pub enum Body {
         index: Index,
         /// After a refusal with [`crate::Repair::ConflictHint`]: where the logs may match.
         conflict: Option<Conflict>,
-        /// The round of the request. 0 in a refusal with index 0, because rounds are numbered anew in each term.
+        /// The round of the request. Like `index`, it can be 0 in the refusal of an earlier term.
         round: Round,
     },
     /// A leader sends its snapshot, in one piece, to a follower that needs entries which the leader has removed (§7, Figure 13).

@@ -222,7 +222,7 @@ pub enum IgnoredBecause {
     StaleTerm,
     /// This server no longer waits for it. Examples are a vote after the election, or an AppendEntries reply after the leader stepped down.
     NotWaiting,
-    /// It says nothing new, because it was repeated or overtaken, or only tells a leader that its earlier term is over.
+    /// The message says nothing new: it was repeated or overtaken, or it refuses a request of this leader's earlier term.
     NothingNew,
     /// It comes from a server that is not in this cluster, or is addressed to another server.
     Stranger,

@@ -38,7 +38,7 @@ pub enum Aside {
     WinsAfterSilence(NodeId, Term),
     /// Before the last election of a `wait` was won, each of these two has ended the other's leadership.
     DeposeEachOther(NodeId, NodeId),
-    /// These servers have won earlier elections of a `wait`, and have stepped down again.
+    /// The servers that won earlier elections of a `wait`, and have stepped down again.
     LeadBriefly(Vec<NodeId>),
     /// This server has begun a series of elections up to this term, of which none has a winner.
     ElectionsFail(NodeId, Term),
