@@ -43,8 +43,8 @@ pub use cluster::{ClientState, ClusterState, InFlight, Invocation};
 pub use event::{Event, Order, OrderLostBecause, TraceEvent};
 pub use facts::{
     AcknowledgedWrite, Completion, LinkLoss, LogPositions, Membership, OpenOperation, Operations, Quorums,
-    Reachability, Topology, is_quorum, majority_of, may_lead, needed_for, server_set, spare_voters,
-    voter_lists,
+    Reachability, Topology, is_quorum, majority_of, needed_for, server_set, spare_voters,
+    uncommitted_configurations, voter_lists,
 };
 pub use fate::Fate;
 pub use fingerprint::Fingerprint;

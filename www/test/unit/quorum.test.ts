@@ -67,3 +67,10 @@ test.each([
   const { reach } = frameAt(401, `${lines};@400ms partition S1 | S2 | S3`);
   expect(reachOf(reach, 'S4').canElect).toBe(canElect);
 });
+
+test.each(['remove', 'learner'])('after an uncommitted "%s S1", S1 can still be elected', (change) => {
+  const lines = `voters 2;@100ms cut S1<->S2;@100ms ${change} S1;@120ms crash S1;@130ms restart S1;@130ms heal`;
+  const { reach, configuration } = frameAt(140, lines);
+  expect(reachOf(reach, 'S1').canElect).toBe(true);
+  expect(configuration.voters).toEqual(['S1', 'S2']);
+});

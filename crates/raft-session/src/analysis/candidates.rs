@@ -1,9 +1,9 @@
 //! Whether a server can be the next to win an election, and then commit. It may need several attempts, and luck with the timing.
 
 use super::{ExclusionReason, Prospects};
-use raft_core::{Body, Index, Payload, Role, Rule, Term};
+use raft_core::{Body, Index, Role, Rule, Term};
 use raft_trace::server_set::{ServerSet, contains, only};
-use raft_trace::{ServerState, may_lead};
+use raft_trace::{ServerState, uncommitted_configurations};
 
 /// The servers that never time out.
 #[derive(Default)]
@@ -40,7 +40,7 @@ impl<'a> Prospects<'a> {
             ExclusionReason::Down
         } else if server.paused {
             ExclusionReason::Paused
-        } else if !may_lead(server) && !self.is_being_demoted(server) {
+        } else if !self.quorums.may_lead(server) && !is_being_promoted(server) {
             ExclusionReason::NotVoter
         } else if self.has_votes_coming(server) {
             return None;
@@ -80,32 +80,6 @@ impl<'a> Prospects<'a> {
             return Some((ExclusionReason::HearsLeader, loyalty.leaders));
         }
         (!self.is_quorum(server, self.replicas(server))).then_some((ExclusionReason::CannotCommit, 0))
-    }
-
-    /// A voter that becomes a learner still campaigns until it knows that this is committed (thesis 4.2.2).
-    fn is_being_demoted(&self, server: &ServerState) -> bool {
-        let (id, base) = (server.id, server.log.base().0);
-        let mut has_open_change = false;
-        for index in (base.0 + 1..=server.log.last_index().0).rev().map(Index) {
-            let is_committed = index <= server.commit_index;
-            if is_committed && !has_open_change {
-                return false;
-            }
-            if let Some(Payload::Configuration(configuration)) =
-                server.log.get(index).map(|entry| &entry.payload)
-            {
-                if configuration.is_voter(id) || is_committed {
-                    return configuration.is_voter(id);
-                }
-                has_open_change = true;
-            }
-        }
-        let is_initial_voter = id.0 <= self.quorums.cluster.voters;
-        has_open_change
-            && server
-                .snapshot
-                .as_ref()
-                .map_or(is_initial_voter, |snapshot| snapshot.configuration.is_voter(id))
     }
 
     /// Whether a candidate can win its present election. Votes count even if their voters have stopped since.
@@ -161,4 +135,9 @@ impl<'a> Prospects<'a> {
         }
         best
     }
+}
+
+/// With `membership when-applied`, a learner that has stored its promotion is one message away from being a voter.
+fn is_being_promoted(server: &ServerState) -> bool {
+    uncommitted_configurations(server).any(|configuration| configuration.is_voter(server.id))
 }

@@ -7,7 +7,7 @@ use raft_trace::PacketKind::{
     AppendEntries, AppendEntriesReply, InstallSnapshot, PreVote, PreVoteReply, RequestVote, RequestVoteReply,
 };
 use raft_trace::server_set::{ServerSet, contains, only, servers_where};
-use raft_trace::{Endpoint, ServerState, may_lead};
+use raft_trace::{Endpoint, ServerState};
 
 /// A caption has room for two commands such as `drop all A->B`.
 const MAX_PLANS: usize = 2;
@@ -17,7 +17,7 @@ impl Prospects<'_> {
     pub(super) fn best_known_configuration(&self) -> &Configuration {
         let informed = self
             .quorums
-            .best_informed(&|server| !server.paused && may_lead(server));
+            .best_informed(&|server| !server.paused && self.quorums.may_lead(server));
         informed.map_or(self.configuration, |server| &server.configuration)
     }
 

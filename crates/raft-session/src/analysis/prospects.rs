@@ -8,9 +8,7 @@ use raft_trace::PacketKind::{
     RequestVoteReply,
 };
 use raft_trace::server_set::{ServerSet, contains, only, servers_where};
-use raft_trace::{
-    ClusterState, Endpoint, Packet, PacketKind, Plan, Quorums, ServerState, Topology, may_lead,
-};
+use raft_trace::{ClusterState, Endpoint, Packet, PacketKind, Plan, Quorums, ServerState, Topology};
 
 pub(crate) struct Prospects<'a> {
     pub(super) settings: &'a Settings,
@@ -250,7 +248,7 @@ impl<'a> Prospects<'a> {
     /// The servers that give up their leader if this server times out.
     fn disturbed_by(&self, candidate: &ServerState) -> ServerSet {
         let keeps_leading = candidate.role == Role::Leader && self.deposers_of(candidate) == 0;
-        if self.is_protected() || keeps_leading || !may_lead(candidate) {
+        if self.is_protected() || keeps_leading || !self.quorums.may_lead(candidate) {
             return 0;
         }
         self.running(&|server| {

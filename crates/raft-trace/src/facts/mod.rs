@@ -14,6 +14,6 @@ pub use log_positions::LogPositions;
 pub use majority::{is_quorum, majority_of, needed_for, spare_voters, voter_lists};
 pub use membership::Membership;
 pub use operations::{AcknowledgedWrite, Completion, OpenOperation, Operations};
-pub use quorums::{Quorums, may_lead};
+pub use quorums::{Quorums, uncommitted_configurations};
 pub use reachability::{LinkLoss, Reachability};
 pub use topology::Topology;

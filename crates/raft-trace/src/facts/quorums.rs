@@ -69,11 +69,45 @@ impl<'a> Quorums<'a> {
         lacking
     }
 
+    /// Learners and spare servers start no election. A removed or demoted voter does until it knows that the change is committed (thesis
+    /// 4.2.2).
+    #[must_use]
+    pub fn may_lead(self, server: &ServerState) -> bool {
+        if server.role != Role::Follower || server.configuration.is_voter(server.id) {
+            return true;
+        }
+        uncommitted_configurations(server).next().is_some()
+            && (!server.configuration.learners.contains(&server.id) || self.was_voter(server))
+    }
+
+    /// Whether a server is a voter in a configuration before its newest one, back to the last one that it knows to be committed.
+    fn was_voter(self, server: &ServerState) -> bool {
+        let mut is_newest = true;
+        for index in (server.log.base().0.0 + 1..=server.log.last_index().0)
+            .rev()
+            .map(Index)
+        {
+            if let Some(Payload::Configuration(configuration)) =
+                server.log.get(index).map(|entry| &entry.payload)
+            {
+                let is_voter = configuration.is_voter(server.id);
+                if !is_newest && (is_voter || index <= server.commit_index) {
+                    return is_voter;
+                }
+                is_newest = false;
+            }
+        }
+        match &server.snapshot {
+            Some(snapshot) => snapshot.configuration.is_voter(server.id),
+            None => server.id.0 <= self.cluster.voters,
+        }
+    }
+
     /// Whether a server finds enough support among those that it reaches, by its own configuration.
     #[must_use]
     pub fn can_win(self, server: &ServerState, reached: ServerSet, decision: Rule) -> bool {
         contains(reached, server.id)
-            && may_lead(server)
+            && self.may_lead(server)
             && self.lacking(&server.configuration, reached & !self.opponents(server), decision) == 0
     }
 
@@ -131,20 +165,16 @@ impl<'a> Quorums<'a> {
     }
 }
 
-/// Learners and spare servers start no election. A removed server does until it knows that this is committed (thesis 4.2.2).
-#[must_use]
-pub fn may_lead(server: &ServerState) -> bool {
-    let ServerState {
-        id, configuration, ..
-    } = server;
-    if server.role != Role::Follower || configuration.is_voter(*id) {
-        return true;
-    }
-    let mut uncommitted = server
+/// The configurations in a server's log that it does not know to be committed.
+pub fn uncommitted_configurations(server: &ServerState) -> impl Iterator<Item = &Configuration> {
+    let first = server.commit_index.max(server.log.base().0).next();
+    server
         .log
-        .iter_from(server.commit_index.max(server.log.base().0).next());
-    !configuration.learners.contains(id)
-        && uncommitted.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
+        .iter_from(first)
+        .filter_map(|entry| match &entry.payload {
+            Payload::Configuration(configuration) => Some(&**configuration),
+            _ => None,
+        })
 }
 
 pub(super) fn log_end(server: &ServerState) -> (Term, Index) {
