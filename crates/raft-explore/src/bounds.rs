@@ -105,7 +105,7 @@ impl Bounds {
     }
 
     /// Every fault of disks and the network among three servers: two terms, one entry and at most three messages in flight. Messages can be
-    /// lost or reordered, and one of them duplicated. One crash loses the writes that are not durable. No heartbeats. About 60 million
+    /// lost or reordered, and one of them duplicated. One crash loses the writes that are not durable. No heartbeats. About 143 million
     /// states with symmetry reduction.
     #[must_use]
     pub fn rough() -> Bounds {
