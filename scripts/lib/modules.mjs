@@ -18,8 +18,10 @@ export const ENGINE = 'raft-wasm';
 /** The engine, what the page runs in workers, the reader of traces, and the answers about logs. */
 const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
-/** Makes a first visit 11 kB smaller. Only the engine gets it, because it would slow the workers' experiments. */
-const SMALL_SESSION = "profile.page.package.raft-session.opt-level='z'";
+/** The engine optimises these crates for size alone. The other modules do not, because that would slow their experiments and searches. */
+const SMALL_CRATES = ['raft-session', 'raft-outlook', 'raft-program', 'two-phase'].map(
+  (name) => `--config=profile.page.package.${name}.opt-level='z'`,
+);
 
 /** What the modules are compiled from. */
 export const RUST = [
@@ -96,7 +98,7 @@ async function compile(profile, names) {
   const small = profile === PUBLISHED.profile && names.includes(ENGINE) ? [ENGINE] : [];
   const others = names.filter((name) => !small.includes(name));
   const compiled = await allSettled([
-    build(small, '--config', SMALL_SESSION).then((isBuilt) => isBuilt && build(others)),
+    build(small, ...SMALL_CRATES).then((isBuilt) => isBuilt && build(others)),
     stage('Compiling xtask', () => run('cargo', ['build', ...xtaskOptions()])),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
