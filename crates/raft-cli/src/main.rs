@@ -49,11 +49,12 @@ struct Cli {
 
 const AFTER_HELP: &str = "\
 Example:
-  raft run scenarios/leader-crash.raft
+  raft run leader-crash
 
 `raft help COMMAND` describes a command, with an example.
 
 A scenario (FILE) is one of:
+  leader-crash                 a built-in scenario
   scenarios/leader-crash.raft  a file
   scenarios                    a directory: its .raft files, or those in its subdirectories if it has none;
                                `check` always searches recursively

@@ -21,7 +21,7 @@ const AFTER_HELP: &str = "\
 The table has the answers, latency, messages and stale reads of each read mode.
 
 Example:
-  raft reads scenarios/four-ways-to-read.raft";
+  raft reads four-ways-to-read";
 
 /// How many stale reads are described for each read mode. The others are only counted.
 const MAX_DESCRIBED: usize = 3;

@@ -63,7 +63,7 @@ the clients' operations are linearizable, and the fingerprint of the run. A run 
 the run stops at one of them.
 
 Example:
-  raft run --ladder --from 780ms --to 1s scenarios/leader-crash.raft";
+  raft run --ladder --from 780ms --to 1s leader-crash";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let scenarios = cases::runs_of(arguments.files.read_with_cases()?)?;

@@ -26,7 +26,7 @@ Prints the scenario with everything removed that the violation does not need. Wi
 first violation that the scenario expects is preserved, or else the first one in the run.
 
 Example:
-  raft shrink scenarios/broken/client-session.raft";
+  raft shrink broken/client-session";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     let named = arguments.files.read_one()?;

@@ -33,7 +33,7 @@ The scenarios have 3 to 7 servers, all kinds of faults, all optional features an
 modes. A violation is printed with its seed, and the exit status is then 1.
 
 Example:
-  raft soak --count 1000 --off own-term-commit";
+  raft soak --count 1000 --off up-to-date-vote";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     match arguments.program.start()? {

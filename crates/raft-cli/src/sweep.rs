@@ -39,7 +39,7 @@ The scenario says what to vary and what to measure. An experiment is refused if 
 has more than 20,000,000 events.
 
 Example:
-  raft sweep scenarios/experiments/election-timeouts.raft";
+  raft sweep experiments/election-timeouts";
 
 pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     if arguments.merge {
