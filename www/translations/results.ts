@@ -271,7 +271,7 @@ const DETAILS = {
   '# sends nothing to #, because an earlier message is still unanswered':
     '# 没有向 # 发送任何消息，因为之前的消息尚未得到回复',
   'the change is not yet in force on #': '变更尚未在 # 上生效',
-  'the entry does not reach #': '该条目没有到达 #',
+  'the entry is not stored on #': '该条目没有存储到 #',
   '# is still waiting for # to reply to an earlier message': '# 仍在等待 # 对之前消息的回复',
   '# has acknowledged #’s entry #, but does not have it': '# 确认了 # 的条目 #，但并没有该条目',
   'the acknowledgement from # is lost while other followers catch up':

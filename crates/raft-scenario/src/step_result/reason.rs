@@ -52,8 +52,8 @@ pub enum Reason {
     Members(Arc<Configuration>, Option<Vec<NodeId>>),
     /// These voters do not use that configuration yet.
     NotInForce(Vec<NodeId>),
-    /// The entry has not reached these servers.
-    DoesNotReach(Vec<NodeId>),
+    /// These servers have not received the entry, or have refused it.
+    NotStoredOn(Vec<NodeId>),
     /// This leader sends these followers no further entries until they reply.
     AwaitsReply(NodeId, Vec<NodeId>),
     /// The acknowledgements are on their way to this leader.

@@ -82,7 +82,7 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::Members(..)
         | Reason::CommitUnannounced(_)
         | Reason::NotInForce(_)
-        | Reason::DoesNotReach(_)
+        | Reason::NotStoredOn(_)
         | Reason::AwaitsReply(..)
         | Reason::AwaitsAcknowledgements(_)
         | Reason::MayWin(_)

@@ -46,7 +46,7 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
         Reason::CommitUnannounced(id) => say!("only # knows that the change is committed", *id),
         Reason::NoMajoritySide => say!("no side of the partition has a majority"),
         Reason::NotInForce(ids) => say!("the change is not yet in force on #", list(ids)),
-        Reason::DoesNotReach(ids) => say!("the entry does not reach #", list(ids)),
+        Reason::NotStoredOn(ids) => say!("the entry is not stored on #", list(ids)),
         Reason::AwaitsReply(leader, ids) => say!(
             "# is still waiting for # to reply to an earlier message",
             *leader,

@@ -119,7 +119,7 @@ impl Player {
             let fails = missing
                 .iter()
                 .any(|id| replication.named.contains(id) && self.obstruction(actor, *id).is_none());
-            report.account().reasons.push(Reason::DoesNotReach(missing));
+            report.account().reasons.push(Reason::NotStoredOn(missing));
             if let Some(&first) = unheard.first() {
                 report.account().advice = self.wider_window(actor, first, index);
                 report.account().reasons.push(Reason::AwaitsReply(actor, unheard));
