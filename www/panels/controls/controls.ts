@@ -17,7 +17,9 @@ import { type Content, type ControlsProps, field, timeTag } from './panel.ts';
 const RAFT_ONLY: readonly Group[] = ['log', 'reads', 'members', 'rules'];
 
 export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const panel: ControlsProps = { viewModel, state, dispatch };
+  // A link can select a server that the run lacks, and an edit of the scenario can remove a chosen one.
+  const targets = state.targets.filter((name) => viewModel.frame.servers.some(({ id }) => id === name));
+  const panel: ControlsProps = { viewModel, state: { ...state, targets }, dispatch };
   const isRaft = viewModel.frame.protocol === 'raft';
   const items = (Object.keys(GROUPS) as Group[]).filter((id) => isRaft || !RAFT_ONLY.includes(id));
   const group = items.includes(state.scene.group) ? state.scene.group : 'faults';

@@ -15,9 +15,11 @@ export function targetLink({ from, to }: Link, { dispatch }: ControlsProps): voi
 /** The chosen links, one per direction. `null` means all links. */
 export function linksOf(panel: ControlsProps): readonly Link[] | null {
   const { frame } = panel.viewModel;
-  const [from, to] = [field(panel, 'from', ANY), field(panel, 'to', ANY)];
-  if (from === ANY && to === ANY) return null;
   const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
+  // The form shows "any" for a name that the run lacks.
+  const chosen = (end: string) => names.find((name) => name === field(panel, end, ANY)) ?? ANY;
+  const [from, to] = [chosen('from'), chosen('to')];
+  if (from === ANY && to === ANY) return null;
   const ends = (end: string) => (end === ANY ? names : [end]);
   const there = ends(from).flatMap((a) => ends(to).map((b) => [a, b] as const));
   const back = field(panel, 'ways', '→') === BOTH ? there.map(([a, b]) => [b, a] as const) : [];

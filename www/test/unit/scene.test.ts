@@ -65,6 +65,18 @@ test.each([
   expect(page.root.textContent).toContain(`The link’s field “${field}” is invalid`);
 });
 
+test('the controls act on the leader if the selected server is not in the run', async () => {
+  const page = await drawnPage('#raft+1/servers+3/at=600ms/select=S7', { width: 1280, height: 720 });
+  expect(page.root.querySelector('#controls')?.textContent).toContain('S1: leader, term 1');
+});
+
+test('the controls act on the links that they show if an end of the selected link is not in the run', async () => {
+  const page = await drawnPage(`${RUN}/at=300ms/select=S1-S7/group=network`, { width: 1280, height: 720 });
+  const commands = page.root.querySelector('#controls')?.textContent;
+  expect(commands).toContain('cut S1->S2');
+  expect(commands).not.toContain('S7');
+});
+
 test.each(['', '0', '999999999', 'S3.9', '<b>'])(
   'no field stops a page with the value “%s”',
   async (value) => {
