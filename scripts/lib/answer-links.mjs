@@ -18,6 +18,9 @@ import { Stop } from './shell.mjs';
 /** The state machine applies `client-session`, and the core all other rules. */
 const SOURCES = ['crates/raft-playground-core/src', 'crates/raft-sim/src'];
 
+/** Without one of these rules, bad luck alone violates safety, so Break Raft has no commands to ask for. */
+const BROKEN_BY_LUCK = ['one-vote', 'count-voters-once'];
+
 /**
  * Returns the links of each answer by its slug. Throws if one would be dead.
  *
@@ -67,9 +70,11 @@ function ruleLinks([name, , property], places, repository) {
   const place = places.get(name);
   if (!place) throw new Stop(`No file in ${SOURCES.join(' or ')} applies the rule ${name}.`);
   const { file, line } = place;
-  // Break Raft sets no challenge if the harm is only an outage.
+  // An answer offers no challenge if the harm is only an outage.
   const challenge =
-    property === 'Progress' ? [] : [{ text: 'Break it yourself', url: `../?break=${name}&challenge` }];
+    property === 'Progress' || BROKEN_BY_LUCK.includes(name)
+      ? []
+      : [{ text: 'Break it yourself', url: `../?break=${name}&challenge` }];
   return {
     heading: 'This rule',
     links: [

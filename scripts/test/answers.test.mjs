@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
+import { RULES_WITHOUT_CHALLENGE } from '../../www/pages/break/solution.ts';
 import { linksOfAnswers } from '../lib/answer-links.mjs';
 import { answerHtml } from '../lib/answer-page.mjs';
 import { notesHtml } from '../lib/answer-prose.mjs';
@@ -87,6 +88,13 @@ test('a rule links to the line that applies it', () => {
   const [, , { links }] = linksOfAnswers(answers, RULES, 'https://code.example').get('one-vote');
   const [, file, line] = /HEAD\/(.*)#L(\d+)$/.exec(links[1].url);
   expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain('Rule::OneVote');
+});
+
+test('an answer links only to a challenge that exists', () => {
+  const links = linksOfAnswers(answers, RULES, null);
+  const offersChallenge = (rule) => links.get(rule)[2].links.some(({ url }) => url?.endsWith('&challenge'));
+  expect(offersChallenge('up-to-date-vote')).toBe(true);
+  expect(RULES_WITHOUT_CHALLENGE.filter(offersChallenge)).toEqual([]);
 });
 
 test('the story begins at its line', () => {

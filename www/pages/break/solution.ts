@@ -5,6 +5,20 @@ import { identityOf, isWithoutEffect } from '../../engine/scenario.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
 import type { FoundRun } from './search.ts';
 
+/** The rules whose search finds no solution. Links to a challenge are shown before any search has run. */
+export const RULES_WITHOUT_CHALLENGE: readonly string[] = [
+  // Bad luck alone does the harm.
+  'one-vote',
+  'count-voters-once',
+  'timer-on-vote',
+  // The harm violates no property.
+  'leave-joint',
+  'promote-caught-up',
+  'serve-strangers',
+  'transfer-caught-up',
+  'transfer-refuses-proposals',
+];
+
 /** The run that the reader looks for: without luck if there is one, because luck cannot be repeated by hand. */
 export function solutionOf({
   best,

@@ -14,7 +14,7 @@ import type { SearchedScenario } from './scenario-search.ts';
 import type { ScenarioActions } from './scenario-search-view.ts';
 import { scenarioCard } from './scenario-search-view.ts';
 import type { FoundRun, SearchReport } from './search.ts';
-import { solutionOf } from './solution.ts';
+import { RULES_WITHOUT_CHALLENGE } from './solution.ts';
 import { storyFigure } from './story-figure.ts';
 import { commandCount, effort, tried } from './words.ts';
 
@@ -140,7 +140,7 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
       <div class="top">${story ? storyHeader(story, view.playsStory, actions) : searchHeader(view, rule, actions)}</div>
       <p class="choices">
         <button type="button" class="link" @click=${story ? actions.search : () => actions.choose(rule)}>${story ? 'Search for the shortest counterexample' : 'Back to the example'}</button>
-        ${challenge(rule, view.reports.get(rule))}
+        ${challenge(rule)}
         <a class="link" href=${answerUrl(rule)}>Read the explanation</a></p>
       <p class="missing"><b>Switched off:</b> <span>${sentence}</span> <span class="soft">${section}</span></p>
       ${story ? storyFigure(story.text, view.playsStory) : board(shown)}
@@ -195,9 +195,8 @@ function luck(
   return html`<button type="button" class="link" @click=${() => actions.preferPlain(!prefersPlain)}>${other}</button>`;
 }
 
-/** The reader can look for the run, unless a search has shown that bad luck is all it takes. */
-function challenge(rule: string, report: SearchReport | undefined): TemplateResult | typeof nothing {
-  if (report?.done && solutionOf(report) === null) return nothing;
+function challenge(rule: string): TemplateResult | typeof nothing {
+  if (RULES_WITHOUT_CHALLENGE.includes(rule)) return nothing;
   return html`<a class="link" href="?break=${rule}&challenge">Can you do it yourself?</a>`;
 }
 

@@ -8,7 +8,13 @@ import type { ServerFrame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
-import { commandsOf, commandsUsed, solutionOf, startOf } from '../../pages/break/solution.ts';
+import {
+  commandsOf,
+  commandsUsed,
+  RULES_WITHOUT_CHALLENGE,
+  solutionOf,
+  startOf,
+} from '../../pages/break/solution.ts';
 import { effort } from '../../pages/break/words.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { sample } from '../sample.ts';
@@ -211,6 +217,17 @@ test('a challenge counts the commands and the changes of the start, but no capti
   expect(used('@1ms say "Look."\n@2ms end')).toBe(0);
   expect(used('seed 2\nset loss 5%\n@1ms timeout S1\n@2ms heal')).toBe(4);
 });
+
+test.each(process.env.SWEEP ? RULES.map(([rule]) => rule) : ['one-vote', 'election-majority'])(
+  'the list of rules without a challenge agrees with the search for %s',
+  (rule) => {
+    const running = beginSearch(module, { type: 'without', rule });
+    let report = running.advance(100_000);
+    while (!report.done && report.plain === null) report = running.advance(100_000);
+    running.free();
+    expect(RULES_WITHOUT_CHALLENGE.includes(rule)).toBe(solutionOf(report) === null);
+  },
+);
 
 test('a challenge begins without commands and does no harm by itself', () => {
   const run = find('up-to-date-vote');
