@@ -1,4 +1,4 @@
-// The panels Timeouts and Compare reads on the stage.
+// The stage's tabs, and its panels Timeouts and Compare reads.
 
 import type { Page } from '@playwright/test';
 import { accessibilityProblems, expect, server, test } from './page.ts';
@@ -126,4 +126,15 @@ test('the result of a choice of timeouts is never cut off', async ({ page }) => 
     await expect(result).toBeInViewport({ ratio: 0.99 });
     expect(await result.evaluate((one) => one.scrollHeight - one.clientHeight)).toBeLessThanOrEqual(1);
   }
+});
+
+test('the tabs fit their column on a small phone that is held sideways', async ({ page }) => {
+  await page.setViewportSize({ width: 568, height: 320 });
+  await page.goto('./?scenario=five-servers&view=stage');
+  await button(page, /^Split/).click();
+  await expect(button(page, /^Moves \(/)).toBeVisible();
+  const overflow = () => page.locator('.stage-tabs').evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth);
+  await expect.poll(overflow).toBe(0);
+  await page.setViewportSize({ width: 640, height: 400 });
+  await expect.poll(overflow).toBe(0);
 });
