@@ -14,6 +14,7 @@ import { modeOf } from '../../scene/scene.ts';
 import { urlOf } from '../../scene/url.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import type { Answered, AskCommand } from '../../state/ask/asking.ts';
+import { splitAddress } from '../../state/ask/query.ts';
 import { sharedAddress } from '../../state/ask/start.ts';
 import { tableOf } from '../../state/ask/table.ts';
 import { askWords } from '../../state/ask/words.ts';
@@ -353,4 +354,12 @@ describe('a server that is down', () => {
     view.press('Check my answer');
     expect(view.said()).toMatch(/^Right/);
   });
+});
+
+test.each([
+  ['1/1/1/names:A,B,C/down:B,S3', '1/1/1', [2, 3]],
+  ['1/1/names:S2,S1/down:S2', '1/1', [2]],
+  ['up: 1 2/down: 1 1', 'up: 1 2/down: 1 1', []],
+])('the URL of the logs %s says which servers are down', (text, logs, down) => {
+  expect(splitAddress(text)).toMatchObject({ logs, down });
 });
