@@ -35757,7 +35757,8 @@ ${[...lines, ...below].join("\n")}
 		"# refuse to vote until they time out too (their own requests are lost)": "the timers of # fire first, and those requests are lost",
 		"# asks # for #, using ReadIndex": "# asks # for #",
 		"# asks # for #, using a lease read": "# asks # for #",
-		"# is paused, and the request that # forwards is lost": "# is paused"
+		"# is paused, and the request that # forwards is lost": "# is paused",
+		"the entry is not stored on #": "the entry does not reach #"
 	};
 	// www/translations/analysis.ts
 	var ANALYSIS_LABELS = {
@@ -37005,7 +37006,7 @@ ${[...lines, ...below].join("\n")}
 			"only # knows that the change is committed": "只有 # 知道变更已提交",
 			"# sends nothing to #, because an earlier message is still unanswered": "# 没有向 # 发送任何消息，因为之前的消息尚未得到回复",
 			"the change is not yet in force on #": "变更尚未在 # 上生效",
-			"the entry does not reach #": "该条目没有到达 #",
+			"the entry is not stored on #": "该条目没有存储到 #",
 			"# is still waiting for # to reply to an earlier message": "# 仍在等待 # 对之前消息的回复",
 			"# has acknowledged #’s entry #, but does not have it": "# 确认了 # 的条目 #，但并没有该条目",
 			"the acknowledgement from # is lost while other followers catch up": "其他 Follower 追赶日志期间，# 的确认丢失",
