@@ -148,7 +148,10 @@ test('each released kind of move is recognised by its steps', async () => {
   }
 });
 
-test('a link that is cut anywhere in its moves keeps the whole ones, and says so', async () => {
+// A sweep opens the page once for each character of the moves.
+test('a link that is cut anywhere in its moves keeps the whole ones, and says so', {
+  timeout: 600_000,
+}, async () => {
   const moves = ['write C1 x=12', 'crashAll S4.S5', 'joinLearner S6', 'run 1500ms'];
   const text = played(TIMED, moves.join('; '));
   const link = await linkOf(text);
