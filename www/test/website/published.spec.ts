@@ -120,8 +120,11 @@ function changedSince(version: string): string | undefined {
   return changed?.split(' ')[0]?.replace('scenarios/', '');
 }
 
+/** The page offers the newest build that reproduces a run. So an older build needs a scenario that the newer ones run differently. */
+const ONLY_IN_BUILD: Record<string, string> = { '0.2.0-bd70c6d': 'read-index' };
+
 for (const { name } of builds(JSON.parse(readFileSync('scripts/releases.json', 'utf8')))) {
-  const changed = changedSince(name.replace(/-.*/, ''));
+  const changed = ONLY_IN_BUILD[name] ?? changedSince(name);
   test(`a link of ${name} ${changed ? 'leads to the release that made it' : 'opens its run'}`, async ({
     page,
   }) => {
