@@ -37,7 +37,7 @@ function runEntry(props: PageProps): Arrival {
   if (!departure) return hasSteps(parseScenario(run)) ? { text: run } : newFigure(props, run);
   const { viewModel, state } = props;
   const { text, entry } = departure;
-  const hasTriedRead = run !== sharedText(viewModel, state);
+  const hasTriedRead = triedRead(state) !== undefined;
   const isChanged = hasTriedRead || !isUnchanged(viewModel.scenario, parseScenario(departure.run));
   if (entry && !isChanged) return reopened(entry);
   const copy = continuedEntry(props, run, text, entry?.text ?? text);
@@ -199,9 +199,18 @@ export function withCommandsOf(text: string, run: string, seenUs = 0): string {
 const startOf = ({ protocol, servers, voters, seed, regions }: Scenario): string =>
   identityOf({ protocol, servers, voters, seed, regions });
 
+/** Counts equal commands, because a visitor can repeat one of the author's at the same time. */
 function commandsOnlyIn({ script }: Scenario, other: Scenario): TimedCommand[] {
-  const known = new Set(other.script.map(identityOf));
-  return script.filter((timed) => !known.has(identityOf(timed)) && !isWithoutEffect(timed.command));
+  const unmatched = new Map<string, number>();
+  for (const key of other.script.map(identityOf)) unmatched.set(key, (unmatched.get(key) ?? 0) + 1);
+  const only: TimedCommand[] = [];
+  for (const timed of script) {
+    const key = identityOf(timed);
+    const count = unmatched.get(key) ?? 0;
+    if (count > 0) unmatched.set(key, count - 1);
+    else if (!isWithoutEffect(timed.command)) only.push(timed);
+  }
+  return only;
 }
 
 /** `null` if the figure has a command in the explored part of the run that did not happen there. */

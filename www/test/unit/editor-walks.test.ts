@@ -104,3 +104,10 @@ test.each(Array.from({ length: 6 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
   },
   240_000,
 );
+
+test('a run that was only watched leads back to its draft, also if one of its lines has no effect', async () => {
+  const text = 'title Your run: crash S1\nservers 3\n@0ms timeout S1\n@300ms crash S1\n@400ms crash S1\n';
+  const [tab, entry] = [new Tab(), opened(asDraft({ text }))];
+  await tab.go(`/#${depart(ENGINE, departureOf(readingOf(text), 3, 0), entry)}`);
+  expect(await editThisRun(tab)).toEqual(entry);
+});

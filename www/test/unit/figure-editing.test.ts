@@ -105,6 +105,11 @@ test('a command given while exploring a figure keeps its clip, its later sentenc
   expect(withCommandsOf(FIGURE, explored)).toBe(FIGURE.replace('@400ms', '@300ms C1 put x=1\n@400ms'));
 });
 
+test('a command that repeats one of the figure at the same time is added too', () => {
+  const text = 'servers 3\n@0ms timeout S1\n@300ms C1 get x\n';
+  expect(withCommandsOf(text, `${text}@300ms C1 get x`).match(/C1 get x/g)).toHaveLength(2);
+});
+
 describe('the timed form of an explored run is that run', () => {
   const STORY = '#| show: logs\nservers A B C # mine\nleader A\nput x=1\n';
 
