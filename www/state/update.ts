@@ -59,6 +59,19 @@ export function update(state: State, action: Action | Report): State {
   return withPauses(state, next, action);
 }
 
+/** No diagram can be laid out in less than this. A narrower area shows only part of it. */
+const LEAST_WIDTH = 100;
+
+function withAreas(known: State['size'], measured: Partial<State['size']>): State['size'] {
+  const sizes = { ...known, ...measured };
+  for (const name of Object.keys(measured) as (keyof State['size'])[]) {
+    const { width, height } = sizes[name];
+    // A hidden area has no width, and is not drawn.
+    if (width > 0 && width < LEAST_WIDTH) sizes[name] = { width: LEAST_WIDTH, height };
+  }
+  return sizes;
+}
+
 /** What an action changes besides the scene. */
 // biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 function otherChanges(state: State, action: Action | Report): Changes {
@@ -103,7 +116,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'hostChanged':
       return action.host;
     case 'resized':
-      return { layout: action.layout, page: action.page, size: { ...state.size, ...action.size } };
+      return { layout: action.layout, page: action.page, size: withAreas(state.size, action.size) };
     case 'dividerMoved':
       return { paneSizes: withPaneSize(state.paneSizes, action.divider, action.share) };
 

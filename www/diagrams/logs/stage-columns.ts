@@ -108,7 +108,8 @@ function fittingColumns(frame: Frame, demands: Demands): Columns {
   const keepsSize = demands.ui.appearance !== undefined;
   const span =
     subjects.length > 0 ? Math.min(STAGE_COLUMNS, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-  const halfRoom = Math.floor((width - arrange(frame, demands, width, 0).needed) / 2);
+  const margins = arrange(frame, demands, width, 0);
+  const halfRoom = Math.floor((width - margins.left - margins.after - 2) / 2);
   const within = (widest: number): Columns => {
     const { column, widened, hasLongText } = widthsOf(
       frame,
@@ -218,12 +219,9 @@ function arrange(
     const leastCount = Math.max(2, fewest);
     let count = STAGE_COLUMNS;
     while (count > leastCount && widthFor(count) > room) count -= 1;
-    const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : 0);
-    const column = clamp(
-      (room - extraFor(count)) / count,
-      fewest > 0 ? least : 0,
-      Math.max(least, widestColumn),
-    );
+    const narrowest = fewest > 0 ? least : TERM_COLUMN.least;
+    const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : leastCount * narrowest);
+    const column = clamp((room - extraFor(count)) / count, narrowest, Math.max(least, widestColumn));
     return { left, after, count, from: fromFor(count), needed, column, widened, extra: extraFor(count) };
   };
   const hasLater = ({ from, count }: Columns) => from + count <= last;

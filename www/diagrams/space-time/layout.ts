@@ -50,7 +50,7 @@ export const layOutSpaceTime = (
   const serverLanes = Array.from({ length: servers }, (_, i) => FIRST_LANE + i * pitch);
   const clientLanes = Array.from({ length: clients }, (_, i) => last + NOTES_HEIGHT + (i + 0.5) * rowHeight);
   return {
-    scale: { fromUs, toUs, left, right: size.width - 12 },
+    scale: { fromUs, toUs, left, right: Math.max(left + 1, size.width - 12) },
     lanes: [...serverLanes, ...clientLanes].map(round),
     pitch,
     barHeight: rowHeight - (rowHeight > 20 ? 6 : 3),
