@@ -90,6 +90,8 @@ export interface RaftPlaygroundAttributes {
   flow?: boolean | '';
   /** The analysis on the playground's own stage. `auto` (the default) shows only its first line while all is well, `all` always shows all four, and `none` hides it. */
   analysis?: 'auto' | 'all' | 'none';
+  /** The line whose reasons are open in the stage's analysis. */
+  reasons?: 'cluster' | 'leader' | 'writes' | 'reads';
   /** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
   watched?: string;
   /** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */

@@ -19,6 +19,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'select': "Selects a server (S2), client (C1), entry (S2.3), network link (S1-S2), event (event.57) or message (message.12.57 is message 12, sent by event 57). In the message flow, round.55 is the row that begins with event 55, and message.12.57.55 a message in that row.",
   'flow': "Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses show: flow.",
   'analysis': "The analysis on the playground's own stage. auto (the default) shows only its first line while all is well, all always shows all four, and none hides it.",
+  'reasons': "The line whose reasons are open in the stage's analysis.",
   'watched': "With a selection in the message flow: how far the run was watched before the playhead went back to it.",
   'messages': "Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of Compare reads, such as lease.",
   'zoom': "The time range of the space-time diagram, such as 100ms..500ms. By default it follows the playhead.",

@@ -3345,7 +3345,8 @@ var pictures = (function(exports) {
 		const fewest = demands.ui.appearance ? 2 : 0;
 		const keepsSize = demands.ui.appearance !== void 0;
 		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-		const halfRoom = Math.floor((width - arrange(frame, demands, width, 0).needed) / 2);
+		const margins = arrange(frame, demands, width, 0);
+		const halfRoom = Math.floor((width - margins.left - margins.after - 2) / 2);
 		const within = (widest) => {
 			const { column, widened, hasLongText } = widthsOf(frame, demands, widest, keepsSize ? halfRoom : 1e400);
 			const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
@@ -3436,8 +3437,9 @@ var pictures = (function(exports) {
 			const leastCount = Math.max(2, fewest);
 			let count = 12;
 			while (count > leastCount && widthFor(count) > room) count -= 1;
-			const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : 0);
-			const column = clamp$1((room - extraFor(count)) / count, fewest > 0 ? least : 0, Math.max(least, widestColumn));
+			const narrowest = fewest > 0 ? least : TERM_COLUMN.least;
+			const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : leastCount * narrowest);
+			const column = clamp$1((room - extraFor(count)) / count, narrowest, Math.max(least, widestColumn));
 			return {
 				left,
 				after,
@@ -7722,7 +7724,7 @@ var pictures = (function(exports) {
 				fromUs,
 				toUs,
 				left,
-				right: size.width - 12
+				right: Math.max(left + 1, size.width - 12)
 			},
 			lanes: [...serverLanes, ...clientLanes].map(round$1),
 			pitch,
@@ -8611,6 +8613,8 @@ var pictures = (function(exports) {
 					"all",
 					"none"
 				]), "auto"),
+				/** The line whose reasons are open in the stage's analysis. */
+				openLine: optional("reasons", oneOf(LINE_IDS)),
 				/** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
 				watchedUs: optional("watched", TIME),
 				/** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */

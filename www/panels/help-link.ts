@@ -18,7 +18,7 @@ export const helpLink = (
   dispatch: Dispatch,
   isCalm = !state.scene.playing,
 ): TemplateResult | typeof nothing =>
-  state.home !== '' && state.openLine !== 'cluster' && isCalm && hasTrouble(frame)
+  state.home !== '' && state.scene.openLine !== 'cluster' && isCalm && hasTrouble(frame)
     ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: screenOf(state).isOnStage ? 'why' : 'verdict' })}>Why, and what helps</button>`
     : nothing;
 

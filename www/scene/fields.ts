@@ -110,6 +110,8 @@ export const FIELDS = {
     hasFlow: optional('flow', FLAG),
     /** The analysis on the playground's own stage. `auto` (the default) shows only its first line while all is well, `all` always shows all four, and `none` hides it. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
+    /** The line whose reasons are open in the stage's analysis. */
+    openLine: optional('reasons', oneOf(LINE_IDS)),
     /** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
     watchedUs: optional('watched', TIME),
     /** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */

@@ -89,7 +89,7 @@ export type Action =
   | { readonly type: 'analysisChosen'; readonly extent: Scene['analysis']; readonly takesFocus?: boolean }
   | { readonly type: 'analysisFocused' }
   | { readonly type: 'linePointed'; readonly line: State['pointedLine'] }
-  | { readonly type: 'lineOpened'; readonly line: State['openLine'] }
+  | { readonly type: 'lineOpened'; readonly line: Scene['openLine'] }
   /** Rewinds, gives commands in place of all later ones, and plays on. Undo then goes to `returnUs`. */
   | {
       readonly type: 'pastChanged';

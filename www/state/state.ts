@@ -152,9 +152,8 @@ export interface State extends Host {
   readonly site: readonly Name[] | null;
   readonly gesture: Gesture | null;
   readonly pointedRound: PointedRound | null;
-  /** The line of the analysis that has the pointer or the focus, and the one that shows its reasons. */
+  /** The line of the analysis that has the pointer or the focus. */
   readonly pointedLine: LineId | null;
-  readonly openLine: LineId | null;
   /** Whether the next rendering moves the focus to the analysis. */
   readonly focusesAnalysis: boolean;
   /** What the reader has entered or chosen in forms. */
@@ -239,7 +238,6 @@ export const INITIAL_STATE: State = {
   gesture: null,
   pointedRound: null,
   pointedLine: null,
-  openLine: null,
   focusesAnalysis: false,
   fields: {},
   targets: [],

@@ -97,6 +97,8 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'flowToggled':
       // A card or a panel would keep the flow's place.
       return { ...unselected(state), ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };
+    case 'lineOpened':
+      return { openLine: action.line };
     case 'analysisChosen':
       if (action.extent !== 'all') return { analysis: action.extent };
       // A card, a panel or the tab with the moves leaves room for only one line.

@@ -55,7 +55,7 @@ export function update(state: State, action: Action | Report): State {
   const isAsking = state.problem?.type === 'timeWillRun' && action.type === 'stepChosen';
   const isDismissed = NEED_SENTENCE.has(action.type) && !isAsking && screenOf(state).layout === 'stage';
   const next = { ...state, ...(isDismissed && { problem: null }), ...otherChanges(state, action), scene };
-  if (CLOSE_LINE.has(action.type)) next.openLine = next.pointedLine = null;
+  if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
   return withPauses(state, next, action);
 }
 
@@ -135,8 +135,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { pointedLine: action.line };
     case 'analysisFocused':
       return { focusesAnalysis: false };
-    case 'lineOpened':
-      return { openLine: action.line };
     case 'analysisChosen':
       return { focusesAnalysis: action.takesFocus === true };
     case 'flowSelected':

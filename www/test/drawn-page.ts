@@ -86,11 +86,16 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     await settle();
   }
 
-  /** The link that Share offers. */
-  async function share() {
+  /** The link that Share offers. It chooses the option with this label first, if the dialog has it. */
+  async function share(option?: string) {
     app.dispatch({ type: 'shareRequested' });
     await settle();
     if (!root.querySelector('.share-text')) await settle(); // a figure's form loads when it is first drawn
+    const label = [...root.querySelectorAll('.share label')].find((one) => one.textContent.trim() === option);
+    if (label) {
+      label.querySelector('input')?.dispatchEvent(new Event('change'));
+      await settle();
+    }
     const text = await vi.waitUntil(() => root.querySelector<HTMLTextAreaElement>('.share-text')?.value, {
       timeout: 30_000,
       interval: 1,

@@ -26,7 +26,8 @@ analysisSheet.replaceSync(styles);
 export function table(props: PageProps, isTab: boolean): unknown {
   const analysis = props.viewModel.analysis();
   if (analysis === null) return nothing;
-  const { scene, openLine, pointedLine, focusesAnalysis } = props.state;
+  const { scene, pointedLine, focusesAnalysis } = props.state;
+  const { openLine } = scene;
   const { lines } = analysis;
   const verdict = openVerdict(lines, props);
   const isCalm = analysis.isCalm && !verdict;
@@ -95,7 +96,7 @@ function openVerdict(
 }
 
 export function withHighlights(viewModel: ViewModel, state: State): ViewModel {
-  const wanted = state.pointedLine ?? state.openLine;
+  const wanted = state.pointedLine ?? state.scene.openLine;
   if (wanted === null || !showsAnalysis(viewModel, state)) return viewModel;
   const analysis = viewModel.analysis();
   const line = analysis?.lines.find(({ id }) => id === wanted);

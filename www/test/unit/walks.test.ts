@@ -126,7 +126,9 @@ function drawn({ root }: DrawnPage) {
     ).filter(Boolean),
     mainButton: words('.lesson .primary, .ask .primary'),
     tabs: words('[aria-selected=true]'),
-    panels: words('.stage-menu, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside'),
+    panels: words(
+      '.stage-menu, .analysis-reasons, .inspect-card, .read-rows, .panel:has(.inspect-title), .beside',
+    ),
     // The timeline keeps its window, and shows how far the user has been. A link has neither.
     diagrams: all('[data-picture] > svg:not(.run-timeline), .beside svg, .figure-pictures svg').flatMap(
       ({ outerHTML }) =>
@@ -151,6 +153,8 @@ async function expectSame(sender: DrawnPage, url: string, path: readonly string[
   const how = `${path.join(' › ')}\n${url}\n`;
   // The style sheet hides the future there, so the link does not say how much of it is known.
   if (screenOf(sender.state()).layout === 'lesson') await lookEquallyFar(sender, reader);
+  // A link says until when the future is known, but not how many of the events at that very time.
+  else if (sender.frame().endUs > sender.frame().atUs) await lookEquallyFar(sender);
   expect(reader.refusals, how).toEqual([]);
   expect(reader.scene().playing, how).toBe(false);
   expect(drawn(reader), how).toEqual(drawn(sender));
@@ -185,8 +189,9 @@ test.each(cases)(
         await sender.settle();
       }
       await finishInput(sender);
-      // Share's link and the address bar take turns.
-      const url = link % 2 === 0 ? await sender.share() : await sender.url();
+      // Share's link and the address bar take turns. With Move by move on, Share would send a story by default.
+      const url = link % 2 === 0 ? await sender.share('The stage') : await sender.url();
+      await finishInput(sender); // closing the dialog resumes a run that an earlier dialog had paused
       await expectSame(sender, url, path);
     }
   },
@@ -221,6 +226,14 @@ test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
   },
   240_000,
 );
+
+test('a link keeps the reasons that are open in the analysis', async () => {
+  const sender = await drawnPage('#raft+1/0ms+timeout+S1/100ms+crash+S1/view=stage/at=110ms');
+  await sender.click('Next leader');
+  expect(drawn(sender).panels.join()).toContain('A winner needs');
+  await expectSame(sender, await sender.share(), []);
+  await expectSame(sender, await sender.url(), []);
+});
 
 test('a link to a changed lesson names the change', async () => {
   const sender = await drawnPage('?lesson=07-partitions&step=2');
