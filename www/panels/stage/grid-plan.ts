@@ -53,15 +53,19 @@ export function planGrid(props: PageProps): GridPlan {
   if (isCompact && hasAnalysis) tabs.push('analysis');
   let tab: StageTab = 'logs';
   if (hasTabs && isFlowOpen(viewModel, state)) tab = 'moves';
-  else if (isCompact && state.scene.analysis === 'all') tab = 'analysis';
+  else if (isCompact && hasAnalysis && wantsTable(state.scene)) tab = 'analysis';
 
   const plan = { arrangement, isCompact, tabs, tab, detail: detailOf(state) };
   return { ...plan, view: viewOf(plan, props), analysis: hasAnalysis ? analysisOf(plan, state) : null };
 }
 
+/** A link from a laptop can have an open line without asking for the full analysis. */
+const wantsTable = ({ analysis, openLine }: State['scene']): boolean =>
+  analysis === 'all' || openLine !== null;
+
 function analysisOf({ isCompact, tab, detail }: Outline, { scene }: State): GridPlan['analysis'] {
   if (detail !== null || tab === 'moves') return 'headline';
-  if (scene.analysis === 'all') return 'table';
+  if (wantsTable(scene)) return 'table';
   // The lines of a shared link stand above the grid, and have taken this room.
   if (scene.answers?.length) return isCompact ? null : 'headline';
   return isCompact ? 'headline' : 'table';

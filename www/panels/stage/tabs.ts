@@ -27,5 +27,6 @@ function fieldsOf(tab: StageTab, { tabs }: GridPlan, scene: Scene): Partial<Scen
   return {
     hasFlow: tab === 'moves' ? true : null,
     analysis: tabs.includes('analysis') ? 'auto' : scene.analysis,
+    openLine: null,
   };
 }

@@ -56,3 +56,12 @@ test('each tab leads to the others, and leaves nothing hidden for a laptop', asy
   await page.click('Logs');
   expect(page.scene()).toMatchObject({ hasFlow: null, analysis: 'auto' });
 });
+
+test('a phone shows the reasons of a laptop’s link, and another tab closes them', async () => {
+  const page = await drawnPage(`${RUN}/reasons=leader`, SIZES.phone);
+  expect(partsOf(page)).toBe('tabs table');
+  expect(page.root.querySelector('.analysis-reasons')?.textContent).toContain('A winner needs');
+  await page.click('Logs');
+  expect(partsOf(page)).toBe('tabs logs headline');
+  expect(page.scene().openLine).toBeNull();
+});
