@@ -13,9 +13,9 @@ const STAGE = ['panels/stage/stage.ts', 'pages/play/shortcuts.ts'];
 const AFTER_OPENING = ['panels/stage/grid.ts', 'panels/stage/tools.ts', 'pages/play/figure-text.ts'];
 /** What every figure needs. */
 const PLAIN_FIGURE = ['panels/figure/live.ts', 'pages/play/figure/controller.ts'];
-/** The pictures and layers that `show` chooses most often. */
+const LAYERS = 'diagrams/appearance/extra-layers.ts';
+/** The pictures that `show` chooses most often. */
 const PICTURES = [
-  'diagrams/appearance/extra-layers.ts',
   'pictures/on-demand/roles.ts',
   'pictures/on-demand/sequence.ts',
   'pictures/on-demand/timeline.ts',
@@ -23,7 +23,7 @@ const PICTURES = [
 const BUTTONS = 'pages/play/figure/buttons.ts';
 const SLIDER = 'pages/play/figure/slider.ts';
 const READOUTS = 'state/figure/readouts.ts';
-const FIGURE = [...PLAIN_FIGURE, ...PICTURES, BUTTONS, READOUTS];
+const FIGURE = [...PLAIN_FIGURE, LAYERS, ...PICTURES, BUTTONS, READOUTS];
 /** What fewer figures need. Most of it belongs to the workbench and the stage's panels too. */
 const DIAGRAMS = ['pictures/on-demand/compare.ts', 'pictures/on-demand/space-time.ts'];
 const EXTRAS = [SLIDER, ...DIAGRAMS];
@@ -78,6 +78,8 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
       (isUsedBy(...DIAGRAMS) && isUsedBy(...PICTURES, PRESETS)),
     // The controls are small, and never load without the narrator. Readouts mostly come with them.
     narrator: (isUsedBy) => isUsedBy(NARRATOR, BUTTONS, SLIDER, READOUTS),
+    // The other pictures import the narrator. A cluster with a layer needs neither.
+    layers: (isUsedBy) => isUsedBy(LAYERS),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),
     extras: (isUsedBy) => isUsedBy(...EXTRAS),
     presets: (isUsedBy) => isUsedBy(PRESETS),

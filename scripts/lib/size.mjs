@@ -11,8 +11,10 @@ export const BUDGETS = {
   firstVisit: { requests: 5, bytes: 698_000 },
   /** A figure of the cluster and its logs, in English. */
   plainCodeBlock: { requests: 4, bytes: 760_000 },
+  /** Such a figure with a layer, such as the disks. */
+  layeredCodeBlock: { requests: 5, bytes: 766_000 },
   /** Figures without a chart or a program. */
-  codeBlock: { requests: 9, bytes: 876_000 },
+  codeBlock: { requests: 10, bytes: 876_000 },
   /** The scripts of the stage's moves and messages, which load after the first visit. */
   flow: { requests: 5, bytes: 30_000 },
   iframe: { requests: 9, bytes: 915_000 },
