@@ -135,6 +135,12 @@ fn a_write_reaches_only_the_named_server_and_is_lost_with_its_leader() {
         if repaired.world().settings().check_quorum || !repaired.world().plans().is_empty() {
             continue;
         }
+        // Without a no-op, an old leader keeps its uncommitted entry, and rightly refuses to vote for a shorter log.
+        let servers = repaired.state().servers;
+        let leader_end = servers[leader.0 as usize - 1].log.last_index();
+        if servers.iter().any(|server| server.log.last_index() > leader_end) {
+            continue;
+        }
         let [holder, heir] = [0, 1].map(|n| NodeId((leader.0 + n) % 5 + 1));
         let steps =
             format!("{repairs}; C2 put lost=1 to {holder}; crash {leader}; leader {heir}; C2 get lost");
