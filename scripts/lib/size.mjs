@@ -11,7 +11,7 @@ export const BUDGETS = {
   firstVisit: { requests: 5, bytes: 698_000 },
   /** A figure of the cluster and its logs, in English. */
   plainCodeBlock: { requests: 4, bytes: 760_000 },
-  /** Such a figure with a layer, such as the disks. */
+  /** A figure of the cluster with a layer, such as the disks. */
   layeredCodeBlock: { requests: 5, bytes: 766_000 },
   /** Figures without a chart or a program. */
   codeBlock: { requests: 10, bytes: 876_000 },
