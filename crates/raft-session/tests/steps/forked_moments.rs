@@ -138,7 +138,8 @@ fn a_write_reaches_only_the_named_server_and_is_lost_with_its_leader() {
         // Without a no-op, an old leader keeps its uncommitted entry, and rightly refuses to vote for a shorter log.
         let servers = repaired.state().servers;
         let leader_end = servers[leader.0 as usize - 1].log.last_index();
-        if servers.iter().any(|server| server.log.last_index() > leader_end) {
+        let has_longer_log = servers.iter().any(|server| server.log.last_index() > leader_end);
+        if has_longer_log && !repaired.world().settings().noop {
             continue;
         }
         let [holder, heir] = [0, 1].map(|n| NodeId((leader.0 + n) % 5 + 1));
