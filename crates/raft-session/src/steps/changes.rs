@@ -13,6 +13,14 @@ pub(super) struct ClusterSummary {
     pub(super) committed: Index,
 }
 
+impl ClusterSummary {
+    pub(super) fn has_leader_of(&self, term: Term) -> bool {
+        self.servers
+            .iter()
+            .any(|server| server.role == Role::Leader && server.term == term)
+    }
+}
+
 /// A server that is down has the term and the log of its disk, and the configuration that it used last.
 #[derive(Clone)]
 struct ServerSummary {
@@ -64,6 +72,7 @@ impl Player {
                 let comparison = Comparison {
                     player: self,
                     implied,
+                    after,
                     old,
                     new,
                 };
@@ -96,10 +105,7 @@ impl Player {
         outcome: &StepOutcome,
     ) -> Option<Aside> {
         let through = after.committed;
-        let term_at = |index| match after.servers.iter().find(|server| server.commit_index == through) {
-            Some(server) => self.term_in(&server.log, index),
-            None => self.run.monitor().committed_term(index),
-        };
+        let term_at = |index| self.committed_term(after, index);
         let with_own =
             matches!(outcome, StepOutcome::Entry(entry) if entry.index == through && entry.is_committed);
         let last = if with_own { through.prev() } else { through };
@@ -112,6 +118,15 @@ impl Player {
             return None;
         }
         Some(Aside::Committed { entries, with_own })
+    }
+
+    /// The term of a committed entry, according to a server that has committed the most.
+    fn committed_term(&self, cluster: &ClusterSummary, index: Index) -> Option<Term> {
+        let is_furthest = |server: &&ServerSummary| server.commit_index == cluster.committed;
+        match cluster.servers.iter().find(is_furthest) {
+            Some(server) => self.term_in(&server.log, index),
+            None => self.run.monitor().committed_term(index),
+        }
     }
 
     /// These entries, without the routine ones at their end. `None` if none is left.
@@ -189,6 +204,7 @@ const BEFORE_COMMIT: usize = 5;
 struct Comparison<'a> {
     player: &'a Player,
     implied: &'a Implied,
+    after: &'a ClusterSummary,
     old: &'a ServerSummary,
     new: &'a ServerSummary,
 }
@@ -319,7 +335,13 @@ impl Comparison<'_> {
             return Some(ServerChange::CommitFalls(new));
         }
         // A new commit is told once for the whole cluster, and new entries arrive together with the commit index.
-        let last = new.min(self.player.before.committed).min(first_difference.prev());
+        let mut last = new.min(self.player.before.committed).min(first_difference.prev());
+        // With a rule off, this server's new commit can conflict with that of the others.
+        if new > self.player.before.committed
+            && self.player.term_in(&self.new.log, new) != self.player.committed_term(self.after, new)
+        {
+            last = new;
+        }
         let first = old.max(self.replicated().unwrap_or_default()).next();
         self.range(first, last).map(ServerChange::MarksCommitted)
     }

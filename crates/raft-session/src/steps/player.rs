@@ -74,8 +74,8 @@ pub(super) struct Player {
     pub(super) commits: Vec<(Index, Arc<Configuration>)>,
     /// How many violations the asides have told.
     violations: usize,
-    /// Whether steps give up on what may go on for ever: the retries of clients, a follower for which `until stored` waits, and
-    /// a repair that goes in circles.
+    /// Whether steps give up on what may go on for ever: the retries of clients, a follower for which `until stored` waits,
+    /// a repair that goes in circles, and followers that switch between the leaders of one term.
     pub(super) is_impatient: bool,
     /// The operation that the current step reports on.
     pub(super) own_op: Option<OpId>,

@@ -257,7 +257,9 @@ impl Player {
         if matches!(replication.subject, Subject::Delivery | Subject::Transfer(_)) {
             return;
         }
-        self.implied.terms.extend(replication.term);
+        // `continue` can also follow the crash of that leader.
+        let led = replication.term.filter(|term| self.before.has_leader_of(*term));
+        self.implied.terms.extend(led);
         let Some((index, term)) = self.entry_of(replication) else {
             return;
         };

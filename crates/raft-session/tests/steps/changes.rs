@@ -252,7 +252,9 @@ impl Observed<'_> {
             Headline::Entry { spread, .. } => covers(spread.index, spread.term),
             Headline::Wins(win) if matches!(self.step.action, StepAction::Leader(_)) => {
                 let log = &self.after.servers[win.server.0 as usize - 1].log;
-                index < log.base().0 || log.term_at(index).is_some_and(|term| covers(index, term))
+                // Without the log check, a server can have the winner's last entry after different ones.
+                let is_covered_by = |last| log.term_at(last).is_some_and(|term| covers(last, term));
+                index < log.base().0 || is_covered_by(index) || is_covered_by(log.last_index())
             }
             _ => false,
         })
@@ -430,7 +432,7 @@ fn check_text(text: &str, off: Option<Rule>, kinds: &mut BTreeSet<String>) -> Re
 }
 
 /// Every other text has a rule off.
-fn check_texts(seeds: std::ops::Range<u64>) {
+fn check_texts(seeds: impl Iterator<Item = u64>) {
     let (mut kinds, mut wrong) = (BTreeSet::new(), Vec::new());
     for seed in seeds {
         let off = (seed % 2 == 1).then(|| Rule::ALL[seed as usize / 2 % Rule::ALL.len()]);
@@ -455,5 +457,6 @@ fn no_change_is_left_untold_with_each_rule_off_once() {
 
 #[test]
 fn no_change_is_left_untold_in_thousands_of_texts() {
-    check_texts(seeds(2_000));
+    // The extra seeds have rare cases, such as two leaders of one term, or servers that commit different entries.
+    check_texts(seeds(2_000).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
 }

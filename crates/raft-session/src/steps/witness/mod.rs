@@ -26,6 +26,9 @@ use timeline::{START, StepTimeline};
 /// One false acknowledgement may be a late one, and two may come from different followers.
 const CIRCLES: usize = 3;
 
+/// In a cluster of five, this many switches take several heartbeats, which is enough for a step to do its work.
+const SWITCHES: usize = 30;
+
 #[derive(Clone, Default)]
 pub(super) struct Witness {
     /// Those of the current step.
@@ -43,6 +46,8 @@ pub(super) struct Witness {
     pub(super) requests: usize,
     /// How often the current step has seen a leader count an entry that its follower lacks.
     false_acknowledgements: usize,
+    /// How often the current step has seen a follower switch leaders while a term has several.
+    switches: usize,
     /// The servers that the current step has told to take a snapshot.
     told_to_compact: Vec<NodeId>,
     /// The answers that were on their way when the current step began.
@@ -70,11 +75,13 @@ impl Witness {
         self.messages.begin_step(step);
         self.told_to_compact.clear();
         self.false_acknowledgements = 0;
+        self.switches = 0;
     }
 
-    /// Whether a leader keeps believing a follower and finding out that it lacks the entry.
+    /// Whether a leader keeps believing a follower and finding out that it lacks the entry, or followers keep switching between
+    /// the leaders of one term.
     pub(super) fn is_circling(&self) -> bool {
-        self.false_acknowledgements >= CIRCLES
+        self.false_acknowledgements >= CIRCLES || self.switches >= SWITCHES
     }
 
     /// A lease can run out after the step's last event.
@@ -89,6 +96,10 @@ impl Witness {
         for traced @ TraceEvent { event, at, .. } in moment.events {
             self.timeline.observe(self.asides.now, event, is_wait);
             match event {
+                Event::Noted {
+                    note: Note::LeaderKnown { .. },
+                    ..
+                } if self.roles.has_leaders_of_one_term() => self.switches += 1,
                 Event::Noted { server, note } => self.roles.note(*server, note, moment, &mut self.asides),
                 Event::Crashed { server } | Event::PoweredOff { server, .. } => self.roles.stop(*server),
                 _ => {}

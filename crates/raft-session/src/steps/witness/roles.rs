@@ -45,6 +45,11 @@ impl Roles {
         leaders.map(|&(id, _, term)| (id, term))
     }
 
+    pub(super) fn has_leaders_of_one_term(&self) -> bool {
+        self.leaders()
+            .any(|(id, term)| self.leaders().any(|(other, led)| other != id && led == term))
+    }
+
     pub(super) fn stop(&mut self, server: NodeId) {
         self.take(server);
     }
