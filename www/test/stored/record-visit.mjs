@@ -11,6 +11,7 @@ import { RELEASED_CASE_URL } from '../released-case.mjs';
 
 const HOME = 'http://localhost/';
 const INVALID = '# Mine\nservers A B C\nleader A\nnot a step';
+const QUESTION = 'Who leads after S1/甲 crashes?';
 const STORY = `raft 1
 #| show: cluster logs
 #| caption: L’été (1)
@@ -62,7 +63,7 @@ async function vary(page) {
   await page.goto(`${HOME}#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1`);
   await page.locator('.what-if:visible').nth(1).click();
   await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2');
-  return variationLinks(page, /variations=.*crash.*2/);
+  return variationLinks(page, /is=.*variations=.*crash.*2/);
 }
 
 /**
@@ -116,7 +117,7 @@ async function playOwnCases(page) {
 }
 
 /**
- * Plays *Your own case* on the stage. Returns the links to its story and to the stage.
+ * Plays *Your own case* on the stage. Returns the links to its story and to the stage, and the tab's storage.
  *
  * @param {Page} page
  */
@@ -126,7 +127,60 @@ async function playMoveByMove(page) {
   await press(page, /x=1 reaches only/, 'S1 crashes', 'Let it run');
   const { link: story, servers } = await shareRun(page);
   await page.waitForURL(/is=.*move\+run/);
-  return { story, link: page.url().replace(HOME, ''), servers };
+  const link = page.url().replace(HOME, '');
+  await page.goto(`${HOME}releases/versions.txt`);
+  const tab = await page.evaluate(() => ({ ...sessionStorage }));
+  return { story, link, servers, tab };
+}
+
+/**
+ * Types a question into *Share*, and returns the link or the HTML that the tab offers.
+ *
+ * @param {Page} page
+ * @param {'Link' | 'Embed'} tab
+ */
+async function shareQuestion(page, tab) {
+  await press(page, /^Share/, tab);
+  await page.getByRole('textbox', { name: 'Question' }).fill(QUESTION);
+  const field = page.getByRole('textbox', { name: /to copy/i });
+  while (!/^(?=.*\/is=).*asked=/s.test(await field.inputValue())) await page.waitForTimeout(100);
+  const text = await field.inputValue();
+  await page.keyboard.press('Escape');
+  return tab === 'Link' ? text.replace(HOME, '') : text;
+}
+
+/**
+ * Shares a question about two timed runs: one that goes on move by move, and one whose analysis has open reasons. Returns their links and an embed.
+ *
+ * @param {Page} page
+ */
+async function shareAnswers(page) {
+  const start = `${HOME}#raft+1/servers+3/0ms+timeout+S1/50ms+C1+put+x=1+via+S1/view=stage/at=200ms`;
+  await page.goto('about:blank');
+  await page.goto(start);
+  await page.getByText('Move by move', { exact: true }).click();
+  await press(page, 'S1 crashes', 'Let it run');
+  await page.waitForURL(/is=.*move\+run/);
+  const forked = page.url().replace(HOME, '');
+  const story = await shareQuestion(page, 'Link');
+
+  await page.goto('about:blank');
+  await page.goto(start);
+  await page.locator('[data-control]', { hasText: 'Crash' }).click();
+  await page.locator('raft-playground').evaluate(async (element) => {
+    await Reflect.get(element, 'pause').call(element);
+    await Reflect.get(element, 'seek').call(element, 250);
+  });
+  await page.locator('.analysis-line[data-line=leader]').click();
+  await page.waitForURL(/is=.*reasons=leader/);
+  return {
+    question: QUESTION,
+    forked,
+    story,
+    withReasons: page.url().replace(HOME, ''),
+    stage: await shareQuestion(page, 'Link'),
+    embed: await shareQuestion(page, 'Embed'),
+  };
 }
 
 /**
@@ -135,6 +189,8 @@ async function playMoveByMove(page) {
  * @param {Page} page
  */
 async function shareRun(page) {
+  // Until the stage is drawn, the only *Share* is that of the navigation bar, which then disappears.
+  await page.locator('svg.cluster .server').first().waitFor();
   await press(page, /^Share/);
   const field = page.getByRole('textbox', { name: /to copy/i });
   while (!(await field.inputValue()).includes('/is=')) await page.waitForTimeout(100);
@@ -167,6 +223,8 @@ async function playOnStage(page) {
     }, untilMs);
   }
   const healed = await shareRun(page);
+  // From release 0.12.0 on, the messages of an earlier move are folded.
+  for (const fold of await page.getByRole('button', { name: 'Messages of move 1' }).all()) await fold.click();
   const cells = page.getByRole('row', { name: /term [2-9]: vote.*leads/ }).getByRole('gridcell');
   await cells.first().click({ position: { x: 40, y: 15 } });
   const round = await shareRun(page);
@@ -251,7 +309,10 @@ export async function recordVisit(site, isAtLeast) {
         stage: await playOnStage(page),
         linkWithOldTerm: await shareAnswerStory(page),
       }),
-      ...(isAtLeast('0.12.0') && { moveByMove: await playMoveByMove(page) }),
+      ...(isAtLeast('0.12.0') && {
+        moveByMove: await playMoveByMove(page),
+        answers: await shareAnswers(page),
+      }),
       tabWithUnsavedDraft: await leaveUnsavedDraft(page),
     };
   } finally {

@@ -1,16 +1,19 @@
 // @vitest-environment happy-dom
-// The links that release 0.11.0 made on the stage and in *Your own case*. `stored/record-visit.mjs` recorded them in that release.
+// The links that releases 0.11.0 and 0.12.0 made on the stage and in *Your own case*. `stored/record-visit.mjs` recorded them in those releases.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { helpers } from '../../pages/run/helpers.ts';
 import { openLink } from '../../scenario/links.ts';
-import { drawnPage, loadPage } from '../drawn-page.ts';
+import { element, opened } from '../drawn-figure.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
 
 beforeAll(loadPage);
 
-const { visit } = JSON.parse(readFileSync('www/test/stored/aa6ae68.json', 'utf8'));
+const visitOf = (commit: string) => JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8')).visit;
+const visit = visitOf('aa6ae68');
+const visit12 = visitOf('2017820');
 
 const labelsOf = (root: Element, selector: string): (string | null)[] =>
   Array.from(root.querySelectorAll(selector), (element) => element.getAttribute('aria-label'));
@@ -24,35 +27,105 @@ async function expectWholeAndSameRun(link: string): Promise<void> {
   expect(session.fingerprint().slice(0, 8)).toBe(opened?.notes.is);
 }
 
-test.each(['healed', 'round', 'message'])(
-  'a link of split, write and heal shows the same run: %s',
-  async (name) => {
-    const { link, servers } = visit.stage[name];
-    await expectWholeAndSameRun(link);
-    const page = await drawnPage(link);
-    expect(page.notice()).toBeNull();
-    expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(servers);
-    const place = /\/(at|select|watched)=[^/]+/g;
-    expect((await page.url()).match(place)).toEqual(link.match(place));
-  },
-);
+test.each([
+  ...Object.values<{ link: string; servers: string[] }>(visit.stage),
+  ...Object.values<{ link: string; servers: string[] }>(visit12.stage),
+])('a link of split, write and heal shows the same run: %#', async ({ link, servers }) => {
+  await expectWholeAndSameRun(link);
+  const page = await drawnPage(link);
+  expect(page.notice()).toBeNull();
+  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(servers);
+  const place = /\/(at|select|watched)=[^/]+/g;
+  expect((await page.url()).match(place)).toEqual(link.match(place));
+});
 
 // Generated captions may be reworded, so only the pictures are compared.
-test.each<{ link: string; panels: { picture: string }[] }>([...visit.ownCases, ...visit.variations])(
-  'a link with moves shows the same pictures: %#',
-  async ({ link, panels }) => {
-    await expectWholeAndSameRun(link);
-    const page = await drawnPage(link);
-    do await page.settle();
-    while (page.root.querySelector('[aria-busy]'));
-    expect(page.notice()).toBeNull();
-    const shown = Array.from(
-      page.root.querySelectorAll('.story-panel'),
-      (panel) => labelsOf(panel, '[role=img]')[0],
-    );
-    expect(shown).toEqual(panels.map(({ picture }) => picture));
-  },
-);
+test.each<{ link: string; panels: { picture: string }[] }>([
+  ...visit.ownCases,
+  ...visit.variations,
+  ...visit12.ownCases,
+  ...visit12.variations,
+])('a link with moves shows the same pictures: %#', async ({ link, panels }) => {
+  await expectWholeAndSameRun(link);
+  const page = await drawnPage(link);
+  do await page.settle();
+  while (page.root.querySelector('[aria-busy]'));
+  expect(page.notice()).toBeNull();
+  const shown = Array.from(
+    page.root.querySelectorAll('.story-panel'),
+    (panel) => labelsOf(panel, '[role=img]')[0],
+  );
+  expect(shown).toEqual(panels.map(({ picture }) => picture));
+});
+
+/** Opens a link whose run is unchanged, and waits for the parts that load when they are first drawn. */
+async function openedUnchanged(link: string): Promise<DrawnPage> {
+  await expectWholeAndSameRun(link);
+  const page = await drawnPage(link);
+  await page.settle();
+  expect(page.notice()).toBeNull();
+  return page;
+}
+
+const { moveByMove, answers } = visit12;
+const OWN_MOVES = ['writeReachingOne C1 x=1 S1 S2', 'crash S1', 'run 1500ms'];
+const LATER_MOVES = ['crash S1', 'run 1500ms'];
+
+test.each([
+  ['Your own case', moveByMove.link, OWN_MOVES],
+  ['its story', moveByMove.story, OWN_MOVES],
+  ['a timed run', answers.forked, LATER_MOVES],
+  ['its story with a question', answers.story, LATER_MOVES],
+])('a link that was played move by move keeps its moves: %s', async (_, link, moves) => {
+  const page = await openedUnchanged(link);
+  const { fork } = page.session().scenario();
+  expect(fork?.moves.map(({ words }) => words.join(' '))).toEqual(moves);
+});
+
+test('a link to Your own case shows the same servers, with Move by move on', async () => {
+  const page = await openedUnchanged(moveByMove.link);
+  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(moveByMove.servers);
+  expect(page.root.querySelector('.move-switch')?.getAttribute('aria-checked')).toBe('true');
+});
+
+const linesIn = (root: Element, selector: string): (string | null)[] =>
+  Array.from(root.querySelectorAll(selector), (line) => line.getAttribute('data-line'));
+
+// A link stores no words of the analysis, so only the choice of lines is compared.
+test.each([
+  ['a story', answers.story, '.story-answer .finding'],
+  ['the stage', answers.stage, '.shared-answer .finding'],
+])('a shared question keeps the lines of its answer: %s', async (_, link, selector) => {
+  const page = await openedUnchanged(link);
+  expect(page.root.textContent).toContain(answers.question);
+  expect(linesIn(page.root, selector)).toEqual(['cluster', 'leader']);
+});
+
+test('a shared answer keeps its time', async () => {
+  const page = await openedUnchanged(answers.stage);
+  expect(page.root.querySelector('.shared-question small')?.textContent).toMatch(/at 250\sms/);
+});
+
+test('a link keeps the line whose reasons are open', async () => {
+  const page = await openedUnchanged(answers.withReasons);
+  expect(linesIn(page.root, '.analysis-line[aria-expanded=true]')).toEqual(['leader']);
+});
+
+test.each([
+  ['its element', () => opened(element(answers.embed.replace(/<\/?div>|<script.*/g, '')))],
+  ['its link', () => openedUnchanged(/href="[^#]*(.*?)"/.exec(answers.embed)?.[1] ?? '')],
+])('the embed of a run keeps its answer, and replays the run: %s', async (_, open) => {
+  const embed = await open();
+  expect(embed.refusals).toEqual([]);
+  expect(embed.scene()).toMatchObject({
+    asked: answers.question,
+    answers: ['cluster', 'leader'],
+    answeredUs: 250_000,
+    atUs: 250_000,
+  });
+  await embed.click('Play');
+  expect(embed.scene().atUs).toBe(199_000);
+});
 
 /** Opens a link, and returns where *Open the original run* leads. */
 async function offeredUrl(link: string): Promise<string | null | undefined> {
@@ -82,4 +155,13 @@ test.each([
   ['Ask the logs', `?logs${OTHER_RUN}/servers+3/leader+S1`],
 ])('a link to %s offers its release if the run differs', async (_, link) => {
   expect(await offeredUrl(link)).toBe(`releases/0.11.0/${link}`);
+});
+
+test.each([
+  ['typed moves', moveByMove.link],
+  ['a story with a question', answers.story],
+  ['a shared answer', answers.stage],
+])('a link to %s offers release 0.12.0 if the run differs', async (_, recorded) => {
+  const link = recorded.replace(/is=\w+/, 'is=00000000');
+  expect(await offeredUrl(link)).toBe(`releases/0.12.0/${link}`);
 });

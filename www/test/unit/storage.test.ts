@@ -227,7 +227,7 @@ describe('earlier releases', () => {
     });
   });
 
-  test.each(['fe11f70', 'b6a24a5', '93f903e', '234d29f', '8722afa', 'b6841ca', 'aa6ae68'])(
+  test.each(['fe11f70', 'b6a24a5', '93f903e', '234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820'])(
     'the programs, traces and lesson results of %s open',
     async (commit) => {
       const { localStorage: items, programs, traces } = storedBy(commit);
