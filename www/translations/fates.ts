@@ -4,7 +4,7 @@ export const FATE_LABELS = {
   Verdict: '结论',
   'After the last panel:': '最后一幅图之后：',
   '# is safe.': '# 是安全的。',
-  '# is safe, although # has no confirmation.': '# 是安全的，尽管 # 还没有收到确认。',
+  '# is safe, although # has no confirmation.': '# 是安全的，尽管 # 没有收到确认。',
   '# can still go either way.': '# 可能保留，也可能丢失。',
   '# will be lost, unless # sends it again.': '# 将会丢失，除非 # 重新发送。',
   '# is lost, unless # sends it again.': '# 已经丢失，除非 # 重新发送。',
@@ -45,7 +45,7 @@ export const FATE_LABELS = {
     '由于成员变更，各节点对谁能投票可能看法不一。',
   'Raft’s guarantees need the rule #, which was switched off.': 'Raft 的保证依赖规则 #，而它被关闭过。',
   'Servers here acknowledge data that is not synced, so a power failure can lose even a committed write.':
-    '这里的节点会确认尚未落盘的数据，因此断电时连已提交的写入也可能丢失。',
+    '这里的节点会确认未落盘的数据，因此断电时连已提交的写入也可能丢失。',
   'A disk was erased or replaced, and Raft’s guarantees assume that disks keep their data.':
     '有磁盘被清空或更换过，而 Raft 的保证以磁盘不丢数据为前提。',
   'Raft cannot produce these logs.': 'Raft 不可能产生这样的日志。',

@@ -30,7 +30,7 @@ export const FLOW_LABELS = {
   'not counted': '未计入',
   'not sent': '未发送',
   'the leader does not know yet where their logs match': 'Leader 尚不知道双方日志在何处一致',
-  'it has not acknowledged earlier entries': '它尚未确认更早的条目',
+  'it has not acknowledged earlier entries': '它没有确认更早的条目',
   'it is waiting for a snapshot': '它正在等待快照',
 
   // Results.

@@ -54,7 +54,7 @@ test('a split, a write on each side, and two heals', () => {
     [
       "开始。S3 当选。x=1 已提交。",
       "1. 将 S2 和 Leader S3 分到另一个分区。S5 接任 Leader。有 198 ms 没有可用的 Leader。S3 仍自认为是 Leader。",
-      "2. 写入 x=2（发往 S3）和 x=3（发往 Leader）。x=2 只在 S2 和 S3 上，尚未提交。x=3 已提交。",
+      "2. 写入 x=2（发往 S3）和 x=3（发往 Leader）。x=2 只在 S2 和 S3 上，未提交。x=3 已提交。",
       "3. 恢复网络。S3 退位。S5 仍是 Leader。x=2 被覆盖。",
       "4. 恢复网络。这一步没有效果。",
     ]

@@ -1,0 +1,26 @@
+// The Chinese labels promise no more than the English ones.
+
+import { expect, test } from 'vitest';
+import { FATE_LABELS } from '../../translations/fates.ts';
+import { labelsFor } from '../../translations/labels.ts';
+import { MOVE_LABELS } from '../../translations/moves.ts';
+import { RESULT_LABELS } from '../../translations/results.ts';
+import { STAGE_LABELS } from '../../translations/stage.ts';
+import { WHAT_IF_LABELS } from '../../translations/what-if.ts';
+
+const TABLES = [FATE_LABELS, MOVE_LABELS, STAGE_LABELS, WHAT_IF_LABELS, ...Object.values(RESULT_LABELS)];
+const LABELS = [...labelsFor('zh', new Map()), ...TABLES.flatMap((table) => Object.entries<string>(table))];
+
+/** "Not yet" tells the reader that it will still happen. After a crash, or in a minority, it may never happen. */
+const NOT_YET = /还没|还未|尚未|尚无|尚不|仍未/;
+/** English says the same with these words, or describes a past moment, in which "not yet" promises nothing. */
+const SAYS_NOT_YET = /\b(yet|still|under way|start without|ends before|had not)\b/i;
+
+/** This label's Chinese says "not yet" even if the write will never be acknowledged. Remove the exception when it is reworded. */
+const EXCEPTION = '# has not been acknowledged, so the older value is not stale.';
+
+test('a Chinese label says “not yet” only if the English one does', () => {
+  const withNotYet = LABELS.filter(([english, chinese]) => NOT_YET.test(chinese) && english !== EXCEPTION);
+  expect(withNotYet.length).toBeGreaterThan(10);
+  expect(withNotYet.filter(([english]) => !SAYS_NOT_YET.test(english))).toEqual([]);
+});
