@@ -30,8 +30,16 @@ export const entry = (
 export const VALUES: Claim = { type: 'value', names: ALL, key: 'x' };
 const TWO_DOWN: Claim = { type: 'process', names: CRASHED, is: 'down' };
 
-/** A first visit starts here: all servers have x=1, and x=2 is halfway to the followers. */
-export const FIRST_PICTURE_US = 201_500;
+/** A first visit starts here: all servers have x=1 and the same log, and the write of x=2 is about to begin. */
+export const FIRST_PICTURE_US = 184_000;
+
+/** The first sentence promises the same data, so the time in which only the leader has applied x=2 passes quickly. */
+const FIRST_SENTENCE_PARTS: readonly Pick<NarrationStep, 'atUs' | 'seconds'>[] = [
+  { atUs: FIRST_PICTURE_US, seconds: 0.9 },
+  { atUs: 195_500, seconds: 2.8 }, // x=2 travels to the followers
+  { atUs: 220_000, seconds: 0.3 }, // the leader applies x=2, and its next heartbeat tells the followers
+  { atUs: 242_500, seconds: 1.45 }, // all servers have x=2
+];
 
 const TWO_MAY_CRASH: readonly Moment[] = [
   { atUs: 0, text: 'Raft keeps the same data on several servers, even if some crash.', claims: [VALUES] },
@@ -129,9 +137,10 @@ export function stepsOf({ moments, kind, lookSeconds }: WrittenNarration, endUs:
 export function splitAtFirstPicture(steps: readonly NarrationStep[]): readonly NarrationStep[] {
   const [first, ...rest] = steps;
   if (first?.kind !== 'opening' || first.untilUs <= FIRST_PICTURE_US) return steps;
-  return [
-    { ...first, untilUs: FIRST_PICTURE_US, lookSeconds: 0 },
-    { ...first, atUs: FIRST_PICTURE_US },
-    ...rest,
-  ];
+  const parts = FIRST_SENTENCE_PARTS.map((part, i) => ({
+    ...first,
+    ...part,
+    untilUs: FIRST_SENTENCE_PARTS[i + 1]?.atUs ?? first.untilUs,
+  }));
+  return [{ ...first, untilUs: FIRST_PICTURE_US, lookSeconds: 0 }, ...parts, ...rest];
 }

@@ -60,6 +60,7 @@ export function paceOf({ steps, flights }: Narration, lastSpeed = SLOW): Pace {
       open.push(next);
       passed += 1;
     }
+    if (step.seconds) return [{ fromUs: step.atUs, speed: (step.untilUs - step.atUs) / 1e6 / step.seconds }];
     if (step.isSteered) return steered(step, open);
     if (step.kind === 'outcome') return [{ fromUs: step.atUs, speed: lastSpeed }];
     const { untilUs, expiresUs = untilUs } = step;

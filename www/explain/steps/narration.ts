@@ -65,6 +65,8 @@ export interface NarrationStep extends Statement {
   readonly isSteered?: boolean;
   /** How long it stays after its sentence has been read. */
   readonly lookSeconds?: number;
+  /** How long the step plays, in place of the time that its words and messages would get. */
+  readonly seconds?: number;
   /** It confirms a command of the user whose effect on the servers is still to come. */
   readonly awaitsEffect?: boolean;
   readonly aside: string | null;

@@ -2,6 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { shortcut } from '../../pages/play/shortcuts.ts';
 import { actionOf, mainActions } from '../../panels/selection-actions.ts';
 import { loadedText } from '../../scenario/catalog.ts';
@@ -34,6 +35,20 @@ test('within nine seconds five servers have a value, two crash, and the rest sto
   page.play(9);
   const milestones = ['11111', '22222', '22-2-', '33-3-'];
   expect([...seen].filter((values) => milestones.includes(values))).toEqual(milestones);
+});
+
+test('the opening begins with equal values and logs, and its first sentence hardly stands above different values', () => {
+  const valuesIn = ({ servers }: Frame) => new Set(servers.map(({ state }) => state[0]?.value));
+  let unequalFrames = 0;
+  const page = running(OPENING, FIRST_PICTURE_US, () => {
+    if (page.sentence().includes('the same data') && valuesIn(page.frame()).size > 1) unequalFrames += 1;
+  });
+  expect(valuesIn(page.frame())).toEqual(new Set(['1']));
+  expect(page.frame().servers.map(({ lastIndex, commitIndex }) => [lastIndex, commitIndex])).toEqual(
+    Array(5).fill([2, 2]),
+  );
+  page.play(9);
+  expect(unequalFrames).toBeLessThanOrEqual(3); // of ten frames a second
 });
 
 test('a command in the opening drops its later crashes', () => {
