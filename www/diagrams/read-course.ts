@@ -30,8 +30,8 @@ function othersName({ messages }: TriedRead, { client, server }: ReadQuestion): 
 }
 
 /** The names of the lanes, from above. They are HTML, because the drawing would stretch them. */
-export const laneNames = (read: TriedRead, question: ReadQuestion): TemplateResult =>
-  html`<span class="lane-names" aria-hidden="true"><span>${othersName(read, question)}</span><span>${question.server}</span><span>${question.client}</span></span>`;
+export const laneNames = (read: TriedRead, question: ReadQuestion, clientLabel: string): TemplateResult =>
+  html`<span class="lane-names" aria-hidden="true"><span>${othersName(read, question)}</span><span>${question.server}</span><span>${clientLabel}</span></span>`;
 
 const CROSS = 'm-4 -4l8 8m0 -8l-8 8';
 

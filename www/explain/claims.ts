@@ -4,6 +4,7 @@ import type { Frame, LogCell, OpOutcome, Role } from '../generated/engine.ts';
 import type { AnswerSlug } from './answer-slugs.ts';
 import type { Caption } from './caption.ts';
 import { list } from './format.ts';
+import type { Way } from './ways-to-read.ts';
 
 type Names = readonly string[];
 
@@ -57,6 +58,8 @@ export interface Statement extends Caption {
   /** The subjects that an author has named with `say … about`. They replace those of the claims. */
   readonly about?: Frame['saidAbout'];
   readonly unnamed?: readonly Thing[];
+  /** The mode of the read whose result `text` tells. */
+  readonly way?: Way | undefined;
   /** The answer that explains this turning point. */
   readonly explainedIn?: AnswerSlug | undefined;
 }

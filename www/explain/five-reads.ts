@@ -117,10 +117,10 @@ const tally = (rows: readonly ReadRow[], key: string): string =>
 
 /** The stale answer of the way that promises most. */
 export function worstAnswer(rows: readonly ReadRow[], { client, key }: ReadQuestion): StaleAnswer | null {
-  const { read, reason } = having('stale', rows).at(-1) ?? {};
-  if (!read?.missed || reason?.kind !== 'stale') return null;
+  const { way, read, reason } = having('stale', rows).at(-1) ?? {};
+  if (!way || !read?.missed || reason?.kind !== 'stale') return null;
   const { server, cause } = reason;
-  return { client, server, key, value: valueIn(read), current: writtenValue(read.missed), cause };
+  return { client, server, key, way, value: valueIn(read), current: writtenValue(read.missed), cause };
 }
 
 export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): Comparison {

@@ -21,6 +21,7 @@ export interface StaleAnswer {
   readonly client: string;
   readonly server: string;
   readonly key: string;
+  readonly way: Way;
   /** What the server answered. */
   readonly value: string | null;
   /** The newer value that a client was told before the read began. */
@@ -83,7 +84,8 @@ export function staleAnswerIn(
   const isItsMajority = (ids: readonly string[]) =>
     isMajority(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
   const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
-  return { client: clientName(packet.to), server, key: read.key, value, current, cause };
+  const way = read.type === 'Read' ? read.mode : 'log';
+  return { client: clientName(packet.to), server, key: read.key, way, value, current, cause };
 }
 
 /** The value of a key that a client learns with this event, if any. */

@@ -11,7 +11,7 @@ export function staleSentence(
   answer: StaleAnswer,
   hasStopped = false,
 ): Statement & { readonly aside: string } {
-  const { server, key, value, current, cause } = answer;
+  const { server, key, way, value, current, cause } = answer;
   const [finds, returns] = hasStopped ? ['found', 'answered'] : ['finds', 'answers'];
   const answers = value === null ? `${finds} no ${key}` : `${returns} ${value}`;
   const truth = `${key} ${cause === null ? 'should be' : 'is already'} ${current ?? 'deleted'}`;
@@ -20,6 +20,7 @@ export function staleSentence(
     aside: causeSentence(hasStopped ? { ...answer, cause: null } : answer),
     actors: hasStopped ? [] : [server],
     claims: readClaims(key, cause?.kind === 'lease'),
+    way,
     explainedIn: STALE_ANSWERS[cause?.kind ?? 'behind'],
   };
 }

@@ -40,6 +40,13 @@ const MOST_CLIENTS = 9;
 
 const exists = ({ clients }: Frame, client: string): boolean => clients.some(({ id }) => id === client);
 
+/** A new client joins the run, and the picture, only when a row is played. Until then its name would mean nothing to the reader. */
+export const isNewClient = (frame: Frame, client: string): boolean => !exists(frame, client);
+
+/** The question for sentences, which describe a new client instead of naming it. */
+export const wordedQuestion = (frame: Frame, question: ReadQuestion): ReadQuestion =>
+  isNewClient(frame, question.client) ? { ...question, client: 'the new client' } : question;
+
 /** The clients that can ask at once: those that wait for nothing, and a new one. Without any, the read has to queue. */
 export function askers({ clients }: Frame): readonly string[] {
   const idle = clients.filter(({ current }) => current === null).map(({ id }) => id);

@@ -7,7 +7,7 @@ import { currentConfiguration } from '../explain/quorum.ts';
 import { type ReadQuestion, reasonOf } from '../explain/read-reasons.ts';
 import { WAYS, type Way } from '../explain/ways-to-read.ts';
 import { type Frame, ONE_BY_ONE } from '../generated/engine.ts';
-import { askers, keysOf, questionAt, readCommands } from '../scenario/read-question.ts';
+import { askers, keysOf, questionAt, readCommands, wordedQuestion } from '../scenario/read-question.ts';
 import type { FiveReads } from './stage-panels.ts';
 
 /** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
@@ -34,7 +34,7 @@ export function askFiveWays(
     // The copy finds the moment in the history once for all five.
     const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
     const canDiffer = !hasStale(rows) && suitsASplit(frame);
-    return { ...asked, rows, comparison: comparisonOf(rows, question), canDiffer };
+    return { ...asked, rows, comparison: comparisonOf(rows, wordedQuestion(frame, question)), canDiffer };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return none(thrown.message);

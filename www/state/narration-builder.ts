@@ -158,7 +158,12 @@ function withLulls(steps: readonly NarrationStep[], frame: Frame): NarrationStep
 function asOfNow(step: NarrationStep, frame: Frame, { changedUs }: Narrator): NarrationStep {
   const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
   if (step.kind === 'outcome' && step.untilUs > step.atUs) return { ...step, ...outcome(frame) }; // a lull
-  const asOutcome = () => ({ ...step, explainedIn: undefined, ...outcome(frame, changedUs <= frame.atUs) });
+  const asOutcome = () => ({
+    ...step,
+    explainedIn: undefined,
+    way: undefined,
+    ...outcome(frame, changedUs <= frame.atUs),
+  });
   if (step.kind === 'outcome' || hasExpired) return asOutcome();
   if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
   // A link to this moment would not read back as far as the last sentence.

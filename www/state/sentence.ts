@@ -65,7 +65,7 @@ function generatedPart(said: Sentence, caption: string | null): string {
 const OF_STEPS: readonly StepKind[] = ['running', 'waiting', 'result', 'stopped', 'caption'];
 
 /** Why the run cannot go on, a new violation, or else the current step of the story. */
-function chooseSentence({ narration, violation, frame, ui }: ToldMoment): Sentence {
+export function chooseSentence({ narration, violation, frame, ui }: ToldMoment): Sentence {
   if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
   // Automatic narration is English, so within the steps another language keeps to their own sentences.
   const opening =

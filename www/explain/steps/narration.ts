@@ -223,6 +223,7 @@ export class NarrationWriter {
       aside: more = null,
       claims = [],
       explainedIn,
+      way,
       actors = [],
       asideActors = [],
     } = say(all);
@@ -246,6 +247,7 @@ export class NarrationWriter {
       beganUs,
     };
     if (explainedIn) step.explainedIn = explainedIn;
+    if (way) step.way = way;
     if (seq === this.#indirectSeq) step.awaitsEffect = true;
     // Nor does a later event replace the step of such a command.
     const isSameMoment =

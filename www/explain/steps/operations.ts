@@ -506,6 +506,7 @@ export class Operations {
     const [{ key }, server = ''] = [operation, asked.at(-1)];
     const source = tag === null ? undefined : this.#requests.get(tag);
     const mode = operation.type === 'Read' ? operation.mode : null;
+    const way = mode ?? 'log';
     const claims: Claim[] = [{ type: 'value', names: [server], key }];
     if (mode === 'lease') claims.push({ type: 'lease', names: [server] });
     // It is old if its write was done before the confirmed one began, or if it knows of no write at all.
@@ -515,7 +516,7 @@ export class Operations {
       const knowers = mentions(confirmed.client, ...confirmed.asked.slice(-1));
       return {
         ...staleSentence(
-          { client, server, key, value, current, cause },
+          { client, server, key, way, value, current, cause },
           this.#narration.cluster.isStopped(server),
         ),
         claims: [...claims, knowers],
@@ -526,6 +527,7 @@ export class Operations {
       ...sentence([client], `reads ${key} and ${value === null ? 'finds no value' : `gets ${value}`}.`),
       aside: isAlone ? `${server} has answered without asking the others.` : null,
       claims,
+      way,
     };
   }
 }

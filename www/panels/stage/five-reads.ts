@@ -8,7 +8,7 @@ import { axisUs, laneNames, readCourse } from '../../diagrams/read-course.ts';
 import { answerText, isProven, type ReadRow, verdictOf } from '../../explain/five-reads.ts';
 import { type ReadQuestion, reasonText } from '../../explain/read-reasons.ts';
 import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
-import { READ_CASES } from '../../scenario/read-question.ts';
+import { isNewClient, READ_CASES, wordedQuestion } from '../../scenario/read-question.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
 import type { FiveReads, LeaseExperiment } from '../../state/stage-panels.ts';
@@ -35,9 +35,10 @@ function answers(reads: FiveReads, props: PageProps): TemplateResult {
   const lengthUs = axisUs(reads.rows.map(({ read }) => read));
   const beganUs = reads.rows.find(({ way }) => way === reads.played)?.read.beganUs ?? Infinity;
   const now = (100 * (viewModel.frame.atUs - beganUs)) / lengthUs;
+  const isNew = isNewClient(viewModel.frame, reads.question.client);
   return html`<div class="read-head">${heading(reads, props)}<span class="soft if-wide">Choose a row to play it.</span></div>
     <div class="read-rows" .style=${`--now:${round(Math.min(Math.max(now, 0), 100))}%`}>
-      ${guard([reads, state.home], () => reads.rows.map((one) => withServerNames(row(one, reads, lengthUs, props), viewModel.ui)))}
+      ${guard([reads, state.home, isNew], () => reads.rows.map((one) => withServerNames(row(one, reads, lengthUs, props), viewModel.ui)))}
     </div>
     <p class="visually-hidden" role="status">${state.scene.playing ? '' : `${text} ${aside}`}</p>`;
 }
@@ -48,12 +49,15 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
   const list = (part: keyof ReadQuestion, label: string, all: readonly string[]) => {
     const wish = ({ target }: Event) =>
       dispatch({ type: 'readWished', wish: { ...question, [part]: (target as HTMLSelectElement).value } });
+    const optionText = (name: string) => (part === 'client' && isNewClient(frame, name) ? 'new' : name);
     return html`<select aria-label=${label} @change=${wish}>${[...new Set([...all, question[part]])].map(
-      (name) => html`<option value=${name} .selected=${live(name === question[part])}>${name}</option>`,
+      (name) =>
+        html`<option value=${name} .selected=${live(name === question[part])}>${optionText(name)}</option>`,
     )}</select>`;
   };
   const servers = frame.servers.map(({ id }) => id);
-  return html`<h2><span class="if-wide">Client </span>${list('client', 'Client', clients)} asks ${list('server', 'Server', servers)} for
+  const isNew = isNewClient(frame, question.client);
+  return html`<h2><span class="if-wide">${isNew ? 'A' : 'Client'} </span>${list('client', 'Client', clients)}${isNew ? ' client' : ''} asks ${list('server', 'Server', servers)} for
     ${list('key', 'Key', keys)}<span class="if-wide"> in five ways</span></h2>`;
 }
 
@@ -114,12 +118,13 @@ function row(
   one: ReadRow,
   reads: FiveReads,
   lengthUs: number,
-  { state, dispatch }: PageProps,
+  { viewModel: { frame }, state, dispatch }: PageProps,
 ): TemplateResult {
   const { way, read, reason } = one;
   const { question, rows, played } = reads;
   const { name, how, explainedIn } = WAYS_TO_READ[way];
   const verdict = isProven(one, rows) ? 'proven' : verdictOf(read);
+  const clientLabel = isNewClient(frame, question.client) ? 'client' : question.client;
   const mark =
     verdict === 'stale' || verdict === 'proven'
       ? html`<span role="img" aria-label=${verdict === 'stale' ? 'stale:' : 'right:'}>${verdict === 'stale' ? '✗' : '✓'}</span> `
@@ -127,8 +132,8 @@ function row(
   return html`<button type="button" class="read-row ${verdict}" aria-pressed=${way === played}
     @click=${() => dispatch({ type: 'readPlayed', way })}>
     <b class="way-name">${name}</b> <span class="how soft">${how}</span>
-    ${laneNames(read, question)}<span class="course">${readCourse(one, question, lengthUs)}</span>
-    <b class="result">${mark}${answerText(one, question)}</b> <span class="reason soft">${reasonText(reason, way, question)}</span>
+    ${laneNames(read, question, clientLabel)}<span class="course">${readCourse(one, question, lengthUs)}</span>
+    <b class="result">${mark}${answerText(one, question)}</b> <span class="reason soft">${reasonText(reason, way, wordedQuestion(frame, question))}</span>
   </button>
   <span class="read-more">${answerLink(state, explainedIn, 'Why?', `Why? More about ${name}`)}<button type="button" class="read-messages" aria-label="Show the messages: ${name}" title="Show its messages"
     @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>${SEQUENCE_ICON}</button></span>`;

@@ -6,6 +6,7 @@ import { type RunRows, runRows } from '../../diagrams/timeline/run-rows.ts';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/claims.ts';
+import { wayName } from '../../explain/ways-to-read.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
@@ -64,6 +65,13 @@ const fiveReadsIn = (state: State): FiveReads | null =>
 export function panelSentence({ state }: PageProps): Sentence | null {
   const reads = fiveReadsIn(state);
   return reads?.played === null && !state.scene.playing && !hasCard(state) ? reads.comparison : null;
+}
+
+/** Below a highlighted row, the result of any read looks like that row's. So the result of a read in another mode names its mode. */
+export function withReadMode(said: Sentence, state: State): Sentence {
+  const played = fiveReadsIn(state)?.played;
+  if (!played || !said.way || said.way === played) return said;
+  return { ...said, text: `Another read used the mode “${wayName(said.way)}”: ${said.text}` };
 }
 
 /** While Compare reads is open, the picture shows each server's value of the key, whatever the sentence is. */

@@ -11,7 +11,7 @@ import type { Dispatch } from '../../state/actions.ts';
 import { offersFlow } from '../../state/flow.ts';
 import { isAtRest, isStop } from '../../state/narration.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
-import { type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
+import { chooseSentence, type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { withPointedLine } from '../analysis/load.ts';
@@ -22,7 +22,7 @@ import { replayButton } from '../notice.ts';
 import { drawChosen } from './chosen.ts';
 import { footer, lessonsOffer, offersMoves } from './footer.ts';
 import type { GridPlan } from './grid-plan.ts';
-import { panelClaims, panelSentence, stagePanel } from './panel.ts';
+import { panelClaims, panelSentence, stagePanel, withReadMode } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { stageText } from './sentence.ts';
@@ -32,7 +32,8 @@ import { bar } from './toolbar.ts';
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
   const { isWholePage, hasToolbar, hasPlayback, hasMainControls } = screenOf(state);
-  const said = sentenceOf(withoutStepLines(viewModel), panelSentence(props) ?? undefined);
+  const moment = withoutStepLines(viewModel);
+  const said = sentenceOf(moment, panelSentence(props) ?? withReadMode(chooseSentence(moment), state));
   const controls = hasPlayback ? footer(props) : nothing;
   // Until the grid has loaded, free play keeps the layout of the opening.
   const grid = offersFlow(viewModel, state) ? GRID.request() : null;

@@ -6,7 +6,7 @@ import { REPLAYS } from '../../pages/play/effects.ts';
 import { MOVE_BY_MOVE } from '../../pages/play/move-guard.ts';
 import { OPENING } from '../../scenario/catalog.ts';
 import { PRESETS } from '../../state/figure/presets.ts';
-import { loadPage } from '../drawn-page.ts';
+import { drawnPage, loadPage } from '../drawn-page.ts';
 import { sample } from '../sample.ts';
 import { usedPage } from '../used-page.ts';
 
@@ -107,6 +107,55 @@ test.each(
     }
   },
 );
+
+/** Compare reads in the scenario of a stale read, while C1 waits for the answer that will be stale. */
+const DURING_STALE_READ = '?scenario=leader-local-read&view=stage&at=1600ms&panel=reads';
+
+test('Compare reads names a new client only once it is in the picture', async () => {
+  const page = await drawnPage(DURING_STALE_READ);
+  const panelText = () => page.root.querySelector('.five-reads')?.textContent;
+  expect(page.state().stagePanels.fiveReads?.question.client).toBe('C3');
+  expect(page.root.textContent).not.toContain('C3');
+  expect(panelText()).toMatch(/A .*new client asks/);
+  await page.click('ReadIndex');
+  expect(page.root.querySelector('svg.cluster')?.textContent).toContain('C3');
+  expect(panelText()).toMatch(/Client .*C3 asks/);
+  expect(page.root.querySelector('.lane-names')?.textContent).toContain('C3');
+});
+
+test('the reasons of Compare reads describe a new client', async () => {
+  const page = await drawnPage('#raft+1/clients+0/1s+crash+S1..S5/view=stage/at=2000ms/panel=reads');
+  expect(page.root.querySelector('.read-row .reason')?.textContent).toBe(
+    'the new client reaches no running server',
+  );
+  expect(page.root.textContent).not.toContain('C1');
+});
+
+test.each([
+  ['ReadIndex', /^Another read used the mode “Leader alone”: S1 answers 1, but x is already 2/],
+  ['Through the log', /^Another read used the mode “Leader alone”: S1 answers 1/],
+  ['Leader alone', /^S1 answers 1, but x is already 2/],
+])('below the played row %s, a stale answer of another mode names that mode', async (row, sentence) => {
+  const page = await drawnPage(DURING_STALE_READ);
+  await page.click(row);
+  page.dispatch({ type: 'scrubbed', atUs: 1_621_200 });
+  await page.settle();
+  expect(page.root.querySelector('.stage-text.bad')?.textContent).toMatch(sentence);
+});
+
+test('below a played row, a correct answer of another mode names that mode too', async () => {
+  const script = '0ms+timeout+S1/100ms+C1+put+x=1+via+S1/400ms+C1+get+x+stale+via+S2';
+  const page = await drawnPage(`#raft+1/${script}/view=stage/at=410ms/panel=reads`);
+  await page.click('ReadIndex');
+  const said = [];
+  for (let step = 0; step < 6; step++) {
+    await page.press('PageDown');
+    said.push(page.root.querySelector('.stage-text')?.textContent);
+  }
+  expect(said.join()).toContain('Another read used the mode “Any server”: C1 reads x and gets 1.');
+  expect(said.filter((text) => text?.startsWith('Another read'))).toHaveLength(1);
+  expect(said).toContainEqual(expect.stringMatching(/^C2 reads x and gets 1/));
+});
 
 test('if leases were on before the split, Compare reads rewinds to it, past later writes', async () => {
   const page = await newCluster();
