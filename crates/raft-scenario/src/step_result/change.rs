@@ -22,6 +22,10 @@ pub enum ServerChange {
     Discards(EntryRange),
     /// The same, because of a power failure.
     LosesUnsynced(EntryRange),
+    /// The same, and its disk lies about what it has synced.
+    LosesToLyingDisk(EntryRange),
+    /// A power failure or a backup has brought back these entries, which it had earlier.
+    Regains(EntryRange),
     /// It has created these entries.
     Appends(EntryRange),
     /// It has received these entries.

@@ -37,6 +37,14 @@ pub(super) fn change(ids: &[NodeId], change: &ServerChange) -> Vec<Phrase> {
             "# lose #, which they had not synced",
             &entries(range),
         ),
+        ServerChange::LosesToLyingDisk(range) => with(
+            "# loses #, which its disk had not really stored",
+            "# lose #, which their disks had not really stored",
+            &entries(range),
+        ),
+        ServerChange::Regains(range) => {
+            with("# has its old # again", "# have their old # again", &named(range))
+        }
         ServerChange::Appends(range) => with("# appends #", "# append #", &named(range)),
         ServerChange::Gets(range) => with("# receives #", "# receive #", &named(range)),
         ServerChange::MarksCommitted(range) => {

@@ -3,7 +3,7 @@
 use super::implied::Implied;
 use super::player::Player;
 use raft_core::{Configuration, Index, Log, NodeId, Payload, Role, Term};
-use raft_scenario::{Aside, EntryRange, ServerChange, StepOutcome};
+use raft_scenario::{Aside, DiskMode, EntryRange, ServerChange, StepOutcome};
 
 /// The cluster between two steps.
 #[derive(Clone, Default)]
@@ -214,6 +214,7 @@ impl Comparison<'_> {
     fn changes(&self) -> [Option<ServerChange>; ASPECTS] {
         let first = self.first_difference();
         let (appends, gets) = match self.gain(first) {
+            Some(range) if self.is_rolled_back() => (None, Some(ServerChange::Regains(range))),
             Some(range) if self.has_created(range.first) => (Some(ServerChange::Appends(range)), None),
             range => (None, range.map(ServerChange::Gets)),
         };
@@ -248,6 +249,10 @@ impl Comparison<'_> {
     /// Then it has lost its role and its commit index.
     fn has_stopped_or_started(&self) -> bool {
         self.old.is_up != self.new.is_up || self.implied.stopped_or_started.contains(&self.new.id)
+    }
+
+    fn is_rolled_back(&self) -> bool {
+        self.implied.rolled_back.contains(&self.new.id)
     }
 
     fn process(&self) -> Option<ServerChange> {
@@ -293,9 +298,12 @@ impl Comparison<'_> {
             return None;
         }
         let entries = self.player.former_entries(&[self.new.id], first, last);
+        let is_replaced = first <= self.new.log.last_index() && !self.is_rolled_back();
+        let disk_lies = *self.player.world().settings().disk.of(self.new.id) == DiskMode::Lies;
         Some(match self.new.has_power {
-            true if first <= self.new.log.last_index() => ServerChange::Discards(entries),
+            true if is_replaced => ServerChange::Discards(entries),
             true => ServerChange::Loses(entries),
+            false if disk_lies => ServerChange::LosesToLyingDisk(entries),
             false => ServerChange::LosesUnsynced(entries),
         })
     }

@@ -27,6 +27,8 @@ pub(super) struct Implied {
     pub(super) configuration: Option<Configuration>,
     /// These servers may stop or start.
     pub(super) stopped_or_started: Vec<NodeId>,
+    /// The disks of these servers return to an earlier state, so no message has changed their logs.
+    pub(super) rolled_back: Vec<NodeId>,
     /// These servers start afresh, so anything about them may change.
     pub(super) reset: Vec<NodeId>,
 }
@@ -69,10 +71,13 @@ impl Player {
             }
             Headline::CarriedOut(commands) => match &commands[0] {
                 Command::Fault(Fault::Wipe, ids) | Command::Recover(ids) => implied.reset.extend(ids),
-                Command::Fault(
-                    Fault::Crash | Fault::PowerOff | Fault::Restart | Fault::PowerOn | Fault::RestoreBackup,
-                    ids,
-                ) => implied.stopped_or_started.extend(ids),
+                Command::Fault(Fault::PowerOff | Fault::RestoreBackup, ids) => {
+                    implied.stopped_or_started.extend(ids);
+                    implied.rolled_back.extend(ids);
+                }
+                Command::Fault(Fault::Crash | Fault::Restart | Fault::PowerOn, ids) => {
+                    implied.stopped_or_started.extend(ids);
+                }
                 _ => {}
             },
             _ => {}

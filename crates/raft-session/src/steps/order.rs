@@ -141,7 +141,9 @@ impl Player {
             | C::CommitFalls(_)
             | C::Loses(_)
             | C::Discards(_)
-            | C::LosesUnsynced(_) => timeline.first(&|event| match event {
+            | C::LosesUnsynced(_)
+            | C::LosesToLyingDisk(_)
+            | C::Regains(_) => timeline.first(&|event| match event {
                 Event::Written { server, write } => {
                     ids.contains(server) && write.snapshot.is_some() && *change != C::Stops
                 }

@@ -73,7 +73,9 @@ fn has(range: &EntryRange, index: Index) -> bool {
 impl Observed<'_> {
     fn differences(&self, old: &ServerState, new: &ServerState) -> Vec<Difference> {
         let mut found = Vec::new();
-        let stays_up = old.up && new.up;
+        let is_restored =
+            |event: &Event| matches!(event, Event::BackupRestored { server, .. } if *server == new.id);
+        let stays_up = old.up && new.up && !self.events.iter().any(is_restored);
         let stands_again = new.role != Role::Follower && old.term != new.term;
         for (differs, difference) in [
             (old.up != new.up, Difference::Process),
@@ -194,7 +196,10 @@ impl Observed<'_> {
         match difference {
             Difference::Process => matches!(
                 command,
-                Some(Command::Fault(Fault::Crash | Fault::PowerOff | Fault::Restart, _))
+                Some(Command::Fault(
+                    Fault::Crash | Fault::PowerOff | Fault::Restart | Fault::RestoreBackup,
+                    _
+                ))
             ),
             Difference::Role => match server.role {
                 Role::Leader => self.winners().contains(&(server.id, server.term)),
@@ -272,6 +277,27 @@ impl Observed<'_> {
                     .is_some_and(|request| request.operation.reads())
     }
 
+    /// Whether the events show the cause that this change names: the server has written the entries, or its disk has gone back.
+    fn has_cause(&self, id: NodeId, change: &ServerChange) -> bool {
+        let (mut has_written, mut lost_power, mut has_backup) = (false, false, false);
+        for event in self.events {
+            match event {
+                Event::Written { server, write } if *server == id => {
+                    has_written |= write.append.is_some() || write.snapshot.is_some();
+                }
+                Event::PoweredOff { server, .. } if *server == id => lost_power = true,
+                Event::BackupRestored { server, .. } if *server == id => has_backup = true,
+                _ => {}
+            }
+        }
+        match change {
+            ServerChange::Appends(_) | ServerChange::Gets(_) | ServerChange::Discards(_) => has_written,
+            ServerChange::LosesUnsynced(_) | ServerChange::LosesToLyingDisk(_) => lost_power,
+            ServerChange::Regains(_) => (lost_power || has_backup) && !has_written,
+            _ => true,
+        }
+    }
+
     /// Only the step's own operation may end without an aside.
     fn untold_answers(&self) -> usize {
         let is_told = |id: OpId| {
@@ -297,6 +323,12 @@ impl Observed<'_> {
                 kinds.insert(format!("{difference:?}").split('(').next().unwrap().into());
             }
             for aside in &self.result.asides {
+                if let Aside::Changes(ids, change) = aside
+                    && ids.contains(&new.id)
+                    && !self.has_cause(new.id, change)
+                {
+                    return Err(format!("{change:?} of {} has another cause", new.id));
+                }
                 // This oracle cannot look into a new snapshot.
                 if let Aside::Changes(ids, change) = aside
                     && ids.contains(&new.id)
@@ -327,10 +359,13 @@ fn tells(change: &ServerChange, server: &ServerState, difference: Difference) ->
             Difference::Term,
         ) => *term == server.term,
         (
-            Told::Loses(range) | Told::Discards(range) | Told::LosesUnsynced(range),
+            Told::Loses(range)
+            | Told::Discards(range)
+            | Told::LosesUnsynced(range)
+            | Told::LosesToLyingDisk(range),
             Difference::Lost(index),
         ) => (range.first..=range.last).contains(&index),
-        (Told::Appends(range) | Told::Gets(range), Difference::Gained(index))
+        (Told::Appends(range) | Told::Gets(range) | Told::Regains(range), Difference::Gained(index))
         | (Told::MarksCommitted(range), Difference::Committed(index)) => has(range, index),
         (Told::CommitFalls(index), Difference::CommitFell) => *index == server.commit_index,
         (Told::Reconfigures(told) | Told::LeavesJoint(told), Difference::Configuration) => {
@@ -459,4 +494,31 @@ fn no_change_is_left_untold_with_each_rule_off_once() {
 fn no_change_is_left_untold_in_thousands_of_texts() {
     // The extra seeds have rare cases, such as two leaders of one term, or servers that commit different entries.
     check_texts(seeds(2_000).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
+}
+
+/// Random steps seldom undo a truncation.
+#[test]
+fn entries_that_a_disk_brings_back_are_not_told_as_received() {
+    let diverged = "servers A B C; leader A; put x=1 to nobody; put x=2 to nobody; backup A; elect B by C";
+    let mut wrong = Vec::new();
+    for repair in [
+        "replicate to A until received",
+        "replicate to A",
+        "set disk A lies; replicate to A",
+        "set sync-every 1s; replicate to A",
+        "set torn-writes on; replicate to A until received",
+        "put y=1 to C; put y=2 to C; put y=3 to C; snapshot B; set disk A lies; replicate to A",
+    ] {
+        for fault in [
+            "power-off A",
+            "crash A; power-off A",
+            "crash A; restart A",
+            "restore-backup A",
+            "power-off A; restore-backup A",
+        ] {
+            let text = format!("{diverged}; {repair}; {fault}");
+            wrong.extend(check_text(&text, None, &mut BTreeSet::new()).err());
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
