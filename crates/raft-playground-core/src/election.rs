@@ -56,6 +56,7 @@ impl Raft {
         }
         let old_role = core::mem::replace(&mut self.role, role);
         self.progress.clear();
+        self.removals.clear();
         if role == Role::Leader {
             self.rounds = Rounds::of_leader(self.now);
             self.leader = Some(self.id);

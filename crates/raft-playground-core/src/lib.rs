@@ -19,7 +19,7 @@
 //! | commitment | §5.3, §5.4.2 | `commit.rs` |
 //! | majorities | §5.2, §6 | `quorum.rs` |
 //! | stable storage | thesis 3.8, 10.2.1 | `durability.rs` |
-//! | membership changes | §6, thesis 4 | `membership.rs`, `configuration.rs` |
+//! | membership changes | §6, thesis 4 | `membership.rs`, `configuration.rs`, `removals.rs` |
 //! | snapshots | §7 | `snapshot.rs` |
 //! | reads, leases, CheckQuorum | §8, thesis 6.2, 6.4 | `reads.rs`, `rounds.rs` |
 //! | leadership transfer | thesis 3.10 | `transfer.rs` |
@@ -43,13 +43,16 @@
 //! The example `server` does all this with real files, sockets and clocks.
 //!
 //! # Known limits
-//! Neither of these violates a safety property.
+//! The first two violate no safety property.
 //! * If membership changes [count when they are applied](Raft::start_with_applied_changes), a cluster can be left without a leader for
 //!   good. For example, A removes itself from the voters A and B, and appends one more entry. B misses both that entry and the news that
 //!   the change is committed. Now A starts no election because it is not a voter, and B needs the vote of A, whose log is longer. A new
 //!   voter can block the others in the same way, if it has the longest log but has not learned that its addition is committed.
 //! * A granted pre-vote names only the term in which it was requested. If it is delayed, it counts for a later attempt in the same term,
 //!   and can start an election that deposes a healthy leader.
+//! * A server that has lost its disk needs a new id. If it is removed and added again under its old one, the leader ignores its earlier
+//!   replies. But messages name only the id, so a server that has missed the removal takes it for the old voter. With its vote, that
+//!   server can win an election although it lacks committed entries.
 //!
 //! # Three servers
 //! ```
@@ -112,6 +115,7 @@ mod progress;
 mod quorum;
 mod raft;
 mod reads;
+mod removals;
 mod replication;
 mod rounds;
 mod rules;

@@ -216,6 +216,12 @@ impl Raft {
                 }
             };
             self.progress = self.peers().map(progress_of).collect();
+            for progress in &known {
+                if !self.configuration.is_member(progress.server) {
+                    self.record_removal(progress);
+                }
+            }
+            self.start_round_for_returning_members();
         }
     }
 

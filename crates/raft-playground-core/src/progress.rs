@@ -39,6 +39,8 @@ pub struct Progress {
     pub(crate) silent_since: Option<Instant>,
     /// Whether this server is in `voters` and in `outgoing` of the configuration.
     pub(crate) is_voter_in: [bool; 2],
+    /// The last index of the latest snapshot that was sent to this server. 0 if none was.
+    pub(crate) latest_snapshot: Index,
     in_flight: InFlight,
     /// The last entry that was sent before the latest heartbeat.
     sent_before_heartbeat: Index,
@@ -69,6 +71,7 @@ impl Progress {
             answered_since_look: true,
             silent_since: None,
             is_voter_in: configuration.voter_lists_with(server),
+            latest_snapshot: Index(0),
             in_flight: InFlight::Probe(None),
             sent_before_heartbeat: Index(0),
             resent_in: Round(0),
@@ -126,6 +129,7 @@ impl Progress {
     /// Records that the leader sent a snapshot that ends at `end`.
     pub(crate) fn on_snapshot_sent(&mut self, end: Index, now: Instant) {
         self.in_flight = InFlight::Snapshot(end, now);
+        self.latest_snapshot = end;
     }
 
     /// The entry that a heartbeat names, to ask whether the follower has received everything up to it. Entries that were sent after the

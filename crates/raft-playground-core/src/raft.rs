@@ -3,6 +3,7 @@
 use crate::durability::Disk;
 use crate::membership::{ConfigurationEntry, configurations};
 use crate::reads::{ForwardedReads, PendingRead};
+use crate::removals::Removal;
 use crate::replication::AppendEntries;
 use crate::rounds::Round;
 use crate::rounds::Rounds;
@@ -42,6 +43,8 @@ pub struct Raft {
     pub(crate) applied: Option<Index>,
     // Volatile state on leaders: one `Progress` for every other server. Empty on other servers.
     pub(crate) progress: Vec<Progress>,
+    /// The servers that this leader has removed in its term, sorted by id.
+    pub(crate) removals: Vec<Removal>,
     pub(crate) rounds: Rounds,
     /// Reads that wait for a round of heartbeats, sorted by the round that each one needs.
     pub(crate) reads: VecDeque<PendingRead>,
@@ -103,6 +106,7 @@ impl Raft {
             snapshot,
             votes: Vec::new(),
             progress: Vec::new(),
+            removals: Vec::new(),
             rounds: Rounds::default(),
             reads: VecDeque::new(),
             forwarded: ForwardedReads::default(),

@@ -209,6 +209,9 @@ impl Raft {
         if (index, round) == (Index(0), Round(0)) {
             return self.ignore(from, IgnoredBecause::NothingNew, out); // the refusal of a request of an earlier term
         }
+        if self.may_precede_removal(from, index, round) {
+            return self.ignore(from, IgnoredBecause::NothingNew, out);
+        }
         let confirms_leader = self.on_round_reply(i, round);
         self.progress[i].answered_since_look = true;
         self.progress[i].silent_since = self.quorum_timeout.and(Some(self.now));

@@ -10,6 +10,7 @@ mod membership;
 mod pipelining;
 mod prevote;
 mod reads;
+mod removals;
 mod repair;
 mod replication;
 mod rpcs;
