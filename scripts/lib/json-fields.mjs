@@ -29,6 +29,8 @@ export const JSON_OUTPUTS = {
         'at the end: `ids`, `needed`, `may_fail` (`null` without a majority), and who is `missing` (`down`, `paused`, `cut-off`, `slow`, `behind`, `disk-full`)',
       problems:
         '`effect` (`no-leader`, `no-progress`, `behind`, `no-answer`, `few-answers`), `first_us`, `times`, their `periods` (`from_us`, `to_us`), `total_us`, `lasts`. `blame` is `lines`, `no-line`, `chance` or `too-long`; `lines` has the cause, and `other_lines` alternative causes. `cause` names the mechanism, or is `unknown`, with its `servers` and `text`. `no-answer` has `clients` and `operations`; `few-answers` has `clients`, `answers` and `answers_without_faults`.',
+      violation_causes:
+        'the `lines` that lead to the violation of an `invariant` by breaking an assumption of Raft or of its leases, and a `text` that says which',
       remedies:
         '`commands`, `when` to apply them (`start`, `end`, `instead` of a `line`, or `before` it by `before_us`), `result`, `risk` or `null`',
       refused_orders: 'commands that were rejected or had no effect: `at_us`, `command`, `why`',
@@ -36,7 +38,7 @@ export const JSON_OUTPUTS = {
         "from the loss of a leader, including by a partition or hung disk, to its successor's first commit, or its election if it has nothing to commit. Outages that mostly lacked a majority do not count. Absent if no leader was replaced.",
       without_working_leader_us: 'the total time without a working leader, including the first election',
       not_judged:
-        'the open questions: `what` (`answers`, `cause`, `blamed-lines`, `other-seeds`, `other-causes`, `remedies`, `violation-remedy`, `may-fail`), `because` (`too-long`, `too-many`), the indexes of their `problems`, and `text`. Check that it is empty before trusting an empty `problems` or `remedies`.',
+        'the open questions: `what` (`answers`, `cause`, `blamed-lines`, `other-seeds`, `other-causes`, `remedies`, `violation-cause`, `violation-remedy`, `may-fail`), `because` (`too-long`, `too-many`), the indexes of their `problems`, and `text`. Check that it is empty before trusting an empty `problems` or `remedies`.',
     },
     more: "If the `begin` logs cannot arise, `impossible_beginning` says why. A scenario with steps adds `steps`, each with its text `step`, `sentence`, `asides`, `from_us`, `to_us`, `failed`, `stops_run` and `outcome`. The outcome is `done`, `won` (with `server`, `term`), `no-winner`, `entry` (`index`, `term`, `copies`, `voters`, `committed`), `read` (`value`, `stale`), `open`, `deposed` (`server`), `halfway`, `holds`, `does-not-hold`, `impossible`, `failed`, `limit` or `not-reached`. `asides` are the things that happened besides, in that order, each followed by advice if there is any. The diagnosis then gives steps as `lines`, and `no-line` if it singles out none. Two-phase commit lacks the last seven fields, and its leader and entry metrics are `null`. It adds `longest_wait_us` for a decision, and each server's `two_phase` (`coordinator`, `participant`, `blocked`).",
     parts: {

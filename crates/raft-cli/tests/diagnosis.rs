@@ -87,3 +87,21 @@ fn a_cluster_has_recovered_only_if_every_problem_is_over() {
         assert!(text.contains(remark), "{commands}: {text}");
     }
 }
+
+#[test]
+fn run_names_the_line_that_breaks_a_lease() {
+    let scenario = "raft 1;servers A B C;set reads lease;set stickiness on;set election-timeout 2s..4s;@0ms timeout A;@0ms cut A<->C;\
+        @300ms put x=1;@1s isolate A;@1s timeout B;@1300ms put x=2 via B;@1500ms get x via A";
+    let text = stdout(&raft(&["run", scenario], ""));
+    assert!(
+        text.contains(
+            "\n  ReadFreshness is violated because of `@1000ms timeout B`. A lease relies on B's promise"
+        ),
+        "{text}"
+    );
+    let json: serde_json::Value =
+        serde_json::from_str(&stdout(&raft(&["run", "--json", scenario], ""))).expect("one JSON object");
+    let cause = &json["violation_causes"][0];
+    assert_eq!(cause["invariant"], "ReadFreshness");
+    assert_eq!(cause["lines"], serde_json::json!(["@1000ms timeout S2"]));
+}

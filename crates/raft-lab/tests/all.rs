@@ -17,3 +17,4 @@ mod remedies;
 mod sweep;
 mod systems;
 mod unexplained;
+mod violation_causes;

@@ -2,7 +2,7 @@
 
 use raft_lab::diagnosis::{
     Away, Cause, Diagnosis, Effect, NotJudged, OpenQuestion, Quorum, RefusedOrder, Remedies, Remedy,
-    ScenarioLine, SearchLimit, Trouble, When,
+    ScenarioLine, SearchLimit, Trouble, ViolationCause, When,
 };
 use serde::Serialize;
 use std::fmt::Write;
@@ -33,6 +33,9 @@ pub(crate) fn text(Diagnosed { diagnosis, remedies }: &Diagnosed) -> String {
     }
     if let Some(more @ 1..) = diagnosis.troubles.len().checked_sub(MOST_LINES) {
         let _ = writeln!(out, "  and {more} more with other causes (--json lists them)");
+    }
+    for cause in &diagnosis.violation_causes {
+        let _ = writeln!(out, "  {}", cause.text());
     }
     for remedy in &remedies.found {
         let (commands, when) = (remedy.commands_text(), remedy.when.text());
@@ -93,6 +96,13 @@ pub(crate) struct TroubleJson {
 struct PeriodJson {
     from_us: u64,
     to_us: u64,
+}
+
+#[derive(Serialize)]
+pub(crate) struct ViolationCauseJson {
+    invariant: String,
+    lines: Vec<String>,
+    text: String,
 }
 
 #[derive(Serialize)]
@@ -177,6 +187,14 @@ pub(crate) fn trouble(trouble: &Trouble) -> TroubleJson {
     }
 }
 
+pub(crate) fn violation_cause(cause: &ViolationCause) -> ViolationCauseJson {
+    ViolationCauseJson {
+        invariant: cause.property.to_string(),
+        lines: cause.lines.clone(),
+        text: cause.text(),
+    }
+}
+
 pub(crate) fn remedy(remedy: &Remedy) -> RemedyJson {
     let (when, line, before) = match &remedy.when {
         When::Start => ("start", None, None),
@@ -203,6 +221,7 @@ pub(crate) fn not_judged(Diagnosed { diagnosis, remedies }: &Diagnosed) -> Vec<N
             OpenQuestion::OtherSeeds => "other-seeds",
             OpenQuestion::OtherCauses => "other-causes",
             OpenQuestion::Remedies | OpenQuestion::StaleReadRemedies => "remedies",
+            OpenQuestion::ViolationCause => "violation-cause",
             OpenQuestion::ViolationRemedy => "violation-remedy",
             OpenQuestion::MayFail => "may-fail",
         },

@@ -245,6 +245,8 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     problems: Option<Vec<diagnosis::TroubleJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    violation_causes: Option<Vec<diagnosis::ViolationCauseJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     remedies: Option<Vec<diagnosis::RemedyJson>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     refused_orders: Option<Vec<diagnosis::RefusedJson>>,
@@ -345,6 +347,13 @@ pub(crate) fn json(
             .collect(),
         voters: diagnosis.map(|diagnosis| diagnosis::voters(&diagnosis.quorum)),
         problems: diagnosis.map(|diagnosis| diagnosis.troubles.iter().map(diagnosis::trouble).collect()),
+        violation_causes: diagnosis.map(|diagnosis| {
+            diagnosis
+                .violation_causes
+                .iter()
+                .map(diagnosis::violation_cause)
+                .collect()
+        }),
         remedies: diagnosed.map(|diagnosed| diagnosed.remedies.found.iter().map(diagnosis::remedy).collect()),
         refused_orders: diagnosis.map(|diagnosis| diagnosis.refused.iter().map(diagnosis::refused).collect()),
         longest_leader_change_us: diagnosis.and_then(|diagnosis| Some(diagnosis.longest_change?.0)),

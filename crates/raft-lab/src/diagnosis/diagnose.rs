@@ -1,5 +1,6 @@
 //! Puts together the diagnosis of a run.
 
+use super::assumptions::{ViolationCause, violation_causes};
 use super::facts::StaleReads;
 use super::investigation::Investigation;
 use super::lines::{Lines, ScenarioLine};
@@ -31,6 +32,8 @@ pub struct Diagnosis {
     pub refused: Vec<RefusedOrder>,
     /// What went wrong: first what still does, then the longest. Followers that stay behind come last, because clients do not notice them.
     pub troubles: Vec<Trouble>,
+    /// The lines that have led to a violation by breaking an assumption of Raft or of its leases.
+    pub violation_causes: Vec<ViolationCause>,
     /// The questions that it leaves open.
     pub not_judged: Vec<NotJudged>,
     /// The total time without a working leader. It includes the first election, and other outages that are no trouble.
@@ -72,6 +75,7 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         trouble.is_mechanism_current =
             (trouble.lasts || trouble.mechanism.is_disturbance()) && observer.still_holds(&trouble.mechanism);
     }
+    let violation_causes = violation_causes(&lines, run.violations(), until, &mut not_judged);
     let quorum = observer.able_voters(until, run.world().settings());
     if quorum.is_lower_bound {
         NotJudged::add(&mut not_judged, OpenQuestion::MayFail, SearchLimit::TooMany, None);
@@ -88,6 +92,7 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
         removed: observer.removed_candidates(),
         refused,
         troubles,
+        violation_causes,
         not_judged,
         without_working_leader: observer.without_working_leader(until),
         longest_change: observer.longest_change(),

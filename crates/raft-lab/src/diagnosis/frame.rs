@@ -1,5 +1,6 @@
 //! The diagnosis as the page shows it.
 
+use super::assumptions::ViolationCause;
 use super::diagnose::diagnose;
 use super::lines::without;
 use super::observer::Observer;
@@ -24,7 +25,7 @@ const MOST_TROUBLES: usize = 4;
 pub struct DiagnosisFrame {
     /// Who votes: `3 voters, 2 needed; 1 may fail`.
     pub voters: String,
-    /// What else an operator should know, in sentences: refused orders, and what was too long to try.
+    /// What else an operator should know, in sentences: the causes of violations, refused orders, and what was too long to try.
     pub remarks: Vec<String>,
     /// What went wrong: first what still does, then the longest.
     pub troubles: Vec<TroubleFrame>,
@@ -104,7 +105,12 @@ impl DiagnosisFrame {
             result: remedy.result.clone(),
             risk: remedy.risk.clone(),
         };
-        let mut remarks = diagnosis.remarks(&remedies);
+        let mut remarks: Vec<String> = diagnosis
+            .violation_causes
+            .iter()
+            .map(ViolationCause::text)
+            .collect();
+        remarks.extend(diagnosis.remarks(&remedies));
         let count = diagnosis.troubles.len();
         if count > MOST_TROUBLES {
             remarks.insert(

@@ -2,8 +2,10 @@
 //!
 //! 1. The [`Observer`] follows the run. It finds the spells without a leader or without answers, and the [`Mechanism`] of each.
 //! 2. [`diagnose()`] makes [`Trouble`]s of them. It finds the [`Cause`] of each in trials: runs without some of the scenario's lines.
+//!    Other trials find the [`ViolationCause`]s.
 //! 3. [`remedies`] tries settings and actions in further trials.
 
+mod assumptions;
 mod cause;
 mod cause_search;
 mod clients;
@@ -36,6 +38,7 @@ mod trouble;
 mod waiting;
 mod words;
 
+pub use assumptions::ViolationCause;
 pub use cause::Cause;
 pub use diagnose::{Diagnosis, diagnose};
 pub use frame::DiagnosisFrame;

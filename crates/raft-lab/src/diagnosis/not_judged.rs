@@ -31,6 +31,8 @@ pub enum OpenQuestion {
     Remedies,
     /// What prevents the stale reads.
     StaleReadRemedies,
+    /// Which lines cause a violation.
+    ViolationCause,
     /// What prevents the first violation.
     ViolationRemedy,
     /// Whether more voters may fail than stated.
@@ -91,6 +93,7 @@ impl NotJudged {
             OpenQuestion::OtherCauses => format!("whether any other lines cause {problems}"),
             OpenQuestion::StaleReadRemedies => "what prevents the stale reads".into(),
             OpenQuestion::Remedies => format!("possible remedies for {problems}"),
+            OpenQuestion::ViolationCause => "the cause of the violation".into(),
             OpenQuestion::ViolationRemedy => "what prevents the violation".into(),
             OpenQuestion::MayFail => "whether more voters may fail".into(),
         };

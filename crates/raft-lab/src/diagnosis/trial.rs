@@ -3,6 +3,7 @@
 use super::observer::Observer;
 use super::service::Service;
 use super::totals::{Tally, Totals};
+use raft_core::NodeId;
 use raft_scenario::{Scenario, Timed};
 use raft_session::Run;
 use raft_sim::World;
@@ -147,6 +148,12 @@ impl Trial {
 
     pub(super) fn state(&self) -> ClusterState {
         self.run.state()
+    }
+
+    /// When the shortest election timeout has passed since this server last heard from a leader.
+    pub(super) fn loyal_until(&self, id: NodeId) -> WorldTime {
+        let world = self.run.world();
+        world.now() + world.loyal_for(id)
     }
 
     pub(super) fn observer(&self) -> &Observer {
