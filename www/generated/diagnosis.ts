@@ -4,7 +4,7 @@
 export type DiagnosisFrame = {
 /** Who votes: `3 voters, 2 needed; 1 may fail`. */
 voters: string,
-/** What else an operator should know, in sentences: refused orders, and what was too long to try. */
+/** What else an operator should know, in sentences: the causes of violations, refused orders, and what was too long to try. */
 remarks: Array<string>,
 /** What went wrong: first what still does, then the longest. */
 troubles: Array<TroubleFrame>,

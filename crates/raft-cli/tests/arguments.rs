@@ -96,7 +96,7 @@ const EXPLORED: &[(&str, i32, &str)] = &[
         "33551 states, 143818 transitions",
     ),
     ("--transfers 1", 0, "4375 states, 8422 transitions"),
-    ("--changes 1 --spare 1", 0, "6966 states, 13514 transitions"),
+    ("--changes 1 --spare 1", 0, "6972 states, 13515 transitions"),
     ("--snapshots 1", 0, "2943 states, 6065 transitions"),
     ("--reads 1", 0, "30486 states, 58034 transitions"),
     ("--reorder true", 0, "2979 states, 7883 transitions"),
