@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { editScenario } from '../../engine/engine.ts';
+import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
 import { loadPage } from '../drawn-page.ts';
@@ -89,7 +90,7 @@ test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
       path.push(playOn(tab, pick));
       await tab.settle();
       const left = runOf(tab);
-      expect(left.storyUs, path.join(' › ')).toBe(skips ? 199_000 : 201_000);
+      expect(left.storyUs, path.join(' › ')).toBe(skips ? 199_000 : FIRST_PICTURE_US - 1000);
       for (let n = pick([1, 2, 3]); n > 0; n -= 1) {
         const [name, go] = pick(Object.entries(EXCURSIONS));
         path.push(name);
