@@ -28,6 +28,7 @@ mod recovery;
 mod seeded_rng;
 mod server;
 mod steering;
+mod trial;
 mod view;
 mod wakeups;
 mod watch;
@@ -46,4 +47,5 @@ pub use random::{
 };
 pub use recorder::Remark;
 pub use server::Lease;
+pub use trial::ProbeResult;
 pub use world::World;

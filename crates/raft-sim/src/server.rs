@@ -29,7 +29,7 @@ use crate::wakeups::Wakeups;
 pub(crate) use applied_changes::AppliedChange;
 use halt::Halted;
 use hosted::Hosted;
-use outputs::OPERATOR;
+pub(crate) use outputs::OPERATOR;
 use process::Process;
 use raft_core::{
     Durable, Duration, Index, Input, Instant, Log, Message, NodeId, ReadMode, SortedMap, Term, Timer,

@@ -248,20 +248,31 @@ impl World {
     /// # Panics
     /// In debug builds, if something else has to happen before this time.
     pub fn act(&mut self, at: WorldTime, command: &Command, out: &mut Vec<TraceEvent>) -> Option<NoEffect> {
+        let mut no_effect = None;
+        self.intervene(at, out, &mut |world| no_effect = world.execute(command));
+        no_effect
+    }
+
+    /// Makes something happen at this time that is not in the script, unless the world has not begun or has ended.
+    pub(crate) fn intervene(
+        &mut self,
+        at: WorldTime,
+        out: &mut Vec<TraceEvent>,
+        action: &mut dyn FnMut(&mut World),
+    ) {
         debug_assert!(at >= self.now() && self.next_at().is_none_or(|next| at <= next));
         if !self.begun() || self.ended() {
-            return None;
+            return;
         }
         self.env.recorder.at = at;
         self.env.recorder.remarks.0.clear();
         let before = out.len();
         mem::swap(&mut self.env.recorder.events.0, out);
-        let no_effect = self.execute(command);
+        action(self);
         mem::swap(&mut self.env.recorder.events.0, out);
         if !self.finish_step() {
             out.truncate(before);
         }
-        no_effect
     }
 
     /// Finds the next step, if there is one. Returns false if the program was refused.
@@ -301,6 +312,12 @@ impl World {
         if self.begun() && !self.ended() {
             self.find_next();
         }
+    }
+
+    /// Replaces the script by an empty one.
+    pub(crate) fn clear_script(&mut self) {
+        self.done = 0;
+        self.replan(&[]);
     }
 
     /// Takes all further random values from another seed. No scenario replays such a run. It shows what else could have followed.

@@ -153,7 +153,7 @@ impl Server {
 }
 
 /// Identifies proposals of the operator. No client has the id 0.
-pub(super) const OPERATOR: ProposalId = ProposalId(0);
+pub(crate) const OPERATOR: ProposalId = ProposalId(0);
 
 /// Marks proposals of clients that want their answer as soon as the leader has the entry.
 pub(super) const LEADER_ALONE: u64 = 1 << 63;
