@@ -25,6 +25,8 @@ pub(crate) struct Leadership {
     first_led: Option<Seq>,
     /// How many terms have begun since the last leader, at each moment that changed it.
     elections: SharedVec<(Seq, u32)>,
+    /// The term of the last leader, or of the last election that was counted.
+    counted_term: Term,
     /// The voters that are cut off.
     pub(super) isolations: Periods<ServerSet>,
 }
@@ -57,7 +59,7 @@ impl Leadership {
             }
             None => self.newest_election(&configuration, isolated),
         };
-        self.count_elections(moment, leader, term);
+        self.count_elections(moment, leader, self.highest_term(&configuration, isolated));
         self.terms.set(at, Some((leader, term)));
         // With the timers held, the lack of a leader is part of the story.
         let is_outage = leader.is_none() && world.steering().is_none();
@@ -99,7 +101,7 @@ impl Leadership {
         last.map_or(0, |(_, elections)| *elections)
     }
 
-    /// `leader` and `term` are the next value of `terms`.
+    /// `term` is the highest one among the voters. A removed server's election counts too once it has reached a voter.
     fn count_elections(&mut self, moment: &[TraceEvent], leader: Option<NodeId>, term: Term) {
         let is_win = |event: &TraceEvent| {
             matches!(
@@ -115,13 +117,28 @@ impl Leadership {
         };
         let before = self.elections.last().map_or(0, |(_, elections)| *elections);
         let elections = if leader.is_some() || moment.iter().any(is_win) {
+            self.counted_term = term;
             0
+        } else if term > self.counted_term {
+            self.counted_term = term;
+            before + 1
         } else {
-            before + u32::from(term > self.terms.last().map_or(Term(0), |last| last.value.1))
+            before
         };
         if elections != before {
             self.elections.push((moment[0].seq, elections));
         }
+    }
+
+    /// The highest term of a running voter that is not cut off.
+    fn highest_term(&self, configuration: &Configuration, isolated: ServerSet) -> Term {
+        let mut highest = Term(0);
+        for (id, &(_, term)) in self.topology.ids().zip(&self.roles) {
+            if self.topology.runs(id) && configuration.is_voter(id) && !contains(isolated, id) {
+                highest = highest.max(term);
+            }
+        }
+        highest
     }
 
     fn follow_configuration(&mut self, seq: Seq, world: &World) -> Arc<Configuration> {
