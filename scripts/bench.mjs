@@ -11,6 +11,7 @@ import { pageModules } from './lib/page-modules.mjs';
 const SCENARIO = readFileSync('crates/raft-cli/src/bench.raft', 'utf8');
 const PARTITION = readFileSync('crates/raft-cli/src/bench-partition.raft', 'utf8');
 const LARGE_SPLIT = 'raft 1\nservers 101\n@0ms timeout S1\n@1s partition S1..S20 C1 | S21..S101';
+const CONSUL = readFileSync('scenarios/systems/consul.raft', 'utf8');
 const MINUTE = 60e6;
 const TRIES = 3;
 const SEEKS = 1000;
@@ -212,20 +213,33 @@ function analysis() {
     ['under load', SCENARIO, [1, 10]],
     ['with the leader and the client in a minority', PARTITION, [1, 10]],
     ['of 101 servers, split and under load', `${LARGE_SPLIT}\n@100ms load C1 put every 100ms`, [0.05]],
+    ['of five servers with Consul’s preset', `${CONSUL}\n@0ms timeout S1`, [0.05]],
+    ['of 101 servers with Consul’s preset', `${CONSUL}\nservers 101\n@0ms timeout S1`, [0.05]],
   ]) {
-    const runs = lengths.map((minutes) => ({ minutes, session: Session.open(scenario), times: [] }));
+    const runs = lengths.map((minutes) => ({
+      minutes,
+      session: Session.open(scenario),
+      times: [],
+      withTrials: [],
+    }));
     for (let n = 0; n < 200; n += 1)
-      for (const { minutes, session, times } of runs) {
+      for (const { minutes, session, times, withTrials } of runs) {
         session.seek(minutes * MINUTE + n * 7000);
-        times.push(milliseconds(() => session.analysis()));
+        times.push(milliseconds(() => session.analysisWhilePlaying()));
+        if (n % 10 === 9) withTrials.push(milliseconds(() => session.analysis()));
       }
     console.log(`the analysis ${what}:`);
-    const [short, long] = runs.map(({ minutes, session, times }) => {
+    const [short, long] = runs.map(({ minutes, session, times, withTrials }) => {
       session.free();
       const median = times.toSorted((a, b) => a - b)[times.length / 2];
       row(`after ${minutes * 60} s, median`, median * 1000, 'µs');
       row('  the first', times[0], 'ms');
       row('  the slowest', Math.max(...times), 'ms');
+      row(
+        '  paused, with new trials, median',
+        withTrials.toSorted((a, b) => a - b)[withTrials.length / 2],
+        'ms',
+      );
       return median;
     });
     if (long) row('ratio of the medians', long / short);

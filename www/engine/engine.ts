@@ -49,7 +49,8 @@ type ViewMethod =
   | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'flights' | 'arrows' | 'lanes' | 'violationMarks'
   | 'events' | 'messages' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
   | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
-  | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes' | 'writeFates' | 'analysis';
+  | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes' | 'writeFates' | 'analysis'
+  | 'analysisWhilePlaying';
 
 /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
 export const openSession = Session.open;

@@ -18,7 +18,7 @@ export function failoverOutcome(frame: Frame, session: SessionView): Statement |
     ({ id, up, removed, votedFor, term }) => !up && !removed && votedFor === id && term < leader.term,
   );
   if (crashed.length === 0) return null;
-  const latest = latestEntry(session.analysis()?.writes.listed ?? [], [leader, ...crashed]);
+  const latest = latestEntry(session.analysisWhilePlaying()?.writes.listed ?? [], [leader, ...crashed]);
   const said = latest ? aboutWrite(latest, leader, crashed) : withoutData(leader, frame);
   if (said === null) return null;
   const everybody = mentions(...[...frame.servers, ...frame.clients].map(({ id }) => id));

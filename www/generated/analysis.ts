@@ -31,7 +31,7 @@ writes: WritesLine,
 reads: ReadsLine, };
 
 /** Why a cluster is stuck, or its leader may be deposed. */
-export type ClusterCause = "TooFewRunning" | "NoMajorityConnected" | "StalledDisks" | "Blocked" | "PreventsElection" | "EndlessTransfer" | "NeverResends" | "LateVotes" | "NobodyCanWin" | "Disrupts" | "LaterTerm" | "BeingRemoved" | "LateHeartbeats";
+export type ClusterCause = "TooFewRunning" | "NoMajorityConnected" | "StalledDisks" | "Blocked" | "PreventsElection" | "EndlessTransfer" | "NeverResends" | "LateVotes" | "NobodyCanWin" | "Disrupts" | "LaterTerm" | "BeingRemoved" | "LateHeartbeats" | "Transferring" | "ShortQuorumTimeout" | "Overloaded" | "DeposedInTrial" | "StopsInTrial";
 
 /** What is possible while the present faults last. */
 export type ClusterLine = {
@@ -41,7 +41,13 @@ isWell: boolean,
 state: ClusterStatus,
 /** Why a cluster that seems `Stuck` may still find a leader. */
 unsure: NextLeaderDoubt | null,
-/** The leader that can commit. */
+/** What the trial has made of the reasoning. */
+trial: TrialOutcome,
+/** The length of the trial for `NoCommitInTrial`, or else 0. */
+noCommitUs: number,
+/** What in the state may explain `NoCommitInTrial` or `ReplacedInTrial`. It is not among the reasons. */
+suspect: Phrase | null,
+/** The leader that can commit, or that seemed to until the trial. */
 leader: NodeId | null,
 /** How many more voters may stop, whichever they are, before those that answer the leader are no majority. */
 spare: number,
@@ -65,7 +71,7 @@ lossPercent: number,
 failedElections: number, };
 
 /** Whether the cluster can commit writes. */
-export type ClusterStatus = "Commits" | "CommitsForNow" | "NoLeaderYet" | "Stuck";
+export type ClusterStatus = "Commits" | "CommitsForNow" | "NoLeaderYet" | "Stuck" | "NoCommitInTrial" | "ReplacedInTrial";
 
 /** Servers that cannot lead next, for the same reason. */
 export type Exclusion = {
@@ -77,21 +83,28 @@ reason: ExclusionReason,
 by: Array<NodeId>, };
 
 /** Why a server cannot lead next. */
-export type ExclusionReason = "Down" | "Paused" | "Stalled" | "NotVoter" | "NoMajority" | "LogBehind" | "HearsLeader" | "LateVotes" | "CannotCommit";
+export type ExclusionReason = "Down" | "Paused" | "Stalled" | "DiskFull" | "NotVoter" | "NoMajority" | "LogBehind" | "HearsLeader" | "LateVotes" | "CannotCommit";
 
 /** Why it is not certain who can lead next. */
-export type NextLeaderDoubt = "RuleOff" | "ChangingMembers" | "OldLeader";
+export type NextLeaderDoubt = "RuleOff" | "ChangingMembers" | "OldLeader" | "Trial";
 
 /** Who can lead next while the present faults last. */
 export type NextLeaderLine = {
 /** Whether the cluster is well, and either has a candidate or is too small to survive a crash. */
 isWell: boolean,
-/** The leader that can commit. The line assumes that it crashes now. */
+/** The leader that the first line names. This line assumes that it crashes now. */
 ifCrashes: NodeId | null,
 /** The servers that can be the next to win, in a higher term if need be, and then commit. Entries on their way to a server count for it. */
 candidates: Array<NodeId>,
 /** The other servers, without the leader. */
 excluded: Array<Exclusion>,
+/** Whether the line can only say that the candidates have the votes. The timing favours some of them or is too tight, the loss is
+ * heavy, or the trial had no successor. */
+hasOnlyVotes: boolean,
+/** The length of the trial if it committed no write although there are candidates, or else 0. */
+noCommitUs: number,
+/** What in the state may keep them from using their votes. */
+suspects: Phrase[],
 /** Why the two lists may be wrong. */
 unsure: NextLeaderDoubt | null, };
 
@@ -109,7 +122,7 @@ isStale: boolean, };
 /** How current the answer to a read must be. */
 export type ReadMode = "stale" | "leader-local" | "read-index" | "lease";
 
-/** What a local read returns at each running member. Of all keys, the line is about the worst one that was written last. */
+/** What a local read returns at each running server, even one that was removed. Of all keys, the line is about the worst one that was written last. */
 export type ReadsLine = {
 /** Whether the servers agree, or only lag behind a leader that can commit and that they hear. */
 isWell: boolean,
@@ -121,13 +134,21 @@ key: string | null,
 write: WordedOperation | null,
 /** Whether that write was acknowledged. */
 isAcknowledged: boolean,
-/** Whether ReadIndex reads are never stale: the run has Raft's guarantees, and all rules for reads are on. */
+/** Whether a server has committed that write, although the running ones may not know it. */
+isCommitted: boolean,
+/** Whether a running server is left out, because it is no member and has nothing in its log. */
+hasSpareServer: boolean,
+/** Whether ReadIndex reads are never stale: the run has Raft's guarantees, all rules for reads are on, and no write was acknowledged
+ * that is not committed. */
 isReadIndexSafe: boolean,
 /** The answers, oldest value first. */
 answers: Array<ReadAnswer>, };
 
 /** How the servers' answers compare. */
 export type ReadsStatus = "NothingWritten" | "NobodyRuns" | "Same" | "Pending" | "Differ" | "Stale";
+
+/** What a trial has made of the reasoning. */
+export type TrialOutcome = "Agrees" | "Vetoes" | "Overrules" | "CutShort";
 
 /** How many writes of each group are not listed. */
 export type UnlistedWrites = {

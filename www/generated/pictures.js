@@ -11692,7 +11692,7 @@ isOn: optional("figure", FLAG) },
 			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
 			if (once !== void 0 && !this.isNew(once) && !joins) return;
 			const all = joins ? [...last.names, ...names].sort(byName) : names;
-			const { text, subject, aside: more = null, claims = [], explainedIn, actors = [], asideActors = [] } = say(all);
+			const { text, subject, aside: more = null, claims = [], explainedIn, way, actors = [], asideActors = [] } = say(all);
 			if (this.#isAnyStopped(actors)) return;
 			const aside = more !== null && fits(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
 			const beganUs = joins ? last.beganUs : atUs;
@@ -11712,6 +11712,7 @@ isOn: optional("figure", FLAG) },
 				beganUs
 			};
 			if (explainedIn) step.explainedIn = explainedIn;
+			if (way) step.way = way;
 			if (seq === this.#indirectSeq) step.awaitsEffect = true;
 			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
 			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
@@ -12167,6 +12168,7 @@ isOn: optional("figure", FLAG) },
 			whyCommittedAt: (...args) => ask("whyCommittedAt", ...args),
 			writeFates: () => ask("writeFates"),
 			analysis: () => ask("analysis"),
+			analysisWhilePlaying: () => ask("analysisWhilePlaying"),
 			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
 		};
 	}
@@ -12782,6 +12784,10 @@ isOn: optional("figure", FLAG) },
 				open.push(next);
 				passed += 1;
 			}
+			if (step.seconds) return [{
+				fromUs: step.atUs,
+				speed: (step.untilUs - step.atUs) / 1e6 / step.seconds
+			}];
 			if (step.isSteered) return steered(step, open);
 			if (step.kind === "outcome") return [{
 				fromUs: step.atUs,
@@ -14323,21 +14329,23 @@ ${[...lines, ...below].join("\n")}
 	/** The steps as they are paced. A visitor joins in the middle of the first one, and needs its full time from there. */
 	function splitAtFirstPicture(steps) {
 		const [first, ...rest] = steps;
-		if (first?.kind !== "opening" || first.untilUs <= 201500) return steps;
+		if (first?.kind !== "opening" || first.untilUs <= 184e3) return steps;
+		const parts = FIRST_SENTENCE_PARTS.map((part, i) => ({
+			...first,
+			...part,
+			untilUs: FIRST_SENTENCE_PARTS[i + 1]?.atUs ?? first.untilUs
+		}));
 		return [
 			{
 				...first,
 				untilUs: FIRST_PICTURE_US,
 				lookSeconds: 0
 			},
-			{
-				...first,
-				atUs: FIRST_PICTURE_US
-			},
+			...parts,
 			...rest
 		];
 	}
-	var ALL, CRASHED, REST, LEADER, FOLLOWERS, entry, VALUES$1, TWO_DOWN, FIRST_PICTURE_US, TWO_MAY_CRASH, INVITATION;
+	var ALL, CRASHED, REST, LEADER, FOLLOWERS, entry, VALUES$1, TWO_DOWN, FIRST_PICTURE_US, FIRST_SENTENCE_PARTS, TWO_MAY_CRASH, INVITATION;
 	var init_opening = __esmMin((() => {
 		init_claims();
 		ALL = [
@@ -14375,8 +14383,27 @@ ${[...lines, ...below].join("\n")}
 			names: CRASHED,
 			is: "down"
 		};
-		/** A first visit starts here: all servers have x=1, and x=2 is halfway to the followers. */
-		FIRST_PICTURE_US = 201500;
+		/** A first visit starts here: all servers have x=1 and the same log, and the write of x=2 is about to begin. */
+		FIRST_PICTURE_US = 184e3;
+		/** The first sentence promises the same data, so the time in which only the leader has applied x=2 passes quickly. */
+		FIRST_SENTENCE_PARTS = [
+			{
+				atUs: FIRST_PICTURE_US,
+				seconds: .9
+			},
+			{
+				atUs: 195500,
+				seconds: 2.8
+			},
+			{
+				atUs: 22e4,
+				seconds: .3
+			},
+			{
+				atUs: 242500,
+				seconds: 1.45
+			}
+		];
 		TWO_MAY_CRASH = [
 			{
 				atUs: 0,
@@ -14778,10 +14805,12 @@ ${[...lines, ...below].join("\n")}
 		const standing = () => standingIn(run.lanes(sent.atUs, sent.atUs));
 		const isItsMajority = (ids) => isMajority$1(run.majoritiesAt(sent.seq, Uint32Array.from(ids, serverNumber), packet.from));
 		const cause = isAlone ? staleCause(server, read.mode, standing(), isItsMajority, frame.servers) : null;
+		const way = read.type === "Read" ? read.mode : "log";
 		return {
 			client: clientName(packet.to),
 			server,
 			key: read.key,
+			way,
 			value,
 			current,
 			cause
@@ -14811,7 +14840,7 @@ ${[...lines, ...below].join("\n")}
 	// www/explain/stale-sentence.ts
 	/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
 	function staleSentence(answer, hasStopped = false) {
-		const { server, key, value, current, cause } = answer;
+		const { server, key, way, value, current, cause } = answer;
 		const [finds, returns] = hasStopped ? ["found", "answered"] : ["finds", "answers"];
 		return {
 			text: `${server} ${value === null ? `${finds} no ${key}` : `${returns} ${value}`}, but ${`${key} ${cause === null ? "should be" : "is already"} ${current ?? "deleted"}`}.`,
@@ -14821,6 +14850,7 @@ ${[...lines, ...below].join("\n")}
 			} : answer),
 			actors: hasStopped ? [] : [server],
 			claims: readClaims(key, cause?.kind === "lease"),
+			way,
 			explainedIn: STALE_ANSWERS[cause?.kind ?? "behind"]
 		};
 	}
@@ -15191,6 +15221,7 @@ ${[...lines, ...below].join("\n")}
 		const asOutcome = () => ({
 			...step,
 			explainedIn: void 0,
+			way: void 0,
 			...outcome$1(frame, changedUs <= frame.atUs)
 		});
 		if (step.kind === "outcome" || hasExpired) return asOutcome();
@@ -24027,6 +24058,10 @@ ${[...lines, ...below].join("\n")}
 		type: "server",
 		words: serverName(id)
 	});
+	var durationOf = (us) => ({
+		type: "duration",
+		words: lengthText(us)
+	});
 	var IN_REASON = 9;
 	var NAMED_OF_MANY = 2;
 	/** `S1, S2 or S3`, or `S1, S2 or 98 other servers`. */
@@ -24041,6 +24076,7 @@ ${[...lines, ...below].join("\n")}
 		Down: "# cannot win while down.",
 		Paused: "# cannot win while paused.",
 		Stalled: "# cannot win with a stalled disk.",
+		DiskFull: "# cannot win with a full disk.",
 		NotVoter: "# cannot win: only voters can.",
 		NoMajority: "# would reach too few voters.",
 		LogBehind: "# cannot win: # would not vote for a log that is behind.",
@@ -24051,11 +24087,13 @@ ${[...lines, ...below].join("\n")}
 	var DOUBTS = {
 		RuleOff: "one of Raft’s rules is switched off",
 		ChangingMembers: "not all servers know of the membership change",
-		OldLeader: "a leader that cannot commit is still changing the logs"
+		OldLeader: "a leader that cannot commit is still changing the logs",
+		Trial: "a test elected a leader that the state did not suggest"
 	};
+	var TEST = phrase$1("The test sent writes to each leader in a copy of this run, in which the current faults last.");
 	var RULE = "A winner needs votes from # of # voters, including itself.";
 	function leaderLine({ cluster, nextLeader }) {
-		const { candidates, excluded, isWell, unsure } = nextLeader;
+		const { candidates, excluded, isWell, unsure, noCommitUs } = nextLeader;
 		const rule = [phrase$1(RULE, cluster.needed, cluster.voters)];
 		if (unsure !== null) return {
 			sentences: [phrase$1("*Uncertain,* because #.", phrase$1(DOUBTS[unsure]))],
@@ -24066,10 +24104,12 @@ ${[...lines, ...below].join("\n")}
 			isUnsure: true
 		};
 		const reasons = withMinoritiesJoined(excluded).map(({ servers, reason, by }) => [phrase$1(EXCLUSIONS[reason], serverList(servers, "and"), serverList(by, "and"))]);
+		if (noCommitUs > 0) reasons.unshift([TEST]);
 		return {
 			sentences: [headline$3(nextLeader)],
+			clauses: nextLeader.suspects,
 			reasons: [...reasons, rule],
-			tone: candidates.length === 0 && !isWell ? "warning" : "neutral",
+			tone: (candidates.length === 0 || noCommitUs > 0) && !isWell ? "warning" : "neutral",
 			servers: candidates,
 			isQuiet: isWell
 		};
@@ -24085,9 +24125,11 @@ ${[...lines, ...below].join("\n")}
 		});
 		return joined;
 	}
-	function headline$3({ ifCrashes, candidates, excluded }) {
+	function headline$3(line) {
+		const { ifCrashes, candidates, excluded, hasOnlyVotes } = line;
 		const who = serverList(candidates, "or", 5);
 		const isAnybody = excluded.length === 0 && candidates.length > 2;
+		if (hasOnlyVotes) return votesOnly(line, isAnybody ? null : who);
 		if (ifCrashes !== null) {
 			const leader = server(ifCrashes);
 			if (candidates.length === 0) return phrase$1("If # crashes, *nobody can take over.*", leader);
@@ -24099,10 +24141,16 @@ ${[...lines, ...below].join("\n")}
 		if (excluded.some(({ reason }) => reason === "CannotCommit")) return phrase$1("*Only # can win and then commit.*", who);
 		return phrase$1(candidates.length === 1 ? "*Only # can win.*" : "*# can win.*", who);
 	}
+	/** Promises no win, because the timing may prevent it. `who` is `null` if every server has the votes. */
+	function votesOnly({ ifCrashes, noCommitUs }, who) {
+		if (ifCrashes === null) return who ? phrase$1("*# has the votes to win.*", who) : phrase$1("*Any server has the votes to win.*");
+		const values = [server(ifCrashes), who ?? phrase$1("any other server")];
+		if (noCommitUs === 0) return phrase$1("If # crashes, *# has the votes to take over.*", ...values);
+		return phrase$1("If # crashes, # has the votes to win, but *a test committed no write in #.*", ...values, durationOf(noCommitUs));
+	}
 	// www/explain/analysis/cluster.ts
-	init_format();
 	function clusterLine({ cluster }) {
-		const { state, leader, lossPercent, failedElections, leaderlessUs } = cluster;
+		const { state, leader, lossPercent, leaderlessUs } = cluster;
 		if (cluster.unsure !== null) return {
 			sentences: [phrase$1("*No working leader now,* but that may change, because #.", phrase$1(DOUBTS[cluster.unsure]))],
 			clauses: cluster.reasons,
@@ -24114,45 +24162,63 @@ ${[...lines, ...below].join("\n")}
 		};
 		const sentences = [headline$2(cluster)];
 		if (lossPercent > 0 && (state === "NoLeaderYet" || state === "CommitsForNow")) sentences.push(phrase$1("Up to # of messages are lost.", lossOf(cluster)));
-		else if (leader !== null && leaderlessUs > 0) sentences.push(phrase$1("No working leader for *#* in this run.", {
-			type: "duration",
-			words: lengthText(leaderlessUs)
-		}));
-		const reasons = [];
-		if (state !== "Stuck") reasons.push(phrase$1("A leader needs # of # voters, including itself.", cluster.needed, cluster.voters));
-		if (state === "NoLeaderYet") reasons.push(phrase$1("An election starts when a server’s timer runs out."));
-		if (state === "Stuck") {
-			if (failedElections > 0) reasons.push(phrase$1("# elections have failed.", failedElections));
-			reasons.push(phrase$1("This holds while the current faults last."));
-		} else if (isUnlikely(cluster)) reasons.push(phrase$1("Progress is possible, but may take many attempts."));
+		else if (canCommit(cluster) && leaderlessUs > 0) sentences.push(phrase$1("No working leader for *#* in this run.", durationOf(leaderlessUs)));
 		const causing = cluster.cause === null ? [] : cluster.servers;
 		return {
 			sentences,
+			lastClause: cluster.suspect,
 			clauses: cluster.reasons,
-			reasons: [reasons],
+			reasons: [reasonsOf(cluster)],
 			tone: toneOf$2(cluster),
 			servers: leader === null ? cluster.servers : [leader, ...causing],
 			isQuiet: cluster.isWell
 		};
 	}
+	/** Whether the line names a leader that commits writes, at least for now. */
+	var canCommit = ({ state }) => state === "Commits" || state === "CommitsForNow";
+	function reasonsOf(cluster) {
+		const { state, trial, failedElections } = cluster;
+		const reasons = [];
+		if (state === "Stuck") {
+			if (failedElections > 0) reasons.push(phrase$1("# elections have failed.", failedElections));
+			return [...reasons, phrase$1("This holds while the current faults last.")];
+		}
+		if (trial === "Overrules") return [phrase$1("The cluster looks stuck, but messages in flight or a membership change can end that."), TEST];
+		if (state === "NoCommitInTrial" || state === "ReplacedInTrial") return [TEST];
+		reasons.push(phrase$1("A leader needs # of # voters, including itself.", cluster.needed, cluster.voters));
+		if (state === "NoLeaderYet") reasons.push(phrase$1("An election starts when a server’s timer runs out."));
+		if (isUnlikely(cluster)) reasons.push(phrase$1("Progress is possible, but may take many attempts."));
+		if (trial === "Vetoes") reasons.push(TEST);
+		if (trial === "CutShort") reasons.push(phrase$1("This cluster is too large or too busy for a complete test of this line."));
+		return reasons;
+	}
 	var isUnlikely = ({ lossPercent, failedElections }) => lossPercent > 0 || failedElections > 0;
 	var lossOf = ({ lossPercent }) => `${lossPercent} %`;
 	function toneOf$2(cluster) {
-		if (cluster.state === "Stuck") return "bad";
+		if (cluster.state === "Stuck" || cluster.state === "NoCommitInTrial") return "bad";
 		if (isUnlikely(cluster)) return "warning";
-		if (cluster.state === "Commits") return "good";
+		if (cluster.state === "Commits") return cluster.trial === "CutShort" ? "neutral" : "good";
 		return cluster.isWell ? "neutral" : "warning";
 	}
 	function headline$2(cluster) {
 		const { state, spare, failedElections } = cluster;
 		if (state === "Stuck") return phrase$1("*Stuck:* #.", causeOf(cluster));
+		if (state === "NoCommitInTrial") return withoutCommit(cluster);
 		if (cluster.leader === null) return failedElections > 0 ? phrase$1("*# elections have failed,* although a win is possible.", failedElections) : phrase$1("*No working leader yet,* but one can be elected.");
 		const leader = server(cluster.leader);
 		if (state === "CommitsForNow") return phrase$1("*# leads for now,* but #.", leader, causeOf(cluster));
+		if (state === "ReplacedInTrial") return phrase$1("*# leads, but in a test it was replaced* before it committed a write.", leader);
+		if (cluster.trial === "Overrules") return phrase$1("*# can still commit writes,* as a test shows.", leader);
 		if (cluster.lossPercent > 0) return phrase$1("# can commit writes, but *up to # of messages are lost.*", leader, lossOf(cluster));
 		if (spare === 0) return phrase$1("*# can commit writes,* with no server to spare.", leader);
 		if (spare === 1) return phrase$1("*# can commit writes,* with 1 server to spare.", leader);
 		return phrase$1("*# can commit writes,* with # servers to spare.", leader, spare);
+	}
+	function withoutCommit({ leader, failedElections, noCommitUs }) {
+		const time = durationOf(noCommitUs);
+		if (leader !== null) return phrase$1("*# leads, but a test committed no write in #.*", server(leader), time);
+		if (failedElections > 0) return phrase$1("*# elections have failed,* and a test committed no write in #.", failedElections, time);
+		return phrase$1("*No working leader,* and a test committed no write in #.", time);
 	}
 	function causeOf({ cause, running, voters, servers }) {
 		const who = serverList(servers, "or", 5);
@@ -24174,10 +24240,15 @@ ${[...lines, ...below].join("\n")}
 			case "LaterTerm": return phrase$1("# can depose it with a later term", who);
 			case "BeingRemoved": return phrase$1("it is being removed from the cluster");
 			case "LateHeartbeats": return phrase$1("followers can time out between its heartbeats");
+			case "Transferring": return phrase$1("it refuses writes while it hands over to #", who);
+			case "ShortQuorumTimeout": return phrase$1("its CheckQuorum timeout can expire between two replies");
+			case "Overloaded": return phrase$1("it cannot keep up with the replies to its heartbeats");
+			case "DeposedInTrial": return phrase$1("it lost its leadership in a test");
+			case "StopsInTrial": return phrase$1("it stopped committing writes in a test");
 		}
 	}
 	// www/explain/analysis/reads.ts
-	function readsLine({ reads }) {
+	function readsLine({ cluster, reads }) {
 		const { state, answers, write, isWell } = reads;
 		const differs = state === "Stale" || state === "Differ";
 		const reasons = [];
@@ -24186,15 +24257,20 @@ ${[...lines, ...below].join("\n")}
 		else if (write && !reads.isAcknowledged) reasons.push([phrase$1("# has not been acknowledged, so the older value is not stale.", writeName(write))]);
 		if (differs && isWell) reasons.push([phrase$1("This lag is normal: followers learn of a commit from the leader’s next message.")]);
 		else reasons.push([phrase$1("This line is about local reads, which ask no other server.")]);
-		const hasNote = (differs || state === "Pending") && reads.isReadIndexSafe;
+		if (reads.hasSpareServer) reasons.push([phrase$1("It leaves out spare servers, which have no data.")]);
 		return {
 			sentences: headline$1(reads),
 			reasons,
-			note: hasNote ? phrase$1("ReadIndex reads are not affected.") : void 0,
+			note: differs || state === "Pending" ? aboutReadIndex(reads, canCommit(cluster)) : void 0,
 			tone: isWell || state === "Pending" ? "neutral" : "warning",
 			servers: state === "Stale" ? staleServers(reads) : answers.flatMap(({ servers }) => servers),
 			isQuiet: isWell
 		};
+	}
+	function aboutReadIndex({ isReadIndexSafe }, hasLeader) {
+		if (!isReadIndexSafe) return void 0;
+		if (hasLeader) return phrase$1("ReadIndex reads are not affected.");
+		return phrase$1("ReadIndex reads are never stale, but they wait for a leader that a majority confirms.");
 	}
 	var staleServers = ({ answers }) => answers.flatMap(({ servers, isStale }) => isStale ? servers : []).sort((a, b) => a - b);
 	var named$1 = (servers) => serverList(servers, "and", 5);
@@ -24209,6 +24285,7 @@ ${[...lines, ...below].join("\n")}
 		if (state === "NothingWritten") return [phrase$1("There is nothing to read yet.")];
 		if (!oldest || !newest) return [phrase$1("*No server can answer.*")];
 		const old = returned(oldest, reads);
+		if (state === "Pending" && write && reads.isCommitted) return [phrase$1("*# is committed, but no running server has applied it.* All would return #.", writeName(write), old)];
 		if (state === "Pending" && write) return [phrase$1("All would return # now, but *reads can differ if # commits.*", old, writeName(write))];
 		if (state === "Differ") return [phrase$1("*Two clients can read different values:* # from #, but # from #.", ...[
 			returned(newest, reads),
@@ -24217,6 +24294,7 @@ ${[...lines, ...below].join("\n")}
 			named$1(oldest.servers)
 		])];
 		const [stale, alsoStale] = answers.filter(({ isStale }) => isStale);
+		if (!stale && reads.hasSpareServer) return [phrase$1("Every running member would return *#.*", old)];
 		if (!stale) return [phrase$1("Every running server would return *#.*", old)];
 		const who = named$1(staleServers(reads));
 		const warning = alsoStale ? phrase$1("# would return *stale values of #.*", who, verbatim(key ?? "")) : phrase$1("# would return #, *which is stale.*", who, returned(stale, reads));
@@ -24329,17 +24407,21 @@ ${[...lines, ...below].join("\n")}
 		};
 		const group = groupOf(first.write);
 		const isQuiet = writes.isWell && doomed === void 0;
-		const survivesOutage = group === "Safe" && cluster.state === "Stuck";
 		const entries = (group === "Safe" ? all : [first]).slice(0, MOST_NAMED$2).flatMap((one) => one.entries);
 		return {
 			...wordsFor(first, all, analysis),
-			note: survivesOutage ? phrase$1("The outage stops new writes, but cannot undo a safe one.") : void 0,
+			note: group === "Safe" && cluster.state === "Stuck" ? safeInOutage(first) : void 0,
 			tone: toneOf$1(group, isQuiet),
 			servers: entries.flatMap(({ servers }) => servers),
 			entries,
 			isQuiet,
 			isUnsure: group === null
 		};
+	}
+	/** A write can become safe during the outage, without a commit. */
+	function safeInOutage({ write }) {
+		if (write.verdict.reason === "Committed") return phrase$1("The outage stops new writes, but cannot undo a safe one.");
+		return phrase$1("# is not committed, but no server can win an election without it.", writeName(write.operation));
 	}
 	/** The line has room for two sentences. The rest goes into the reasons. */
 	function wordsFor(first, all, analysis) {
@@ -24359,8 +24441,18 @@ ${[...lines, ...below].join("\n")}
 			sentences: [headline(first), ...why],
 			reasons: [summaries, [MEANING]]
 		};
+		const [summary, ...moreSummaries] = summaries;
+		const namedWhy = why.map((one, i) => i === 0 ? phrase$1("#: #", writeName(write.operation), one) : one);
 		if (seemsDecided(first, analysis)) {
 			const scope = phrase$1("This includes what can happen after the faults end.");
+			if (summary && all.some((one) => one !== first && groupOf(one.write) === "CanBeLost")) return {
+				sentences: [headline(first), summary],
+				reasons: [
+					namedWhy,
+					[scope, SCOPES],
+					moreSummaries
+				]
+			};
 			return {
 				sentences: [headline(first), scope],
 				reasons: [
@@ -24370,12 +24462,10 @@ ${[...lines, ...below].join("\n")}
 				]
 			};
 		}
-		const [summary, ...moreSummaries] = summaries;
 		if (summary === void 0) return {
 			sentences: [headline(first)],
 			reasons: [why, [ASSUMPTION]]
 		};
-		const namedWhy = why.map((one, i) => i === 0 ? phrase$1("#: #", writeName(write.operation), one) : one);
 		return {
 			sentences: write.verdict.fate === "Safe" && write.isAcknowledged ? [strong(allSafe(all, writes))] : [headline(first), summary],
 			reasons: [
@@ -24453,10 +24543,10 @@ ${[...lines, ...below].join("\n")}
 	};
 	/** All four lines, in the order of `LINE_IDS`. */
 	function analysisLines(analysis, vocabulary) {
-		const textOf = (sentences) => plainText(partsOf$1(sentences, vocabulary));
+		const textOf = (sentences) => plainText(partsOf$1({ sentences }, vocabulary));
 		return LINE_IDS.map((id) => {
 			const line = LINES[id].phrasesOf(analysis);
-			const parts = partsOf$1(line.sentences, vocabulary);
+			const parts = partsOf$1(line, vocabulary);
 			const reasons = [plainText(rendered(line.clauses ?? [], vocabulary)), ...line.reasons.map(textOf)];
 			return {
 				id,
@@ -24475,9 +24565,9 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	var isAllWell = (lines) => lines.every(({ isQuiet }) => isQuiet);
-	var gistOf = ({ sentences }) => JSON.stringify(sentences);
+	var gistOf = ({ sentences, lastClause }) => JSON.stringify([sentences, lastClause]);
 	/** Renders sentences, and splits them at the asterisks of their labels. An asterisk in a name or value is text. */
-	function partsOf$1(sentences, vocabulary) {
+	function partsOf$1({ sentences, lastClause }, vocabulary) {
 		const parts = [];
 		function add(text, isStrong) {
 			const last = parts.at(-1);
@@ -24487,10 +24577,10 @@ ${[...lines, ...below].join("\n")}
 				isStrong
 			});
 		}
-		for (const sentence of sentences) {
+		for (const sentence of lastClause ? [...sentences, lastClause] : sentences) {
 			if (parts.length > 0 && !plainText(parts).endsWith("。")) add(" ", false);
 			let isStrong = false;
-			for (const { text, value } of rendered([sentence], vocabulary, true)) for (const [i, piece] of (value ? [text] : text.split("*")).entries()) {
+			for (const { text, value } of rendered([sentence], vocabulary, sentence !== lastClause)) for (const [i, piece] of (value ? [text] : text.split("*")).entries()) {
 				if (i > 0) isStrong = !isStrong;
 				add(piece, isStrong);
 			}
@@ -24535,13 +24625,14 @@ ${[...lines, ...below].join("\n")}
 		styles: findings_default,
 		paint: paint$7,
 		onStage({ viewModel: { ui, query } }) {
-			const lines = linesOf$1(query((session) => session.analysis()), ui);
+			const lines = linesOf$1(query((session) => isPlaying(ui) ? session.analysisWhilePlaying() : session.analysis()), ui);
 			return fittedArea("Analysis", ui, (width) => analysisDiagram(lines, {
 				width,
 				isSteady: true
 			}));
 		}
 	};
+	var isPlaying = ({ motion, flights }) => motion !== void 0 || flights !== null;
 	var knownLines = memo();
 	function paint$7(session, scene, request) {
 		const scenario = session.scenario();
@@ -24552,10 +24643,11 @@ ${[...lines, ...below].join("\n")}
 			isUpright: true,
 			leastWidth: 300,
 			describesItself: true,
-			draw({ isStill }, width, frame) {
-				const lines = knownLines(request, [frame.seq], () => linesOf$1(analysisAt(session, frame), request));
+			draw(ui, width, frame) {
+				const playsOn = isPlaying(ui) && frame.seq === session.seq();
+				const lines = knownLines(request, [frame.seq, playsOn || frame.atUs], () => linesOf$1(playsOn ? session.analysisWhilePlaying() : analysisAt(session, frame), request));
 				const noteOf = ({ note }) => note;
-				if (!(isStill ?? !hasControls(scene))) return analysisDiagram(lines, {
+				if (!(ui.isStill ?? !hasControls(scene))) return analysisDiagram(lines, {
 					width,
 					isSteady: true
 				});
@@ -24797,13 +24889,14 @@ ${[...lines, ...below].join("\n")}
 	}).join(", ");
 	/** The stale answer of the way that promises most. */
 	function worstAnswer(rows, { client, key }) {
-		const { read, reason } = having("stale", rows).at(-1) ?? {};
-		if (!read?.missed || reason?.kind !== "stale") return null;
+		const { way, read, reason } = having("stale", rows).at(-1) ?? {};
+		if (!way || !read?.missed || reason?.kind !== "stale") return null;
 		const { server, cause } = reason;
 		return {
 			client,
 			server,
 			key,
+			way,
 			value: valueIn(read),
 			current: writtenValue(read.missed),
 			cause
@@ -25011,6 +25104,13 @@ ${[...lines, ...below].join("\n")}
 	init_commands();
 	var MOST_CLIENTS = 9;
 	var exists = ({ clients }, client) => clients.some(({ id }) => id === client);
+	/** A new client joins the run, and the picture, only when a row is played. Until then its name would mean nothing to the reader. */
+	var isNewClient = (frame, client) => !exists(frame, client);
+	/** The question for sentences, which describe a new client instead of naming it. */
+	var wordedQuestion = (frame, question) => isNewClient(frame, question.client) ? {
+		...question,
+		client: "the new client"
+	} : question;
 	/** The clients that can ask at once: those that wait for nothing, and a new one. Without any, the read has to queue. */
 	function askers({ clients }) {
 		const idle = clients.filter(({ current }) => current === null).map(({ id }) => id);
@@ -25110,7 +25210,7 @@ ${[...lines, ...below].join("\n")}
 			return {
 				...asked,
 				rows,
-				comparison: comparisonOf(rows, question),
+				comparison: comparisonOf(rows, wordedQuestion(frame, question)),
 				canDiffer
 			};
 		} catch (thrown) {
@@ -33646,7 +33746,7 @@ ${[...lines, ...below].join("\n")}
 		if (frame.protocol !== "raft" || !leader || rival || !hasTakenOver(leader, frame)) return null;
 		const crashed = frame.servers.filter(({ id, up, removed, votedFor, term }) => !up && !removed && votedFor === id && term < leader.term);
 		if (crashed.length === 0) return null;
-		const latest = latestEntry(session.analysis()?.writes.listed ?? [], [leader, ...crashed]);
+		const latest = latestEntry(session.analysisWhilePlaying()?.writes.listed ?? [], [leader, ...crashed]);
 		const said = latest ? aboutWrite(latest, leader, crashed) : withoutData(leader, frame);
 		if (said === null) return null;
 		const everybody = mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id));
@@ -35284,6 +35384,7 @@ ${[...lines, ...below].join("\n")}
 			const [{ key }, server = ""] = [operation, asked.at(-1)];
 			const source = tag === null ? void 0 : this.#requests.get(tag);
 			const mode = operation.type === "Read" ? operation.mode : null;
+			const way = mode ?? "log";
 			const claims = [{
 				type: "value",
 				names: [server],
@@ -35302,6 +35403,7 @@ ${[...lines, ...below].join("\n")}
 						client,
 						server,
 						key,
+						way,
 						value,
 						current,
 						cause
@@ -35313,7 +35415,8 @@ ${[...lines, ...below].join("\n")}
 			return {
 				...sentence$1([client], `reads ${key} and ${value === null ? "finds no value" : `gets ${value}`}.`),
 				aside: isAlone ? `${server} has answered without asking the others.` : null,
-				claims
+				claims,
+				way
 			};
 		}
 	};
@@ -35787,6 +35890,16 @@ ${[...lines, ...below].join("\n")}
 		"An election starts when a server’s timer runs out.": "某个节点的计时器到期后，选举就会开始。",
 		"Progress is possible, but may take many attempts.": "集群仍可能取得进展，但也许需要多次尝试。",
 		"This holds while the current faults last.": "这一结论的前提是当前的故障持续存在。",
+		"*# leads, but a test committed no write in #.*": "*# 是 Leader，但试运行 # 没有提交任何写入。*",
+		"*# leads, but in a test it was replaced* before it committed a write.": "*# 是 Leader，但在试运行中，*它在提交写入之前就被取代了。",
+		"*No working leader,* and a test committed no write in #.": "*没有可用的 Leader，*试运行 # 也没有提交任何写入。",
+		"*# elections have failed,* and a test committed no write in #.": "*已有 # 次选举失败，*试运行 # 也没有提交任何写入。",
+		"*# can still commit writes,* as a test shows.": "试运行表明，*# 仍然可以提交写入。*",
+		"it lost its leadership in a test": "它在试运行中失去了领导权",
+		"it stopped committing writes in a test": "它在试运行中不再提交写入",
+		"The test sent writes to each leader in a copy of this run, in which the current faults last.": "试运行在本次运行的副本中进行：当前的故障持续存在，每个 Leader 都会收到写入。",
+		"The cluster looks stuck, but messages in flight or a membership change can end that.": "集群看似不可用，但在途的消息或成员变更可以使它恢复。",
+		"This cluster is too large or too busy for a complete test of this line.": "集群太大或太忙，无法对这一结论做完整的试运行。",
 		"no voter is running": "没有投票者在运行",
 		"1 of # voters is running": "# 个投票者中只有 1 个在运行",
 		"# of # voters are running": "#2 个投票者中只有 #1 个在运行",
@@ -35802,6 +35915,9 @@ ${[...lines, ...below].join("\n")}
 		"# can depose it with a later term": "# 的任期更大，可能迫使它退位",
 		"it is being removed from the cluster": "它正在被移出集群",
 		"followers can time out between its heartbeats": "Follower 可能在两次心跳之间超时",
+		"it refuses writes while it hands over to #": "它正在把领导权移交给 #，期间拒绝写入",
+		"it cannot keep up with the replies to its heartbeats": "它来不及处理心跳的回复",
+		"its CheckQuorum timeout can expire between two replies": "它的 CheckQuorum 可能在两次回复之间超时",
 		"If # crashes, *# can take over.*": "如果 # 宕机，*# 可以接任。*",
 		"If # crashes, *any other server can take over.*": "如果 # 宕机，*其他任何节点都可以接任。*",
 		"If # crashes, *nobody can take over.*": "如果 # 宕机，*没有节点可以接任。*",
@@ -35810,14 +35926,21 @@ ${[...lines, ...below].join("\n")}
 		"*# can win.*": "*# 可能当选。*",
 		"*Only # can win.*": "*只有 # 能当选。*",
 		"*Only # can win and then commit.*": "*只有 # 能当选并提交写入。*",
+		"If # crashes, *# has the votes to take over.*": "如果 # 宕机，*# 能得到接任所需的选票。*",
+		"If # crashes, # has the votes to win, but *a test committed no write in #.*": "如果 # 宕机，# 能得到足够的选票，但*试运行 # 没有提交任何写入。*",
+		"any other server": "其他任何节点",
+		"*# has the votes to win.*": "*# 能得到当选所需的选票。*",
+		"*Any server has the votes to win.*": "*任何节点都能得到当选所需的选票。*",
 		"*Uncertain,* because #.": "*无法确定，*因为 #。",
 		"one of Raft’s rules is switched off": "Raft 的一条规则被关闭了",
 		"not all servers know of the membership change": "还有节点不知道成员变更",
 		"a leader that cannot commit is still changing the logs": "一个无法提交的 Leader 仍在改动日志",
+		"a test elected a leader that the state did not suggest": "试运行选出的 Leader 与根据状态推断的不同",
 		"A winner needs votes from # of # voters, including itself.": "当选需要 #2 个投票者中 #1 个的选票（包括它自己）。",
 		"# cannot win while down.": "# 已宕机，无法当选。",
 		"# cannot win while paused.": "# 已暂停，无法当选。",
 		"# cannot win with a stalled disk.": "# 的磁盘卡顿，无法当选。",
+		"# cannot win with a full disk.": "# 的磁盘已满，无法当选。",
 		"# cannot win: only voters can.": "# 不是投票者，无法当选。",
 		"# would reach too few voters.": "# 能联系上的投票者太少。",
 		"# cannot win: # would not vote for a log that is behind.": "# 的日志落后，得不到 # 的选票，无法当选。",
@@ -35836,10 +35959,13 @@ ${[...lines, ...below].join("\n")}
 		"This includes what can happen after the faults end.": "这也包括故障结束之后可能发生的情况。",
 		"“Cluster” and “Next leader” assume that the faults last. A write’s fate also covers restarts and a healed network.": "“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。",
 		"The outage stops new writes, but cannot undo a safe one.": "集群不可用只会阻止新的写入，不会撤销已经安全的写入。",
+		"# is not committed, but no server can win an election without it.": "# 没有提交，但没有它的节点都无法当选。",
 		"There is nothing to read yet.": "还没有可读的数据。",
 		"*No server can answer.*": "*没有节点能够应答。*",
 		"no value for #": "空值（没有 #）",
 		"Every running server would return *#.*": "所有运行中的节点都会返回 *#。*",
+		"Every running member would return *#.*": "所有运行中的成员都会返回 *#。*",
+		"*# is committed, but no running server has applied it.* All would return #.": "*# 已经提交，但运行中的节点都没有应用它。*各节点都会返回 #。",
 		"All would return # now, but *reads can differ if # commits.*": "目前各节点都会返回 #，但*如果 # 提交，读到的值就可能不同。*",
 		"*Two clients can read different values:* # from #, but # from #.": "*两个客户端可能读到不同的值：*从 #2 读到 #1，从 #4 却读到 #3。",
 		"Others would return #.": "另一些节点会返回 #。",
@@ -35847,9 +35973,11 @@ ${[...lines, ...below].join("\n")}
 		"# would return #, *which is stale.*": "# 会返回 #，*这是过期数据。*",
 		"# would return *stale values of #.*": "# 会返回 *# 的过期值。*",
 		"# has been acknowledged, so any older value is stale.": "# 已得到确认，因此更早的值都已过期。",
-		"# has not been acknowledged, so the older value is not stale.": "# 还没有得到确认，因此旧值不算过期。",
+		"# has not been acknowledged, so the older value is not stale.": "# 没有得到确认，因此旧值不算过期。",
 		"This lag is normal: followers learn of a commit from the leader’s next message.": "这种滞后是正常的：Follower 要从 Leader 的下一条消息才能得知提交。",
 		"This line is about local reads, which ask no other server.": "这一行说的是不询问其他节点的本地读。",
+		"It leaves out spare servers, which have no data.": "备用节点没有数据，不计在内。",
+		"ReadIndex reads are never stale, but they wait for a leader that a majority confirms.": "ReadIndex 读不会返回过期数据，但要等到有 Leader 得到多数派的确认。",
 		"ReadIndex reads are not affected.": "ReadIndex 读不受影响。"
 	};
 	// www/translations/controls.ts
@@ -35900,7 +36028,7 @@ ${[...lines, ...below].join("\n")}
 		"not counted": "未计入",
 		"not sent": "未发送",
 		"the leader does not know yet where their logs match": "Leader 尚不知道双方日志在何处一致",
-		"it has not acknowledged earlier entries": "它尚未确认更早的条目",
+		"it has not acknowledged earlier entries": "它没有确认更早的条目",
 		"it is waiting for a snapshot": "它正在等待快照",
 		"# steps down": "# 退位",
 		"# hears no majority, and steps down": "# 收不到多数派的回复，退位",
@@ -36127,7 +36255,7 @@ ${[...lines, ...below].join("\n")}
 		Verdict: "结论",
 		"After the last panel:": "最后一幅图之后：",
 		"# is safe.": "# 是安全的。",
-		"# is safe, although # has no confirmation.": "# 是安全的，尽管 # 还没有收到确认。",
+		"# is safe, although # has no confirmation.": "# 是安全的，尽管 # 没有收到确认。",
 		"# can still go either way.": "# 可能保留，也可能丢失。",
 		"# will be lost, unless # sends it again.": "# 将会丢失，除非 # 重新发送。",
 		"# is lost, unless # sends it again.": "# 已经丢失，除非 # 重新发送。",
@@ -36156,7 +36284,7 @@ ${[...lines, ...below].join("\n")}
 		"Delayed votes may still make # the leader of an earlier term.": "被延迟的选票仍可能让 # 成为较早任期的 Leader。",
 		"The servers may disagree on who votes, because of a membership change.": "由于成员变更，各节点对谁能投票可能看法不一。",
 		"Raft’s guarantees need the rule #, which was switched off.": "Raft 的保证依赖规则 #，而它被关闭过。",
-		"Servers here acknowledge data that is not synced, so a power failure can lose even a committed write.": "这里的节点会确认尚未落盘的数据，因此断电时连已提交的写入也可能丢失。",
+		"Servers here acknowledge data that is not synced, so a power failure can lose even a committed write.": "这里的节点会确认未落盘的数据，因此断电时连已提交的写入也可能丢失。",
 		"A disk was erased or replaced, and Raft’s guarantees assume that disks keep their data.": "有磁盘被清空或更换过，而 Raft 的保证以磁盘不丢数据为前提。",
 		"Raft cannot produce these logs.": "Raft 不可能产生这样的日志。",
 		"These servers do not run the built-in Raft.": "这些节点运行的不是内置的 Raft。",
@@ -36357,7 +36485,7 @@ ${[...lines, ...below].join("\n")}
 		"sends a snapshot": "发送快照",
 		stores: "状态",
 		committed: "已提交",
-		"not known to be committed": "尚未确认提交",
+		"not known to be committed": "未确认提交",
 		unconfirmed: "未确认",
 		"term of the entry": "条目的任期",
 		"commit index": "提交索引",
@@ -36517,10 +36645,10 @@ ${[...lines, ...below].join("\n")}
 		"transfer refused: #": "拒绝移交：#",
 		"a transfer is under way": "正在移交",
 		"another change is under way": "另一变更尚未完成",
-		"nothing committed in this term": "本任期尚无提交",
+		"nothing committed in this term": "本任期没有提交",
 		"no voters would be left": "将没有投票者",
 		"nothing to change": "无需变更",
-		"the learner has not caught up": "Learner 尚未追上",
+		"the learner has not caught up": "Learner 没有追上",
 		"the target is not another voter": "目标不是其他投票者",
 		"aborts the transfer": "放弃移交",
 		"takes a snapshot": "生成快照",
@@ -36530,7 +36658,7 @@ ${[...lines, ...below].join("\n")}
 		"# more operations": "另有 # 个操作",
 		"further messages omitted": "其余消息已省略",
 		"no messages to show": "没有可显示的消息",
-		"# has not started operation #": "# 尚未发起第 # 个操作",
+		"# has not started operation #": "# 没有发起第 # 个操作",
 		"# asks # for #": "# 向 # 读取 #",
 		"Any server": "任意节点",
 		"answers at once": "立即回答",
@@ -36722,10 +36850,10 @@ ${[...lines, ...below].join("\n")}
 		"# rejoin": "# 重新加入",
 		"# catches up": "# 追上了日志",
 		"# catch up": "# 追上了日志",
-		"# is unanswered, and in no log": "# 没有得到答复，也尚未进入任何日志",
+		"# is unanswered, and in no log": "# 没有得到答复，也不在任何日志中",
 		"# is on # of # servers, not committed yet": "# 已在 #/# 个节点上，尚未提交",
-		"# is only on #, uncommitted": "# 只在 # 上，尚未提交",
-		"# is on # of # servers, uncommitted": "# 在 #/# 个节点上，尚未提交",
+		"# is only on #, uncommitted": "# 只在 # 上，未提交",
+		"# is on # of # servers, uncommitted": "# 在 #/# 个节点上，未提交",
 		"# are overwritten": "# 被覆盖",
 		"# are refused": "# 遭到拒绝",
 		"# is overwritten": "# 被覆盖",
@@ -36802,7 +36930,7 @@ ${[...lines, ...below].join("\n")}
 			"# is asked to remove #": "# 收到请求：移除 #",
 			"# is asked to change the voters": "# 收到请求：变更投票者",
 			"# is on # of # # and is committed": "# 存在于 #/# 个#上，已提交",
-			"# is on # of # # but is not committed": "# 存在于 #/# 个#上，尚未提交",
+			"# is on # of # # but is not committed": "# 存在于 #/# 个#上，但未提交",
 			"# is on # of # #, too few to commit it": "# 存在于 #/# 个#上，不足以提交",
 			"# is on # of # # and was already committed": "# 存在于 #/# 个#上，此前已提交",
 			"# sends heartbeats": "# 发送心跳",
@@ -36972,21 +37100,40 @@ ${[...lines, ...below].join("\n")}
 			"# are in a later term": "# 的任期更高",
 			"# is being removed": "# 正在被移除",
 			"followers can time out between two heartbeats": "Follower 可能在两次心跳之间超时",
+			"# can time out before the next heartbeat arrives": "# 可能在下一次心跳到达之前超时",
+			"# refuses writes while it hands over to #": "# 正在把领导权移交给 #，期间拒绝写入",
+			"the CheckQuorum timeout can expire between two replies": "CheckQuorum 可能在两次回复之间超时",
+			"# has a full disk": "# 的磁盘已满",
+			"# have full disks": "# 的磁盘已满",
+			"# stops as soon as it has to write": "# 一旦需要写盘就会停止",
+			"while # waits for a write, it sends no heartbeats and handles no replies": "# 等待写盘期间，既不发送心跳，也不处理回复",
+			"# sends entries only after storing them, but its heartbeats continue": "# 要先把条目落盘才会发送，但它的心跳不会中断",
+			"the bandwidth is too low even for the heartbeats": "带宽太低，连心跳都来不及发送",
+			"a round trip can outlast the election timeout": "一次往返的时间可能超过选举超时",
+			"a disk write on # can outlast the election timeout": "# 写一次盘的时间可能超过选举超时",
+			"a leader cannot keep up with the replies to its heartbeats": "Leader 来不及处理心跳的回复",
+			"up to # of messages are lost": "丢包率高达 #",
+			"the election timeouts are too similar to prevent split votes": "各节点的选举超时太接近，无法避免选票被瓜分",
+			"with these timeouts, clocks, disks and links, the same server may win every time": "在这样的超时、时钟、磁盘和链路下，可能每次都是同一个节点当选",
+			"in a test, # lost its leadership": "在试运行中，# 失去了领导权",
+			"in a test, # stopped committing writes": "在试运行中，# 不再提交写入",
+			"in a test, a new leader committed a write": "在试运行中，新的 Leader 提交了写入",
+			"in a test, # acknowledged no write in #": "试运行的 #2 内，#1 没有确认任何写入",
 			"# survives": "# 得以保留",
 			"# survives, and replaces # on #": "#1 得以保留，并覆盖了 #3 上的 #2",
-			"# is not committed": "# 尚未提交",
+			"# is not committed": "# 未提交",
 			"# is not in #’s log": "# 不在 # 的日志中",
 			"# can no longer be committed": "# 已不可能被提交",
 			"the new leader overwrites # on #": "新 Leader 覆盖了 #2 上的 #1",
 			"# is discarded": "# 被丢弃",
 			"the membership change completes": "成员变更完成",
-			"the membership change is not complete": "成员变更尚未完成",
+			"the membership change is not complete": "成员变更没有完成",
 			"# can commit # only together with a new entry of its own term": "# 要等到有了自己任期内的条目，才能提交#",
 			"# could also have won": "# 本来也可能当选",
 			"# could not win, because its log was behind": "# 当时日志落后，无法当选",
 			"# could not win, because their logs were behind": "# 当时日志落后，无法当选",
 			"# steps down before it sends TimeoutNow": "# 在发送 TimeoutNow 之前就已退位",
-			"# sends no TimeoutNow, because # has not acknowledged its whole log": "# 没有发送 TimeoutNow，因为 # 尚未确认它的全部日志",
+			"# sends no TimeoutNow, because # has not acknowledged its whole log": "# 没有发送 TimeoutNow，因为 # 没有确认它的全部日志",
 			"the TimeoutNow does not reach #": "TimeoutNow 没有到达 #",
 			"# ignores the TimeoutNow": "# 忽略了 TimeoutNow",
 			"# gives up the transfer to #": "# 放弃向 # 移交领导权",
@@ -36995,8 +37142,8 @@ ${[...lines, ...below].join("\n")}
 			"#’s nextIndex for # is #": "# 记录的 # 的 nextIndex 是 #",
 			"#’s reply carries its newer term #": "# 的回复带有它更高的任期 #",
 			"the entry is on #": "该条目的副本数：#",
-			"# has not synced the entry": "# 尚未将该条目落盘",
-			"# have not synced the entry": "# 尚未将该条目落盘",
+			"# has not synced the entry": "# 没有将该条目落盘",
+			"# have not synced the entry": "# 没有将该条目落盘",
 			"# has already synced the entry": "# 已将该条目落盘",
 			"# have already synced the entry": "# 已将该条目落盘",
 			"# has no entry #": "# 没有条目 #",
@@ -37047,6 +37194,10 @@ ${[...lines, ...below].join("\n")}
 			"# lose #": "# 丢失了#",
 			"# loses #, which it had not synced": "# 丢失了尚未落盘的#",
 			"# lose #, which they had not synced": "# 丢失了尚未落盘的#",
+			"# loses #, which its disk had not really stored": "# 丢失了磁盘并未真正保存的#",
+			"# lose #, which their disks had not really stored": "# 丢失了磁盘并未真正保存的#",
+			"# has its old # again": "# 恢复了原有的#",
+			"# have their old # again": "# 恢复了原有的#",
 			"# discards its conflicting #": "# 丢弃了冲突的#",
 			"# discard their conflicting #": "# 丢弃了冲突的#",
 			"# appends #": "# 追加了#",
@@ -37079,7 +37230,7 @@ ${[...lines, ...below].join("\n")}
 			"#’s lease runs out": "# 的租约到期",
 			"this ends #’s lease": "# 的租约随之终止",
 			"# has no lease without stickiness": "未开启 Leader 粘性，# 没有租约",
-			"# has had no lease since its election or the last change of a setting": "# 自当选或上次修改设置以来还没有获得租约",
+			"# has had no lease since its election or the last change of a setting": "# 自当选或上次修改设置以来没有获得过租约",
 			"# no longer has a valid lease": "# 的租约已失效",
 			"# gave up its lease when it sent TimeoutNow": "# 发送 TimeoutNow 时已放弃租约",
 			"it takes # for #’s disk to sync": "#2 落盘用了 #1",
@@ -37152,6 +37303,9 @@ ${[...lines, ...below].join("\n")}
 			itself: "自己",
 			"# and can commit writes": "#，可以提交写入",
 			"#, but cannot commit writes": "#，但无法提交写入",
+			"#, but a test committed no write in #": "#，但试运行 # 没有提交任何写入",
+			"#, and a test committed no write in #": "#，试运行 # 也没有提交任何写入",
+			"#, but in a test it was replaced before it committed a write": "#，但在试运行中，它在提交写入之前就被取代了",
 			"#, but may be deposed": "#，但可能被迫退位",
 			"#, and # would then survive": "#，那样 # 就会保留",
 			"#, and # could then be lost": "#，那样 # 就可能丢失",
@@ -37199,22 +37353,22 @@ ${[...lines, ...below].join("\n")}
 			"it is from an earlier term": "它来自之前的任期",
 			"it needs a majority of both the old and the new voters": "它需要新旧两组投票者各自的多数派",
 			"it needs a majority of the new voters": "它需要新投票者的多数派",
-			"# has not synced it": "# 尚未将它落盘",
-			"# have not synced it": "# 尚未将它落盘",
+			"# has not synced it": "# 没有将它落盘",
+			"# have not synced it": "# 没有将它落盘",
 			"# has no acknowledgement from #": "# 没有收到 # 的确认",
 			"# has stepped down": "# 已退位",
 			"it has not yet heard from the leader, #": "它还没有收到 Leader # 的消息",
 			"it knows no leader": "它不知道谁是 Leader",
-			"# has not committed an entry of its own term": "# 尚未提交自己任期内的条目",
+			"# has not committed an entry of its own term": "# 没有提交过自己任期内的条目",
 			"no majority confirms that # still leads": "没有多数派确认 # 仍是 Leader",
 			"it is not the leader": "它不是 Leader",
 			"it is no longer the leader": "它已不再是 Leader",
 			"it is handing over": "它正在移交领导权",
-			"the previous membership change is not complete": "上一次成员变更尚未完成",
+			"the previous membership change is not complete": "上一次成员变更没有完成",
 			"it has not yet committed an entry of its term": "它尚未提交自己任期内的条目",
 			"no voter would be left": "变更后将没有投票者",
 			"there is nothing to change": "没有需要变更的内容",
-			"the learner has not caught up": "Learner 尚未追上日志",
+			"the learner has not caught up": "Learner 没有追上日志",
 			"only another voter can take over": "只有其他投票者才能接任",
 			message: "消息",
 			messages: "消息",
@@ -37256,7 +37410,7 @@ ${[...lines, ...below].join("\n")}
 			"# is a candidate": "# 是 Candidate",
 			"# acts as the leader": "# 自认为是 Leader",
 			"# is in term #": "# 处于任期 #",
-			"# has not voted in its term": "# 在当前任期还没有投票",
+			"# has not voted in its term": "# 在当前任期没有投过票",
 			"#’s log is empty": "# 的日志是空的",
 			"# has a different log": "# 的日志与此不同",
 			"#’s log is [#], by term": "# 的日志中各条目的任期为 #",

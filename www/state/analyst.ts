@@ -41,8 +41,8 @@ const FAST_HOLD_US = 100_000;
 
 export class Analyst {
   readonly #session: SessionView;
-  /** What was analysed last. Another `run` has other commands or names. */
-  #position = { run: '', seq: -1, atUs: 0 };
+  /** What was analysed last. Another `run` has other commands or names. During playback, the trials may be those of an earlier moment. */
+  #position = { run: '', seq: -1, atUs: 0, isExact: true };
   #latest: (Pick<ShownAnalysis, 'facts' | 'lines'> & { readonly json: string }) | null = null;
   #heldSinceUs = 0;
   /** When the last trouble ended, if that was during this playback. */
@@ -65,7 +65,8 @@ export class Analyst {
     const last = this.#position;
     const run = `${frame.branch} ${scenarioRevision} ${[...(ui.names ?? [])]}`;
     const playsOn = playing && run === last.run && atUs >= last.atUs;
-    const hasMoved = run !== last.run || seq !== last.seq || (!playsOn && atUs !== last.atUs);
+    const hasMoved =
+      run !== last.run || seq !== last.seq || (!playsOn && (atUs !== last.atUs || !last.isExact));
     const heldUntilUs = after(this.#heldSinceUs, HOLD_SECONDS);
 
     let untilUs = Infinity;
@@ -73,7 +74,7 @@ export class Analyst {
     else if (hasMoved) {
       if (run !== last.run) this.#latest = null;
       const before = this.#latest?.lines ?? [];
-      const lines = this.#analyse(ui);
+      const lines = this.#analyse(ui, playsOn);
       // A hold can cost a rendering, so lines that are folded away start none.
       const isFolded = analysis !== 'all' && isAllWell([...before, ...lines]) && this.#wellSinceUs === null;
       const hasChanged = (isFolded ? lines.slice(0, 1) : lines).some(
@@ -82,7 +83,7 @@ export class Analyst {
       const isBusy = after(atUs, HOLD_SECONDS) - atUs >= FAST_HOLD_US || frame.servers.length > ONE_BY_ONE;
       if (hasChanged || isBusy || !playsOn) this.#heldSinceUs = atUs;
       if (!isAllWell(before)) this.#wellSinceUs = atUs;
-      this.#position = { run, seq, atUs };
+      this.#position = { run, seq, atUs, isExact: !playsOn };
     }
     if (this.#latest === null) return null;
 
@@ -96,8 +97,8 @@ export class Analyst {
   }
 
   /** Most events change nothing, and then the lines are not worded again. */
-  #analyse({ names, translations }: Styled): readonly AnalysisLine[] {
-    const facts = this.#session.analysis();
+  #analyse({ names, translations }: Styled, playsOn: boolean): readonly AnalysisLine[] {
+    const facts = playsOn ? this.#session.analysisWhilePlaying() : this.#session.analysis();
     const json = JSON.stringify(facts);
     if (json !== this.#latest?.json)
       this.#latest = facts && { facts, json, lines: analysisLines(facts, { names, labels: translations }) };

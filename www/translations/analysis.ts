@@ -26,6 +26,24 @@ export const ANALYSIS_LABELS = {
   'Progress is possible, but may take many attempts.': '集群仍可能取得进展，但也许需要多次尝试。',
   'This holds while the current faults last.': '这一结论的前提是当前的故障持续存在。',
 
+  // What a trial has shown.
+  '*# leads, but a test committed no write in #.*': '*# 是 Leader，但试运行 # 没有提交任何写入。*',
+  '*# leads, but in a test it was replaced* before it committed a write.':
+    '*# 是 Leader，但在试运行中，*它在提交写入之前就被取代了。',
+  '*No working leader,* and a test committed no write in #.':
+    '*没有可用的 Leader，*试运行 # 也没有提交任何写入。',
+  '*# elections have failed,* and a test committed no write in #.':
+    '*已有 # 次选举失败，*试运行 # 也没有提交任何写入。',
+  '*# can still commit writes,* as a test shows.': '试运行表明，*# 仍然可以提交写入。*',
+  'it lost its leadership in a test': '它在试运行中失去了领导权',
+  'it stopped committing writes in a test': '它在试运行中不再提交写入',
+  'The test sent writes to each leader in a copy of this run, in which the current faults last.':
+    '试运行在本次运行的副本中进行：当前的故障持续存在，每个 Leader 都会收到写入。',
+  'The cluster looks stuck, but messages in flight or a membership change can end that.':
+    '集群看似不可用，但在途的消息或成员变更可以使它恢复。',
+  'This cluster is too large or too busy for a complete test of this line.':
+    '集群太大或太忙，无法对这一结论做完整的试运行。',
+
   // Why the cluster is stuck, or its leader may be deposed.
   'no voter is running': '没有投票者在运行',
   '1 of # voters is running': '# 个投票者中只有 1 个在运行',
@@ -42,6 +60,9 @@ export const ANALYSIS_LABELS = {
   '# can depose it with a later term': '# 的任期更大，可能迫使它退位',
   'it is being removed from the cluster': '它正在被移出集群',
   'followers can time out between its heartbeats': 'Follower 可能在两次心跳之间超时',
+  'it refuses writes while it hands over to #': '它正在把领导权移交给 #，期间拒绝写入',
+  'it cannot keep up with the replies to its heartbeats': '它来不及处理心跳的回复',
+  'its CheckQuorum timeout can expire between two replies': '它的 CheckQuorum 可能在两次回复之间超时',
 
   // The next leader.
   'If # crashes, *# can take over.*': '如果 # 宕机，*# 可以接任。*',
@@ -52,15 +73,23 @@ export const ANALYSIS_LABELS = {
   '*# can win.*': '*# 可能当选。*',
   '*Only # can win.*': '*只有 # 能当选。*',
   '*Only # can win and then commit.*': '*只有 # 能当选并提交写入。*',
+  'If # crashes, *# has the votes to take over.*': '如果 # 宕机，*# 能得到接任所需的选票。*',
+  'If # crashes, # has the votes to win, but *a test committed no write in #.*':
+    '如果 # 宕机，# 能得到足够的选票，但*试运行 # 没有提交任何写入。*',
+  'any other server': '其他任何节点',
+  '*# has the votes to win.*': '*# 能得到当选所需的选票。*',
+  '*Any server has the votes to win.*': '*任何节点都能得到当选所需的选票。*',
   '*Uncertain,* because #.': '*无法确定，*因为 #。',
   'one of Raft’s rules is switched off': 'Raft 的一条规则被关闭了',
   'not all servers know of the membership change': '还有节点不知道成员变更',
   'a leader that cannot commit is still changing the logs': '一个无法提交的 Leader 仍在改动日志',
+  'a test elected a leader that the state did not suggest': '试运行选出的 Leader 与根据状态推断的不同',
   'A winner needs votes from # of # voters, including itself.':
     '当选需要 #2 个投票者中 #1 个的选票（包括它自己）。',
   '# cannot win while down.': '# 已宕机，无法当选。',
   '# cannot win while paused.': '# 已暂停，无法当选。',
   '# cannot win with a stalled disk.': '# 的磁盘卡顿，无法当选。',
+  '# cannot win with a full disk.': '# 的磁盘已满，无法当选。',
   '# cannot win: only voters can.': '# 不是投票者，无法当选。',
   '# would reach too few voters.': '# 能联系上的投票者太少。',
   '# cannot win: # would not vote for a log that is behind.': '# 的日志落后，得不到 # 的选票，无法当选。',
@@ -84,12 +113,17 @@ export const ANALYSIS_LABELS = {
     '“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。',
   'The outage stops new writes, but cannot undo a safe one.':
     '集群不可用只会阻止新的写入，不会撤销已经安全的写入。',
+  '# is not committed, but no server can win an election without it.':
+    '# 没有提交，但没有它的节点都无法当选。',
 
   // The reads.
   'There is nothing to read yet.': '还没有可读的数据。',
   '*No server can answer.*': '*没有节点能够应答。*',
   'no value for #': '空值（没有 #）',
   'Every running server would return *#.*': '所有运行中的节点都会返回 *#。*',
+  'Every running member would return *#.*': '所有运行中的成员都会返回 *#。*',
+  '*# is committed, but no running server has applied it.* All would return #.':
+    '*# 已经提交，但运行中的节点都没有应用它。*各节点都会返回 #。',
   'All would return # now, but *reads can differ if # commits.*':
     '目前各节点都会返回 #，但*如果 # 提交，读到的值就可能不同。*',
   '*Two clients can read different values:* # from #, but # from #.':
@@ -99,9 +133,12 @@ export const ANALYSIS_LABELS = {
   '# would return #, *which is stale.*': '# 会返回 #，*这是过期数据。*',
   '# would return *stale values of #.*': '# 会返回 *# 的过期值。*',
   '# has been acknowledged, so any older value is stale.': '# 已得到确认，因此更早的值都已过期。',
-  '# has not been acknowledged, so the older value is not stale.': '# 还没有得到确认，因此旧值不算过期。',
+  '# has not been acknowledged, so the older value is not stale.': '# 没有得到确认，因此旧值不算过期。',
   'This lag is normal: followers learn of a commit from the leader’s next message.':
     '这种滞后是正常的：Follower 要从 Leader 的下一条消息才能得知提交。',
   'This line is about local reads, which ask no other server.': '这一行说的是不询问其他节点的本地读。',
+  'It leaves out spare servers, which have no data.': '备用节点没有数据，不计在内。',
+  'ReadIndex reads are never stale, but they wait for a leader that a majority confirms.':
+    'ReadIndex 读不会返回过期数据，但要等到有 Leader 得到多数派的确认。',
   'ReadIndex reads are not affected.': 'ReadIndex 读不受影响。',
 };

@@ -227,6 +227,29 @@ const DETAILS = {
   '# are in a later term': '# 的任期更高',
   '# is being removed': '# 正在被移除',
   'followers can time out between two heartbeats': 'Follower 可能在两次心跳之间超时',
+  '# can time out before the next heartbeat arrives': '# 可能在下一次心跳到达之前超时',
+  '# refuses writes while it hands over to #': '# 正在把领导权移交给 #，期间拒绝写入',
+  'the CheckQuorum timeout can expire between two replies': 'CheckQuorum 可能在两次回复之间超时',
+  '# has a full disk': '# 的磁盘已满',
+  '# have full disks': '# 的磁盘已满',
+  '# stops as soon as it has to write': '# 一旦需要写盘就会停止',
+  'while # waits for a write, it sends no heartbeats and handles no replies':
+    '# 等待写盘期间，既不发送心跳，也不处理回复',
+  '# sends entries only after storing them, but its heartbeats continue':
+    '# 要先把条目落盘才会发送，但它的心跳不会中断',
+  'the bandwidth is too low even for the heartbeats': '带宽太低，连心跳都来不及发送',
+  'a round trip can outlast the election timeout': '一次往返的时间可能超过选举超时',
+  'a disk write on # can outlast the election timeout': '# 写一次盘的时间可能超过选举超时',
+  'a leader cannot keep up with the replies to its heartbeats': 'Leader 来不及处理心跳的回复',
+  'up to # of messages are lost': '丢包率高达 #',
+  'the election timeouts are too similar to prevent split votes':
+    '各节点的选举超时太接近，无法避免选票被瓜分',
+  'with these timeouts, clocks, disks and links, the same server may win every time':
+    '在这样的超时、时钟、磁盘和链路下，可能每次都是同一个节点当选',
+  'in a test, # lost its leadership': '在试运行中，# 失去了领导权',
+  'in a test, # stopped committing writes': '在试运行中，# 不再提交写入',
+  'in a test, a new leader committed a write': '在试运行中，新的 Leader 提交了写入',
+  'in a test, # acknowledged no write in #': '试运行的 #2 内，#1 没有确认任何写入',
   '# survives': '# 得以保留',
   '# survives, and replaces # on #': '#1 得以保留，并覆盖了 #3 上的 #2',
   '# is not committed': '# 未提交',
@@ -441,6 +464,10 @@ const PARTS = {
   // After a wait.
   '# and can commit writes': '#，可以提交写入',
   '#, but cannot commit writes': '#，但无法提交写入',
+  '#, but a test committed no write in #': '#，但试运行 # 没有提交任何写入',
+  '#, and a test committed no write in #': '#，试运行 # 也没有提交任何写入',
+  '#, but in a test it was replaced before it committed a write':
+    '#，但在试运行中，它在提交写入之前就被取代了',
   '#, but may be deposed': '#，但可能被迫退位',
   '#, and # would then survive': '#，那样 # 就会保留',
   '#, and # could then be lost': '#，那样 # 就可能丢失',

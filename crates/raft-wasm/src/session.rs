@@ -227,6 +227,12 @@ impl Session {
         to_object(&self.0.analysis())
     }
 
+    /// The same for playback: it reuses recent trials, so its words can depend on earlier calls.
+    #[wasm_bindgen(js_name = analysisWhilePlaying, unchecked_return_type = "Analysis | null")]
+    pub fn analysis_while_playing(&self) -> JsValue {
+        to_object(&self.0.analysis_while_playing())
+    }
+
     /// The fates of all writes that have begun before the playhead, in that order.
     #[wasm_bindgen(js_name = writeFates, unchecked_return_type = "WriteFate[]")]
     pub fn write_fates(&self) -> JsValue {

@@ -2,13 +2,12 @@
 
 import type { Analysis, ClusterLine } from '../../generated/analysis.ts';
 import type { Phrase } from '../../translations/phrase.ts';
-import { lengthText } from '../format.ts';
-import { DOUBTS } from './leader.ts';
+import { DOUBTS, TEST } from './leader.ts';
 import type { LineTone } from './line.ts';
-import { IN_LINE, type LinePhrases, phrase, server, serverList } from './phrases.ts';
+import { durationOf, IN_LINE, type LinePhrases, phrase, server, serverList } from './phrases.ts';
 
 export function clusterLine({ cluster }: Analysis): LinePhrases {
-  const { state, leader, lossPercent, failedElections, leaderlessUs } = cluster;
+  const { state, leader, lossPercent, leaderlessUs } = cluster;
   if (cluster.unsure !== null)
     return {
       sentences: [
@@ -24,30 +23,46 @@ export function clusterLine({ cluster }: Analysis): LinePhrases {
   const sentences = [headline(cluster)];
   if (lossPercent > 0 && (state === 'NoLeaderYet' || state === 'CommitsForNow'))
     sentences.push(phrase('Up to # of messages are lost.', lossOf(cluster)));
-  else if (leader !== null && leaderlessUs > 0)
-    sentences.push(
-      phrase('No working leader for *#* in this run.', { type: 'duration', words: lengthText(leaderlessUs) }),
-    );
-
-  const reasons: Phrase[] = [];
-  // For a stuck cluster, the engine's reasons include the majority.
-  if (state !== 'Stuck')
-    reasons.push(phrase('A leader needs # of # voters, including itself.', cluster.needed, cluster.voters));
-  if (state === 'NoLeaderYet') reasons.push(phrase('An election starts when a server’s timer runs out.'));
-  if (state === 'Stuck') {
-    if (failedElections > 0) reasons.push(phrase('# elections have failed.', failedElections));
-    reasons.push(phrase('This holds while the current faults last.'));
-  } else if (isUnlikely(cluster)) reasons.push(phrase('Progress is possible, but may take many attempts.'));
+  else if (canCommit(cluster) && leaderlessUs > 0)
+    sentences.push(phrase('No working leader for *#* in this run.', durationOf(leaderlessUs)));
 
   const causing = cluster.cause === null ? [] : cluster.servers;
   return {
     sentences,
+    lastClause: cluster.suspect,
     clauses: cluster.reasons,
-    reasons: [reasons],
+    reasons: [reasonsOf(cluster)],
     tone: toneOf(cluster),
     servers: leader === null ? cluster.servers : [leader, ...causing],
     isQuiet: cluster.isWell,
   };
+}
+
+/** Whether the line names a leader that commits writes, at least for now. */
+export const canCommit = ({ state }: ClusterLine): boolean =>
+  state === 'Commits' || state === 'CommitsForNow';
+
+function reasonsOf(cluster: ClusterLine): Phrase[] {
+  const { state, trial, failedElections } = cluster;
+  const reasons: Phrase[] = [];
+  if (state === 'Stuck') {
+    // The engine's reasons include the majority.
+    if (failedElections > 0) reasons.push(phrase('# elections have failed.', failedElections));
+    return [...reasons, phrase('This holds while the current faults last.')];
+  }
+  if (trial === 'Overrules')
+    return [
+      phrase('The cluster looks stuck, but messages in flight or a membership change can end that.'),
+      TEST,
+    ];
+  if (state === 'NoCommitInTrial' || state === 'ReplacedInTrial') return [TEST];
+  reasons.push(phrase('A leader needs # of # voters, including itself.', cluster.needed, cluster.voters));
+  if (state === 'NoLeaderYet') reasons.push(phrase('An election starts when a server’s timer runs out.'));
+  if (isUnlikely(cluster)) reasons.push(phrase('Progress is possible, but may take many attempts.'));
+  if (trial === 'Vetoes') reasons.push(TEST);
+  if (trial === 'CutShort')
+    reasons.push(phrase('This cluster is too large or too busy for a complete test of this line.'));
+  return reasons;
 }
 
 const isUnlikely = ({ lossPercent, failedElections }: ClusterLine): boolean =>
@@ -56,26 +71,38 @@ const isUnlikely = ({ lossPercent, failedElections }: ClusterLine): boolean =>
 const lossOf = ({ lossPercent }: ClusterLine): Phrase => `${lossPercent} %`;
 
 function toneOf(cluster: ClusterLine): LineTone {
-  if (cluster.state === 'Stuck') return 'bad';
+  if (cluster.state === 'Stuck' || cluster.state === 'NoCommitInTrial') return 'bad';
   if (isUnlikely(cluster)) return 'warning';
-  if (cluster.state === 'Commits') return 'good';
+  if (cluster.state === 'Commits') return cluster.trial === 'CutShort' ? 'neutral' : 'good';
   return cluster.isWell ? 'neutral' : 'warning';
 }
 
 function headline(cluster: ClusterLine): Phrase {
   const { state, spare, failedElections } = cluster;
   if (state === 'Stuck') return phrase('*Stuck:* #.', causeOf(cluster));
+  if (state === 'NoCommitInTrial') return withoutCommit(cluster);
   if (cluster.leader === null)
     return failedElections > 0
       ? phrase('*# elections have failed,* although a win is possible.', failedElections)
       : phrase('*No working leader yet,* but one can be elected.');
   const leader = server(cluster.leader);
   if (state === 'CommitsForNow') return phrase('*# leads for now,* but #.', leader, causeOf(cluster));
+  if (state === 'ReplacedInTrial')
+    return phrase('*# leads, but in a test it was replaced* before it committed a write.', leader);
+  if (cluster.trial === 'Overrules') return phrase('*# can still commit writes,* as a test shows.', leader);
   if (cluster.lossPercent > 0)
     return phrase('# can commit writes, but *up to # of messages are lost.*', leader, lossOf(cluster));
   if (spare === 0) return phrase('*# can commit writes,* with no server to spare.', leader);
   if (spare === 1) return phrase('*# can commit writes,* with 1 server to spare.', leader);
   return phrase('*# can commit writes,* with # servers to spare.', leader, spare);
+}
+
+function withoutCommit({ leader, failedElections, noCommitUs }: ClusterLine): Phrase {
+  const time = durationOf(noCommitUs);
+  if (leader !== null) return phrase('*# leads, but a test committed no write in #.*', server(leader), time);
+  if (failedElections > 0)
+    return phrase('*# elections have failed,* and a test committed no write in #.', failedElections, time);
+  return phrase('*No working leader,* and a test committed no write in #.', time);
 }
 
 function causeOf({ cause, running, voters, servers }: ClusterLine): Phrase {
@@ -110,5 +137,15 @@ function causeOf({ cause, running, voters, servers }: ClusterLine): Phrase {
       return phrase('it is being removed from the cluster');
     case 'LateHeartbeats':
       return phrase('followers can time out between its heartbeats');
+    case 'Transferring':
+      return phrase('it refuses writes while it hands over to #', who);
+    case 'ShortQuorumTimeout':
+      return phrase('its CheckQuorum timeout can expire between two replies');
+    case 'Overloaded':
+      return phrase('it cannot keep up with the replies to its heartbeats');
+    case 'DeposedInTrial':
+      return phrase('it lost its leadership in a test');
+    case 'StopsInTrial':
+      return phrase('it stopped committing writes in a test');
   }
 }

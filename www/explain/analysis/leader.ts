@@ -3,13 +3,14 @@
 import type { Analysis, Exclusion, ExclusionReason, NextLeaderLine } from '../../generated/analysis.ts';
 import type { Label } from '../../translations/labels.ts';
 import type { Phrase } from '../../translations/phrase.ts';
-import { IN_LINE, type LinePhrases, phrase, server, serverList } from './phrases.ts';
+import { durationOf, IN_LINE, type LinePhrases, phrase, server, serverList } from './phrases.ts';
 
 /** The values are the excluded servers, and those that stand in their way. */
 const EXCLUSIONS: Readonly<Record<ExclusionReason, Label>> = {
   Down: '# cannot win while down.',
   Paused: '# cannot win while paused.',
   Stalled: '# cannot win with a stalled disk.',
+  DiskFull: '# cannot win with a full disk.',
   NotVoter: '# cannot win: only voters can.',
   NoMajority: '# would reach too few voters.',
   LogBehind: '# cannot win: # would not vote for a log that is behind.',
@@ -22,12 +23,17 @@ export const DOUBTS: Readonly<Record<NonNullable<NextLeaderLine['unsure']>, Labe
   RuleOff: 'one of Raft’s rules is switched off',
   ChangingMembers: 'not all servers know of the membership change',
   OldLeader: 'a leader that cannot commit is still changing the logs',
+  Trial: 'a test elected a leader that the state did not suggest',
 };
+
+export const TEST = phrase(
+  'The test sent writes to each leader in a copy of this run, in which the current faults last.',
+);
 
 const RULE = 'A winner needs votes from # of # voters, including itself.';
 
 export function leaderLine({ cluster, nextLeader }: Analysis): LinePhrases {
-  const { candidates, excluded, isWell, unsure } = nextLeader;
+  const { candidates, excluded, isWell, unsure, noCommitUs } = nextLeader;
   const rule = [phrase(RULE, cluster.needed, cluster.voters)];
   if (unsure !== null) {
     const sentences = [phrase('*Uncertain,* because #.', phrase(DOUBTS[unsure]))];
@@ -43,10 +49,12 @@ export function leaderLine({ cluster, nextLeader }: Analysis): LinePhrases {
   const reasons = withMinoritiesJoined(excluded).map(({ servers, reason, by }) => [
     phrase(EXCLUSIONS[reason], serverList(servers, 'and'), serverList(by, 'and')),
   ]);
+  if (noCommitUs > 0) reasons.unshift([TEST]);
   return {
     sentences: [headline(nextLeader)],
+    clauses: nextLeader.suspects,
     reasons: [...reasons, rule],
-    tone: candidates.length === 0 && !isWell ? 'warning' : 'neutral',
+    tone: (candidates.length === 0 || noCommitUs > 0) && !isWell ? 'warning' : 'neutral',
     servers: candidates,
     isQuiet: isWell,
   };
@@ -62,9 +70,11 @@ function withMinoritiesJoined(excluded: readonly Exclusion[]): Exclusion[] {
   return joined;
 }
 
-function headline({ ifCrashes, candidates, excluded }: NextLeaderLine): Phrase {
+function headline(line: NextLeaderLine): Phrase {
+  const { ifCrashes, candidates, excluded, hasOnlyVotes } = line;
   const who = serverList(candidates, 'or', IN_LINE);
   const isAnybody = excluded.length === 0 && candidates.length > 2;
+  if (hasOnlyVotes) return votesOnly(line, isAnybody ? null : who);
   if (ifCrashes !== null) {
     const leader = server(ifCrashes);
     if (candidates.length === 0) return phrase('If # crashes, *nobody can take over.*', leader);
@@ -76,4 +86,18 @@ function headline({ ifCrashes, candidates, excluded }: NextLeaderLine): Phrase {
   if (excluded.some(({ reason }) => reason === 'CannotCommit'))
     return phrase('*Only # can win and then commit.*', who);
   return phrase(candidates.length === 1 ? '*Only # can win.*' : '*# can win.*', who);
+}
+
+/** Promises no win, because the timing may prevent it. `who` is `null` if every server has the votes. */
+function votesOnly({ ifCrashes, noCommitUs }: NextLeaderLine, who: Phrase | null): Phrase {
+  // Without a leader, the line above reports the same test.
+  if (ifCrashes === null)
+    return who ? phrase('*# has the votes to win.*', who) : phrase('*Any server has the votes to win.*');
+  const values = [server(ifCrashes), who ?? phrase('any other server')];
+  if (noCommitUs === 0) return phrase('If # crashes, *# has the votes to take over.*', ...values);
+  return phrase(
+    'If # crashes, # has the votes to win, but *a test committed no write in #.*',
+    ...values,
+    durationOf(noCommitUs),
+  );
 }

@@ -26,10 +26,10 @@ const LINES: Readonly<Record<LineId, { label: Label; phrasesOf(analysis: Analysi
 
 /** All four lines, in the order of `LINE_IDS`. */
 export function analysisLines(analysis: Analysis, vocabulary: Vocabulary): AnalysisLine[] {
-  const textOf = (sentences: readonly Phrase[]) => plainText(partsOf(sentences, vocabulary));
+  const textOf = (sentences: readonly Phrase[]) => plainText(partsOf({ sentences }, vocabulary));
   return LINE_IDS.map((id) => {
     const line = LINES[id].phrasesOf(analysis);
-    const parts = partsOf(line.sentences, vocabulary);
+    const parts = partsOf(line, vocabulary);
     const reasons = [plainText(rendered(line.clauses ?? [], vocabulary)), ...line.reasons.map(textOf)];
     return {
       id,
@@ -63,20 +63,23 @@ export function changedLines(before: Analysis, after: Analysis): LineId[] {
   return LINE_IDS.filter((id) => gistOf(LINES[id].phrasesOf(before)) !== gistOf(LINES[id].phrasesOf(after)));
 }
 
-const gistOf = ({ sentences }: LinePhrases): string => JSON.stringify(sentences);
+const gistOf = ({ sentences, lastClause }: LinePhrases): string => JSON.stringify([sentences, lastClause]);
 
 /** Renders sentences, and splits them at the asterisks of their labels. An asterisk in a name or value is text. */
-function partsOf(sentences: readonly Phrase[], vocabulary: Vocabulary): AnalysisLine['parts'] {
+function partsOf(
+  { sentences, lastClause }: Pick<LinePhrases, 'sentences' | 'lastClause'>,
+  vocabulary: Vocabulary,
+): AnalysisLine['parts'] {
   const parts: { text: string; isStrong: boolean }[] = [];
   function add(text: string, isStrong: boolean): void {
     const last = parts.at(-1);
     if (last?.isStrong === isStrong) last.text += text;
     else if (text !== '') parts.push({ text, isStrong });
   }
-  for (const sentence of sentences) {
+  for (const sentence of lastClause ? [...sentences, lastClause] : sentences) {
     if (parts.length > 0 && !plainText(parts).endsWith('。')) add(' ', false);
     let isStrong = false;
-    for (const { text, value } of rendered([sentence], vocabulary, true)) {
+    for (const { text, value } of rendered([sentence], vocabulary, sentence !== lastClause)) {
       for (const [i, piece] of (value ? [text] : text.split('*')).entries()) {
         if (i > 0) isStrong = !isStrong;
         add(piece, isStrong);

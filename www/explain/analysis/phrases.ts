@@ -2,7 +2,7 @@
 
 import type { Label } from '../../translations/labels.ts';
 import type { Phrase } from '../../translations/phrase.ts';
-import { serverName } from '../format.ts';
+import { lengthText, serverName } from '../format.ts';
 import { type Conjunction, listOf, phraseOf } from '../phrases.ts';
 import type { AnalysisLine } from './line.ts';
 
@@ -11,6 +11,8 @@ export { listOf, verbatim, writeName } from '../phrases.ts';
 /** A line before it is rendered. */
 export interface LinePhrases extends Pick<AnalysisLine, 'tone' | 'isQuiet'> {
   readonly sentences: readonly Phrase[];
+  /** A clause from the engine, which follows them as a sentence of its own. */
+  readonly lastClause?: Phrase | null;
   /** Each reason has one or more sentences. */
   readonly reasons: readonly (readonly Phrase[])[];
   /** Reasons from the engine, which come first. They have no capital letter or full stop. */
@@ -26,6 +28,8 @@ export const phrase = phraseOf<Label>;
 export const strong = (words: Phrase): Phrase => ['*#*', [words]];
 
 export const server = (id: number): Phrase => ({ type: 'server', words: serverName(id) });
+
+export const durationOf = (us: number): Phrase => ({ type: 'duration', words: lengthText(us) });
 
 /** How many names fit into a line, and into a reason. The stage offers up to nine servers. */
 export const IN_LINE = 5;

@@ -2,9 +2,10 @@
 
 import type { Analysis, ReadAnswer, ReadsLine } from '../../generated/analysis.ts';
 import type { Phrase } from '../../translations/phrase.ts';
+import { canCommit } from './cluster.ts';
 import { IN_LINE, type LinePhrases, phrase, serverList, verbatim, writeName } from './phrases.ts';
 
-export function readsLine({ reads }: Analysis): LinePhrases {
+export function readsLine({ cluster, reads }: Analysis): LinePhrases {
   const { state, answers, write, isWell } = reads;
   const differs = state === 'Stale' || state === 'Differ';
   const reasons: Phrase[][] = [];
@@ -17,15 +18,21 @@ export function readsLine({ reads }: Analysis): LinePhrases {
   if (differs && isWell)
     reasons.push([phrase('This lag is normal: followers learn of a commit from the leader’s next message.')]);
   else reasons.push([phrase('This line is about local reads, which ask no other server.')]);
-  const hasNote = (differs || state === 'Pending') && reads.isReadIndexSafe;
+  if (reads.hasSpareServer) reasons.push([phrase('It leaves out spare servers, which have no data.')]);
   return {
     sentences: headline(reads),
     reasons,
-    note: hasNote ? phrase('ReadIndex reads are not affected.') : undefined,
+    note: differs || state === 'Pending' ? aboutReadIndex(reads, canCommit(cluster)) : undefined,
     tone: isWell || state === 'Pending' ? 'neutral' : 'warning',
     servers: state === 'Stale' ? staleServers(reads) : answers.flatMap(({ servers }) => servers),
     isQuiet: isWell,
   };
+}
+
+function aboutReadIndex({ isReadIndexSafe }: ReadsLine, hasLeader: boolean): Phrase | undefined {
+  if (!isReadIndexSafe) return undefined;
+  if (hasLeader) return phrase('ReadIndex reads are not affected.');
+  return phrase('ReadIndex reads are never stale, but they wait for a leader that a majority confirms.');
 }
 
 const staleServers = ({ answers }: ReadsLine): number[] =>
@@ -47,6 +54,14 @@ function headline(reads: ReadsLine): Phrase[] {
   if (state === 'NothingWritten') return [phrase('There is nothing to read yet.')];
   if (!oldest || !newest) return [phrase('*No server can answer.*')];
   const old = returned(oldest, reads);
+  if (state === 'Pending' && write && reads.isCommitted)
+    return [
+      phrase(
+        '*# is committed, but no running server has applied it.* All would return #.',
+        writeName(write),
+        old,
+      ),
+    ];
   if (state === 'Pending' && write)
     return [phrase('All would return # now, but *reads can differ if # commits.*', old, writeName(write))];
   if (state === 'Differ') {
@@ -54,6 +69,7 @@ function headline(reads: ReadsLine): Phrase[] {
     return [phrase('*Two clients can read different values:* # from #, but # from #.', ...values)];
   }
   const [stale, alsoStale] = answers.filter(({ isStale }) => isStale);
+  if (!stale && reads.hasSpareServer) return [phrase('Every running member would return *#.*', old)];
   if (!stale) return [phrase('Every running server would return *#.*', old)];
   const who = named(staleServers(reads));
   const warning = alsoStale

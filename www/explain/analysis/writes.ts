@@ -44,17 +44,26 @@ export function writesLine(analysis: Analysis): LinePhrases {
   }
   const group = groupOf(first.write);
   const isQuiet = writes.isWell && doomed === undefined;
-  const survivesOutage = group === 'Safe' && cluster.state === 'Stuck';
   const entries = (group === 'Safe' ? all : [first]).slice(0, MOST_NAMED).flatMap((one) => one.entries);
   return {
     ...wordsFor(first, all, analysis),
-    note: survivesOutage ? phrase('The outage stops new writes, but cannot undo a safe one.') : undefined,
+    note: group === 'Safe' && cluster.state === 'Stuck' ? safeInOutage(first) : undefined,
     tone: toneOf(group, isQuiet),
     servers: entries.flatMap(({ servers }) => servers),
     entries,
     isQuiet,
     isUnsure: group === null,
   };
+}
+
+/** A write can become safe during the outage, without a commit. */
+function safeInOutage({ write }: AnalysedWrite): Phrase {
+  if (write.verdict.reason === 'Committed')
+    return phrase('The outage stops new writes, but cannot undo a safe one.');
+  return phrase(
+    '# is not committed, but no server can win an election without it.',
+    writeName(write.operation),
+  );
 }
 
 /** The line has room for two sentences. The rest goes into the reasons. */
@@ -71,14 +80,17 @@ function wordsFor(
   if (groupOf(write) === 'AlreadyLost') return { sentences: [headline(first)], reasons: [why, summaries] };
   if (write.verdict.fate === null)
     return { sentences: [headline(first), ...why], reasons: [summaries, [MEANING]] };
+  const [summary, ...moreSummaries] = summaries;
+  // A line that mentions several writes must say which one the reason is about.
+  const namedWhy = why.map((one, i) => (i === 0 ? phrase('#: #', writeName(write.operation), one) : one));
   if (seemsDecided(first, analysis)) {
     const scope = phrase('This includes what can happen after the faults end.');
+    // Another undecided write matters more than the scope.
+    if (summary && all.some((one) => one !== first && groupOf(one.write) === 'CanBeLost'))
+      return { sentences: [headline(first), summary], reasons: [namedWhy, [scope, SCOPES], moreSummaries] };
     return { sentences: [headline(first), scope], reasons: [why, [SCOPES], summaries] };
   }
-  const [summary, ...moreSummaries] = summaries;
   if (summary === undefined) return { sentences: [headline(first)], reasons: [why, [ASSUMPTION]] };
-  // The line mentions several writes, so the reason names its own.
-  const namedWhy = why.map((one, i) => (i === 0 ? phrase('#: #', writeName(write.operation), one) : one));
   const areAllSafe = write.verdict.fate === 'Safe' && write.isAcknowledged;
   return {
     sentences: areAllSafe ? [strong(allSafe(all, writes))] : [headline(first), summary],

@@ -62,6 +62,7 @@ function sessionWith(id: number): OwnSession {
     whyCommittedAt: (...args) => ask('whyCommittedAt', ...args),
     writeFates: () => ask('writeFates'),
     analysis: () => ask('analysis'),
+    analysisWhilePlaying: () => ask('analysisWhilePlaying'),
     whyUncommitted: (...args) => ask('whyUncommitted', ...args),
   };
 }

@@ -2,6 +2,7 @@
 
 import { analysisDiagram, spokenLines } from '../../diagrams/analysis.ts';
 import { memo } from '../../diagrams/memo.ts';
+import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { FIELDS } from '../../scene/fields.ts';
@@ -25,12 +26,14 @@ export default {
   paint,
   onStage({ viewModel: { ui, query } }) {
     const lines = linesOf(
-      query((session) => session.analysis()),
+      query((session) => (isPlaying(ui) ? session.analysisWhilePlaying() : session.analysis())),
       ui,
     );
     return fittedArea('Analysis', ui, (width) => analysisDiagram(lines, { width, isSteady: true }));
   },
 } satisfies PictureDefinition;
+
+const isPlaying = ({ motion, flights }: Ui): boolean => motion !== undefined || flights !== null;
 
 const knownLines = memo<AnalysisLine[]>();
 
@@ -44,11 +47,14 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
     isUpright: true,
     leastWidth: 300,
     describesItself: true,
-    draw({ isStill }, width, frame) {
-      const lines = knownLines(request, [frame.seq], () => linesOf(analysisAt(session, frame), request));
+    draw(ui, width, frame) {
+      const playsOn = isPlaying(ui) && frame.seq === session.seq();
+      const lines = knownLines(request, [frame.seq, playsOn || frame.atUs], () =>
+        linesOf(playsOn ? session.analysisWhilePlaying() : analysisAt(session, frame), request),
+      );
       const noteOf = ({ note }: AnalysisLine) => note;
       // The frames of a GIF say that they are no stills, although they have no controls.
-      if (!(isStill ?? !hasControls(scene))) return analysisDiagram(lines, { width, isSteady: true });
+      if (!(ui.isStill ?? !hasControls(scene))) return analysisDiagram(lines, { width, isSteady: true });
       // An image of the stage need not repeat the answer above it.
       const others = lines.filter(
         ({ id }) => frame.atUs !== scene.answeredUs || !scene.answers?.includes(id),

@@ -34,3 +34,17 @@ test('the keyboard reads the analysis, and compares reads at a stale server', as
   await expect(page).toHaveURL(/ask=[^/]*S5/);
   await expect(page.locator('.stage-aside :focus')).toHaveCount(1);
 });
+
+test('with etcd’s storage, a stalled leader is not said to commit, until another one has taken over', async ({
+  page,
+}) => {
+  const run = 'set storage blocking/0ms timeout S1/200ms stall S1 60s/300ms C1 put x=1 via S1';
+  await page.goto(`./#raft+1/${run.replaceAll(' ', '+')}/view=stage/at=250ms/speed=1`);
+  const line = page.locator('.analysis-line[data-line=cluster]');
+  await expect(line).toContainText(
+    'S1 leads, but in a test it was replaced before it committed a write. S1 has a stalled disk.',
+  );
+  await expect(line).toHaveAttribute('data-tone', 'warning');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(line).toContainText(/S[2-5] can commit writes/);
+});

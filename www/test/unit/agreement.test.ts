@@ -4,6 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { beforeAll, expect, test } from 'vitest';
 import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { censusOf } from '../../diagrams/cluster/islands.ts';
+import { openSession } from '../../engine/engine.ts';
+import { analysisLines } from '../../explain/analysis/lines.ts';
 import { serverName } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { reachedBy, reachOf } from '../../explain/quorum.ts';
@@ -147,4 +149,24 @@ test('if a blocked disk deposes the leader, `raft run` also counts the time sinc
     .find(({ atUs, event }) => atUs > 300_000 && event.type === 'Written');
   const reported = raftRun(text).problems.find(({ effect }) => effect === 'no-leader');
   expect(reported?.periods).toMatchObject([{ from_us: write?.atUs, to_us: outage?.toUs }]);
+});
+
+test('the trial gives the same words in WebAssembly and in `raft picture`, even where luck decides', () => {
+  const headlines = new Set<string>();
+  for (const seed of [1, 2, 3, 4]) {
+    const text = `raft 1;seed ${seed};@0ms timeout S1;@1s set loss 55%;@2s end`;
+    const session = openSession(text);
+    session.seek(1_001_000);
+    const analysis = session.analysis();
+    session.free();
+    const flags = ['--show', 'analysis', '--narration', 'none', '--at', '1001ms'];
+    const { stdout, stderr } = spawnSync(cargoTarget('debug/raft'), ['picture', '-', ...flags], {
+      input: text,
+    });
+    const [cluster, leader] = analysis ? analysisLines(analysis, {}) : [];
+    for (const line of [cluster, leader])
+      expect(String(stdout), String(stderr)).toContain(`${line?.label}: ${line?.text}`);
+    headlines.add(cluster?.text ?? '');
+  }
+  expect(headlines.size).toBeGreaterThan(1);
 });

@@ -16,11 +16,8 @@ const NOT_YET = /还没|还未|尚未|尚无|尚不|仍未/;
 /** English says the same with these words, or describes a past moment, in which "not yet" promises nothing. */
 const SAYS_NOT_YET = /\b(yet|still|under way|start without|ends before|had not)\b/i;
 
-/** This label's Chinese says "not yet" even if the write will never be acknowledged. Remove the exception when it is reworded. */
-const EXCEPTION = '# has not been acknowledged, so the older value is not stale.';
-
 test('a Chinese label says “not yet” only if the English one does', () => {
-  const withNotYet = LABELS.filter(([english, chinese]) => NOT_YET.test(chinese) && english !== EXCEPTION);
+  const withNotYet = LABELS.filter(([, chinese]) => NOT_YET.test(chinese));
   expect(withNotYet.length).toBeGreaterThan(10);
   expect(withNotYet.filter(([english]) => !SAYS_NOT_YET.test(english))).toEqual([]);
 });

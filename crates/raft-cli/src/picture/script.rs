@@ -141,6 +141,7 @@ fn answer(
             term(3)?,
         )),
         "analysis" => json(&session.analysis()),
+        "analysisWhilePlaying" => json(&session.analysis_while_playing()),
         "writeFates" => json(&session.write_fates()),
         "whyUncommitted" => json(&session.facts().why_uncommitted(server(0)?, index(1)?)),
         "fingerprint" => json(&session.fingerprint().to_string()),

@@ -1,7 +1,7 @@
 //! Why a step ended as it did, and what its author can do about it.
 
 use super::MajorityCount;
-use raft_core::{Configuration, Index, NodeId, Refusal, Term};
+use raft_core::{Configuration, Duration, Index, NodeId, Refusal, Term};
 use raft_trace::{ClientId, PacketKind, Plan};
 use std::sync::Arc;
 
@@ -100,6 +100,40 @@ pub enum Reason {
     BeingRemoved(NodeId),
     /// A follower can time out between two heartbeats.
     LateHeartbeats,
+    /// The election timers of these servers can run out before the next heartbeat arrives.
+    AboutToTimeOut(Vec<NodeId>),
+    /// The first server refuses writes while it transfers its leadership to the second.
+    Transferring(NodeId, NodeId),
+    /// CheckQuorum can depose a leader between two replies.
+    ShortQuorumTimeout,
+    /// This server has a full disk, so it stops itself when it has to write.
+    StopsAtNextWrite(NodeId),
+    /// With `storage blocking`, this server does nothing while it waits for its disk.
+    BlockedByDisk(NodeId),
+    /// With `storage write-first`, this leader sends only entries that its disk has stored.
+    SendsFromDisk(NodeId),
+    /// A link needs longer than a heartbeat interval for one message.
+    LowBandwidth,
+    /// A round trip can outlast the shortest election timeout.
+    SlowRoundTrip,
+    /// A write to the disks of these servers can outlast the shortest election timeout.
+    SlowDisks(Vec<NodeId>),
+    /// A leader needs longer than a heartbeat interval to handle the replies to one heartbeat.
+    Overloaded,
+    /// The worst link between voters loses this percentage of its messages.
+    HeavyLoss(u32),
+    /// The election timeouts differ by less than the latency.
+    SimilarTimeouts,
+    /// The servers differ in their timeouts, clocks, disks or links, or a timeout is fixed.
+    UnevenRace,
+    /// This leader was deposed in a trial.
+    DeposedInTrial(NodeId),
+    /// This leader committed one write in a trial, but no more.
+    StopsInTrial(NodeId),
+    /// The cluster seemed stuck, but a trial elected a leader that committed a write.
+    RecoversInTrial,
+    /// These voters acknowledged no write in a trial of this length.
+    LagInTrial(Vec<NodeId>, Duration),
 }
 
 /// One of the lists of voters in a configuration.
@@ -130,6 +164,8 @@ pub enum Absence {
     CutOff,
     /// Its disk is stalled.
     Stalled,
+    /// The server's disk is full.
+    DiskFull,
     /// The step leaves it out.
     NotAsked,
     /// The request or the reply was lost or held.

@@ -25,6 +25,12 @@ pub enum Availability {
     LeadersChange,
     /// No server can, until a fault ends.
     Stuck,
+    /// The state allows a commit, but a trial of this length had none.
+    NoCommitInTrial(Duration),
+    /// The state lets the leader commit, but in a trial another server took over first.
+    ReplacedInTrial,
+    /// The state lets the leader commit, but the trial was cut short.
+    Untried,
 }
 
 /// What has become of a write or a membership change from before the wait.

@@ -42,6 +42,8 @@ impl<'a> Prospects<'a> {
             ExclusionReason::Paused
         } else if !self.quorums.may_lead(server) && !is_being_promoted(server) {
             ExclusionReason::NotVoter
+        } else if self.has_full_disk(server) {
+            ExclusionReason::DiskFull
         } else if self.has_votes_coming(server) {
             return None;
         } else if server.stalled {
@@ -98,6 +100,12 @@ impl<'a> Prospects<'a> {
                 votes |= only(message.from);
             }
         }
+        // A vote can also wait for its voter's disk.
+        votes |= self.voters(candidate)
+            & self.running(&|voter| {
+                (voter.term, voter.voted_for) == (candidate.term, Some(candidate.id))
+                    && !voter.pending.is_empty()
+            });
         let in_term = self.running(&|server| server.term <= candidate.term);
         self.quorums
             .lacking(&candidate.configuration, votes, Rule::ElectionMajority)

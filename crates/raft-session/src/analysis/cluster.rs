@@ -1,17 +1,14 @@
 //! The first line of the analysis: whether the cluster can commit writes.
 
 use super::next_leader::doubt;
-use super::{NextLeaderDoubt, Prospects};
+use super::{ClusterClaim, ClusterFinding, NextLeaderDoubt, Prospects, Trials, TriedVerdict};
 use crate::step_wording::{self, Phrase};
 use crate::view::View;
 use raft_core::{Configuration, NodeId, Rule};
-use raft_scenario::{Availability, Ppm, Reason};
-use raft_trace::Endpoint;
+use raft_scenario::{Availability, Reason};
 use raft_trace::server_set::{ServerSet, only};
 use serde::Serialize;
 
-/// From this loss on, a third of all round trips fail.
-const HEAVY_LOSS: Ppm = Ppm(200_000);
 /// One or two split votes are normal.
 const MANY_ELECTIONS: u32 = 3;
 
@@ -26,7 +23,14 @@ pub struct ClusterLine {
     pub state: ClusterStatus,
     /// Why a cluster that seems `Stuck` may still find a leader.
     pub unsure: Option<NextLeaderDoubt>,
-    /// The leader that can commit.
+    /// What the trial has made of the reasoning.
+    pub trial: TrialOutcome,
+    /// The length of the trial for `NoCommitInTrial`, or else 0.
+    pub no_commit_us: u64,
+    /// What in the state may explain `NoCommitInTrial` or `ReplacedInTrial`. It is not among the reasons.
+    #[cfg_attr(test, ts(type = "Phrase | null"))]
+    suspect: Option<Phrase>,
+    /// The leader that can commit, or that seemed to until the trial.
     pub leader: Option<NodeId>,
     /// How many more voters may stop, whichever they are, before those that answer the leader are no majority.
     pub spare: u32,
@@ -63,6 +67,24 @@ pub enum ClusterStatus {
     NoLeaderYet,
     /// No server can, until a fault ends.
     Stuck,
+    /// The state allows a commit, but the trial had none.
+    NoCommitInTrial,
+    /// The state lets the leader commit, but in the trial another server took over first.
+    ReplacedInTrial,
+}
+
+/// What a trial has made of the reasoning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum TrialOutcome {
+    /// The trial contradicts nothing.
+    Agrees,
+    /// The trial did less than the reasoning had promised.
+    Vetoes,
+    /// The trial committed a write, although the reasoning saw no way to do so.
+    Overrules,
+    /// The trial ran out of events, so the line is only reasoned.
+    CutShort,
 }
 
 /// Why a cluster is stuck, or its leader may be deposed.
@@ -95,36 +117,57 @@ pub enum ClusterCause {
     BeingRemoved,
     /// Followers can time out between two heartbeats.
     LateHeartbeats,
+    /// The leader refuses writes while it hands over to the server.
+    Transferring,
+    /// CheckQuorum can depose the leader between two replies.
+    ShortQuorumTimeout,
+    /// The leader cannot handle its messages as fast as they arrive.
+    Overloaded,
+    /// The leader was deposed in the trial.
+    DeposedInTrial,
+    /// The leader committed one write in the trial, but no more.
+    StopsInTrial,
 }
 
 impl ClusterLine {
-    pub(super) fn of(view: &View<'_>, prospects: &Prospects<'_>) -> ClusterLine {
-        let (availability, mut reasons) = prospects.verdict(0);
-        let state = match availability {
-            Availability::Commits => ClusterStatus::Commits,
-            Availability::CommitsForNow | Availability::LeadersChange => ClusterStatus::CommitsForNow,
-            Availability::NoLeaderYet => ClusterStatus::NoLeaderYet,
-            Availability::Stuck => ClusterStatus::Stuck,
-        };
-        let leader = prospects.working_leader().map(|leader| leader.id);
-        let attendance = Attendance::of(prospects);
-        let (cause, servers) = reasons.last().and_then(|reason| attendance.cause(reason)).unzip();
-        if state == ClusterStatus::NoLeaderYet {
-            reasons.clear(); // the next line says who can win
+    pub(super) fn of(view: &View<'_>, prospects: &Prospects<'_>, trials: &mut Trials<'_>) -> ClusterLine {
+        let reasoned = prospects.verdict(0);
+        let finding = trials.cluster(ClusterClaim::of(prospects, reasoned.0));
+        let TriedVerdict {
+            availability,
+            leader,
+            mut reasons,
+        } = TriedVerdict::new(prospects, reasoned, finding);
+        let (state, no_commit_us) = status(availability);
+        let mut laggards = 0;
+        if let ClusterFinding::Laggards(servers, time) = finding {
+            laggards = servers;
+            reasons.push(Reason::LagInTrial(prospects.ids(servers), time));
+        }
+        let attendance = Attendance::of(prospects, leader, laggards);
+        let (mut cause, mut suspect) = (None, None);
+        match state {
+            ClusterStatus::CommitsForNow | ClusterStatus::Stuck => {
+                cause = reasons.last().and_then(|reason| attendance.cause(reason));
+            }
+            // The next line says who can win.
+            ClusterStatus::NoLeaderYet => reasons.retain(|reason| !matches!(reason, Reason::MayWin(_))),
+            ClusterStatus::NoCommitInTrial | ClusterStatus::ReplacedInTrial => {
+                suspect = reasons.first().cloned();
+            }
+            ClusterStatus::Commits => {}
         }
         if state != ClusterStatus::Stuck {
             reasons.append(&mut attendance.reasons(leader));
         }
+        reasons.retain(|reason| Some(reason) != suspect.as_ref());
+        let (cause, servers) = cause.unzip();
         let leadership = &view.timeline.leadership;
-        // The latest election is still open.
-        let mut failed_elections = leadership.elections_before(view.seq).saturating_sub(1);
-        if leader.is_some() || failed_elections < MANY_ELECTIONS {
-            failed_elections = 0;
-        }
+        let failed_elections = failed_elections(view, leader);
         let is_starting = state == ClusterStatus::NoLeaderYet
             && failed_elections == 0
             && !leadership.was_led_before(view.seq);
-        let loss_percent = heavy_loss(prospects, attendance.running);
+        let loss_percent = prospects.heavy_loss(attendance.running);
         let (voters, _) = attendance.worst_list(attendance.running);
         let (_, spare) = attendance.worst_list(attendance.working);
         ClusterLine {
@@ -137,6 +180,9 @@ impl ClusterLine {
             } else {
                 None
             },
+            trial: TrialOutcome::of(finding),
+            no_commit_us,
+            suspect: suspect.as_ref().map(step_wording::reason),
             leader,
             spare: leader.and(spare).unwrap_or(0),
             voters: voters.count_ones(),
@@ -149,6 +195,56 @@ impl ClusterLine {
             loss_percent,
             failed_elections,
         }
+    }
+
+    /// The leader, unless it has committed nothing in the trial.
+    pub(super) fn committing_leader(&self) -> Option<NodeId> {
+        match self.state {
+            ClusterStatus::Commits | ClusterStatus::CommitsForNow => self.leader,
+            _ => None,
+        }
+    }
+}
+
+impl TrialOutcome {
+    fn of(finding: ClusterFinding) -> TrialOutcome {
+        match finding {
+            ClusterFinding::Agrees => TrialOutcome::Agrees,
+            ClusterFinding::CutShort => TrialOutcome::CutShort,
+            ClusterFinding::Commits(_) | ClusterFinding::Recovers => TrialOutcome::Overrules,
+            ClusterFinding::NoCommit(_)
+            | ClusterFinding::Replaced
+            | ClusterFinding::Deposed(_)
+            | ClusterFinding::StopsCommitting(_)
+            | ClusterFinding::Laggards(..) => TrialOutcome::Vetoes,
+        }
+    }
+}
+
+/// The status, and how long the trial waited in vain for a commit.
+fn status(availability: Availability) -> (ClusterStatus, u64) {
+    match availability {
+        Availability::Commits | Availability::Untried => (ClusterStatus::Commits, 0),
+        Availability::CommitsForNow | Availability::LeadersChange => (ClusterStatus::CommitsForNow, 0),
+        Availability::NoLeaderYet => (ClusterStatus::NoLeaderYet, 0),
+        Availability::Stuck => (ClusterStatus::Stuck, 0),
+        Availability::NoCommitInTrial(time) => (ClusterStatus::NoCommitInTrial, time.0),
+        Availability::ReplacedInTrial => (ClusterStatus::ReplacedInTrial, 0),
+    }
+}
+
+/// How many elections have failed since the last leader if they are many, or else 0.
+fn failed_elections(view: &View<'_>, leader: Option<NodeId>) -> u32 {
+    // The latest election is still open.
+    let failed = view
+        .timeline
+        .leadership
+        .elections_before(view.seq)
+        .saturating_sub(1);
+    if leader.is_some() || failed < MANY_ELECTIONS {
+        0
+    } else {
+        failed
     }
 }
 
@@ -166,8 +262,9 @@ struct Attendance<'a> {
 }
 
 impl<'a> Attendance<'a> {
-    fn of(prospects: &'a Prospects<'a>) -> Attendance<'a> {
-        let leader = prospects.working_leader();
+    /// `laggards` have acknowledged nothing in the trial.
+    fn of(prospects: &'a Prospects<'a>, leader: Option<NodeId>, laggards: ServerSet) -> Attendance<'a> {
+        let leader = leader.and_then(|id| prospects.quorums.cluster.server(id));
         let configuration = leader.map_or(prospects.best_known_configuration(), |leader| {
             &leader.configuration
         });
@@ -176,8 +273,8 @@ impl<'a> Attendance<'a> {
             .topology
             .main_group(configuration, leader.map(|leader| leader.id));
         let working = match leader {
-            Some(leader) => prospects.acknowledging(leader),
-            None => connected & prospects.running(&|server| !server.stalled),
+            Some(leader) => prospects.acknowledging(leader) & !laggards,
+            None => connected & prospects.running(&|server| prospects.has_working_disk(server)),
         };
         Attendance {
             prospects,
@@ -213,7 +310,8 @@ impl<'a> Attendance<'a> {
     /// Why voters are absent from a cluster that is not stuck.
     fn reasons(&self, leader: Option<NodeId>) -> Vec<Reason> {
         let prospects = self.prospects;
-        let silent = self.absent & self.connected & prospects.running(&|server| !server.stalled);
+        let silent =
+            self.absent & self.connected & prospects.running(&|server| prospects.has_working_disk(server));
         let mut reasons = prospects.absences(self.absent & !silent, self.connected);
         reasons.append(&mut prospects.blocks_among(silent | leader.map_or(0, only)));
         reasons
@@ -236,27 +334,16 @@ impl<'a> Attendance<'a> {
             Reason::NeverResends(id, _) => (NeverResends, vec![*id]),
             Reason::LateVotes => (LateVotes, ids(self.absent)),
             Reason::NobodyCanWin => (NobodyCanWin, ids(self.absent)),
-            Reason::Disrupts(servers) => (Disrupts, servers.clone()),
+            Reason::Disrupts(servers) | Reason::AboutToTimeOut(servers) => (Disrupts, servers.clone()),
             Reason::LaterTerm(servers) => (LaterTerm, servers.clone()),
             Reason::BeingRemoved(id) => (BeingRemoved, vec![*id]),
             Reason::LateHeartbeats => (LateHeartbeats, ids(self.absent)),
+            Reason::Transferring(_, target) => (Transferring, vec![*target]),
+            Reason::ShortQuorumTimeout => (ShortQuorumTimeout, ids(self.absent)),
+            Reason::Overloaded => (Overloaded, ids(self.absent)),
+            Reason::DeposedInTrial(id) => (DeposedInTrial, vec![*id]),
+            Reason::StopsInTrial(id) => (StopsInTrial, vec![*id]),
             _ => return None,
         })
     }
-}
-
-fn heavy_loss(prospects: &Prospects<'_>, voters: ServerSet) -> u32 {
-    let (ids, mut worst) = (prospects.ids(voters), 0);
-    for &from in &ids {
-        for &to in &ids {
-            let loss = *prospects
-                .settings
-                .loss
-                .of(Endpoint::Server(from), Endpoint::Server(to));
-            if from != to && (HEAVY_LOSS..Ppm::ALL).contains(&loss) {
-                worst = worst.max(loss.0);
-            }
-        }
-    }
-    worst / (Ppm::ALL.0 / 100)
 }

@@ -1,7 +1,9 @@
 //! The second line of the analysis: who can lead next, and why the others cannot.
 
 use super::candidates::Loyalty;
-use super::{ClusterLine, Prospects};
+use super::veto::SuccessionFinding;
+use super::{ClusterLine, Prospects, Trials};
+use crate::step_wording::{self, Phrase};
 use raft_core::{Body, Message, NodeId, Payload, Role, Rule};
 use raft_trace::PacketKind::AppendEntries;
 use raft_trace::ServerState;
@@ -17,12 +19,20 @@ const COUNTING_RULES: [Rule; 2] = [Rule::CountVotersOnce, Rule::VotesOfThisTerm]
 pub struct NextLeaderLine {
     /// Whether the cluster is well, and either has a candidate or is too small to survive a crash.
     pub is_well: bool,
-    /// The leader that can commit. The line assumes that it crashes now.
+    /// The leader that the first line names. This line assumes that it crashes now.
     pub if_crashes: Option<NodeId>,
     /// The servers that can be the next to win, in a higher term if need be, and then commit. Entries on their way to a server count for it.
     pub candidates: Vec<NodeId>,
     /// The other servers, without the leader.
     pub excluded: Vec<Exclusion>,
+    /// Whether the line can only say that the candidates have the votes. The timing favours some of them or is too tight, the loss is
+    /// heavy, or the trial had no successor.
+    pub has_only_votes: bool,
+    /// The length of the trial if it committed no write although there are candidates, or else 0.
+    pub no_commit_us: u64,
+    /// What in the state may keep them from using their votes.
+    #[cfg_attr(test, ts(type = "Phrase[]"))]
+    suspects: Vec<Phrase>,
     /// Why the two lists may be wrong.
     pub unsure: Option<NextLeaderDoubt>,
 }
@@ -50,6 +60,8 @@ pub enum ExclusionReason {
     Paused,
     /// The server's disk is stalled, so it cannot store its own vote.
     Stalled,
+    /// The server's disk is full, so it stops when it votes for itself.
+    DiskFull,
     /// The server is a learner, a spare, or removed.
     NotVoter,
     /// The voters `by` do not answer, and the others are no majority.
@@ -74,10 +86,16 @@ pub enum NextLeaderDoubt {
     ChangingMembers,
     /// A leader that cannot commit is still replicating its log.
     OldLeader,
+    /// A trial has contradicted the reasoning.
+    Trial,
 }
 
 impl NextLeaderLine {
-    pub(super) fn of(mut prospects: Prospects<'_>, cluster: &ClusterLine) -> NextLeaderLine {
+    pub(super) fn of(
+        mut prospects: Prospects<'_>,
+        cluster: &ClusterLine,
+        trials: &mut Trials<'_>,
+    ) -> NextLeaderLine {
         if let Some(leader) = cluster.leader {
             prospects.assume_crash(leader);
         }
@@ -104,10 +122,31 @@ impl NextLeaderLine {
                 }),
             }
         }
+        let mut unsure = doubt(&prospects);
+        let finding = match unsure {
+            Some(_) => SuccessionFinding::Agrees,
+            None => trials.succession(cluster.leader, &candidates),
+        };
+        let (mut no_commit_us, mut suspects) = (0, Vec::new());
+        if !candidates.is_empty() {
+            suspects = prospects.handicaps(candidates.len());
+        }
+        match finding {
+            SuccessionFinding::Agrees | SuccessionFinding::CutShort => {}
+            SuccessionFinding::NoCommit(time) => {
+                (no_commit_us, suspects) = (time.0, prospects.suspects(None));
+            }
+            SuccessionFinding::OtherWinner => unsure = Some(NextLeaderDoubt::Trial),
+        }
+        let has_successor = !candidates.is_empty() && no_commit_us == 0;
         NextLeaderLine {
-            is_well: cluster.is_well && (!candidates.is_empty() || cluster.needed == cluster.voters),
+            is_well: cluster.is_well && (has_successor || cluster.needed == cluster.voters),
             if_crashes: cluster.leader,
-            unsure: doubt(&prospects),
+            has_only_votes: !candidates.is_empty()
+                && (finding != SuccessionFinding::Agrees || !suspects.is_empty()),
+            no_commit_us,
+            suspects: suspects.iter().map(step_wording::reason).collect(),
+            unsure,
             candidates,
             excluded,
         }

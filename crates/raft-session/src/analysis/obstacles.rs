@@ -30,11 +30,17 @@ impl Prospects<'_> {
     /// Why these voters take no part. `main` are those that the network connects.
     pub(super) fn absences(&self, absent: ServerSet, main: ServerSet) -> Vec<Reason> {
         let mut reasons = Vec::new();
-        for absence in [Absence::Down, Absence::Paused, Absence::CutOff, Absence::Stalled] {
+        for absence in [
+            Absence::Down,
+            Absence::Paused,
+            Absence::CutOff,
+            Absence::Stalled,
+            Absence::DiskFull,
+        ] {
             let ids = self.ids(
                 absent
                     & servers_where(self.quorums.cluster, &|server| {
-                        absence_of(server, main) == absence
+                        self.absence_of(server, main) == absence
                     }),
             );
             if !ids.is_empty() {
@@ -49,7 +55,7 @@ impl Prospects<'_> {
         let configuration = self.best_known_configuration();
         let main = self.topology.main_group(configuration, None);
         let [new, old] = self.quorums.voter_sets(configuration);
-        let present = main & self.running(&|server| !server.stalled);
+        let present = main & self.running(&|server| self.has_working_disk(server));
         let short = [new, old]
             .into_iter()
             .find(|&voters| voters != 0 && (voters & present).count_ones() < self.needed(voters));
@@ -127,17 +133,19 @@ impl Prospects<'_> {
         reasons.truncate(MAX_PLANS);
         reasons
     }
-}
 
-fn absence_of(server: &ServerState, main: ServerSet) -> Absence {
-    if !server.up {
-        Absence::Down
-    } else if server.paused {
-        Absence::Paused
-    } else if contains(main, server.id) {
-        Absence::Stalled
-    } else {
-        Absence::CutOff
+    fn absence_of(&self, server: &ServerState, main: ServerSet) -> Absence {
+        if !server.up {
+            Absence::Down
+        } else if server.paused {
+            Absence::Paused
+        } else if !contains(main, server.id) {
+            Absence::CutOff
+        } else if self.has_full_disk(server) {
+            Absence::DiskFull
+        } else {
+            Absence::Stalled
+        }
     }
 }
 

@@ -1,14 +1,17 @@
-//! Whether a cluster can commit writes while its faults last, and why not. It follows from one state, without simulating ahead.
+//! Whether a cluster can commit writes while its faults last, and why not. This is the reasoning, which reads one state.
 
 use raft_core::{Body, Configuration, Message, NodeId, Role, Rule};
-use raft_scenario::{Availability, Delay, Reason, Settings};
+use raft_scenario::{Availability, DiskMode, Reason, Settings};
 use raft_sim::deciding_plan;
 use raft_trace::PacketKind::{
     AppendEntries, AppendEntriesReply, Heartbeat, InstallSnapshot, PreVote, PreVoteReply, RequestVote,
     RequestVoteReply,
 };
 use raft_trace::server_set::{ServerSet, contains, only, servers_where};
-use raft_trace::{ClusterState, Endpoint, Packet, PacketKind, Plan, Quorums, ServerState, Topology};
+use raft_trace::{
+    ClusterState, Endpoint, Packet, PacketKind, Plan, Quorums, ServerState, Topology,
+    uncommitted_configurations,
+};
 
 pub(crate) struct Prospects<'a> {
     pub(super) settings: &'a Settings,
@@ -136,7 +139,7 @@ impl<'a> Prospects<'a> {
     }
 
     /// Why a server would not stay the leader.
-    fn threat(&self, leader: &ServerState) -> Option<Reason> {
+    pub(super) fn threat(&self, leader: &ServerState) -> Option<Reason> {
         let audience = self.audience(leader);
         let ahead = self.deposers_of(leader);
         // With a rule off, a term can have a second leader, whose heartbeats also keep servers from timing out.
@@ -148,16 +151,36 @@ impl<'a> Prospects<'a> {
                 calm |= self.audience(rival) & !self.ahead_of(rival) & !only(rival.id);
             }
         }
+        let disturbs = |server: &ServerState| self.disturbed_by(server) & audience != 0;
+        // After `recover`, servers with another configuration can elect a leader without any of this one's followers.
+        let is_only_leader = self.running(&|server| server.role == Role::Leader) == only(leader.id);
+        let secedes = |server: &ServerState| {
+            is_only_leader
+                && server.configuration != leader.configuration
+                && self.can_win(server, self.supporters(server) & !calm)
+        };
         let disruptors =
-            self.running(&|server| !contains(calm, server.id) && self.disturbed_by(server) & audience != 0);
-        if disruptors != 0 {
+            self.running(&|server| !contains(calm, server.id) && (disturbs(server) || secedes(server)));
+        let due = audience & self.about_to_time_out(leader);
+        let hasty = self.running(&|server| contains(due, server.id) && disturbs(server));
+        if let Some(target) = leader.transfer {
+            Some(Reason::Transferring(leader.id, target))
+        } else if disruptors != 0 {
             Some(Reason::Disrupts(self.ids(disruptors)))
         } else if ahead != 0 {
             Some(Reason::LaterTerm(self.ids(ahead)))
-        } else if !leader.configuration.voters.contains(&leader.id) && self.enforces(Rule::LeaveJoint) {
+        } else if is_being_removed(leader) && self.enforces(Rule::LeaveJoint) {
             Some(Reason::BeingRemoved(leader.id))
+        } else if audience & self.impatient_with(leader) != 0 {
+            Some(Reason::LateHeartbeats)
+        } else if self.has_short_quorum_timeout(leader) {
+            Some(Reason::ShortQuorumTimeout)
+        } else if self.is_overloaded_by(audience.count_ones() - 1) {
+            Some(Reason::Overloaded)
+        } else if hasty != 0 {
+            Some(Reason::AboutToTimeOut(self.ids(hasty)))
         } else {
-            (audience & self.impatient_with(leader) != 0).then_some(Reason::LateHeartbeats)
+            None
         }
     }
 
@@ -226,29 +249,12 @@ impl<'a> Prospects<'a> {
         self.voters(candidate) & self.quorums.accepting_log_of(candidate)
     }
 
-    /// The servers whose votes can arrive before a candidate times out again.
-    pub(super) fn prompt_voters(&self, candidate: &ServerState) -> ServerSet {
-        let trip = |from: &ServerState, to: &ServerState| {
-            self.latency(from, to).usual.min.0 + self.settings.fsync.of(from.id).usual.min.0
-        };
-        let timeout = self.settings.election_timeout.of(candidate.id).max.0;
-        only(candidate.id)
-            | self.running(&|server| trip(candidate, server) + trip(server, candidate) <= timeout)
-    }
-
-    /// The servers that can time out between two heartbeats.
-    fn impatient_with(&self, leader: &ServerState) -> ServerSet {
-        self.running(&|server| {
-            let latency = self.latency(leader, server).usual;
-            let longest_gap = self.settings.heartbeat.0 + latency.max.0 - latency.min.0;
-            server.id != leader.id && longest_gap >= self.settings.election_timeout.of(server.id).min.0
-        })
-    }
-
     /// The servers that give up their leader if this server times out.
     fn disturbed_by(&self, candidate: &ServerState) -> ServerSet {
         let keeps_leading = candidate.role == Role::Leader && self.deposers_of(candidate) == 0;
-        if self.is_protected() || keeps_leading || !self.quorums.may_lead(candidate) {
+        // A candidate must store its new term before it asks for votes.
+        let can_campaign = self.quorums.may_lead(candidate) && self.has_working_disk(candidate);
+        if self.is_protected() || keeps_leading || !can_campaign {
             return 0;
         }
         self.running(&|server| {
@@ -325,7 +331,17 @@ impl<'a> Prospects<'a> {
         request: PacketKind,
         reply: PacketKind,
     ) -> bool {
-        !server.stalled && self.passes(asker, server, request) && self.passes(server, asker, reply)
+        self.has_working_disk(server)
+            && self.passes(asker, server, request)
+            && self.passes(server, asker, reply)
+    }
+
+    pub(super) fn has_working_disk(&self, server: &ServerState) -> bool {
+        !server.stalled && !self.has_full_disk(server)
+    }
+
+    pub(super) fn has_full_disk(&self, server: &ServerState) -> bool {
+        *self.settings.disk.of(server.id) == DiskMode::Full
     }
 
     pub(super) fn passes(&self, from: &ServerState, to: &ServerState, kind: PacketKind) -> bool {
@@ -353,12 +369,6 @@ impl<'a> Prospects<'a> {
         self.settings.rules.enforces(rule)
     }
 
-    fn latency(&self, from: &ServerState, to: &ServerState) -> &Delay {
-        self.settings
-            .latency
-            .of(Endpoint::Server(from.id), Endpoint::Server(to.id))
-    }
-
     pub(super) fn running(&self, condition: &dyn Fn(&ServerState) -> bool) -> ServerSet {
         servers_where(self.quorums.cluster, &|server| {
             contains(self.running, server.id) && condition(server)
@@ -377,6 +387,14 @@ impl<'a> Prospects<'a> {
     pub(super) fn ids(&self, set: ServerSet) -> Vec<NodeId> {
         self.topology.ids().filter(|id| contains(set, *id)).collect()
     }
+}
+
+/// With `membership when-applied`, the leader's log has the change before its configuration does.
+fn is_being_removed(leader: &ServerState) -> bool {
+    let latest = uncommitted_configurations(leader)
+        .last()
+        .unwrap_or(&leader.configuration);
+    !latest.voters.contains(&leader.id)
 }
 
 fn row(id: NodeId) -> usize {

@@ -1,13 +1,16 @@
 //! The fourth line of the analysis: what each server would return from its own store, without asking the others.
 
-use super::{Prospects, WriteJudge, WritesLine};
+use super::{AnalysedWrite, Prospects, WriteJudge, WritesLine};
 use crate::view::View;
-use raft_core::{Index, NodeId, Protects, Rule};
+use raft_core::{Index, NodeId, Payload, Protects, Rule};
+use raft_outlook::FateReason;
+use raft_scenario::Storage;
 use raft_trace::server_set::{ServerSet, only};
 use raft_trace::{Fate, OpId, ServerState, StoredValue, WordedOperation};
 use serde::Serialize;
+use std::borrow::Cow;
 
-/// What a local read returns at each running member. Of all keys, the line is about the worst one that was written last.
+/// What a local read returns at each running server, even one that was removed. Of all keys, the line is about the worst one that was written last.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -22,7 +25,12 @@ pub struct ReadsLine {
     pub write: Option<WordedOperation>,
     /// Whether that write was acknowledged.
     pub is_acknowledged: bool,
-    /// Whether ReadIndex reads are never stale: the run has Raft's guarantees, and all rules for reads are on.
+    /// Whether a server has committed that write, although the running ones may not know it.
+    pub is_committed: bool,
+    /// Whether a running server is left out, because it is no member and has nothing in its log.
+    pub has_spare_server: bool,
+    /// Whether ReadIndex reads are never stale: the run has Raft's guarantees, all rules for reads are on, and no write was acknowledged
+    /// that is not committed.
     pub is_read_index_safe: bool,
     /// The answers, oldest value first.
     pub answers: Vec<ReadAnswer>,
@@ -34,7 +42,7 @@ pub struct ReadsLine {
 pub enum ReadsStatus {
     /// There is no key to read.
     NothingWritten,
-    /// No member is running.
+    /// No server with data is running.
     NobodyRuns,
     /// The servers agree on every key, and no answer is stale.
     Same,
@@ -62,15 +70,23 @@ pub struct ReadAnswer {
 }
 
 impl ReadsLine {
-    pub(super) fn of(judge: &WriteJudge<'_>, prospects: &Prospects<'_>, writes: &WritesLine) -> ReadsLine {
+    /// `leader` is the one that can commit.
+    pub(super) fn of(
+        judge: &WriteJudge<'_>,
+        prospects: &Prospects<'_>,
+        leader: Option<&ServerState>,
+        writes: &WritesLine,
+    ) -> ReadsLine {
         let WriteJudge {
             view, lost, outlook, ..
         } = judge;
-        let stores = MemberStores::of(view, prospects);
+        let answering =
+            prospects.running(&|server| !is_spare(server, prospects) && !is_blocked(server, prospects));
+        let servers: Vec<_> = prospects.members(answering).into_iter().map(caught_up).collect();
+        let stores = MemberStores::of(view, &servers);
         let (state, key, write) = stores.finding(writes);
         let missed = write.filter(|_| state == ReadsStatus::Stale);
         let answers = key.map_or(Vec::new(), |key| stores.answers(key, missed, prospects));
-        let leader = prospects.working_leader();
         let is_well = match state {
             ReadsStatus::NothingWritten | ReadsStatus::Same => true,
             ReadsStatus::NobodyRuns => false,
@@ -88,7 +104,11 @@ impl ReadsLine {
             key: key.map(String::from),
             write: stores.worded(write),
             is_acknowledged: write.is_some_and(|write| view.timeline.is_acknowledged(write, view.seq)),
+            is_committed: write
+                .is_some_and(|write| judge.fate(write).verdict.reason == FateReason::Committed),
+            has_spare_server: prospects.running(&|server| is_spare(server, prospects)) != 0,
             is_read_index_safe: outlook.has_guarantees()
+                && !writes.listed.iter().any(is_acknowledged_early)
                 && Rule::ALL
                     .iter()
                     .all(|rule| rule.protects() != Protects::ReadFreshness || prospects.enforces(*rule)),
@@ -97,7 +117,36 @@ impl ReadsLine {
     }
 }
 
-/// The stores of the running members.
+/// With `acknowledged-by leader`, a client gets its answer before the commit for which ReadIndex waits.
+fn is_acknowledged_early(AnalysedWrite { write, .. }: &AnalysedWrite) -> bool {
+    write.is_acknowledged && write.verdict.reason != FateReason::Committed
+}
+
+fn is_spare(server: &ServerState, prospects: &Prospects<'_>) -> bool {
+    !prospects.configuration.is_member(server.id) && server.log.last_index() == Index(0)
+}
+
+/// With `storage blocking`, a server answers nothing while it waits for its stalled disk.
+fn is_blocked(server: &ServerState, prospects: &Prospects<'_>) -> bool {
+    prospects.settings.storage == Storage::Blocking && server.stalled && !server.pending.is_empty()
+}
+
+/// A server answers a read once it has applied all that it knows to be committed, which takes time with the setting `apply`.
+fn caught_up(server: &ServerState) -> Cow<'_, ServerState> {
+    let mut server = Cow::Borrowed(server);
+    while server.last_applied < server.commit_index
+        && let Some(entry) = server.log.get(server.last_applied.next()).cloned()
+    {
+        let server = server.to_mut();
+        server.last_applied = server.last_applied.next();
+        if let Payload::Command(command) = &entry.payload {
+            server.machine.apply(command);
+        }
+    }
+    server
+}
+
+/// The stores of the running members, and of the running servers that were members.
 struct MemberStores<'a> {
     view: &'a View<'a>,
     members: ServerSet,
@@ -108,11 +157,12 @@ struct MemberStores<'a> {
 }
 
 impl<'a> MemberStores<'a> {
-    fn of(view: &'a View<'a>, prospects: &Prospects<'a>) -> MemberStores<'a> {
+    fn of(view: &'a View<'a>, servers: &'a [Cow<'a, ServerState>]) -> MemberStores<'a> {
         let is_sound = view.violations_so_far.is_empty() && !view.timeline.may_lose_writes;
-        let members = prospects.running(&|server| prospects.configuration.is_member(server.id));
+        let mut members = 0;
         let mut distinct: Vec<(&ServerState, ServerSet)> = Vec::new();
-        for server in prospects.members(members) {
+        for server in servers {
+            members |= only(server.id);
             let is_same = |other: &ServerState| {
                 other.last_applied == server.last_applied && (is_sound || other.machine == server.machine)
             };

@@ -99,7 +99,12 @@ impl UnlistedWrites {
 }
 
 impl WritesLine {
-    pub(super) fn of(judge: &WriteJudge<'_>, prospects: &Prospects<'_>) -> WritesLine {
+    /// `leader` is the one that can commit.
+    pub(super) fn of(
+        judge: &WriteJudge<'_>,
+        prospects: &Prospects<'_>,
+        leader: Option<&ServerState>,
+    ) -> WritesLine {
         let view = judge.view;
         let mut line = WritesLine {
             is_well: true,
@@ -108,7 +113,7 @@ impl WritesLine {
         let Some(latest) = view.timeline.writes().begun(view.seq).next_back() else {
             return line;
         };
-        let (leader, mut sizes) = (prospects.working_leader(), [0; 5]);
+        let mut sizes = [0; 5];
         for op in judge.select(latest, &mut line.unlisted) {
             let group = judge.group(op);
             if sizes[group as usize] == LISTED {

@@ -139,10 +139,23 @@ impl History {
         } else {
             self.checkpoints.before(position)
         };
-        let (mut world, mut events) = (nearest.world().clone(), Vec::new());
-        world.replan(without_end(script));
-        while world.seq() < position && world.step(&mut events) {
-            events.clear();
+        advanced(nearest.world().clone(), script, position)
+    }
+
+    /// Like [`world_at`](History::world_at), with exactly those commands without an event that come before this time and position.
+    pub(crate) fn world_at_time(&self, script: &[Timed], position: Seq, at: WorldTime) -> World {
+        let mut world = self.world_at(script, position);
+        if world.now() > at {
+            world = advanced(
+                self.checkpoints.before(position).world().clone(),
+                script,
+                position,
+            );
+        }
+        // Only taking a step shows whether it has events.
+        let (mut scout, mut events) = (world.clone(), Vec::new());
+        while scout.next_at().is_some_and(|next| next <= at) && scout.step(&mut events) && events.is_empty() {
+            world.step(&mut events);
         }
         world
     }
@@ -280,6 +293,15 @@ impl History {
     pub(crate) fn heap_bytes(&self) -> u64 {
         self.trace.heap_bytes() + self.live.observer().heap_bytes() + self.checkpoints.estimated_bytes()
     }
+}
+
+fn advanced(mut world: World, script: &[Timed], position: Seq) -> World {
+    let mut events = Vec::new();
+    world.replan(without_end(script));
+    while world.seq() < position && world.step(&mut events) {
+        events.clear();
+    }
+    world
 }
 
 fn without_end(script: &[Timed]) -> &[Timed] {

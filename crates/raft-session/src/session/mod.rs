@@ -29,12 +29,14 @@ pub use tried_read::{ReadMessage, TriedRead};
 use branch::{Branch, BranchHistory};
 use commands::UserCommand;
 use cursor::FactsCursor;
+use fates::RecentTrials;
 use history::History;
 use raft_core::{Duration, Role};
 use raft_scenario::{ParseError, Scenario};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{ClusterState, Fingerprint, Seq, Trace, TraceEvent, Violation, WorldTime};
 use simulation::ClusterAt;
+use std::cell::RefCell;
 
 /// How far ahead a single step looks for the next event. If all servers are down, nothing may happen for a day.
 const LONGEST_STEP: Duration = Duration::secs(120);
@@ -64,6 +66,7 @@ pub struct Session {
     cursor: FactsCursor,
     /// The branch, position and time of the event that `next_event_at` found last.
     next_event: Option<(u32, Seq, WorldTime)>,
+    recent_trials: RefCell<RecentTrials>,
 }
 
 impl Session {
@@ -106,6 +109,7 @@ impl Session {
             stopped_at_violation: false,
             cursor: FactsCursor::default(),
             next_event: None,
+            recent_trials: RefCell::default(),
         }
     }
 

@@ -72,6 +72,16 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::LaterTerm(_)
         | Reason::BeingRemoved(_)
         | Reason::LateHeartbeats
+        | Reason::AboutToTimeOut(_)
+        | Reason::Transferring(..)
+        | Reason::ShortQuorumTimeout
+        | Reason::LowBandwidth
+        | Reason::SlowRoundTrip
+        | Reason::SlowDisks(_)
+        | Reason::Overloaded
+        | Reason::HeavyLoss(_)
+        | Reason::SimilarTimeouts
+        | Reason::UnevenRace
         | Reason::VotesIgnored(_)
         | Reason::TimeoutNowIgnored(_) => true,
         Reason::AtMost(..)
@@ -86,6 +96,13 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::AwaitsReply(..)
         | Reason::AwaitsAcknowledgements(_)
         | Reason::MayWin(_)
+        | Reason::StopsAtNextWrite(_)
+        | Reason::BlockedByDisk(_)
+        | Reason::SendsFromDisk(_)
+        | Reason::DeposedInTrial(_)
+        | Reason::StopsInTrial(_)
+        | Reason::RecoversInTrial
+        | Reason::LagInTrial(..)
         | Reason::Rejects(..)
         | Reason::NextIndex(..)
         | Reason::RepliesWithTerm(..)

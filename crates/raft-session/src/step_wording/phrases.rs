@@ -78,6 +78,7 @@ pub(super) fn absent(ids: &[NodeId], absence: Absence) -> Phrase {
         ),
         Absence::CutOff => agreeing(ids, "# is cut off", "# are cut off"),
         Absence::Stalled => agreeing(ids, "# has a stalled disk", "# have stalled disks"),
+        Absence::DiskFull => agreeing(ids, "# has a full disk", "# have full disks"),
         Absence::NotAsked => agreeing(ids, "# is not asked", "# are not asked"),
         Absence::Silent => agreeing(ids, "# is silent", "# are silent"),
     }

@@ -1,7 +1,7 @@
 //! The reasons for a headline, as readers get them.
 
 use super::phrase::{Phrase, Referent, say};
-use super::phrases::{absent, agreeing, all_planned, any_of, handled, list, number, share, votes};
+use super::phrases::{absent, agreeing, all_planned, any_of, handled, list, number, rounded, share, votes};
 use raft_core::{Configuration, NodeId, Refusal};
 use raft_scenario::{Absence, Reason, VoterList};
 
@@ -93,6 +93,40 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
         Reason::LateHeartbeats => {
             say!("followers can time out between two heartbeats").about(Referent::Heartbeats)
         }
+        Reason::AboutToTimeOut(ids) => {
+            say!("# can time out before the next heartbeat arrives", list(ids)).about(Referent::Heartbeats)
+        }
+        Reason::Transferring(from, to) => say!("# refuses writes while it hands over to #", *from, *to),
+        Reason::ShortQuorumTimeout => say!("the CheckQuorum timeout can expire between two replies"),
+        Reason::StopsAtNextWrite(id) => say!("# stops as soon as it has to write", *id),
+        Reason::BlockedByDisk(id) => say!(
+            "while # waits for a write, it sends no heartbeats and handles no replies",
+            *id
+        ),
+        Reason::SendsFromDisk(id) => say!(
+            "# sends entries only after storing them, but its heartbeats continue",
+            *id
+        ),
+        Reason::LowBandwidth => say!("the bandwidth is too low even for the heartbeats"),
+        Reason::SlowRoundTrip => say!("a round trip can outlast the election timeout"),
+        Reason::SlowDisks(ids) => say!("a disk write on # can outlast the election timeout", list(ids)),
+        Reason::Overloaded => say!("a leader cannot keep up with the replies to its heartbeats"),
+        Reason::HeavyLoss(percent) => say!(
+            "up to # of messages are lost",
+            Phrase::Text(format!("{percent} %"))
+        ),
+        Reason::SimilarTimeouts => say!("the election timeouts are too similar to prevent split votes"),
+        Reason::UnevenRace => {
+            say!("with these timeouts, clocks, disks and links, the same server may win every time")
+        }
+        Reason::DeposedInTrial(id) => say!("in a test, # lost its leadership", *id),
+        Reason::StopsInTrial(id) => say!("in a test, # stopped committing writes", *id),
+        Reason::RecoversInTrial => say!("in a test, a new leader committed a write"),
+        Reason::LagInTrial(ids, time) => say!(
+            "in a test, # acknowledged no write in #",
+            list(ids),
+            rounded(*time)
+        ),
     }
 }
 

@@ -214,7 +214,10 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
             true
         }
         Aside::Changes(_, C::Becomes(..)) => {
-            verdict != Availability::NoLeaderYet || has(&|other| matches!(other, Aside::ElectionsFail(..)))
+            !matches!(
+                verdict,
+                Availability::NoLeaderYet | Availability::NoCommitInTrial(_)
+            ) || has(&|other| matches!(other, Aside::ElectionsFail(..)))
         }
         Aside::Wins(_) => verdict != Availability::Stuck,
         Aside::Deposed(..) => {

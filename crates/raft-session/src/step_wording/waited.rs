@@ -27,7 +27,17 @@ pub(super) fn verdict(
         Availability::Commits => say!("# and can commit writes", who),
         Availability::CommitsForNow => say!("#, but may be deposed", who),
         Availability::NoLeaderYet if leader.is_some() => say!("#, but cannot commit writes", who),
-        Availability::NoLeaderYet => who,
+        Availability::NoLeaderYet | Availability::Untried => who,
+        Availability::NoCommitInTrial(time) if leader.is_some() => {
+            say!("#, but a test committed no write in #", who, rounded(time))
+        }
+        Availability::NoCommitInTrial(time) => {
+            say!("#, and a test committed no write in #", who, rounded(time))
+        }
+        Availability::ReplacedInTrial => say!(
+            "#, but in a test it was replaced before it committed a write",
+            who
+        ),
         Availability::LeadersChange => say!("After #, leaders keep changing", time),
         Availability::Stuck => say!("After #, nothing can be committed", time),
     }

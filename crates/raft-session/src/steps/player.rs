@@ -27,6 +27,9 @@ pub(super) const TICK: Duration = Duration::micros(1);
 /// How much all steps may simulate, in events. A page resolves steps while it opens a text, so this must take a fraction of a second.
 const MAX_WORK: u64 = 300_000;
 
+/// The same for the trials of all waits. They have a budget of their own, because they must not make a step fail.
+const MAX_TRIAL_WORK: u32 = 300_000;
+
 /// The most that its time adds to a line of the timed form.
 const TIME: usize = " at 86399999999us\n".len();
 
@@ -84,6 +87,8 @@ pub(super) struct Player {
     /// `None` before `move-by-move`.
     pub(super) fork: Option<ForkKind>,
     work: u64,
+    /// The events that the trials of further waits may simulate.
+    pub(super) trial_events_left: u32,
     /// An upper bound for the length of the timed form, which must stay a valid scenario.
     text_length: usize,
 }
@@ -123,6 +128,7 @@ impl Player {
             told_win: None,
             fork: None,
             work: 0,
+            trial_events_left: MAX_TRIAL_WORK / scenario.case_count() as u32,
             text_length: scenario.clone().without_other_cases().to_string().len()
                 + scenario.script.len() * TIME,
             scenario,
@@ -250,6 +256,7 @@ impl Player {
     pub(super) fn go_back_to(&mut self, earlier: Player) {
         *self = Player {
             work: self.work,
+            trial_events_left: self.trial_events_left,
             ..earlier
         };
     }

@@ -4,6 +4,7 @@ use super::luck::Luck;
 use super::player::{Created, Player, TICK};
 use super::report::{Played, Report};
 use super::witness::timeline::{END, MomentNumber};
+use crate::analysis::{ClusterClaim, ClusterFinding, MAX_TRIAL_EVENTS, Trial, TriedVerdict};
 use raft_core::{Duration, NodeId, Note, Payload, Role, Rule};
 use raft_scenario::{Aside, Availability, Command, Headline, Standing, Steering, WaitTime};
 use raft_trace::server_set::servers_where;
@@ -31,14 +32,10 @@ impl Player {
         let after = self.run.state();
         let wins = self.wins_since(since);
         let winners: Vec<NodeId> = wins.iter().map(|win| win.server).collect();
-        let prospects = self.prospects(&after);
-        let (availability, reasons) = prospects.verdict(winners.len());
-        let working = prospects.working_leader();
-        let named = match availability {
-            Availability::Commits | Availability::CommitsForNow => working.map(|leader| leader.id),
-            Availability::NoLeaderYet => self.world().leader(),
-            Availability::LeadersChange | Availability::Stuck => None,
-        };
+        let verdict = self.verdict(&after, winners.len());
+        let (availability, named) = (verdict.availability, self.leader_to_name(&verdict));
+        let working = self.prospects(&after).working_leader();
+        let working = working.and_then(|leader| after.server(leader.id));
         let mut review = Review {
             player: self,
             before: &before,
@@ -66,7 +63,7 @@ impl Player {
         }
         match working {
             None => asides.append(&mut self.failed_elections()),
-            Some(leader) if availability == Availability::Commits => {
+            Some(leader) if matches!(availability, Availability::Commits | Availability::Untried) => {
                 asides.extend(futile_campaigns(&before, &after, leader).map(|aside| (END, aside)));
             }
             Some(_) => {}
@@ -81,8 +78,38 @@ impl Player {
             None => WaitTime::Whole(time),
         };
         let mut report = Report::done(Headline::Waited(time, self.told_win, availability));
-        report.account().reasons = reasons;
+        report.account().reasons = verdict.reasons;
         Ok(report)
+    }
+
+    /// Whether the cluster can commit, after a wait in which so many elections were won.
+    fn verdict(&mut self, cluster: &ClusterState, wins: usize) -> TriedVerdict {
+        let prospects = self.prospects(cluster);
+        let (availability, reasons) = prospects.verdict(wins);
+        // "Leaders keep changing" reports the wait itself, and promises nothing.
+        if availability == Availability::LeadersChange {
+            return TriedVerdict::new(&prospects, (availability, reasons), ClusterFinding::Agrees);
+        }
+        let budget = self.trial_events_left.min(MAX_TRIAL_EVENTS);
+        let mut trial = Trial::new(self.world().clone(), self.now, budget);
+        let finding = ClusterClaim::of(&prospects, availability).check(&mut trial);
+        let verdict = TriedVerdict::new(&prospects, (availability, reasons), finding);
+        self.trial_events_left -= budget - trial.events_left();
+        verdict
+    }
+
+    /// The server of which the result says that it leads.
+    fn leader_to_name(&self, verdict: &TriedVerdict) -> Option<NodeId> {
+        match verdict.availability {
+            Availability::Commits
+            | Availability::CommitsForNow
+            | Availability::ReplacedInTrial
+            | Availability::Untried => verdict.leader,
+            Availability::NoLeaderYet | Availability::NoCommitInTrial(_) => {
+                verdict.leader.or(self.world().leader())
+            }
+            Availability::LeadersChange | Availability::Stuck => None,
+        }
     }
 
     /// The elections since the last win, if there were several. They explain why the terms have risen.

@@ -138,7 +138,9 @@ impl Trial<'_> {
                     && !(winners.is_empty() && candidates.is_empty())
             }
             Availability::LeadersChange => !winners.is_empty(),
-            Availability::Stuck => committers.is_empty(),
+            Availability::Stuck | Availability::NoCommitInTrial(_) => committers.is_empty(),
+            Availability::ReplacedInTrial => !commits && !committers.is_empty(),
+            Availability::Untried => false,
         }
     }
 
@@ -197,6 +199,10 @@ impl Trial<'_> {
             }),
             Reason::EndlessTransfer(id) => future.end.server(*id).unwrap().transfer.is_some(),
             Reason::LateVotes | Reason::NobodyCanWin => future.winners.is_empty(),
+            Reason::SimilarTimeouts => {
+                let timeouts = self.after.run().world().settings().election_timeouts();
+                future.winners.is_empty() && timeouts.max.0 - timeouts.min.0 < 15_000
+            }
             Reason::LateHeartbeats => {
                 let settings = self.after.run().world().settings();
                 let shortest = settings.election_timeouts().min.0;
