@@ -66,16 +66,23 @@ fn a_caption_gives_the_same_leaderless_time() {
 #[test]
 fn heavy_loss_and_failed_elections_are_mentioned() {
     let cluster = |text| played(text, 2_000).analysis().unwrap().cluster;
-    let lossy = cluster("@2s set loss 90%");
+    let lossy = cluster("@2s set loss 25%");
     assert_eq!(
         (lossy.state, lossy.loss_percent, lossy.is_well),
-        (ClusterStatus::Commits, 90, false)
+        (ClusterStatus::Commits, 25, false)
     );
+    let hopeless = cluster("@2s set loss 90%");
+    assert_eq!(
+        (hopeless.state, hopeless.loss_percent),
+        (ClusterStatus::NoCommitInTrial, 90)
+    );
+    // One lost heartbeat is enough for a timeout here.
+    assert_eq!(cluster("set heartbeat 140ms;@2s set loss 5%").loss_percent, 5);
     assert_eq!(cluster("@2s set loss 5%").loss_percent, 0);
     let split = cluster("set election-timeout 150ms..150ms");
     assert_eq!(
         (split.state, split.failed_elections, split.is_well),
-        (ClusterStatus::NoLeaderYet, 12, false)
+        (ClusterStatus::NoCommitInTrial, 12, false)
     );
 }
 

@@ -3,21 +3,21 @@
 mod examples;
 mod oracle;
 mod positions;
-mod trial;
+mod sandbox;
+mod vetoes;
 
 use crate::live_fates::positions::Position;
 use raft_core::{Duration, NodeId};
-use raft_session::analysis::{Analysis, ClusterStatus, ReadsStatus};
+use raft_scenario::Fault;
+use raft_session::analysis::{Analysis, ClusterStatus, NextLeaderDoubt, ReadsStatus, TrialOutcome};
 use raft_session::session::Session;
 use raft_trace::{Fate, WorldTime};
+use sandbox::Sandbox;
 use std::collections::BTreeMap;
-use trial::Trial;
 
-const POSITIONS: u64 = if option_env!("SWEEP").is_some() {
-    2_000
-} else {
-    100
-};
+const IS_SWEEP: bool = option_env!("SWEEP").is_some();
+const POSITIONS: u64 = if IS_SWEEP { 2_000 } else { 100 };
+const ORDINARY_POSITIONS: u64 = if IS_SWEEP { 500 } else { 100 };
 
 fn analysis_at(position: &Position) -> Analysis {
     position.session().analysis().expect("a run of Raft")
@@ -26,6 +26,7 @@ fn analysis_at(position: &Position) -> Analysis {
 #[test]
 fn no_line_is_false() {
     let mut counts: BTreeMap<String, u64> = BTreeMap::new();
+    let mut excused: BTreeMap<String, u64> = BTreeMap::new();
     let (mut refuted, mut unsure) = (Vec::new(), 0);
     for position in (0..POSITIONS).map(positions::seeded) {
         let analysis = analysis_at(&position);
@@ -35,27 +36,77 @@ fn no_line_is_false() {
             reads,
             ..
         } = &analysis;
-        for claim in oracle::check(&position, &analysis)
-            .into_iter()
-            .filter_map(Result::err)
-        {
-            refuted.push(format!(
-                "false: {claim} ({:?}, {:?}, {:?}) {position}",
-                cluster.leader, cluster.cause, next_leader.candidates
-            ));
+        for (line, result) in oracle::check(&position, &analysis).into_iter().enumerate() {
+            let Err(claim) = result else { continue };
+            let mentions_loss = cluster.loss_percent > 0
+                || line == 1 && format!("{next_leader:?}").contains("of messages are lost");
+            if line < 2 && mentions_loss {
+                *excused.entry(format!("heavy loss: {claim}")).or_default() += 1;
+            } else if claim == oracle::DEPOSED_BY_CHANCE {
+                *excused.entry(claim).or_default() += 1;
+            } else {
+                refuted.push(format!(
+                    "false: {claim} ({:?}, {:?}, {:?}, {:?}, {:?}) {position}",
+                    cluster.state, cluster.trial, cluster.leader, cluster.cause, next_leader.candidates
+                ));
+            }
         }
-        for (kind, is_it) in positions::kinds(&position, &Trial::at(&position).world) {
+        for (kind, is_it) in positions::kinds(&position, &Sandbox::at(&position).world) {
             *counts.entry(kind.into()).or_default() += u64::from(is_it);
         }
-        for state in [format!("{:?}", cluster.state), format!("{:?}", reads.state)] {
+        for state in [
+            format!("{:?}", cluster.state),
+            format!("{:?}", cluster.trial),
+            format!("{:?}", reads.state),
+        ] {
             *counts.entry(state).or_default() += 1;
         }
         unsure += u64::from(next_leader.unsure.is_some());
     }
-    println!("{counts:?}, unsure of the next leader: {unsure}");
+    println!("{counts:?}\nunsure of the next leader: {unsure}\nluck: {excused:?}");
     assert!(refuted.is_empty(), "{}", refuted.join("\n"));
     assert!(counts.values().all(|count| *count > 0), "{counts:?}");
+    assert!(counts.contains_key("Vetoes"), "{counts:?}");
     assert!(unsure * 20 <= POSITIONS, "{unsure}");
+    assert!(excused.values().sum::<u64>() * 10 <= POSITIONS, "{excused:?}");
+}
+
+#[test]
+fn the_positions_draw_from_every_setting_and_fault() {
+    let manual = include_str!("../../../../docs/reference/settings.md");
+    let of_two_phase_commit = ["vote-timeout", "ask-again", "cooperative-termination"];
+    let rows = Vec::from_iter(manual.lines().filter_map(|row| row.strip_prefix("| `")));
+    assert!(rows.len() > 40);
+    for row in rows {
+        let word = row.split(' ').next().unwrap();
+        let is_drawn = positions::SETTINGS.iter().any(|(known, _)| *known == word);
+        assert_ne!(is_drawn, of_two_phase_commit.contains(&word), "{word}");
+    }
+    let commands = format!("{};{}", positions::COMMANDS, positions::RARE_COMMANDS);
+    for fault in Fault::ALL {
+        let begins = format!("{} ", fault.word());
+        assert!(
+            commands.split(';').any(|line| line.starts_with(&begins)),
+            "{fault:?}"
+        );
+    }
+}
+
+#[test]
+fn the_trial_vetoes_nothing_at_ordinary_positions() {
+    let mut vetoed = Vec::new();
+    for position in (0..ORDINARY_POSITIONS).map(positions::ordinary) {
+        let Analysis {
+            cluster, next_leader, ..
+        } = analysis_at(&position);
+        if cluster.trial != TrialOutcome::Agrees
+            || next_leader.no_commit_us > 0
+            || next_leader.unsure == Some(NextLeaderDoubt::Trial)
+        {
+            vetoed.push(format!("{cluster:?} {next_leader:?} {position}"));
+        }
+    }
+    assert!(vetoed.is_empty(), "{}", vetoed.join("\n"));
 }
 
 #[test]

@@ -151,10 +151,8 @@ impl Adversary<'_> {
 
     /// Ends each `hold all` of the position.
     fn release_links(&mut self) {
-        for timed in &self.scenario.script {
-            if let Command::PlanAll(plan) = &timed.command {
-                self.give(&format!("deliver all {}->{}", plan.from, plan.to));
-            }
+        for plan in Vec::from_iter(self.world.standing_plans().copied()) {
+            self.give(&format!("deliver all {}->{}", plan.from, plan.to));
         }
     }
 
