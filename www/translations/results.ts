@@ -233,7 +233,7 @@ const DETAILS = {
   '# has a full disk': '# 的磁盘已满',
   '# have full disks': '# 的磁盘已满',
   '# stops as soon as it has to write': '# 一旦需要写盘就会停止',
-  'while # waits for a write, it sends no heartbeats and handles no replies':
+  'while # waits for its disk, it sends no heartbeats and handles no replies':
     '# 等待写盘期间，既不发送心跳，也不处理回复',
   '# sends entries only after storing them, but its heartbeats continue':
     '# 要先把条目落盘才会发送，但它的心跳不会中断',
@@ -242,8 +242,7 @@ const DETAILS = {
   'a disk write on # can outlast the election timeout': '# 写一次盘的时间可能超过选举超时',
   'a leader cannot keep up with the replies to its heartbeats': 'Leader 来不及处理心跳的回复',
   'up to # of messages are lost': '丢包率高达 #',
-  'the election timeouts are too similar to prevent split votes':
-    '各节点的选举超时太接近，无法避免选票被瓜分',
+  'the timeouts are too similar': '各节点的超时太接近',
   'with these timeouts, clocks, disks and links, the same server may win every time':
     '在这样的超时、时钟、磁盘和链路下，可能每次都是同一个节点当选',
   'in a test, # lost its leadership': '在试运行中，# 失去了领导权',

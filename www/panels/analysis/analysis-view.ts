@@ -161,6 +161,8 @@ function followUp(
   switch (id) {
     case 'cluster':
       if (isQuiet || tone === 'good' || state.home === '') return null;
+      // The diagnosis explains the past, but this leader has only failed in the trial.
+      if (facts.cluster.trial === 'Vetoes' && facts.cluster.leader !== null) return null;
       return { label: 'Why, and what helps', actions: [{ type: 'overlayToggled', overlay: 'why' }] };
     case 'leader':
       return { label: 'Ask the logs', actions: [ASK_THE_LOGS] };

@@ -38,6 +38,14 @@ test('the first two lines lead to the diagnosis and to Ask the logs', async () =
   expect(texts(page, '.analysis-next')).toEqual(['Ask the logs']);
 });
 
+test('a leader that has only failed in the trial offers no diagnosis', async () => {
+  const page = await open('300ms set disk S1 full', 'at=400ms');
+  page.store.apply({ type: 'hostChanged', host: { home: './' } });
+  await page.click('Cluster');
+  expect(texts(page, '.analysis-reasons p')).toContain('S1 stops as soon as it has to write.');
+  expect(texts(page, '.analysis-next')).toEqual([]);
+});
+
 test('an entry’s card begins with its fate, beside the most important line', async () => {
   const page = await open(STUCK, 'at=400ms/select=S1.3');
   expect(texts(page, '.inspect-body > :first-child')[0]).toMatch(/^It can still go either way\./);

@@ -36,7 +36,7 @@ test('a leader’s disk that is stalled or full', () => {
   const blocking = `set storage blocking;set election-timeout 1000ms..1900ms;${LED};@1s stall S1 60s`;
   expect(said('cluster', `${blocking};@1100ms C1 put x=1 via S1`, 1200)).toMatchInlineSnapshot(`
     "warning: S1 leads, but in a test it was replaced before it committed a write. S1 has a stalled disk.
-    While S1 waits for a write, it sends no heartbeats and handles no replies.
+    While S1 waits for its disk, it sends no heartbeats and handles no replies.
     The test sent writes to each leader in a copy of this run, in which the current faults last."
   `);
   expect(
@@ -118,18 +118,18 @@ test('a joint configuration whose old voters have crashed after acknowledging it
 test('timeouts that are equal or fixed', () => {
   const equal = 'servers 5;set election-timeout 200ms';
   expect(said('cluster', equal, 100)).toMatchInlineSnapshot(`
-    "bad: No working leader, and a test committed no write in 2 s. The election timeouts are too similar to prevent split votes.
+    "bad: No working leader, and a test committed no write in 2 s. The timeouts are too similar.
     The test sent writes to each leader in a copy of this run, in which the current faults last."
   `);
   expect(said('leader', equal, 100)).toMatchInlineSnapshot(`
     "warning: Any server has the votes to win.
-    The election timeouts are too similar to prevent split votes.
+    The timeouts are too similar.
     The test sent writes to each leader in a copy of this run, in which the current faults last.
     A winner needs votes from 3 of 5 voters, including itself."
   `);
   expect(said('leader', `set election-timeout 200ms;set latency 10ms;${LED}`, 2000)).toMatchInlineSnapshot(`
     "warning: If S1 crashes, S2 or S3 has the votes to win, but a test committed no write in 2 s.
-    The election timeouts are too similar to prevent split votes.
+    The timeouts are too similar.
     The test sent writes to each leader in a copy of this run, in which the current faults last.
     A winner needs votes from 2 of 3 voters, including itself."
   `);

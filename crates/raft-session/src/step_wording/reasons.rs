@@ -100,7 +100,7 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
         Reason::ShortQuorumTimeout => say!("the CheckQuorum timeout can expire between two replies"),
         Reason::StopsAtNextWrite(id) => say!("# stops as soon as it has to write", *id),
         Reason::BlockedByDisk(id) => say!(
-            "while # waits for a write, it sends no heartbeats and handles no replies",
+            "while # waits for its disk, it sends no heartbeats and handles no replies",
             *id
         ),
         Reason::SendsFromDisk(id) => say!(
@@ -115,7 +115,7 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
             "up to # of messages are lost",
             Phrase::Text(format!("{percent} %"))
         ),
-        Reason::SimilarTimeouts => say!("the election timeouts are too similar to prevent split votes"),
+        Reason::SimilarTimeouts => say!("the timeouts are too similar"),
         Reason::UnevenRace => {
             say!("with these timeouts, clocks, disks and links, the same server may win every time")
         }

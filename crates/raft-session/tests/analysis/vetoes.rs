@@ -203,7 +203,7 @@ fn the_result_of_a_wait_has_the_same_vetoes() {
         ),
         (
             "set election-timeout 200ms;leader A;crash A;wait 30s",
-            "a test committed no write in 2s. The election timeouts are too similar",
+            "a test committed no write in 2s. The timeouts are too similar",
         ),
         (
             "set storage write-first;leader A;stall A 60s;wait 1s",
