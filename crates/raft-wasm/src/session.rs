@@ -227,7 +227,7 @@ impl Session {
         to_object(&self.0.analysis())
     }
 
-    /// The same for playback: it reuses recent trials, so its words can depend on earlier calls.
+    /// The analysis for playback. It reuses recent trials, so its words can depend on earlier calls.
     #[wasm_bindgen(js_name = analysisWhilePlaying, unchecked_return_type = "Analysis | null")]
     pub fn analysis_while_playing(&self) -> JsValue {
         to_object(&self.0.analysis_while_playing())

@@ -142,7 +142,7 @@ impl Prospects<'_> {
         )
     }
 
-    /// The same at worst, in µs, including the rare delays.
+    /// The longest wait for a server's disk, in µs, including the rare delays.
     pub(super) fn longest_sync(&self, server: &ServerState) -> u64 {
         let mut longest = self.sync_time(server).max;
         for delay in [

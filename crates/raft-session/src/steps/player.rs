@@ -27,7 +27,7 @@ pub(super) const TICK: Duration = Duration::micros(1);
 /// How much all steps may simulate, in events. A page resolves steps while it opens a text, so this must take a fraction of a second.
 const MAX_WORK: u64 = 300_000;
 
-/// The same for the trials of all waits. They have a budget of their own, because they must not make a step fail.
+/// How many events the trials of all waits may simulate. Trials have a budget of their own, because they must not make a step fail.
 const MAX_TRIAL_WORK: u32 = 300_000;
 
 /// The most that its time adds to a line of the timed form.

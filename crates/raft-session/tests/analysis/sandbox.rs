@@ -33,11 +33,11 @@ pub(super) struct Commit {
 /// How much luck a candidate gets. Each level includes the one before.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Help {
-    /// Its timer fires first, and its rivals' votes are lost.
+    /// The candidate's timer fires first, and its rivals' votes are lost.
     Timers,
     /// The messages in flight arrive at once, and it has many attempts.
     Messages,
-    /// It does not time out while it waits for its votes, and only has to win.
+    /// The candidate does not time out while it waits for its votes, and only has to win.
     Patience,
 }
 
@@ -118,7 +118,7 @@ impl Sandbox {
         sandbox
     }
 
-    /// The same position with other random numbers from here on.
+    /// A copy that draws other random numbers from here on.
     pub(super) fn with_seed(&self, seed: u64) -> Sandbox {
         let mut sandbox = self.clone();
         sandbox.world.reseed(seed);
