@@ -1,6 +1,5 @@
 // Loads the simulation engine. This is the only file that imports its bindings. All playgrounds on a page share one instance.
 
-import type { ParseErrorFrame } from '../generated/engine.ts';
 import init, {
   commandText,
   decodeFile,
@@ -23,8 +22,10 @@ import init, {
 } from '../pkg/raft_wasm.js';
 import { downloadEngine } from './download.ts';
 import { Lazy } from './lazy.ts';
+import { isRefusal } from './refusal.ts';
 
 export type { Field, ScenarioChanges } from '../pkg/raft_wasm.js';
+export { isParseError, isRefusal, type Refused } from './refusal.ts';
 export type { ReadModes, Session };
 // The page's only ways between the text of the scenario language and typed values. They work as soon as `engine()` has resolved.
 export {
@@ -91,9 +92,6 @@ const FUNCTIONS = {
 
 export type Engine = Readonly<typeof FUNCTIONS>;
 
-/** What the engine throws when it refuses a request. Anything else that it throws is a failure of the engine itself. */
-export type Refused = ParseErrorFrame | { readonly message: string };
-
 let isStarted = false;
 
 /** Starts the engine from a module that the caller has downloaded. */
@@ -111,21 +109,6 @@ export const ENGINE = new Lazy<Engine>(async () => {
 
 /** Returns the engine. The first call loads and compiles it. */
 export const engine = (): Promise<Engine> => ENGINE.load();
-
-/** Whether the engine refused a request, as opposed to a failure of the engine itself. */
-export function isRefusal(thrown: unknown): thrown is Refused {
-  return (
-    typeof thrown === 'object' &&
-    thrown !== null &&
-    typeof (thrown as Refused).message === 'string' &&
-    !(thrown instanceof WebAssembly.RuntimeError) &&
-    !(thrown instanceof TypeError) &&
-    !(thrown instanceof RangeError)
-  );
-}
-
-/** Whether a refusal names a place in the scenario's text. */
-export const isParseError = (refused: Refused): refused is ParseErrorFrame => 'line' in refused;
 
 /** The program in a text; `null` if it has none, or is no scenario. */
 export function programOf(text: string): string | null {

@@ -1,6 +1,7 @@
 // The runs of an experiment. The page runs this file in workers, or in short slices on its own thread.
 
 import { Experiment, initSync, type MeasuredRuns } from '../pkg/raft_worker_wasm.js';
+import { withRefusals } from './refusal.ts';
 import { type Batch, sorted } from './samples.ts';
 
 /** What an experiment does: each of its cases runs many times, each time with another seed. */
@@ -30,10 +31,10 @@ export class ExperimentRun {
   readonly #experiment: Experiment;
   readonly #factor: number;
 
-  /** `module` is the compiled engine. Throws an `Error` if the text is no experiment. */
+  /** `module` is the compiled engine. Throws a refusal if the text is no experiment. */
   constructor(module: WebAssembly.Module, text: string) {
     initSync({ module });
-    const experiment = new Experiment(text);
+    const experiment = withRefusals(() => new Experiment(text))();
     const { varied, cases, runs, measure, unit } = experiment;
     this.#experiment = experiment;
     this.#factor = unit === 'ms' ? 1000 : 1;
@@ -51,7 +52,7 @@ export class ExperimentRun {
 
   /** Continues one run for about this many events. `null` until it has ended. */
   runSome(index: number, run: number, events: number): Batch | null {
-    const measured = this.#experiment.runSome(index, run, events);
+    const measured = withRefusals(() => this.#experiment.runSome(index, run, events))();
     return measured ? this.#batchOf(measured) : null;
   }
 

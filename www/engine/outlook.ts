@@ -5,6 +5,7 @@ import init, { entry, OriginSearch, outlook, show } from '../pkg/raft_outlook_wa
 import address from '../pkg/raft_outlook_wasm_bg.wasm?url';
 import { compiled } from './compiled.ts';
 import { Lazy } from './lazy.ts';
+import { withRefusals } from './refusal.ts';
 
 /** How long the search may keep the page's thread at a time. */
 const SLICE_MS = 5;
@@ -27,7 +28,12 @@ async function origin(question: LogsQuestion, signal?: AbortSignal): Promise<Ori
   }
 }
 
-const ANSWERS = { outlook, entry, show, origin };
+const ANSWERS = {
+  outlook: withRefusals(outlook),
+  entry: withRefusals(entry),
+  show: withRefusals(show),
+  origin,
+};
 
 export type Answers = Readonly<typeof ANSWERS>;
 

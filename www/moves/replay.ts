@@ -3,6 +3,7 @@
 
 import { clusterState } from '../engine/cluster-state.ts';
 import { type Engine, resolveInSlices, type Session } from '../engine/engine.ts';
+import { Refusal } from '../engine/refusal.ts';
 import { hasSteps } from '../engine/scenario.ts';
 import { type Sliced, simulate } from '../engine/sliced.ts';
 import { adaptMove, type Correspondence, type StopReason } from './adapt.ts';
@@ -110,7 +111,7 @@ function* playMoves(plan: ReplayPlan, earlier: Session, partial: PartialReplay):
       yield* playTo(session, atUs - 1, plan.untilUs);
       now = clusterState(session);
     }
-    if (now.limit !== null) throw new Error(now.limit);
+    if (now.limit !== null) throw new Refusal(now.limit);
     const adapted = adaptMove(
       renumbered(move.commands, plan.renumbering),
       position,
@@ -159,7 +160,7 @@ function* playAfterFork(
 ): Sliced<StopReason | null> {
   const base = partial.session.scenario();
   const failure = base.steps.find(({ result }) => result?.stopsRun)?.result;
-  if (failure) throw new Error(failure.sentence);
+  if (failure) throw new Refusal(failure.sentence);
   yield* withProgress(0, playTo(partial.session, lastMomentUs(base), 1));
   const player = new ForkReplay(partial.session, earlier, partial.correspondence, renumbering);
   for (const [i, move] of afterFork.entries()) {

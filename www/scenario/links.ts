@@ -3,6 +3,7 @@
 import { type Engine, parseScenario } from '../engine/engine.ts';
 import { outlineOf } from '../engine/outline.ts';
 import { prepareInSlices } from '../engine/prepare.ts';
+import { Refusal } from '../engine/refusal.ts';
 import type { Scenario } from '../generated/engine.ts';
 import { scenarioText } from './catalog.ts';
 import { compress, decompress, decompressStart } from './link-compression.ts';
@@ -59,7 +60,7 @@ export async function openLink(
   const hasNotes = hasAllNotes(read.notes);
   if (scenario !== undefined) {
     const text = await builtInText(scenario);
-    if (text === null && !hasNotes) throw new Error(INCOMPLETE);
+    if (text === null && !hasNotes) throw new Refusal(INCOMPLETE);
     return { text: text ?? '', notes, isWhole: hasNotes };
   }
   const text = deflate === undefined ? read.text : await decompress(deflate, Number(length));
@@ -68,7 +69,7 @@ export async function openLink(
     if (hasFork(start)) return { text: start, notes, isWhole: false, isTextCut: true };
   }
   // A link that ends within its checks would otherwise open the default cluster.
-  if (text === null || (by !== undefined && text.trim() === 'raft 1')) throw new Error(INCOMPLETE);
+  if (text === null || (by !== undefined && text.trim() === 'raft 1')) throw new Refusal(INCOMPLETE);
   await prepareInSlices(text);
   const hasText = length === undefined || Number(length) === byteLength(text);
   const isWhole = read.notes.length > 0 ? hasText && hasNotes : !UNCHECKED_VARIATION.test(text);
@@ -88,7 +89,7 @@ const nameInLink = (name: string): string => name.replace('/', '.s');
 
 const builtInText = (name: string): Promise<string | null> =>
   scenarioText(name.replace('.s', '/')).catch(() => {
-    throw new Error('This link’s scenario could not be loaded. Are you offline?');
+    throw new Refusal('This link’s scenario could not be loaded. Are you offline?');
   });
 
 /** The release that made links without a `by`. */

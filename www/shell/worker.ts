@@ -1,5 +1,6 @@
 // Runs a task in a worker, or on the page's thread where workers are not allowed. All pages use this one client.
 
+import { isRefusal, Refusal } from '../engine/refusal.ts';
 import { messageOf } from './errors.ts';
 
 /**
@@ -27,7 +28,7 @@ export interface TaskSource<Input, Output> {
 type Message<Output> =
   | { readonly type: 'started' | 'done' }
   | { readonly type: 'output'; readonly output: Output }
-  | { readonly type: 'failed'; readonly message: string };
+  | { readonly type: 'failed'; readonly message: string; readonly isRefused: boolean };
 
 /** Makes this worker carry out a task for each input that it gets. */
 export function serve<Input, Output>(task: Task<Input, Output>): void {
@@ -38,7 +39,7 @@ export function serve<Input, Output>(task: Task<Input, Output>): void {
       for await (const output of task(data, false)) post({ type: 'output', output });
       post({ type: 'done' });
     } catch (thrown) {
-      post({ type: 'failed', message: messageOf(thrown) });
+      post({ type: 'failed', message: messageOf(thrown), isRefused: isRefusal(thrown) });
     }
   });
 }
@@ -88,7 +89,8 @@ export class TaskRunner<Input, Output> {
         deadline = setTimeout(late, deadlineMs);
         if (message.type === 'output') received(message.output);
         else if (message.type === 'done') resolve(true);
-        else if (message.type === 'failed') reject(new Error(message.message));
+        else if (message.type === 'failed')
+          reject(message.isRefused ? new Refusal(message.message) : new Error(message.message));
       };
       const broke = (event: ErrorEvent) => {
         event.preventDefault();

@@ -1,5 +1,6 @@
 // Plays a reader's moves after a cut story, and draws their panels. Each panel is drawn once, so a move changes none of the earlier ones.
 
+import { Refusal } from '../engine/refusal.ts';
 import '../diagrams/appearance/all-layers.ts';
 import { appearanceOf } from '../diagrams/appearance/build.ts';
 import { type Styled, translated } from '../diagrams/appearance.ts';
@@ -66,7 +67,7 @@ export function continuationOf(
       const known = before?.cut === cut ? before.panels[i] : undefined;
       const number = cut.stops + i + 1;
       const stop = stops[number - 1];
-      if (!stop) throw new Error(TOO_LONG);
+      if (!stop) throw new Refusal(TOO_LONG);
       // Its arrows show the messages since the previous stop.
       const clip = {
         fromUs: stops[number - 2]?.atUs ?? startUs,
@@ -131,7 +132,7 @@ function lastPanel(
   const painters = Object.assign(new Map(BUNDLED), { wording: WORDING.value ?? undefined, paintReadouts });
   const plan = planFigure(session, scene, painters, { pictures: ADDED_PICTURES });
   const last = panelsOf(plan, moment).panels.at(-1);
-  if (!last?.caption) throw new Error(TOO_LONG);
+  if (!last?.caption) throw new Refusal(TOO_LONG);
   const panel = { ...last, isAdded: true, caption: { ...last.caption, mark: String(number) } };
   const drawn = finish(drawPanels(plan, [panel], width));
   return { panel, picture: drawn.get(panel), legend: drawn.get('legend') };

@@ -1,6 +1,7 @@
 // A story up to one of its stops, and the texts that continue it with a reader's moves.
 
 import { editScenario, openSession } from '../engine/engine.ts';
+import { Refusal } from '../engine/refusal.ts';
 import { allServers, serverNames, startUsOf } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import { valuesIn } from '../explain/caption.ts';
@@ -63,7 +64,7 @@ export function cutStory(story: string, { caseIndex, atUs }: ForkPoint): CutStor
   const scene = withDefaults(figureSceneOf(story));
   const runs = runsOf(story, scene);
   const run = runs[caseIndex];
-  if (!run?.scenario.steps.length) throw new Error('This link is damaged: the story has no such step.');
+  if (!run?.scenario.steps.length) throw new Refusal('This link is damaged: the story has no such step.');
   const stops = run.stops.filter((stop) => stop.atUs <= atUs);
   // `names` may name a client that only the later lines use.
   const clients = Math.max(1, ...runs.map(({ scenario }) => scenario.clients));
@@ -107,7 +108,7 @@ export function withMoves(cut: CutStory, moves: readonly Move[]): string {
 export function continuing(cut: CutStory, moves: readonly Move[]): Continued {
   return (added) => {
     const all = [...moves, ...added];
-    if (cut.stops + inPanels(all).length > maxStills(true)) throw new Error('The story would be too long.');
+    if (cut.stops + inPanels(all).length > maxStills(true)) throw new Refusal('The story would be too long.');
     return withMoves(cut, all);
   };
 }

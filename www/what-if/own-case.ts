@@ -1,6 +1,7 @@
 // The start of an own case in panels, as in links with `variations=own…`: a healthy cluster that A leads, of the chosen size and rules.
 
 import { editScenario } from '../engine/engine.ts';
+import { Refusal } from '../engine/refusal.ts';
 import { RULE_OPTIONS, settingsOf } from '../moves/rule-sets.ts';
 import { asFigureText } from '../scene/edit-figure-text.ts';
 import { withDefaults } from '../scene/scene.ts';
@@ -35,7 +36,8 @@ export const RULE_SETS = new Map<string, WhatIfLabel>([
 export function ownCaseStory({ servers, rules }: ClusterSetup, lang: string | null): string {
   const label = RULE_SETS.get(rules);
   const preset = label ? undefined : PRESETS.value?.systemPresets().find(({ id }) => id === rules);
-  if (!label && !preset) throw new Error(`This link is damaged: there is no preset “${rules.slice(0, 20)}”.`);
+  if (!label && !preset)
+    throw new Refusal(`This link is damaged: there is no preset “${rules.slice(0, 20)}”.`);
 
   const wording = new MoveWording(withDefaults({ lang }), new Map());
   const caption = openingCaption(wording, 'A', servers, preset?.name ?? rules);

@@ -141,10 +141,13 @@ pub(crate) fn parse_error(error: &ParseError) -> JsValue {
     to_object(&ParseErrorFrame::from(error))
 }
 
-/// An error as a JavaScript `Error` with this message.
+/// An error as a JavaScript `Error` with this message. Its property `isRefusal` tells it from the errors that bugs throw.
 #[allow(clippy::needless_pass_by_value)] // so that `map_err` takes it as it is
 pub(crate) fn plain_error(message: impl ToString) -> JsValue {
-    JsError::new(&message.to_string()).into()
+    let error = JsError::new(&message.to_string()).into();
+    let is_set = Reflect::set(&error, &"isRefusal".into(), &JsValue::TRUE);
+    debug_assert_eq!(is_set, Ok(true));
+    error
 }
 
 /// Simulated time from microseconds. Negative numbers and `NaN` become 0.

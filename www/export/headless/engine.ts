@@ -2,6 +2,7 @@
 
 import type * as Page from '../../engine/engine.ts';
 import type { Session, SessionView } from '../../engine/engine.ts';
+import { withRefusals } from '../../engine/refusal.ts';
 
 /**
  * Asks the engine about one of its sessions. The questions are named after the page's functions and methods, and the answer is JSON.
@@ -13,7 +14,7 @@ let native: Ask;
 
 /** Returns the session that the command line has opened. */
 export function connect(ask: Ask): SessionView {
-  native = ask;
+  native = withRefusals(ask);
   return sessionWith(0);
 }
 
@@ -69,7 +70,7 @@ function sessionWith(id: number): OwnSession {
 
 const NO_SESSION = -1;
 
-/** A refusal arrives as an `Error` with the page's message, but without its line and column as fields. */
+/** A refusal arrives with the page's message, but without its line and column as fields. */
 const call = (name: keyof typeof Page | 'open', ...args: string[]) =>
   JSON.parse(native(NO_SESSION, name, ...args));
 
@@ -87,4 +88,4 @@ export const valueText: typeof Page.valueText = (field, value) =>
 /** There is no page to keep responsive, so steps are played when a text opens. */
 export const resolveInSlices = (): number[] => [];
 
-export const isRefusal = (thrown: unknown): boolean => thrown instanceof Error && thrown.name === 'Error';
+export { isRefusal } from '../../engine/refusal.ts';

@@ -1,5 +1,6 @@
 // The kinds of moves that a reader can make: the step that each writes, and its sentence.
 
+import { Refusal } from '../../engine/refusal.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { allMessagesLine, clause, getLine, putLine, replicateLine } from '../../scenario/step-lines.ts';
@@ -88,7 +89,7 @@ function startServer(frame: Frame): string[] {
 /** The step lists all voters, so in another cluster it would change more than its label says. */
 function prepareReplacement(frame: Frame, old: string, successor: string, voters: string): string[] {
   const staying = frame.configuration.voters.filter((id) => id !== old);
-  if (serverSet([...staying, successor]) !== voters) throw new Error('This cluster has other voters.');
+  if (serverSet([...staying, successor]) !== voters) throw new Refusal('This cluster has other voters.');
   return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
 }
 

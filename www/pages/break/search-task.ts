@@ -1,5 +1,6 @@
 // The searches for runs that do harm. The page runs this file in a worker, or in short slices on its own thread.
 
+import { withRefusals } from '../../engine/refusal.ts';
 import type { SearchReport } from '../../generated/search.ts';
 import { initSync, RunSearch, shrink } from '../../pkg/raft_worker_wasm.js';
 
@@ -22,17 +23,17 @@ export interface RunningSearch {
   free(): void;
 }
 
-/** Begins a search. `module` is the compiled engine. Throws an `Error` if there is no such rule or if the scenario has errors. */
+/** Begins a search. `module` is the compiled engine. Throws a refusal if there is no such rule or if the scenario has errors. */
 export function beginSearch(module: WebAssembly.Module, task: SearchTask): RunningSearch {
   initSync({ module });
   switch (task.type) {
     case 'without':
-      return RunSearch.without(task.rule);
+      return withRefusals(RunSearch.without)(task.rule);
     case 'around':
-      return RunSearch.around(task.scenario);
+      return withRefusals(RunSearch.around)(task.scenario);
     case 'shrink':
       return {
-        advance: () => ({ worlds: 0, done: true, best: shrink(task.scenario), plain: null }),
+        advance: () => ({ worlds: 0, done: true, best: withRefusals(shrink)(task.scenario), plain: null }),
         free: () => undefined,
       };
   }

@@ -2,6 +2,7 @@
 // makes a new text, and shows a session of it that shares the past with the present one. An action that fails changes nothing.
 
 import type { Session } from '../../engine/engine.ts';
+import { Refusal } from '../../engine/refusal.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { endOf, withTypedMoves } from '../../moves/typed/append.ts';
 import { movesFor } from '../../moves/typed/from-commands.ts';
@@ -48,7 +49,7 @@ export class MoveByMove {
     this.#run = run;
   }
 
-  /** Throws the engine's refusals, and its own as errors for the visitor. */
+  /** Throws the engine's refusals, and its own. */
   carryOut(action: MoveAction): void {
     const { session, scenario } = this.#run;
     if (session === null) return;
@@ -72,7 +73,7 @@ export class MoveByMove {
   #position(session: Session): string {
     const { fork } = this.#run.scenario;
     const refusal = fork ? undefined : session.forkRefusal();
-    if (refusal) throw new Error(REFUSALS[refusal]);
+    if (refusal) throw new Refusal(REFUSALS[refusal]);
     return positionOf(session, this.#run.scenario, this.#store.state);
   }
 
@@ -101,7 +102,7 @@ export class MoveByMove {
     const { fork, steps, endUs } = session.scenario();
     if (!fork || steps.some(({ result }) => result?.stopsRun)) {
       session.free();
-      throw new Error(moves.length > 0 ? REFUSALS.moveTooLong : REFUSALS.tooLong);
+      throw new Refusal(moves.length > 0 ? REFUSALS.moveTooLong : REFUSALS.tooLong);
     }
     const fromUs = fork.moves[fork.moves.length - moves.length]?.fromUs ?? endUs;
     const isInstant = fromUs === fork.moves.at(-1)?.toUs;

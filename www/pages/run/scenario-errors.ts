@@ -2,6 +2,7 @@
 
 import { isParseError, type Refused } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
+import { Refusal } from '../../engine/refusal.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { looksLikeTrace } from '../../scenario/trace-or-scenario.ts';
 import { helpers } from './helpers.ts';
@@ -13,7 +14,7 @@ const A_TRACE =
 export function scenarioErrors(text: string, refused?: Refused): ParseErrorFrame[] {
   const { errors } = outlineOf(text);
   if (errors.length === 0) return refused ? [withPlace(refused)] : [];
-  if (helpers.openTrace && looksLikeTrace(text)) return [withPlace({ message: A_TRACE })];
+  if (helpers.openTrace && looksLikeTrace(text)) return [withPlace(new Refusal(A_TRACE))];
   return errors.toSorted((a, b) => a.line - b.line);
 }
 

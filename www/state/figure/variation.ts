@@ -2,6 +2,7 @@
 
 import { editScenario, parseCommands, parseScenario } from '../../engine/engine.ts';
 import { outlineOf } from '../../engine/outline.ts';
+import { Refusal } from '../../engine/refusal.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import { isSameValue, type Settings, settingValue, targetOf } from '../../engine/settings.ts';
 import { isFalseCaption } from '../../explain/say-lines.ts';
@@ -28,7 +29,7 @@ type Start = Pick<Scenario, 'servers' | 'seed' | 'settings' | 'script'>;
 export function presetNamed(name: string, presets: readonly SystemPreset[]): SystemPreset {
   const wanted = name.toLowerCase();
   const preset = presets.find((one) => one.id === wanted || one.name.toLowerCase() === wanted);
-  if (!preset) throw new Error(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
+  if (!preset) throw new Refusal(`the presets are ${presets.map(({ id }) => id).join(', ')}.`);
   return preset;
 }
 

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { parseScenario, type Session } from '../../engine/engine.ts';
+import { Refusal } from '../../engine/refusal.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import { type RuleSet, rulesOf } from '../../moves/rule-sets.ts';
 import { movesOf } from '../../moves/run-moves.ts';
@@ -357,7 +358,7 @@ describe('a long replay', () => {
   test('leaves the run as it was if it fails', async () => {
     const { page, open, shown, before } = longReplay();
     vi.spyOn([...open][1] as Session, 'schedule').mockImplementation(() => {
-      throw new Error('The scenario is full.');
+      throw new Refusal('The scenario is full.');
     });
     await page.idle();
     expect(shown()).toEqual(before);

@@ -1,6 +1,7 @@
 // The client that runs tasks in workers. Here a worker is a stand-in that calls `serve` on the same thread.
 
 import { afterEach, expect, test, vi } from 'vitest';
+import { isRefusal, Refusal } from '../../engine/refusal.ts';
 import { runTask, serve, type Task, TaskRunner, type TaskSource } from '../../shell/worker.ts';
 
 afterEach(() => {
@@ -57,6 +58,18 @@ test('an error in a worker reaches the page, and the task does not run again the
   });
   await expect(runTask(sourceOf(task), 1)).rejects.toThrow('out of memory');
   expect(task).toHaveBeenCalledOnce();
+});
+
+test('a refusal in a worker is one on the page too, and a bug is none', async () => {
+  const thrownBy = (error: Error) =>
+    runTask(
+      sourceOf(() => {
+        throw error;
+      }),
+      1,
+    ).catch((thrown: unknown) => thrown);
+  expect(isRefusal(await thrownBy(new Refusal('There is no such rule.')))).toBe(true);
+  expect(isRefusal(await thrownBy(new Error('a bug')))).toBe(false);
 });
 
 test('a worker that stays silent is ended at the deadline', async () => {
