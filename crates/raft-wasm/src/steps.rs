@@ -26,7 +26,7 @@ impl StepResolver {
         Ok(StepResolver(resolvers))
     }
 
-    /// Plays whole steps for about `budget_ms` of real time. Returns whether there is more to do.
+    /// Plays whole steps, or pieces of a timed past, for about `budget_ms` of real time. Returns whether there is more to do.
     #[wasm_bindgen(js_name = runSome)]
     pub fn run_some(&mut self, budget_ms: f64) -> bool {
         let deadline = now() + budget_ms;

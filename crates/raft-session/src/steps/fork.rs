@@ -1,6 +1,6 @@
 //! `move-by-move`: replays the timed past, if there is one, and holds the timers without losing a message.
 
-use super::player::Player;
+use super::player::{Player, text_length_of};
 use super::report::{Played, Report};
 use raft_core::Duration;
 use raft_scenario::{Command, Scenario, Steering, StepAction, StepLimit, TimedPast, ToldStep, limits};
@@ -12,9 +12,69 @@ use std::mem::take;
 /// How many entries and events of the past the results can mention, at least. Searching all of them would take quadratic time.
 const REMEMBERED: usize = 1_000;
 
+/// How many steps of the world a piece of a replay has. That takes a few milliseconds.
+const PIECE: usize = 500;
+
 thread_local! {
-    /// The latest past as text, and the player at its end. The past can be minutes long, and stays when the moves are edited.
-    static LATEST: RefCell<Option<(String, Box<Player>)>> = const { RefCell::new(None) };
+    /// The latest finished replay. The past can be minutes long, and stays when the moves or the title are edited.
+    static LATEST: RefCell<Option<PastReplay>> = const { RefCell::new(None) };
+}
+
+/// The replay of a timed past. That can take seconds, so it goes on in pieces, between which a page can draw.
+#[derive(Clone)]
+pub(super) struct PastReplay {
+    /// The past as text.
+    key: String,
+    until: WorldTime,
+    player: Box<Player>,
+}
+
+impl PastReplay {
+    /// `None` if this past is the one that was replayed last.
+    pub(super) fn unless_known(header: &Scenario, past: &TimedPast) -> Option<PastReplay> {
+        let mut timed = timed_run(header, past);
+        timed.title.clear(); // the page's link has another title after each move
+        let (key, until) = (format!("{timed}{}", past.until.0), past.until);
+        if LATEST.with_borrow(|latest| latest.as_ref().is_some_and(|latest| latest.key == key)) {
+            return None;
+        }
+        let mut player = Box::new(Player::unsteered(timed));
+        let wait = ToldStep::of(StepAction::Wait(Duration(until.0)));
+        player.witness.begin_step(&wait, WorldTime(0), player.run.world());
+        Some(PastReplay { key, until, player })
+    }
+
+    /// Plays one piece. Returns `None` at the end of the past, which is then known.
+    pub(super) fn advance(mut self) -> Option<PastReplay> {
+        let player = &mut self.player;
+        let mut steps = 0;
+        while (player.next_at() < self.until || player.world().commands_done() < player.script.len())
+            && !player.is_past_too_long()
+        {
+            if steps == PIECE {
+                return Some(self);
+            }
+            steps += 1;
+            player.run.step();
+            player.observe();
+            if player.events.len().max(player.created.len()) > 3 * REMEMBERED {
+                player.forget_old_events();
+            }
+        }
+        // No step has caused any of this, so no result tells it.
+        player.forget_old_events();
+        (player.now, player.before) = (self.until, player.summary());
+        player.finish_asides(&mut Report::silent());
+        LATEST.set(Some(self));
+        None
+    }
+}
+
+fn timed_run(header: &Scenario, past: &TimedPast) -> Scenario {
+    let mut timed = header.clone();
+    timed.script.clone_from(&past.script);
+    timed.experiment = None; // its text would hide the varied settings
+    timed
 }
 
 /// What the fork follows.
@@ -35,16 +95,13 @@ impl Player {
     /// Replaces this player, which has played nothing yet, by one at the end of the past.
     pub(super) fn fork_after(&mut self, past: &TimedPast) -> Played {
         let header = take(&mut self.scenario);
-        let mut timed = header.clone();
-        timed.script.clone_from(&past.script);
-        timed.experiment = None; // its text would hide the varied settings
-        let key = format!("{timed}{}", past.until.0);
-        let player = match LATEST.take() {
-            Some((known, player)) if known == key => player,
-            _ => Player::replay(timed, past.until),
-        };
-        self.clone_from(&player);
-        LATEST.set(Some((key, player)));
+        let mut unfinished = PastReplay::unless_known(&header, past);
+        while let Some(replay) = unfinished {
+            unfinished = replay.advance();
+        }
+        LATEST.with_borrow(|latest| self.clone_from(&latest.as_ref().expect("the past is replayed").player));
+        // The replay has no title, but the title counts for the length of the text.
+        self.text_length = text_length_of(&timed_run(&header, past));
         (self.scenario, self.fork) = (header, Some(ForkKind::AfterTimes));
         if self.is_past_too_long() {
             return Err(Report::limit(StepLimit::Past));
@@ -59,26 +116,6 @@ impl Player {
             transit.packet.kind() != PacketKind::AppendEntriesReply || transit.last_entry() > committed.0
         });
         Ok(Report::silent())
-    }
-
-    fn replay(timed: Scenario, until: WorldTime) -> Box<Player> {
-        let mut player = Box::new(Player::unsteered(timed));
-        let wait = ToldStep::of(StepAction::Wait(Duration(until.0)));
-        player.witness.begin_step(&wait, WorldTime(0), player.run.world());
-        while (player.next_at() < until || player.world().commands_done() < player.script.len())
-            && !player.is_past_too_long()
-        {
-            player.run.step();
-            player.observe();
-            if player.events.len().max(player.created.len()) > 3 * REMEMBERED {
-                player.forget_old_events();
-            }
-        }
-        // No step has caused any of this, so no result tells it.
-        player.forget_old_events();
-        (player.now, player.before) = (until, player.summary());
-        player.finish_asides(&mut Report::silent());
-        player
     }
 
     fn is_past_too_long(&self) -> bool {

@@ -34,6 +34,7 @@ mod witness;
 
 use crate::expectations::actual_among_steps;
 use activity::Activity;
+use fork::PastReplay;
 use player::{Player, TICK};
 use raft_scenario::{
     Actual, Aside, Command, Expect, Expected, LEADER, Objection, Scenario, StepAction, StepOutcome,
@@ -73,6 +74,8 @@ pub struct StepResolver {
     endless: Option<usize>,
     /// The position of the last `move` line and the text before it, until the resolver has been saved there.
     save_point: Option<(usize, String)>,
+    /// The unfinished replay of the past, if the next step is a fork.
+    past: Option<PastReplay>,
 }
 
 impl StepResolver {
@@ -93,6 +96,7 @@ impl StepResolver {
             expects: Vec::new(),
             endless: None,
             save_point,
+            past: None,
         };
         resolver.skip_saved_steps();
         resolver
@@ -109,7 +113,7 @@ impl StepResolver {
         }
     }
 
-    /// Returns false if no step was left to play.
+    /// Plays the next step, or a piece of the timed past before a fork. Returns false if no step was left to play.
     pub fn play_next(&mut self) -> bool {
         if let Some((_, text)) = self.save_point.take_if(|(position, _)| *position == self.next) {
             BEFORE_LAST_MOVE.set(Some((text, Box::new(self.clone()))));
@@ -117,6 +121,13 @@ impl StepResolver {
         let Some(step) = self.steps.get(self.next) else {
             return false;
         };
+        if let StepAction::Fork(Some(past)) = &step.action {
+            let begin = || PastReplay::unless_known(&self.player.scenario, past);
+            self.past = self.past.take().or_else(begin).and_then(PastReplay::advance);
+            if self.past.is_some() {
+                return true;
+            }
+        }
         self.player.is_impatient = self.endless.is_some_and(|first| first <= self.next);
         let mut result = self.player.result_of(step);
         // Retries can go on for seconds and still come to rest, and a follower can catch up late. Only the limit shows that they do not.

@@ -90,7 +90,12 @@ pub(super) struct Player {
     /// The events that the trials of further waits may simulate.
     pub(super) trial_events_left: u32,
     /// An upper bound for the length of the timed form, which must stay a valid scenario.
-    text_length: usize,
+    pub(super) text_length: usize,
+}
+
+/// How long the timed form of a scenario can be as text.
+pub(super) fn text_length_of(scenario: &Scenario) -> usize {
+    scenario.clone().without_other_cases().to_string().len() + scenario.script.len() * TIME
 }
 
 impl Player {
@@ -129,8 +134,7 @@ impl Player {
             fork: None,
             work: 0,
             trial_events_left: MAX_TRIAL_WORK / scenario.case_count() as u32,
-            text_length: scenario.clone().without_other_cases().to_string().len()
-                + scenario.script.len() * TIME,
+            text_length: text_length_of(&scenario),
             scenario,
         };
         player.run.step();
