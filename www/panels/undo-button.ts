@@ -3,7 +3,6 @@
 import { html, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
 import { screenOf } from '../scene/screen.ts';
-import { isOwnRun } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { icons } from './icons.ts';
 import { stageWords } from './stage/words.ts';
@@ -14,8 +13,8 @@ const RUN_TITLE = new Lazy(() => import('../scenario/run-title.ts'));
 /** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. */
 function undoLabel({ viewModel: { undoable, lastCommands, scenario }, state }: PageProps): string {
   if (undoable === null) return 'Nothing to undo';
-  const isEdit = undoable === state.moveNotes.editLabel || scenario.fork !== null;
-  if (isEdit || !screenOf(state).isOnStage || !isOwnRun(undoable)) return `Undo ${undoable}`;
+  if (undoable.kind !== 'command' || scenario.fork || !screenOf(state).isOnStage)
+    return `Undo ${undoable.label}`;
   const move = RUN_TITLE.request()?.titleOfClick(lastCommands);
   return move ? `Undo “${move}”` : 'Undo your last command';
 }

@@ -8,14 +8,22 @@ import type { MoveOutcome } from '../moves/list/outcome.ts';
 import type { RuleSet } from '../moves/rule-sets.ts';
 import { movesOf, type RunMove } from '../moves/run-moves.ts';
 
+/** What undo would take back. */
+export interface Undoable {
+  /** An `edit` has replaced the run by another version, and `switchOn` has turned *Move by move* on without making a move. */
+  readonly kind: 'command' | 'edit' | 'switchOn' | 'scenario';
+  /** Only for display. */
+  readonly label: string;
+}
+
 export interface MoveNotes {
   readonly unplayed: UnplayedMoves | null;
   /** The edit that has just made this run. The next command or undo clears it. */
   readonly edit: RunEdit | null;
   /** The run before the rules were changed. */
   readonly earlier: EarlierRun | null;
-  /** What *Undo* calls the edit that has made this run. */
-  readonly editLabel?: string;
+  /** The edit that has made this run, for *Undo*. */
+  readonly undoable?: Undoable;
   /** The writes to which `edit` has given another value. */
   readonly renumbered?: readonly (readonly [before: string, after: string])[];
   /** The run before a command dropped moves, with the notes that return when that command is undone. */

@@ -6,10 +6,10 @@ import type { Action } from './actions.ts';
 import { isOwnRun, type State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
-type Undoable = Pick<ViewModel, 'undoable'>;
+type UndoableRun = Pick<ViewModel, 'undoable'>;
 
 /** A link to a moment after the opening's end keeps its run, and so does an embed. */
-function isInOpening(state: State, run: Undoable): boolean {
+function isInOpening(state: State, run: UndoableRun): boolean {
   if (state.preset !== OPENING || isOwnRun(run.undoable)) return false;
   const { layout, isWholePage } = screenOf(state);
   return layout === 'stage' && isWholePage && state.scene.atUs < state.written.opened.endUs;
@@ -22,7 +22,7 @@ export const showsOnlyOpening = (viewModel: ViewModel, state: State): boolean =>
   viewModel.reachedUs < state.written.opened.endUs;
 
 /** Whether an action plays or skips to the opening's end. */
-export function endsOpening(action: Action, state: State, run: Undoable): boolean {
+export function endsOpening(action: Action, state: State, run: UndoableRun): boolean {
   const moves = action.type === 'stepChosen' || (action.type === 'ticked' && state.scene.playing);
   const ends = action.type === 'jumpedToEnd' || (moves && action.atUs >= state.written.opened.endUs);
   return ends && state.replay === null && isInOpening(state, run);

@@ -16,7 +16,7 @@ import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
 import type { Surroundings } from './figure/surroundings.ts';
 import type { Divider, Layout } from './layout.ts';
-import { type MoveNotes, NO_MOVE_NOTES } from './move-notes.ts';
+import { type MoveNotes, NO_MOVE_NOTES, type Undoable } from './move-notes.ts';
 import type { Problem } from './problems.ts';
 import type { StagePanels } from './stage-panels.ts';
 
@@ -185,13 +185,12 @@ export interface State extends Host {
   readonly beginningNote: string | null;
 }
 
-/** What the undo button names if undo returns to the previous scenario. */
-export const UNDO_SCENARIO_CHANGE = 'the change of scenario';
-export const UNDO_SWITCHING_ON = 'turning Move by move on';
+export const UNDO_SCENARIO_CHANGE: Undoable = { kind: 'scenario', label: 'the change of scenario' };
+export const UNDO_SWITCHING_ON: Undoable = { kind: 'switchOn', label: 'turning Move by move on' };
 
-/** Whether the reader has given a command to the run. `undoable` is what undo would remove. */
-export const isOwnRun = (undoable: string | null): boolean =>
-  undoable !== null && undoable !== UNDO_SCENARIO_CHANGE;
+/** Whether the reader has given a command to the run, or edited it. */
+export const isOwnRun = (undoable: Undoable | null): boolean =>
+  undoable !== null && undoable.kind !== 'scenario';
 
 /** The longest name of a branch, in characters. */
 export const MAX_BRANCH_NAME = 40;

@@ -33,6 +33,7 @@ import type { Analyst, ShownAnalysis } from './analyst.ts';
 import type { EventList, EventListBuilder } from './event-list.ts';
 import { isScripted } from './figure/scripted.ts';
 import type { Inspection, Inspector } from './inspection.ts';
+import type { Undoable } from './move-notes.ts';
 import { type NarrationView, withoutNarrator } from './narration.ts';
 import type { NarrationBuilder } from './narration-builder.ts';
 import type { OverwrittenEntries } from './overwritten.ts';
@@ -71,9 +72,8 @@ export interface ViewModel extends EventList {
   readonly fingerprint: string | null;
   /** The figures of the run up to the playhead. Only computed while the same dialog is open. */
   readonly figures: Figures | null;
-  /** The command that undo would remove. */
-  readonly undoable: string | null;
-  /** The same as commands. Empty if undo would return to another scenario. */
+  readonly undoable: Undoable | null;
+  /** The commands that undo would remove. Empty if undo would return to another scenario. */
   readonly lastCommands: readonly Command[];
   /** The scenario as it runs. */
   readonly scenario: Scenario;
@@ -177,8 +177,8 @@ export class ViewModelBuilder {
     return true;
   }
 
-  /** The view model of the current moment. `undoable` is the command that undo would remove. */
-  build(state: State, undoable: string | null): ViewModel {
+  /** The view model of the current moment. */
+  build(state: State, undoable: Undoable | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
     const { isOnStage, isNarrated, layout } = screenOf(state);
@@ -256,7 +256,7 @@ export class ViewModelBuilder {
     state: State,
     frame: Frame,
     { scenario, text }: ScenarioParts,
-    undoable: string | null,
+    undoable: Undoable | null,
   ): NarrationView {
     const { layout, hasMainControls } = screenOf(state);
     this.#scriptedNarrator =

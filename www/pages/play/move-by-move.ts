@@ -9,17 +9,23 @@ import { movesFor } from '../../moves/typed/from-commands.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { OPENING } from '../../scenario/catalog.ts';
 import { type Action, type MoveAction, problem } from '../../state/actions.ts';
-import { type MoveNotes, NO_MOVE_NOTES, notesAfter, versionOf } from '../../state/move-notes.ts';
+import {
+  type MoveNotes,
+  NO_MOVE_NOTES,
+  notesAfter,
+  type Undoable,
+  versionOf,
+} from '../../state/move-notes.ts';
 import { stagePanelOf, UNDO_SWITCHING_ON } from '../../state/state.ts';
 import { showHow } from '../../what-if/show-how.ts';
 import { positionOf, stageWording } from '../../what-if/stage-position.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
-/** What *Undo* calls each change. */
-const LABELS = {
-  on: UNDO_SWITCHING_ON,
-  off: 'turning Move by move off',
+const UNDO_SWITCHING_OFF: Undoable = { kind: 'edit', label: 'turning Move by move off' };
+
+/** What *Undo* calls the moves of *Show how*. */
+const ENDING_LABELS = {
   lost: '“Show how it is lost”',
   survives: '“Show how it survives”',
 };
@@ -56,7 +62,7 @@ export class MoveByMove {
     switch (action.type) {
       case 'moveByMoveToggled':
         if (scenario.fork) this.#switchOff(session);
-        else this.#play(session, this.#position(session), [], LABELS.on);
+        else this.#play(session, this.#position(session), []);
         break;
       case 'movesMade':
         this.#play(session, this.#position(session), action.moves);
@@ -90,7 +96,7 @@ export class MoveByMove {
   *#showHow(session: Session, { write, ending }: MoveAction & { type: 'endingRequested' }): Sliced {
     const position = this.#position(session);
     const moves = yield* showHow((added) => withTypedMoves(position, added, session), write, ending, session);
-    if (moves) this.#play(session, position, moves, LABELS[ending]);
+    if (moves) this.#play(session, position, moves, ENDING_LABELS[ending]);
     else this.#store.apply(problem({ type: 'endingNotFound' }));
   }
 
@@ -108,12 +114,13 @@ export class MoveByMove {
     const isInstant = fromUs === fork.moves.at(-1)?.toUs;
     session.seek(prefersStill || isInstant ? endUs : fromUs);
 
-    if (run.scenario.fork) run.continueIn(session, label, scene.playing ? run.scenario.endUs : scene.atUs);
+    const undoable: Undoable = moves.length > 0 ? { kind: 'edit', label } : UNDO_SWITCHING_ON;
+    if (run.scenario.fork) run.continueIn(session, undoable, scene.playing ? run.scenario.endUs : scene.atUs);
     else {
       // A visitor who takes over from the opening has not made its later moves.
       const isOpening = preset === OPENING && run.text === written.canonicalAtOpening;
       const notes = isOpening ? moveNotes : notesAfter(moveNotes, versionOf(shown), versionOf(session));
-      this.#adopt(session, { ...notes, editLabel: label });
+      this.#adopt(session, { ...notes, undoable });
     }
     // Another session resets the question of *Compare reads*, which is part of the mode.
     this.#store.apply({
@@ -126,7 +133,7 @@ export class MoveByMove {
     const { state, apply } = this.#store;
     const { mode, playing, atUs } = state.scene;
     const run = this.#run;
-    if (run.undoable === LABELS.on) {
+    if (run.undoable?.kind === 'switchOn') {
       // Without a move, the run gets back all that the fork has dropped.
       run.undo();
       if (!run.pending && atUs < this.#store.state.scene.atUs) run.seek(atUs);
@@ -134,7 +141,7 @@ export class MoveByMove {
       if (playing) shown.seek(run.scenario.endUs);
       const session = shown.reopen(shown.unforkedText());
       session.seek(Math.max(shown.atUs(), session.scenario().script.at(-1)?.atUs ?? 0));
-      this.#adopt(session, { ...NO_MOVE_NOTES, editLabel: LABELS.off });
+      this.#adopt(session, { ...NO_MOVE_NOTES, undoable: UNDO_SWITCHING_OFF });
     }
     apply({
       type: 'sceneChanged',

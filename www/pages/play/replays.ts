@@ -22,6 +22,7 @@ import {
   type MoveNotes,
   NO_MOVE_NOTES,
   notesAfter,
+  type Undoable,
   versionOf,
 } from '../../state/move-notes.ts';
 import { stagePanelOf } from '../../state/state.ts';
@@ -99,7 +100,8 @@ export class Replays {
     if (result.unplayed) this.#showList();
     const writes = writesIn(result.session.scenario().script);
     const renumbered = [...plan.renumbering].filter(([, write]) => writes.has(write));
-    const notes = { ...notesOf(edit, result, shown, moveNotes), edit, editLabel: plan.label, renumbered };
+    const undoable: Undoable = { kind: 'edit', label: plan.label };
+    const notes = { ...notesOf(edit, result, shown, moveNotes), edit, undoable, renumbered };
     if (toUs !== undefined)
       result.session.seek(Math.min(result.session.atUs(), matchingUs(toUs, result, fork)));
     const wish = this.#wishIn(result, edit, shown);

@@ -24,7 +24,7 @@ export function lastCommandIn(text: string, origin: ScenarioText): RestoredComma
   // What typed moves have resolved into is a fixed start, and a part of it would leave the timers held.
   if (run.script.some((line) => line.command.type === 'steer' && line.atUs > atUs)) return null;
   return {
-    label: commands.map(commandText).join('; '),
+    undoable: { kind: 'command', label: commands.map(commandText).join('; ') },
     beforeUs: atUs - 1,
     undone() {
       // This also brings back the author's steps and captions, which the first command has removed.
@@ -51,7 +51,7 @@ function lastMoveIn(
   const previous = fork.moves.at(-2);
   const kept = steps.slice(0, previous?.endStep ?? fork.step + (hasMoves ? 1 : 0)).map((step) => step.text);
   return {
-    label: hasMoves ? 'the last move' : UNDO_SWITCHING_ON,
+    undoable: hasMoves ? { kind: 'command', label: 'the last move' } : UNDO_SWITCHING_ON,
     beforeUs: previous?.toUs ?? fork.atUs,
     undone() {
       const before = editScenario(

@@ -11,7 +11,13 @@ import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { problem, type Report } from '../../state/actions.ts';
-import { type MoveNotes, notesAfter, type RunVersion, versionOf } from '../../state/move-notes.ts';
+import {
+  type MoveNotes,
+  notesAfter,
+  type RunVersion,
+  type Undoable,
+  versionOf,
+} from '../../state/move-notes.ts';
 import { runsOn } from '../../state/running.ts';
 import { type ScenarioText, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
 import { noteOnBeginning } from './beginning.ts';
@@ -114,12 +120,12 @@ export class Run {
   }
 
   /** What undo would remove: the last command, otherwise the last change of the scenario. */
-  get undoable(): string | null {
+  get undoable(): Undoable | null {
+    const label = this.#session?.undoable();
+    if (label !== undefined) return { kind: 'command', label };
     const { restoredCommand, last } = this.#history;
-    const edit = last?.wasEdited ? this.#store.state.moveNotes.editLabel : undefined;
-    return (
-      this.#session?.undoable() ?? restoredCommand?.label ?? edit ?? (last ? UNDO_SCENARIO_CHANGE : null)
-    );
+    const edit = last?.wasEdited ? this.#store.state.moveNotes.undoable : undefined;
+    return restoredCommand?.undoable ?? edit ?? (last ? UNDO_SCENARIO_CHANGE : null);
   }
 
   /** Lets undo take back commands that the session was opened with. One that was only resumed still knows its commands. */
@@ -180,9 +186,9 @@ export class Run {
   }
 
   /** Shows the run with more typed moves, at its playhead. Undo needs only the present text, so it reaches back any number of moves. */
-  continueIn(session: Session, label: string, beforeUs: number): void {
+  continueIn(session: Session, undoable: Undoable, beforeUs: number): void {
     const before = { text: this.text, preset: null, previous: this.#history.restoredCommand };
-    this.#replace(session, { restoredCommand: { label, beforeUs, undone: () => before } });
+    this.#replace(session, { restoredCommand: { undoable, beforeUs, undone: () => before } });
   }
 
   #replace(session: Session, { restoredCommand = null, preset = null, isUndo }: OpenOptions): void {
@@ -283,7 +289,7 @@ export class Run {
     const { preset, scene } = this.#store.state;
     const previous = this.#session?.undoable() === undefined ? this.#history.restoredCommand : lastCommand;
     const before = { text: this.text, preset, previous };
-    const restoredCommand = { label: UNDO_SCENARIO_CHANGE, beforeUs: returnUs, undone: () => before };
+    const restoredCommand = { undoable: UNDO_SCENARIO_CHANGE, beforeUs: returnUs, undone: () => before };
     if (!this.#reopen(future, { preset: null, isSequel: true, restoredCommand })) return;
     if ((await this.goTo(atUs + 1)) === 'arrived')
       this.#store.dispatch({ type: 'sceneChanged', changes: { playing: scene.playing } });

@@ -1,6 +1,7 @@
 // The scenarios that were open before the current one, so that undo and the browser's *Back* can return to them.
 
 import type { Session } from '../../engine/engine.ts';
+import type { Undoable } from '../../state/move-notes.ts';
 import type { State } from '../../state/state.ts';
 
 /** How many previous scenarios are kept. */
@@ -10,7 +11,7 @@ const MOST_KEPT_EVENTS = 200_000;
 
 /** A command that the visitor gave before the session was opened, so that the session cannot undo it. */
 export interface RestoredCommand {
-  readonly label: string;
+  readonly undoable: Undoable;
   readonly beforeUs: number;
   /** The run without it. */
   undone(): { text: string; preset: string | null; previous: RestoredCommand | null };

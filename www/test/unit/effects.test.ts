@@ -270,12 +270,12 @@ test('undo removes the last command, and then returns to the previous scenario',
   dispatch({ type: 'scrubbed', atUs: 500_000 });
   dispatch(given('crash S3'));
   dispatch(given('crash S2'));
-  expect(effects.run.undoable).toBe('crash S2');
+  expect(effects.run.undoable).toEqual({ kind: 'command', label: 'crash S2' });
   dispatch({ type: 'undoRequested' });
   expect(frame().servers.filter(({ up }) => !up)).toMatchObject([{ id: 'S3' }]);
   dispatch({ type: 'undoRequested' });
   expect(frame()).toMatchObject({ atUs: 500_000, branch: 0 });
-  expect(effects.run.undoable).toBe('the change of scenario');
+  expect(effects.run.undoable).toEqual({ kind: 'scenario', label: 'the change of scenario' });
   dispatch({ type: 'undoRequested' });
   expect(frame().servers).toHaveLength(5);
   expect(state().preset).toBe('first-value');
@@ -297,7 +297,7 @@ test('undoing a change of the scenario restores the branches and the undo histor
   expect(frame()).toEqual(before);
   expect(state().branches.names).toEqual({ 1: 'without S3' });
   expect(session().branches()).toHaveLength(2);
-  expect(effects.run.undoable).toBe('crash S3');
+  expect(effects.run.undoable).toEqual({ kind: 'command', label: 'crash S3' });
 });
 
 test('after an edit, a long run is simulated up to the playhead in slices, until the reader moves the playhead', async () => {

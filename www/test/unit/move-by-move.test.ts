@@ -263,3 +263,16 @@ test('a failed download can be tried again, and clicks wait for it in order', as
   await page.act(TOGGLE, given('crash S1'), given('crash S2'), UNDO, given('crash S4'));
   expect(page.typed()).toEqual(['crash S1', 'crash S4']);
 });
+
+test('undo knows the kind of each change, also after a reload', async () => {
+  const page = await stage(given('crash S1'));
+  const { run } = page.effects;
+  const kinds = [run.undoable?.kind];
+  for (const action of [TOGGLE, made('crash', 'S2'), TOGGLE]) {
+    await page.act(action);
+    kinds.push(run.undoable?.kind);
+  }
+  expect(kinds).toEqual(['command', 'switchOn', 'edit', 'edit']);
+  await page.act(UNDO, UNDO);
+  expect(lastCommandIn(run.text, page.state().written)?.undoable.kind).toBe('switchOn');
+});

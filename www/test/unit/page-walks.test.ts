@@ -68,7 +68,7 @@ function runOf({ page }: Tab) {
   const storyUs = readersStartUs(page.session().scenario(), page.state().written.opened);
   return {
     text: editScenario(page.text(), { title: '' }),
-    undoable: page.effects.run.undoable,
+    undoable: page.effects.run.undoable?.label ?? null,
     storyUs,
     atUs,
     view,

@@ -27,7 +27,6 @@ import { FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { addServer } from '../../scenario/members.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import type { Action } from '../../state/actions.ts';
-import { UNDO_SWITCHING_ON } from '../../state/state.ts';
 import { nextMovesAt } from '../../what-if/next-moves.ts';
 import { stageWording } from '../../what-if/stage-position.ts';
 import { type EditedPage, editedRun, rolesHit } from '../edited-run.ts';
@@ -170,7 +169,7 @@ test.each(seeds(2))(
       if (page.text() !== before.text || page.notes().unplayed !== before.unplayed) trail.push(before);
     }
     for (const before of trail.reverse()) {
-      const context = `undoing ${page.effects.run.undoable} in\n${page.text()}`;
+      const context = `undoing ${page.effects.run.undoable?.label} in\n${page.text()}`;
       await page.undo();
       expect(snapshot(page), context).toEqual(before);
     }
@@ -296,11 +295,11 @@ test.each(seeds(3))(
         if (typed) expect(statedMove(typed), context).toEqual(typed.words);
       if (step % 4 === 3) await checkOutcomesAndLink(page, context);
       // Switching off before the first move undoes the switching on.
-      if (undoable === UNDO_SWITCHING_ON && page.text() === trail.at(-1)?.text) trail.pop();
+      if (undoable?.kind === 'switchOn' && page.text() === trail.at(-1)?.text) trail.pop();
       else if (page.text() !== before.text || page.session() !== shown) trail.push(before);
     }
     for (const { text, atUs, fingerprint } of trail.reverse()) {
-      const context = `undoing ${page.effects.run.undoable} in\n${page.text()}`;
+      const context = `undoing ${page.effects.run.undoable?.label} in\n${page.text()}`;
       await page.undo();
       page.effects.run.seek(atUs);
       expect([page.text(), page.session().fingerprint()], context).toEqual([text, fingerprint]);

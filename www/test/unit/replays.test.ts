@@ -290,7 +290,7 @@ test('Start over keeps the rules', async () => {
   page.press('crash');
   await page.edit(PRE_VOTE);
   await page.edit({ type: 'startOver' });
-  expect([page.lines(), leader(page), page.scene().atUs, page.effects.run.undoable]).toEqual([
+  expect([page.lines(), leader(page), page.scene().atUs, page.effects.run.undoable?.label]).toEqual([
     [],
     'S3',
     FRESH_RUN_US,
@@ -306,7 +306,7 @@ test('several moves can be added as one step of Undo', async () => {
     text: `${FRESH_RUN}@1s freeze S3\n@2s resume S3`,
     label: 'the freeze',
   });
-  expect([page.lines().length, page.effects.run.undoable]).toEqual([2, 'the freeze']);
+  expect([page.lines().length, page.effects.run.undoable?.label]).toEqual([2, 'the freeze']);
   await page.undo();
   expect(page.text()).toBe(FRESH_RUN);
 });
