@@ -150,7 +150,11 @@ async function nodeTests(browser, file, env) {
   say(`Tests in ${browser}\n${output}`);
   /** @param {string} what */
   const of = (what) => Number(output.match(new RegExp(`^\\W*${what} (\\d+)`, 'm'))?.[1] ?? 0);
-  return honest(ok, { passed: of('pass'), failed: of('fail'), skipped: of('skipped') });
+  // The reporter ends with each failed test, and below it the first line of its error.
+  const failures = [];
+  for (const [, title, error] of output.matchAll(/^test at .*\n\W*(.*)\n\s*(.*)/gm))
+    failures.push(`${browser}: ${title}: ${error}`);
+  return honest(ok, { passed: of('pass'), failed: of('fail'), skipped: of('skipped'), failures });
 }
 
 /**

@@ -121,9 +121,19 @@ export class WebKit {
 
   /** @type {(role: keyof typeof SELECTORS, name: RegExp) => Promise<void>} */
   async click(role, name) {
-    const boxOf = (/** @type {Element} */ element) => element.getBoundingClientRect().toJSON();
+    /**
+     * A part that loads late can still move the element, and the click would then miss it.
+     *
+     * @param {Element} element
+     */
+    const restingBox = async (element) => {
+      const before = JSON.stringify(element.getBoundingClientRect());
+      await new Promise((done) => setTimeout(() => requestAnimationFrame(done), 250));
+      const box = element.getBoundingClientRect();
+      return element.isConnected && JSON.stringify(box) === before && box.toJSON();
+    };
     const { x, y, width, height } = await retry(`${name}`, async () =>
-      this.evaluate(boxOf, await this.find(role, name)),
+      this.evaluate(restingBox, await this.find(role, name)),
     );
     await this.#act('pointer', [
       { type: 'pointerMove', x: Math.round(x + width / 2), y: Math.round(y + height / 2) },
