@@ -16,4 +16,4 @@ export function problemButtons(problem: Problem, dispatch: Dispatch): TemplateRe
 }
 
 export const replayButton = (dispatch: Dispatch): TemplateResult =>
-  html` <button type="button" class="link replays" @click=${() => dispatch({ type: 'replayRequested' })}>Replay up to here</button>`;
+  html` <button type="button" class="link replays" @click=${() => dispatch({ type: 'replayRequested' })}>Replay what happened</button>`;

@@ -222,12 +222,9 @@ export class Effects {
       case 'shareRequested':
         void this.#share();
         break;
-      case 'replayRequested': {
-        const history = { ...this.link()?.().scene.history, otherBranch: null };
-        apply({ type: 'replayStarted', until: { ...state.scene, history, sinceUs: null } });
-        run.seek(Math.min(state.scene.sinceUs ?? 0, state.scene.atUs));
+      case 'replayRequested':
+        this.#startReplay();
         break;
-      }
       case 'exportRequested':
         void exportRun(action.request, this.#store, run);
         break;
@@ -253,6 +250,18 @@ export class Effects {
       default:
         if (run.session && navigate(run.session, action, state)) run.moved();
     }
+  }
+
+  /** A link that opens at the beginning of its replay has the end in `watchedUs`. */
+  #startReplay(): void {
+    const { scene } = this.#store.state;
+    const { atUs, sinceUs, watchedUs } = scene;
+    const end =
+      sinceUs === atUs && watchedUs !== null
+        ? { atUs: watchedUs, watchedUs: null }
+        : { history: { ...this.link()?.().scene.history, otherBranch: null } };
+    this.#store.apply({ type: 'replayStarted', until: { ...scene, ...end, sinceUs: null } });
+    this.run.seek(Math.min(sinceUs ?? 0, atUs));
   }
 
   async #edit(action: Action & { type: 'runEdited' }): Promise<void> {

@@ -156,7 +156,7 @@ function withDefaultOptions(chosen: Chosen<RunOptions>, props: PageProps): RunOp
     view: embeds && view === 'workbench' ? 'stage' : view,
     theme: '',
     speed,
-    plays: start !== 'moment' && !embeds && mode.type === 'play',
+    plays: start === 'start' && !embeds && mode.type === 'play',
     explores: panel !== null,
     // On a phone the moves have a tab, which counts as seen.
     hasMoves: hasParts && (isFlowOpen(viewModel, state) || !hasRoomForFlow(state)),
@@ -199,7 +199,7 @@ function sharesReplay(
 
 function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): SceneLink {
   const { tab, start, view, speed, plays, isChinese } = options;
-  const { mode, atUs } = props.state.scene;
+  const { mode, atUs, watchedUs } = props.state.scene;
   const embeds = tab === 'embed' || isChinese;
   const explores = options.explores && !isChinese;
   const storyUs = storyUsOf(props);
@@ -222,7 +222,14 @@ function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): Scen
     // Without a time, a run that is played move by move would open after its last move.
     const statesTime = start === 'story' || scenario.fork !== null;
     const fromUs = start === 'story' ? storyUs : startUsOf(scenario);
-    const scene = { ...look, mode: modeOf('play', { panel }), ...(statesTime && { atUs: fromUs }) };
+    const untilUs = Math.max(atUs, watchedUs ?? 0);
+    const hasOffer = start === 'story' && !embeds && !plays && fromUs < untilUs;
+    const scene = {
+      ...look,
+      mode: modeOf('play', { panel }),
+      ...(statesTime && { atUs: fromUs }),
+      ...(hasOffer && { sinceUs: fromUs, watchedUs: untilUs }),
+    };
     return { run: { text: sharedText(props.viewModel, props.state), builtIn }, scene };
   }
   const run = { text: shown.run.text, builtIn };

@@ -35,7 +35,9 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   const dialog = page.getByRole('dialog', { name: 'Share' });
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeAttached(); // it has paused
   await dialog.getByRole('radio', { name: 'From your first command' }).check();
-  await expect(toCopy(page)).toHaveValue(/\/206\d+us\+crash\+S2\/.*\/at=206ms\/play=1$/);
+  await expect(toCopy(page)).toHaveValue(
+    /\/206\d+us\+crash\+S2\/.*\/at=206ms\/since=206ms\/watched=[\d.]+ms$/,
+  );
   await page.goto('about:blank');
   await page.goto('./?scenario=first-value');
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();

@@ -95,13 +95,28 @@ test('one click plays how the moment came about, and ends on the sender’s scre
   sender.dispatch({ type: 'scrubbed', atUs: 800_000 });
   await sender.press('2');
   const reader = await drawnPage(await sender.share());
-  await reader.click('Replay up to here');
+  await reader.click('Replay what happened');
   expect(reader.scene()).toMatchObject({ playing: true, selection: null });
   expect(reader.scene().atUs / 1e6).toBeCloseTo(0.3, 2);
   expect(reader.frame().servers[0]?.up).toBe(true);
   while (reader.scene().playing) reader.dispatch({ type: 'ticked', atUs: 2_000_000, restUs: 500_000 });
   await reader.settle();
   expect(reader.scene()).toMatchObject({ atUs: 800_000, playing: false, selection: { id: 'S2' } });
+});
+
+test('a link from the first command waits there, and its replay stops at the sender’s moment', async () => {
+  const sender = await drawnPage(`${RUN}/view=stage/at=300ms`);
+  sender.dispatch(given('crash S1'));
+  sender.dispatch({ type: 'scrubbed', atUs: 800_000 });
+  const reader = await drawnPage(await sender.share('From your first command'));
+  expect(reader.scene().playing).toBe(false);
+  expect(reader.scene().atUs / 1e6).toBeCloseTo(0.3, 2);
+  expect(reader.frame().servers[0]?.up).toBe(true);
+  await reader.click('Replay what happened');
+  while (reader.scene().playing) reader.dispatch({ type: 'ticked', atUs: 2_000_000, restUs: 500_000 });
+  await reader.settle();
+  expect(reader.scene()).toMatchObject({ atUs: 800_000, playing: false, sinceUs: null });
+  expect((await drawnPage(`${RUN}/view=stage/at=300ms/play=1`)).scene().playing).toBe(true);
 });
 
 test('a link restores two compared branches with their names', async () => {
