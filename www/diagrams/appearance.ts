@@ -114,6 +114,8 @@ export interface Styled {
   /** The stage's labels in another language. An appearance would also give it the layout of a figure. */
   readonly translations?: Appearance['labels'] | undefined;
   readonly spotlight?: Spotlight;
+  /** Whether a cross means only a lost message. A crashed server then has the bolt of the button *Crash*. */
+  readonly hasBolts?: boolean;
 }
 
 export const nameOf = ({ appearance, names }: Styled, id: string): string =>

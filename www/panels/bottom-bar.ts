@@ -6,14 +6,16 @@ import { diagramArea } from '../diagrams/area.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../generated/engine.ts';
 import { screenOf } from '../scene/screen.ts';
+import { offersFlow, showsBoard } from '../state/flow.ts';
 import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
-import { lines } from './icons.ts';
+import { icons, lines } from './icons.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
-import { holdsStill } from './stage/shapes.ts';
-import { hasRoomForLanes, timelineRows } from './stage/timeline-rows.ts';
+import { holdsStill, isLow } from './stage/shapes.ts';
+import { hasRoomForLanes, type TimelineText, timelineRows } from './stage/timeline-rows.ts';
+import { stageWords } from './stage/words.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -37,7 +39,7 @@ export function bottomBar(
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
   return html`<div class="stage-footer">${controls}${playback}
-    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}</div>
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}${hasTimeline && offersLanes(props) ? lanesButton(props, rows) : nothing}</div>
   </div>`;
 }
 
@@ -50,15 +52,46 @@ const TIMERS_FROM = 560;
 export const laneCount = ({ servers, protocol }: Frame): number =>
   servers.length <= MOST_LANES && protocol === 'raft' ? servers.length : 0;
 
-function rowsBelow({ viewModel: { frame }, state }: PageProps): RunRows {
+/** A phone has no room to spare for the lanes. */
+const LANES_BUTTON_FROM = 640;
+
+/** Whether the timeline is one band, which the visitor can open into lanes. */
+const offersLanes = ({ viewModel, state }: PageProps): boolean =>
+  offersFlow(viewModel, state) &&
+  laneCount(viewModel.frame) > 0 &&
+  state.page.width >= LANES_BUTTON_FROM &&
+  !isLow(state.page);
+
+/** Whether the stage needs the lanes without being asked. */
+function needsLanes({ viewModel, state }: PageProps): boolean {
   const { page, scene } = state;
-  const { isOnStage, isWholePage, hasMainControls } = screenOf(state);
+  const { isOnStage, hasMainControls } = screenOf(state);
   const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
-  const hasLanes =
-    isOnStage && holdsStill(page)
-      ? hasRoomForLanes(page) && (showsTimers || !scene.pictures)
-      : showsTimers && page.height >= TIMERS_FROM;
-  return timelineRows(page, hasLanes ? laneCount(frame) : 0, isOnStage && isWholePage);
+  if (!isOnStage || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
+  return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || offersFlow(viewModel, state)));
+}
+
+function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
+  const { isOnStage, isWholePage } = screenOf(state);
+  let text: TimelineText = isOnStage && isWholePage ? 'large' : 'small';
+  if (showsBoard(viewModel, state)) text = 'medium';
+  return timelineRows(state.page, hasLanes ? laneCount(viewModel.frame) : 0, text);
+}
+
+export const rowsBelow = (props: PageProps): RunRows =>
+  rowsWith(props, needsLanes(props) || (props.state.scene.hasLanes && offersLanes(props)));
+
+/** The height that the lanes would add. The sentence has it until they open, so that they move no server. */
+export const roomForLanes = (props: PageProps): number =>
+  hasRoomForLanes(props.state.page) ? rowsWith(props, true).height - rowsBelow(props).height : 0;
+
+function lanesButton(props: PageProps, { hasServerLanes }: RunRows): TemplateResult {
+  const label = stageWords(props.state)('A lane for each server');
+  const isNeeded = needsLanes(props);
+  const toggle = () =>
+    isNeeded || props.dispatch({ type: 'sceneChanged', changes: { hasLanes: !hasServerLanes } });
+  return html`<button type="button" class="opens-lanes" aria-label=${label} title=${label} aria-expanded=${hasServerLanes}
+    aria-disabled=${isNeeded || nothing} @click=${toggle}>${icons.down}</button>`;
 }
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {

@@ -107,7 +107,11 @@ class Timeline extends Directive {
     this.#drawn = key;
     this.#layout = layOutRun(rows, servers, { window, endUs }, width, isOnStage);
     const past = data && pastOf(data, reachedUs);
-    return drawRun(this.#layout, { data: past, atUs, reachedUs, commandsUs, violationsUs }, { names });
+    return drawRun(
+      this.#layout,
+      { data: past, atUs, reachedUs, commandsUs, violationsUs },
+      { names, hasBolts: isOnStage },
+    );
   }
 
   /** The stage simulates ahead of the playhead, so one answer of the engine lasts for many frames. */

@@ -48,14 +48,19 @@ export const titleButton = (
     @click=${() => dispatch({ type: 'overlayToggled', overlay })}><span>${title}</span>${icons.down}</button>`,
   );
 
+export function runTitle({ viewModel, state }: PageProps): TemplateResult {
+  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? shownTitle(viewModel.frame.title);
+  return heading(state, title || (state.isQuestionSet ? '' : 'Your scenario'));
+}
+
+export const scenariosButton = ({ state, dispatch }: PageProps): TemplateResult =>
+  html`<button type="button" data-control="scenarios" title="Choose a scenario" aria-haspopup="dialog"
+    @click=${() => dispatch({ type: 'overlayToggled', overlay: 'scenarios' })}>${stageWords(state)('Scenarios')}${icons.down}</button>`;
+
 /** The title of the scenario, and the button that opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const title = PARTS.yourRun.value?.titleOf(viewModel, state) ?? shownTitle(viewModel.frame.title);
-  if (state.isQuestionSet) return heading(state, title);
-  return html`<div class="scenario-title">${heading(state, title || 'Your scenario')}
-    <button type="button" data-control="scenarios" title="Choose a scenario" aria-haspopup="dialog"
-      @click=${() => dispatch({ type: 'overlayToggled', overlay: 'scenarios' })}>${stageWords(state)('Scenarios')}${icons.down}</button></div>`;
+  if (props.state.isQuestionSet) return runTitle(props);
+  return html`<div class="scenario-title">${runTitle(props)}${scenariosButton(props)}</div>`;
 }
 
 /** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */

@@ -102,17 +102,19 @@ export const FIELDS = {
     playing: field('playing', FLAG, false, { inFragment: 'play' }),
     /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
     speed: optional('speed', SPEED),
-    /** Offers a replay from this time to `at`. */
+    /** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
     sinceUs: optional('since', TIME),
     /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
     selection: optional('select', SELECTION),
     /** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
     hasFlow: optional('flow', FLAG),
-    /** The analysis on the playground's own stage. `auto` (the default) shows only its first line while all is well, `all` always shows all four, and `none` hides it. */
+    /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
+    /** Opens the timeline of the playground's own stage into a lane for each server. */
+    hasLanes: field('lanes', FLAG, false),
     /** The line whose reasons are open in the stage's analysis. */
     openLine: optional('reasons', oneOf(LINE_IDS)),
-    /** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
+    /** How far the run was watched before the playhead went back, to a selection in the message flow or to `since`. */
     watchedUs: optional('watched', TIME),
     /** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
     messagesOf: optional('messages', OPERATION),

@@ -246,6 +246,7 @@ export type Report =
   /** The controller that the mode was waiting for has loaded, so the page has a link again. */
   | { readonly type: 'modeLoaded' }
   | { readonly type: 'workProgressed'; readonly progress: State['progress'] }
+  | { readonly type: 'movesLoading'; readonly isLoading: boolean }
   | { readonly type: 'replayProgressed'; readonly progress: State['replayProgress'] }
   | { readonly type: 'movesNoted'; readonly notes: State['moveNotes'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }

@@ -6,7 +6,7 @@
 import type { Styled } from '../diagrams/appearance.ts';
 import type { SessionView } from '../engine/engine.ts';
 import type { AnalysisLine } from '../explain/analysis/line.ts';
-import { analysisLines, isAllWell } from '../explain/analysis/lines.ts';
+import { isAllWell, stageLines } from '../explain/analysis/lines.ts';
 import type { Analysis } from '../generated/analysis.ts';
 import { type Frame, ONE_BY_ONE } from '../generated/engine.ts';
 import type { Scene } from '../scene/scene.ts';
@@ -26,16 +26,12 @@ export interface ShownAnalysis {
   readonly facts: Analysis;
   /** The array keeps its identity for as long as the facts stay the same. */
   readonly lines: readonly AnalysisLine[];
-  /** Whether the first line is enough. */
-  readonly isCalm: boolean;
   /** The time at which the stage must ask again, even if no event happens. */
   readonly untilUs: number;
 }
 
 /** In real time. */
 const HOLD_SECONDS = 0.5;
-/** Trouble that comes and goes must not fold and unfold the lines each time. */
-const CALM_SECONDS = 3;
 /** If a hold lasts this long, or the cluster is large, most frames have events. Then a hold follows every analysis, which saves most of them. */
 const FAST_HOLD_US = 100_000;
 
@@ -45,8 +41,6 @@ export class Analyst {
   #position = { run: '', seq: -1, atUs: 0, isExact: true };
   #latest: (Pick<ShownAnalysis, 'facts' | 'lines'> & { readonly json: string }) | null = null;
   #heldSinceUs = 0;
-  /** When the last trouble ended, if that was during this playback. */
-  #wellSinceUs: number | null = null;
 
   constructor(session: SessionView) {
     this.#session = session;
@@ -76,24 +70,17 @@ export class Analyst {
       const before = this.#latest?.lines ?? [];
       const lines = this.#analyse(ui, playsOn);
       // A hold can cost a rendering, so lines that are folded away start none.
-      const isFolded = analysis !== 'all' && isAllWell([...before, ...lines]) && this.#wellSinceUs === null;
+      const isFolded = analysis !== 'all' && isAllWell([...before, ...lines]);
       const hasChanged = (isFolded ? lines.slice(0, 1) : lines).some(
         ({ text }, i) => text !== before[i]?.text,
       );
       const isBusy = after(atUs, HOLD_SECONDS) - atUs >= FAST_HOLD_US || frame.servers.length > ONE_BY_ONE;
       if (hasChanged || isBusy || !playsOn) this.#heldSinceUs = atUs;
-      if (!isAllWell(before)) this.#wellSinceUs = atUs;
       this.#position = { run, seq, atUs, isExact: !playsOn };
     }
     if (this.#latest === null) return null;
-
-    if (this.#wellSinceUs !== null) {
-      const calmUs = after(this.#wellSinceUs, CALM_SECONDS);
-      if (!playsOn || atUs >= calmUs) this.#wellSinceUs = null;
-      else untilUs = Math.min(untilUs, calmUs);
-    }
     const { facts, lines } = this.#latest;
-    return { facts, lines, isCalm: isAllWell(lines) && this.#wellSinceUs === null, untilUs };
+    return { facts, lines, untilUs };
   }
 
   /** Most events change nothing, and then the lines are not worded again. */
@@ -101,7 +88,7 @@ export class Analyst {
     const facts = playsOn ? this.#session.analysisWhilePlaying() : this.#session.analysis();
     const json = JSON.stringify(facts);
     if (json !== this.#latest?.json)
-      this.#latest = facts && { facts, json, lines: analysisLines(facts, { names, labels: translations }) };
+      this.#latest = facts && { facts, json, lines: stageLines(facts, { names, labels: translations }) };
     return this.#latest?.lines ?? [];
   }
 }

@@ -24,6 +24,10 @@ export const isFlowOpen = (viewModel: ViewModel, state: State): boolean =>
   offersFlow(viewModel, state) &&
   (selectedRound(state.scene) !== undefined || (state.scene.hasFlow ?? hasRoomForFlow(state)));
 
+/** Whether the stage is the board: a large picture, and beside it one column with the tools, the analysis and the moves. */
+export const showsBoard = (viewModel: ViewModel, state: State): boolean =>
+  hasRoomForFlow(state) && isFlowOpen(viewModel, state);
+
 /** The id of the row in which the reader has selected something. */
 export function selectedRound({ selection }: Scene): number | undefined {
   if (selection?.type === 'round') return selection.seq;

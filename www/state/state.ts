@@ -97,7 +97,7 @@ export interface State extends Host {
   readonly scene: Scene;
   /** The mode that *Ask the logs* covers. */
   readonly covered: Mode;
-  /** The scene at which *Replay up to here* will stop. */
+  /** The scene at which *Replay what happened* will stop. */
   readonly replay: (Scene & StatedScene) | null;
   /** What the open Share dialog is about. */
   readonly sharing: SceneLink | null;
@@ -125,6 +125,8 @@ export interface State extends Host {
   readonly pausesAtViolation: boolean;
   /** How much of a long computation is done, from 0 to 1; `null` if there is none. */
   readonly progress: number | null;
+  /** Whether a click waits for the code of *Move by move*. */
+  readonly isLoadingMoves: boolean;
   /** The progress of a long replay of the moves, during which the present run stays usable. */
   readonly replayProgress: number | null;
   readonly moveNotes: MoveNotes;
@@ -220,6 +222,7 @@ export const INITIAL_STATE: State = {
   preset: null,
   pausesAtViolation: true,
   progress: null,
+  isLoadingMoves: false,
   replayProgress: null,
   moveNotes: NO_MOVE_NOTES,
   moves: 0,

@@ -101,6 +101,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { figureText: action.text };
     case 'workProgressed':
       return { progress: action.progress };
+    case 'movesLoading':
+      return { isLoadingMoves: action.isLoading, progress: action.isLoading ? 0 : null };
     case 'replayProgressed':
       return { replayProgress: action.progress };
     case 'movesNoted':

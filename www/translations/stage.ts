@@ -11,19 +11,18 @@ export const STAGE_LABELS = {
   Cancel: '取消',
 
   // The size.
-  Servers: '节点数',
   '# server': '# 个节点',
   '# servers': '# 个节点',
-  'Now, in this run': '立即作用于本次运行',
   'Add a server': '添加节点',
-  'Start over with': '重新开始，使用',
-  'Replay the same moves with': '重放相同的操作，使用',
+  'Now, in this run': '立即作用于本次运行',
+  'Start over with this many servers': '以此节点数重新开始',
+  'Replay the same moves with this many servers': '以此节点数重放相同的操作',
 
   // Rules.
   Rules: '规则',
   'Rules (#)': '规则（#）',
   'Rules: #': '规则：#',
-  'as in the paper': '与论文一致',
+  'The rules are as in the paper.': '规则与论文一致。',
   modified: '已修改',
   PreVote: 'PreVote',
   'A server asks whether it could win before it starts an election.': '节点先询问自己能否当选，再发起选举。',
@@ -35,7 +34,6 @@ export const STAGE_LABELS = {
   'A change replays the same moves.': '更改后会重放相同的操作。',
   'A change replays this run.': '更改后会重放本次运行。',
   'Presets of real systems': '真实系统的预设',
-  'Preset: #': '预设：#',
   none: '无',
 
   // More.
@@ -66,6 +64,7 @@ export const STAGE_LABELS = {
   'Show how it survives': '演示它如何保留',
 
   // The bottom bar.
+  'A lane for each server': '每个节点一条泳道',
   Undo: '撤销',
   'Start over': '重新开始',
   'Remove all moves, and keep the size and the rules': '移除所有操作，保留节点数和规则',

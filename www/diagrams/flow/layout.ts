@@ -27,6 +27,8 @@ export interface FlowLayout {
   readonly width: number;
   /** Whether the label and the result stand above the marks. */
   readonly isStacked: boolean;
+  /** Whether stacked rows are lower, and have flatter arcs. */
+  readonly isTight?: boolean;
   readonly laneWidth: number;
   /** The edges of all lifelines. */
   readonly left: number;
@@ -73,10 +75,11 @@ export function flowLayout({ servers, prominent }: FlowCluster, ui: Styled, widt
   };
 }
 
-export function heightOf(line: FlowLine, { isStacked }: FlowLayout): number {
+export function heightOf(line: FlowLine, { isStacked, isTight }: FlowLayout): number {
   if (line.type !== 'round') return line.type === 'aside' ? 22 : 26;
-  if (clientOf(line)) return isStacked ? 30 : 21;
-  return isStacked ? 54 : 38;
+  if (!isStacked) return clientOf(line) ? 21 : 38;
+  if (clientOf(line)) return isTight ? 28 : 30;
+  return isTight ? 48 : 54;
 }
 
 export const laneOf = (id: Name, layout: FlowLayout): number =>

@@ -63,8 +63,10 @@ export function drawRound(row: FlowRound, view: FlowView): TemplateResult {
 }
 
 /** Longer arcs are higher, so each can be followed back to the sender. One line through all marks would look like a relay. */
-function arc(from: number, to: number, y: number, { left, right, laneWidth }: FlowLayout): string {
-  const top = round(y - 7 - (13 * Math.abs(to - from)) / Math.max(4 * laneWidth, right - left - laneWidth));
+function arc(from: number, to: number, y: number, layout: FlowLayout): string {
+  const { left, right, laneWidth } = layout;
+  const rise = layout.isStacked && layout.isTight ? 7 : 13;
+  const top = round(y - 7 - (rise * Math.abs(to - from)) / Math.max(4 * laneWidth, right - left - laneWidth));
   return `M${from} ${y}C${round(from + (to - from) / 4)} ${top} ${to} ${top - 2} ${to} ${y - 4}`;
 }
 

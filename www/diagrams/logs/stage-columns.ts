@@ -46,6 +46,7 @@ export interface Demands {
   readonly lastIndex: number;
   /** Columns share spare room up to this width. */
   readonly widestColumn: number;
+  readonly mostColumns?: number;
   /** The indexes that must be in view. */
   readonly subjects: readonly number[];
   /** Those of them that differ from the previous panel. They stay in view even if the text has to shrink. */
@@ -195,11 +196,12 @@ function widthsOf({ servers }: Frame, demands: Demands, widestText: number, wide
 /** As many columns of at least this width as fit, and `fewest` in any case. */
 function arrange(
   frame: Frame,
-  { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex }: Demands,
+  demands: Demands,
   least: number,
   fewest: number,
   widened: ReadonlyMap<number, number> = new Map(),
 ): Columns {
+  const { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex } = demands;
   const last = Math.max(lastIndex, ...subjects);
   // What follows the last entry can use an empty last column.
   const free = Math.max(0, margin - (lastIndex > lastIndexOf(frame) ? least : 0));
@@ -217,7 +219,7 @@ function arrange(
     };
     const widthFor = (count: number) => count * least + extraFor(count);
     const leastCount = Math.max(2, fewest);
-    let count = STAGE_COLUMNS;
+    let count = Math.max(demands.mostColumns ?? STAGE_COLUMNS, Math.min(last, STAGE_COLUMNS));
     while (count > leastCount && widthFor(count) > room) count -= 1;
     const narrowest = fewest > 0 ? least : TERM_COLUMN.least;
     const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : leastCount * narrowest);

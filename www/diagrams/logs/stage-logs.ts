@@ -78,6 +78,8 @@ export interface LogsLook {
   readonly scrolls?: boolean;
   /** Whether old entries are pale, so that what is new stands out. Such logs grow from the left in columns of a constant width. */
   readonly showsNews?: boolean;
+  /** Whether short logs have larger entries, so that they fill their area. */
+  readonly fills?: boolean;
 }
 
 /** The logs that accompany a cluster. */
@@ -86,6 +88,8 @@ export const BESIDE_CLUSTER: LogsLook = { isPlain: true, isGrouped: true, hasClu
 export const ON_STAGE: LogsLook = { ...BESIDE_CLUSTER, scrolls: true, showsNews: true };
 
 const NEWS_COLUMN = 41;
+/** The largest entries of logs that fill their area, and how many of them fit. */
+const FILLING = { column: 58, row: 42, count: 5 };
 const HEADER_HEIGHT = 16;
 const LOWEST_ROW = 16;
 /** The legend gets no room that the rows need to be this high. */
@@ -285,6 +289,16 @@ function subjectsOf(
 const stackedHeight = (room: number, { lines = 1 }: LogsLook): number =>
   STACKED_CELL + CELL_LINE * clamp(Math.floor((room - STACKED_CELL) / CELL_LINE), 0, lines - 1);
 
+function columnLimits({
+  showsNews,
+  fills,
+  lastIndex,
+}: LogsLook & Pick<Demands, 'lastIndex'>): Pick<Demands, 'widestColumn' | 'mostColumns'> {
+  if (fills && lastIndex <= FILLING.count)
+    return { widestColumn: FILLING.column, mostColumns: FILLING.count };
+  return { widestColumn: showsNews ? NEWS_COLUMN : Infinity };
+}
+
 type Plan = ReturnType<typeof planFor>;
 
 /** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
@@ -296,7 +310,7 @@ function planFor(
   look: LogsLook &
     Pick<Demands, 'margin' | 'removedWidth' | 'lastIndex'> & { readonly notes: LogAnnotations | undefined },
 ) {
-  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, notes } = look;
+  const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, fills, notes } = look;
   const { top = 0, bottom = 0, beforeLegend = 0 } = notes ?? {};
   const given = ui.size.logs;
   const count = Math.max(...rows.map(({ place }) => place)) + 1;
@@ -318,6 +332,7 @@ function planFor(
   );
   const subjects = subjectsOf(rows, ui, look, notes?.subjects);
   const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
+  const highestRow = fills ? FILLING.row : isPlain ? 36 : 50;
   const at = (scale: number) => {
     const [width, height] = [given.width * scale, given.height * scale];
     const free = height - HEADER_HEIGHT - added;
@@ -325,14 +340,14 @@ function planFor(
     const lines = Math.floor((free - count * easyRow - 3) / LEGEND_LINE);
     const legend = logLegend(items, width, showsNews ? Math.min(lines, 3) : lines);
     const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
-    const row = Math.min((free - legendHeight) / count, Math.max(lowestRow, isPlain ? 36 : 50));
+    const row = Math.min((free - legendHeight) / count, Math.max(lowestRow, highestRow));
     const cellHeight = round(
       Math.max(isStacked ? stackedCell : 13, Math.min(row * (isPlain ? 0.84 : 0.74), row - between)),
     );
     const demands = {
       ...look,
       width: width - asideWidth,
-      widestColumn: showsNews ? NEWS_COLUMN : Infinity,
+      ...columnLimits(look),
       isPlain,
       hasOnlyTerms,
       isStacked,
@@ -394,8 +409,8 @@ function stageRow(
 }
 
 /** A digit as its mark would be read as the value of the item before it. */
-const termItem = (ui: Ui, { isPlain }: LogsLook): LegendItem => ({
+const termItem = (ui: Ui, { isPlain, fills }: LogsLook): LegendItem => ({
   mark: svg`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label('n', { x: 0, y: -1 }, FONT_SIZE, 'term-sample soft strong')}`,
-  texts: isPlain ? ['term of the entry', 'term'] : ['term'],
+  texts: isPlain && !fills ? ['term of the entry', 'term'] : ['term'],
   isShown: !isHidden(ui, 'term-numbers'),
 });

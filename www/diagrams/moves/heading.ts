@@ -10,10 +10,25 @@ import { isStruckOut, type ListedMove, type ListSentence } from './types.ts';
 
 /** Where the texts begin, right of the number. */
 export const INDENT = 38;
-export const TITLE_BASELINE = 20;
-const TITLE_SIZE = 13;
-const OUTCOME_SIZE = 12;
-const LINE = 17;
+
+/** The type of a heading. */
+export interface HeadingType {
+  readonly indent: number;
+  readonly baseline: number;
+  readonly titleSize: number;
+  readonly isBold: boolean;
+  readonly outcomeSize: number;
+  readonly line: number;
+}
+
+const IN_PICTURE: HeadingType = {
+  indent: INDENT,
+  baseline: 20,
+  titleSize: 13,
+  isBold: true,
+  outcomeSize: 12,
+  line: 17,
+};
 const MOST_TITLE_LINES = 3;
 /** The earlier outcome has a bar at its left. */
 const BAR = 9;
@@ -22,6 +37,7 @@ type TextLine = { text: string; readonly tone: ListSentence['tone'] }[];
 
 export interface PlacedHeading {
   readonly move: ListedMove;
+  readonly type: HeadingType;
   readonly width: number;
   readonly height: number;
   readonly title: readonly string[];
@@ -46,45 +62,70 @@ export function moveText(ui: Styled, move: ListedMove): string {
   return number + sentencesText(ui, clauses);
 }
 
-/** A listed move belongs to one column or one picture, so only its width can change. */
-const placements = new WeakMap<ListedMove, PlacedHeading>();
+export interface HeadingOptions {
+  readonly type?: HeadingType;
+  /** The room for buttons, right of the title. */
+  readonly reserved?: number;
+  /** Whether only the main sentence of the outcome is shown. */
+  readonly isShort?: boolean;
+}
 
-/** `reserved` is the room for buttons, right of the title. */
-export function placeHeading(move: ListedMove, ui: Styled, width: number, reserved = 0): PlacedHeading {
-  const known = placements.get(move);
+/** A listed move belongs to one column or one picture, so only its width can change. */
+const placements = {
+  whole: new WeakMap<ListedMove, PlacedHeading>(),
+  short: new WeakMap<ListedMove, PlacedHeading>(),
+};
+
+export function placeHeading(
+  move: ListedMove,
+  ui: Styled,
+  width: number,
+  { type = IN_PICTURE, reserved = 0, isShort = false }: HeadingOptions = {},
+): PlacedHeading {
+  const cache = isShort ? placements.short : placements.whole;
+  const known = cache.get(move);
   if (known?.width === width) return known;
-  const room = width - INDENT - 8;
-  const title = wrapped(titleText(ui, move.heading), room - reserved, TITLE_SIZE, (words, size) =>
-    textWidth(words, size, true),
+  const { indent, baseline, titleSize, isBold, outcomeSize, line } = type;
+  const room = width - indent - 8;
+  const title = wrapped(titleText(ui, move.heading), room - reserved, titleSize, (words, size) =>
+    textWidth(words, size, isBold),
   );
   if (title.length > MOST_TITLE_LINES)
-    title.push(fitted([title.splice(MOST_TITLE_LINES - 1).join(' ')], room - reserved, TITLE_SIZE, true));
-  const [outcome, earlier] = [linesOf(move.outcome, ui, room), linesOf(move.earlier, ui, room - BAR)];
-  const height = 13 + LINE * (title.length + outcome.length + earlier.length) + (earlier.length > 0 ? 4 : 0);
-  const placed = { move, width, height, title, outcome, earlier };
-  placements.set(move, placed);
+    title.push(fitted([title.splice(MOST_TITLE_LINES - 1).join(' ')], room - reserved, titleSize, isBold));
+  const outcome = linesOf(isShort ? mainSentence(move.outcome) : move.outcome, ui, room, outcomeSize);
+  const earlier = linesOf(move.earlier, ui, room - BAR, outcomeSize);
+  const lineCount = title.length + outcome.length + earlier.length;
+  const height = baseline - 7 + line * lineCount + (earlier.length > 0 ? 4 : 0);
+  const placed = { move, type, width, height, title, outcome, earlier };
+  cache.set(move, placed);
   return placed;
 }
+
+const WEIGHTS: Readonly<Record<ListSentence['tone'], number>> = { plain: 0, good: 1, warning: 2, bad: 3 };
+
+/** The first of the most severe sentences. */
+const mainSentence = (outcome: readonly ListSentence[]): ListSentence[] =>
+  outcome.toSorted((a, b) => WEIGHTS[b.tone] - WEIGHTS[a.tone]).slice(0, 1);
 
 export const BRIEF_HEIGHT = 24;
 
 /** A heading folded to the first line of its title. */
 export function briefHeading(placed: PlacedHeading): PlacedHeading {
-  const title = fitted([placed.title.join(' ')], placed.width - INDENT - 4, TITLE_SIZE, true);
+  const title = fitted([placed.title.join(' ')], placed.width - INDENT - 4, placed.type.titleSize, true);
   return { ...placed, height: BRIEF_HEIGHT, title: [title], outcome: [], earlier: [] };
 }
 
 /** Lines break between sentences if they can. */
-function linesOf(sentences: readonly ListSentence[], ui: Styled, room: number): TextLine[] {
+function linesOf(sentences: readonly ListSentence[], ui: Styled, room: number, size: number): TextLine[] {
   const lines: TextLine[] = [];
   let left = 0;
   for (const { clause, tone } of sentences)
-    for (const part of wrapped(sentencesText(ui, [clause]), room, OUTCOME_SIZE)) {
-      left -= textWidth(` ${part}`, OUTCOME_SIZE);
+    for (const part of wrapped(sentencesText(ui, [clause]), room, size)) {
+      left -= textWidth(` ${part}`, size);
       if (left >= 0) lines.at(-1)?.push({ text: ` ${part}`, tone });
       else {
         lines.push([{ text: part, tone }]);
-        left = room - textWidth(part, OUTCOME_SIZE);
+        left = room - textWidth(part, size);
       }
     }
   return lines;
@@ -92,24 +133,25 @@ function linesOf(sentences: readonly ListSentence[], ui: Styled, room: number): 
 
 /** `current` is the number of the move that the playhead is in; `null` highlights none. */
 export function drawHeading(placed: PlacedHeading, current: number | null): TemplateResult {
-  const { move, width, height, title, outcome, earlier } = placed;
+  const { move, type, width, height, title, outcome, earlier } = placed;
+  const { indent, baseline, titleSize, line } = type;
   const look = classes(
     'move-heading',
     move.number === current && 'is-current',
     current !== null && move.number > current && 'is-later',
     isStruckOut(move) && 'is-struck-out',
   );
-  const titleY = height === BRIEF_HEIGHT ? 17 : TITLE_BASELINE;
-  const outcomeY = TITLE_BASELINE + LINE * title.length;
-  const earlierY = outcomeY + LINE * outcome.length + 3;
+  const titleY = height === BRIEF_HEIGHT ? 17 : baseline;
+  const outcomeY = baseline + line * title.length;
+  const earlierY = outcomeY + line * outcome.length + 3;
   return svg`<g class=${look}>
     <rect class="move-back" width=${width} height=${height} />
     ${move.number > 0 ? svg`<path class="move-rule" d="M0 0.5H${width}" />` : nothing}
     ${drawNumber(move, titleY - 4.5)}
-    ${title.map((line, i) => text('move-title', INDENT, titleY + LINE * i, line, TITLE_SIZE))}
-    ${drawLines('move-outcome', outcome, INDENT, outcomeY)}
-    ${earlier.length > 0 ? svg`<rect class="move-earlier-bar" x=${INDENT} y=${earlierY - 12} width="3" height=${LINE * earlier.length - 1} rx="1.5" />` : nothing}
-    ${drawLines('move-earlier', earlier, INDENT + BAR, earlierY)}
+    ${title.map((words, i) => text('move-title', indent, titleY + line * i, words, titleSize))}
+    ${drawLines('move-outcome', outcome, indent, outcomeY, type)}
+    ${earlier.length > 0 ? svg`<rect class="move-earlier-bar" x=${indent} y=${earlierY - 12} width="3" height=${line * earlier.length - 1} rx="1.5" />` : nothing}
+    ${drawLines('move-earlier', earlier, indent + BAR, earlierY, type)}
   </g>`;
 }
 
@@ -122,8 +164,14 @@ function drawNumber(move: ListedMove, y: number): TemplateResult {
   return svg`<rect class="move-badge" x=${19 - width / 2} y=${y - 9} width=${width} height="18" rx="9" />${sign}`;
 }
 
-const drawLines = (look: string, lines: readonly TextLine[], x: number, y: number): TemplateResult[] =>
+const drawLines = (
+  look: string,
+  lines: readonly TextLine[],
+  x: number,
+  y: number,
+  type: HeadingType,
+): TemplateResult[] =>
   lines.map(
     (line, i) =>
-      svg`<text class=${look} x=${x} y=${y + LINE * i} font-size=${OUTCOME_SIZE}>${line.map((part) => svg`<tspan class="move-${part.tone}">${part.text}</tspan>`)}</text>`,
+      svg`<text class=${look} x=${x} y=${y + type.line * i} font-size=${type.outcomeSize}>${line.map((part) => svg`<tspan class="move-${part.tone}">${part.text}</tspan>`)}</text>`,
   );

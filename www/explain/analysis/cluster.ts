@@ -21,14 +21,16 @@ export function clusterLine({ cluster }: Analysis): LinePhrases {
       isUnsure: true,
     };
   const sentences = [headline(cluster)];
+  let past: Phrase | undefined;
   if (lossPercent > 0 && (state === 'NoLeaderYet' || state === 'CommitsForNow'))
     sentences.push(phrase('Up to # of messages are lost.', lossOf(cluster)));
   else if (canCommit(cluster) && leaderlessUs > 0)
-    sentences.push(phrase('No working leader for *#* in this run.', durationOf(leaderlessUs)));
+    past = phrase('No working leader for *#* in this run.', durationOf(leaderlessUs));
 
   const causing = cluster.cause === null ? [] : cluster.servers;
   return {
     sentences,
+    past,
     lastClause: cluster.suspect,
     clauses: cluster.reasons,
     reasons: [reasonsOf(cluster)],

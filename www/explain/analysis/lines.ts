@@ -25,10 +25,23 @@ const LINES: Readonly<Record<LineId, { label: Label; phrasesOf(analysis: Analysi
 };
 
 /** All four lines, in the order of `LINE_IDS`. */
-export function analysisLines(analysis: Analysis, vocabulary: Vocabulary): AnalysisLine[] {
+export const analysisLines = (analysis: Analysis, vocabulary: Vocabulary): AnalysisLine[] =>
+  linesOf(analysis, vocabulary, pastInLine);
+
+/** The stage's timeline and list of moves tell the past, so its lines have that among their reasons. */
+export const stageLines = (analysis: Analysis, vocabulary: Vocabulary): AnalysisLine[] =>
+  linesOf(analysis, vocabulary, pastInReasons);
+
+const pastInLine = (line: LinePhrases): LinePhrases =>
+  line.past ? { ...line, sentences: [...line.sentences, line.past] } : line;
+
+const pastInReasons = (line: LinePhrases): LinePhrases =>
+  line.past ? { ...line, reasons: [...line.reasons, [line.past]] } : line;
+
+function linesOf(analysis: Analysis, vocabulary: Vocabulary, placePast: typeof pastInLine): AnalysisLine[] {
   const textOf = (sentences: readonly Phrase[]) => plainText(partsOf({ sentences }, vocabulary));
   return LINE_IDS.map((id) => {
-    const line = LINES[id].phrasesOf(analysis);
+    const line = placePast(LINES[id].phrasesOf(analysis));
     const parts = partsOf(line, vocabulary);
     const reasons = [plainText(rendered(line.clauses ?? [], vocabulary)), ...line.reasons.map(textOf)];
     return {
@@ -60,7 +73,8 @@ export function mainLine(lines: readonly AnalysisLine[]): AnalysisLine {
 }
 
 export function changedLines(before: Analysis, after: Analysis): LineId[] {
-  return LINE_IDS.filter((id) => gistOf(LINES[id].phrasesOf(before)) !== gistOf(LINES[id].phrasesOf(after)));
+  const gistIn = (analysis: Analysis, id: LineId) => gistOf(pastInLine(LINES[id].phrasesOf(analysis)));
+  return LINE_IDS.filter((id) => gistIn(before, id) !== gistIn(after, id));
 }
 
 const gistOf = ({ sentences, lastClause }: LinePhrases): string => JSON.stringify([sentences, lastClause]);

@@ -11,6 +11,8 @@ export { listOf, verbatim, writeName } from '../phrases.ts';
 /** A line before it is rendered. */
 export interface LinePhrases extends Pick<AnalysisLine, 'tone' | 'isQuiet'> {
   readonly sentences: readonly Phrase[];
+  /** A sentence on the run so far, which follows them where no timeline shows it. */
+  readonly past?: Phrase | undefined;
   /** A clause from the engine, which follows them as a sentence of its own. */
   readonly lastClause?: Phrase | null;
   /** Each reason has one or more sentences. */

@@ -101,9 +101,9 @@ export class MoveGuard {
     const { apply } = this.#store;
     const { identity, scenario } = this.#run;
     if (!scenario.fork) apply({ type: 'paused' }); // the fork belongs at the moment of the click
-    apply({ type: 'workProgressed', progress: 0 });
+    apply({ type: 'movesLoading', isLoading: true });
     const code = await MOVE_BY_MOVE.load().catch(() => null);
-    apply({ type: 'workProgressed', progress: null });
+    apply({ type: 'movesLoading', isLoading: false });
     // Some browsers remember a failed import until the page is reloaded.
     if (code === null) apply(problem({ type: MOVE_BY_MOVE.failures > 1 ? 'reloadNeeded' : 'partNotLoaded' }));
     return this.#run.identity === identity ? code : null;

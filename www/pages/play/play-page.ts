@@ -2,10 +2,11 @@
 
 import { hasStageTools } from '../../panels/stage/toolbar.ts';
 import { isFigure, isGuided } from '../../scene/scene.ts';
-import { type BarLink, closeMenu, linkTo, markPage, offerShare } from '../../shell/bar.ts';
+import { type BarLink, closeMenu, lendBarEnd, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
 import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
+import { showsBoard } from '../../state/flow.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -16,6 +17,7 @@ export class PlayPage extends RaftPlayground {
   #last: { readonly text: string; readonly page: BarLink } | null = null;
   #storyTitle: string | null = null;
   #isShareInBar = true;
+  #areToolsInBar = false;
   readonly #skipLink = skipLink(() => this.#find('[data-control=skip]')?.click());
 
   /** The preview in the share dialog is a playground too. */
@@ -52,6 +54,12 @@ export class PlayPage extends RaftPlayground {
     super.disconnectedCallback();
     document.removeEventListener('click', this.#clicked);
     this.#skipLink.remove();
+    this.#placeTools(false);
+  }
+
+  #placeTools(areInBar: boolean): void {
+    if (areInBar !== this.#areToolsInBar) lendBarEnd(this, areInBar);
+    this.#areToolsInBar = areInBar;
   }
 
   protected override shown(viewModel: ViewModel, state: State): void {
@@ -63,6 +71,7 @@ export class PlayPage extends RaftPlayground {
     // A story and the stage's toolbar have their own *Share*.
     const needsShare = title === null && !hasStageTools(viewModel, state);
     if (this.#isPage && needsShare !== this.#isShareInBar) this.#offerShare(needsShare);
+    if (this.#isPage) this.#placeTools(showsBoard(viewModel, state));
     if (this.#isPage && page !== this.#last?.page) markPage(page);
     if (this.#isPage) this.#guideFocus(showsOnlyOpening(viewModel, state) && scene.overlay === null);
     if (this.#isPage && page !== 'logs' && !isFigure(scene)) helpers.stageShown?.();

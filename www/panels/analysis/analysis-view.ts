@@ -17,78 +17,87 @@ import type { ViewModel } from '../../state/view-model.ts';
 import styles from '../../style/analysis.css?inline';
 import { analysisSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
+import { icons } from '../icons.ts';
 import { keepsFocus } from '../popup.ts';
+import type { GridPlan } from '../stage/grid-plan.ts';
 import { stageWords } from '../stage/words.ts';
 import { endingButtons, undecidedWrite } from './endings.ts';
 
 analysisSheet.replaceSync(styles);
 
-export function table(props: PageProps, isTab: boolean): unknown {
+/** A main line of more characters than this is set in smaller type. */
+const LONG = 66;
+
+/** All four lines, the main line with a way to the others, or one line with its reasons. */
+export function table(props: PageProps, plan: GridPlan): unknown {
   const analysis = props.viewModel.analysis();
   if (analysis === null) return nothing;
-  const { scene, pointedLine, focusesAnalysis } = props.state;
-  const { openLine } = scene;
+  const { state, dispatch } = props;
   const { lines } = analysis;
+  const open = lines.find(({ id }) => id === state.scene.openLine);
   const verdict = openVerdict(lines, props);
-  const isCalm = analysis.isCalm && !verdict;
   // A line must not vanish under the pointer or the focus.
-  const isInUse = openLine !== null || (pointedLine !== null && pointedLine !== 'cluster');
-  const isFolded = isCalm && !isTab && scene.analysis !== 'all' && !isInUse;
-  const isRequested = scene.analysis === 'all' && !isTab && openLine === null;
-  const hasToggle = isFolded || (isRequested && isCalm);
-  return guard(
-    [
-      lines,
-      isFolded,
-      isRequested,
-      hasToggle,
-      openLine,
-      focusesAnalysis,
-      verdict?.write,
-      stageWords(props.state),
-    ],
-    () => {
-      const open = lines.find(({ id }) => id === openLine);
-      const only = open ?? (isFolded ? lines[0] : undefined);
-      const row = (line: AnalysisLine) => {
-        const click = () => props.dispatch({ type: 'lineOpened', line: line === open ? null : line.id });
-        return html`<div class="analysis-row ${line === open ? 'open' : ''}">${lineButton(line, line === open, click, props.dispatch)}${line === verdict?.line ? endingButtons(verdict.write, props) : nothing}</div>`;
-      };
-      const closeOnEscape = (event: KeyboardEvent) => {
-        if (open && event.key === 'Escape') closeLine(event, props.dispatch);
-      };
-      return html`<section class="analysis ${isFolded ? 'folded' : ''} ${isRequested ? 'requested' : ''}" aria-label="Analysis" tabindex="-1"
-      aria-describedby="analysis-lines" ${ref(focusesAnalysis ? takeFocus(props.dispatch) : undefined)} ${keepsFocus()} @keydown=${closeOnEscape}>
+  const main =
+    plan.analysis === 'summary'
+      ? (lines.find(({ id }) => id === state.pointedLine) ?? leadingLine(lines, verdict))
+      : undefined;
+  const hasToggle = !open && plan.tab !== 'analysis';
+  const inputs = [lines, main, open, hasToggle, state.focusesAnalysis, verdict?.write, stageWords(state)];
+  return guard(inputs, () => {
+    const only = open ?? main;
+    const row = (line: AnalysisLine) => {
+      const click = () => dispatch({ type: 'lineOpened', line: line === open ? null : line.id });
+      return html`<div class="analysis-row ${line === open ? 'open' : ''}">${lineButton(line, line === open, click, dispatch)}${line === verdict?.line ? endingButtons(verdict.write, props) : nothing}</div>`;
+    };
+    const closeOnEscape = (event: KeyboardEvent) => {
+      if (open && event.key === 'Escape') closeLine(event, dispatch);
+    };
+    return html`<section class="analysis ${main ? 'summary' : ''}" data-tone=${main?.tone ?? nothing} aria-label="Analysis" tabindex="-1"
+      aria-describedby="analysis-lines" ${ref(state.focusesAnalysis ? takeFocus(dispatch) : undefined)} ${keepsFocus()} @keydown=${closeOnEscape}>
       <div id="analysis-lines">
         ${lines.map((line) => (only && line !== only ? nothing : row(line)))}
         ${open ? reasons(open, analysis, props) : nothing}
       </div>
-      ${hasToggle ? toggle(isFolded, props) : nothing}
+      ${hasToggle ? toggle(main ? lines.filter((line) => line !== main) : [], props) : nothing}
     </section>`;
-    },
-  );
+  });
 }
 
+/** The main line alone, beside a card or on a small page. */
 export function headline(props: PageProps): unknown {
   const { viewModel, state, dispatch } = props;
   const lines = viewModel.analysis()?.lines;
   if (!lines) return nothing;
   const showAll = () => dispatch({ type: 'analysisChosen', extent: 'all', takesFocus: true });
-  const main = mainLine(lines);
-  // A stuck cluster matters more than an open verdict, and an entry's card has these buttons itself.
-  const verdict =
-    main.tone === 'bad' || state.scene.selection?.type === 'entry' ? null : openVerdict(lines, props);
-  return guard([lines, verdict?.write, stageWords(state)], () => {
-    const line = verdict ? { ...verdict.line, parts: verdict.line.parts.slice(0, 1) } : main;
-    return html`<div class="analysis-headline ${verdict ? 'with-endings' : ''}" tabindex="-1" ${keepsFocus()}>${lineButton(line, false, showAll, dispatch)}${verdict && endingButtons(verdict.write, props)}</div>`;
+  // An entry's card has the buttons of a verdict itself.
+  const verdict = state.scene.selection?.type === 'entry' ? null : openVerdict(lines, props);
+  const main = leadingLine(lines, verdict);
+  const write = main === verdict?.line ? verdict.write : null;
+  return guard([lines, write, stageWords(state)], () => {
+    const line = write ? { ...main, parts: main.parts.slice(0, 1) } : main;
+    return html`<div class="analysis-headline ${write ? 'with-endings' : ''}" data-tone=${main.tone} tabindex="-1" ${keepsFocus()}>${lineButton(line, false, showAll, dispatch)}${write && endingButtons(write, props)}</div>`;
   });
 }
 
+/** The tone of the main line, for a tab that hides it. */
+export function mainTone({ viewModel }: PageProps): AnalysisLine['tone'] | undefined {
+  const lines = viewModel.analysis()?.lines;
+  return lines && mainLine(lines).tone;
+}
+
+interface Verdict {
+  readonly line: AnalysisLine;
+  readonly write: AnalysedWrite;
+}
+
+/** An open verdict comes first, unless the cluster is stuck. */
+function leadingLine(lines: readonly AnalysisLine[], verdict: Verdict | null): AnalysisLine {
+  const main = mainLine(lines);
+  return verdict && main.tone !== 'bad' ? verdict.line : main;
+}
+
 /** The line *Writes*, if it begins with an undecided write. A healthy write counts only while time waits. */
-function openVerdict(
-  lines: readonly AnalysisLine[],
-  props: PageProps,
-): { line: AnalysisLine; write: AnalysedWrite } | null {
+function openVerdict(lines: readonly AnalysisLine[], props: PageProps): Verdict | null {
   const line = lines.find(({ id }) => id === 'writes');
   if (!line || (line.isQuiet && !props.viewModel.scenario.fork)) return null;
   const write = undecidedWrite(line.entries[0], props);
@@ -127,14 +136,20 @@ function lineButton(
   const focus = ({ target }: Event) => (target as Element).matches(':focus-visible') && point();
   return html`<button type="button" class="analysis-line" data-line=${line.id} data-tone=${line.tone} ?data-quiet=${line.isQuiet} aria-expanded=${isOpen}
     @click=${click} @pointerenter=${point} @pointerleave=${leave} @focus=${focus} @blur=${leave}>
-    <span class="analysis-label">${line.label}</span>
-    <span class="analysis-text">${line.parts.map(({ text, isStrong }) => (isStrong ? html`<b>${text}</b>` : text))}</span>
+    <span class="analysis-text ${line.text.length > LONG ? 'long' : ''}"><span class="analysis-label">${line.label}</span> ${line.parts.map(({ text, isStrong }) => (isStrong ? html`<b>${text}</b>` : text))}</span>
   </button>`;
 }
 
-function toggle(isFolded: boolean, { state, dispatch }: PageProps): TemplateResult {
-  return html`<button type="button" class="link analysis-toggle"
-    @click=${() => dispatch({ type: 'analysisChosen', extent: isFolded ? 'all' : 'auto' })}>${stageWords(state)(isFolded ? 'Show the full analysis' : 'Show less')}</button>`;
+/** Names the hidden lines and shows them, or hides them again. */
+function toggle(hidden: readonly AnalysisLine[], { state, dispatch }: PageProps): TemplateResult {
+  const words = stageWords(state);
+  const isOpen = hidden.length === 0;
+  const names = hidden.map(({ id, label }) => (id === 'reads' ? words('Reads') : label)).join(' · ');
+  const label = isOpen
+    ? words('Show less')
+    : html`<span class="analysis-names">${names}</span> <span class="visually-hidden">${words('Show the full analysis')}</span>`;
+  return html`<button type="button" class="analysis-toggle" aria-expanded=${isOpen}
+    @click=${() => dispatch({ type: 'analysisChosen', extent: isOpen ? 'auto' : 'all' })}>${label}${icons.down}</button>`;
 }
 
 function reasons(line: AnalysisLine, analysis: ShownAnalysis, props: PageProps): TemplateResult {

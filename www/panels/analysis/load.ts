@@ -6,20 +6,18 @@ import type { State } from '../../state/state.ts';
 import { ANALYST, type ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { placeholder } from '../placeholder.ts';
+import type { GridPlan } from '../stage/grid-plan.ts';
 
 export const ANALYSIS = new Lazy(
   async () => (await Promise.all([import('./analysis-view.ts'), ANALYST.load()]))[0],
 );
 
-/** All lines, or only the first while all is well. A tab always shows all. */
-export function analysisTable(props: PageProps, { isTab = false } = {}): unknown {
+export function analysisView(props: PageProps, plan: GridPlan): unknown {
   const view = ANALYSIS.request();
-  if (view) return view.table(props, isTab);
+  if (plan.analysis === 'headline') return view?.headline(props) ?? nothing;
+  if (view) return view.table(props, plan);
   return ANALYSIS.failures > 0 ? placeholder(ANALYSIS) : nothing;
 }
-
-/** The most important line. */
-export const analysisHeadline = (props: PageProps): unknown => ANALYSIS.request()?.headline(props) ?? nothing;
 
 /** The line that the reader points at takes the highlights from the sentence. */
 export const withPointedLine = (viewModel: ViewModel, state: State): ViewModel =>

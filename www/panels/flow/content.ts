@@ -8,13 +8,17 @@ import { linesByMove } from '../../diagrams/moves/rounds.ts';
 import { isStruckOut, type ListedMove } from '../../diagrams/moves/types.ts';
 import { MoveList } from '../../moves/list/move-list.ts';
 import { movesOf } from '../../moves/run-moves.ts';
+import { hasRoomForFlow } from '../../state/flow.ts';
 import type { FlowReader } from '../../trace-queries/flow/reader.ts';
 import type { PageProps } from '../card.ts';
-import { BUTTONS_WIDTH } from './move-cells.ts';
-import { type Arrangement, activeMoves, arrange, fittingMoves } from './rows.ts';
+import { BUTTONS_WIDTH, IN_COLUMN } from './move-cells.ts';
+import { type Arrangement, activeMoves, arrange, fitsWithHeadings } from './rows.ts';
 
-/** In a lower column, as on a phone, the lines of one move would push all other moves out of view. */
+/** In a lower tab, as on a phone, the lines of one move would push all other moves out of view. */
 const LOW = 300;
+
+/** On a lower page the rows move closer together, so that those of one move still fit. */
+const TIGHT_BELOW = 800;
 
 /** The rows keep their width when a scroll bar appears, so it covers this much of them. Only the headings reach that far. */
 export const SCROLLBAR = 10;
@@ -34,14 +38,17 @@ export class ColumnContent {
   /** What `moves` depend on. */
   #listed = '';
   #isLow = false;
-  #fitting: ReadonlySet<number> = new Set();
+  /** The moves that show their whole outcome, and those that show their messages, unless the reader chooses otherwise. */
+  #active: readonly number[] = [];
+  #open: readonly number[] = [];
 
   constructor(reader: FlowReader) {
     this.reader = reader;
   }
 
   /** Returns whether the moves have changed. `isBehind` if the reader has not reached what the visitor has seen. */
-  update({ viewModel, state: { moveNotes, size } }: PageProps, isBehind: boolean): boolean {
+  update({ viewModel, state }: PageProps, isBehind: boolean): boolean {
+    const { moveNotes, size } = state;
     const { frame, scenario, reachedUs } = viewModel;
     const { journal } = this.reader;
     if (this.#list?.scenario !== scenario || this.#list.notes !== moveNotes) {
@@ -49,7 +56,7 @@ export class ColumnContent {
       this.#listed = '';
       this.isOverview = moveNotes.edit !== null;
     }
-    this.#isLow = size.flow.height < LOW;
+    this.#isLow = size.flow.height < LOW && !hasRoomForFlow(state);
     const seenUs = isBehind ? this.reader.atUs - 1 : reachedUs;
     this.current = this.#list.numberAt(frame.atUs);
     this.lastSeen = this.#list.numberAt(seenUs);
@@ -65,13 +72,13 @@ export class ColumnContent {
     return this.moves.some((move, i) => move !== before[i]);
   }
 
-  viewAt({ viewModel: { ui, frame } }: PageProps, width: number): FlowView {
+  viewAt({ viewModel: { ui, frame }, state }: PageProps, width: number): FlowView {
     const { rows } = this.reader;
     const styled = { names: ui.names, translations: ui.translations, appearance: ui.appearance };
     const seenSeq = rows.changedSeq + 1;
     return {
       ui: styled,
-      layout: flowLayout(rows, styled, width - SCROLLBAR),
+      layout: { ...flowLayout(rows, styled, width - SCROLLBAR), isTight: state.page.height < TIGHT_BELOW },
       seq: Math.min(frame.seq, seenSeq),
       seenSeq,
     };
@@ -92,24 +99,25 @@ export class ColumnContent {
       line.type === 'fold' && this.openFolds.has(line) ? [line, ...line.rows] : line,
     );
     const groups = linesByMove(this.moves, lines);
-    const contents = this.moves.map((move, i) => ({
-      heading: placeHeading(
-        move,
-        view.ui,
-        view.layout.width + SCROLLBAR,
-        isStruckOut(move) ? 0 : BUTTONS_WIDTH,
-      ),
-      lines: groups[i] ?? [],
-    }));
+    if (!holdsStill) this.#active = activeMoves(this.moves, groups, this.current);
+    const contents = this.moves.map((move, i) => {
+      const isWhole = this.choices.get(i) || this.#active.includes(i) || move.earlier.length > 0;
+      const heading = placeHeading(move, view.ui, view.layout.width + SCROLLBAR, {
+        type: IN_COLUMN,
+        reserved: isStruckOut(move) ? 0 : BUTTONS_WIDTH,
+        isShort: !isWhole && !this.isOverview,
+      });
+      return { heading, lines: groups[i] ?? [] };
+    });
     if (!holdsStill) {
-      const fitting = fittingMoves(contents, this.current, view.layout, viewport);
-      const active = activeMoves(contents, this.current);
-      const isCrowded = this.#isLow && this.current > 1 && active.length === 1;
-      this.#fitting = this.isOverview || isCrowded ? fitting : new Set([...fitting, ...active]);
+      const isCrowded = this.#isLow && this.current > 1 && this.#active.length === 1;
+      const folds =
+        (this.isOverview || isCrowded) && !fitsWithHeadings(contents, this.current, view.layout, viewport);
+      this.#open = folds ? [] : this.#active;
     }
     return arrange(
       contents,
-      (number) => this.choices.get(number) ?? this.#fitting.has(number),
+      (number) => this.choices.get(number) ?? this.#open.includes(number),
       view.layout,
       this.lastSeen,
     );

@@ -13,23 +13,27 @@ import { entriesOf, type FlowLine, indexesOf } from '../../diagrams/flow/types.t
 import { clientOf, heartbeatsText } from '../../diagrams/flow/words.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { LANES_HEIGHT } from '../../diagrams/moves/rounds.ts';
-import { isStruckOut } from '../../diagrams/moves/types.ts';
+import { isStruckOut, type ListedMove } from '../../diagrams/moves/types.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import type { Action } from '../../state/actions.ts';
 import { hasRoomForFlow, selectedRound } from '../../state/flow.ts';
 import type { MoveNotes } from '../../state/move-notes.ts';
+import type { State } from '../../state/state.ts';
 import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
 import { showingTrip } from './cards.ts';
 import { cellId, cellsOf, keyOf, type RowKey } from './cells.ts';
 import { ColumnContent, SCROLLBAR } from './content.ts';
 import { actionsOf, moveCells } from './move-cells.ts';
+import { closeMoveMenu, moveMenu, openMoveMenu } from './move-menu.ts';
 import { affectedMoves, notice, spokenResult } from './notice.ts';
 import type { Arrangement, ColumnRow, MoveRow } from './rows.ts';
 
-/** A wider column is enlarged, as the cluster is. */
-const DESIGN_WIDTH = 440;
+/** The board's column is enlarged from this width, as the cluster is. Its smallest text then has 14 px, and that of a tab 12 px. */
+const DESIGN_WIDTH = 305;
+const BOARD_ZOOM = 1.28;
+const TAB_ZOOM = 1.1;
 /** Rows within this distance of the viewport are drawn too, so that scrolling shows no gap. */
 const OVERSCAN = 200;
 /** The drawing of a move's lines grows by this much at a time. */
@@ -65,6 +69,11 @@ function momentOf(number: number, scenario: Scenario): number {
   return scenario.fork && moves.every(({ typed }) => typed) ? scenario.fork.atUs : 0;
 }
 
+function zoomOf(width: number, state: State): number {
+  if (hasRoomForFlow(state)) return Math.max(BOARD_ZOOM, width / DESIGN_WIDTH);
+  return clamp(width / DESIGN_WIDTH, 1, TAB_ZOOM);
+}
+
 class FlowGrid extends AsyncDirective {
   readonly #scroller = createRef<HTMLElement>();
   #props!: PageProps;
@@ -82,6 +91,7 @@ class FlowGrid extends AsyncDirective {
   #hasScrolledAway = false;
   #pointed: RowKey | null = null;
   #cursor: Cursor | null = null;
+  #menuMove: ListedMove | null = null;
   /** A result is announced once, and not again when the run goes on. */
   #spoken: { readonly notes: MoveNotes; readonly text: string } | null = null;
 
@@ -101,6 +111,7 @@ class FlowGrid extends AsyncDirective {
       this.#hasScrolledAway = false;
       content.choices.clear();
       this.#forgetPointer();
+      closeMoveMenu(this.#scroller.value);
     }
     [this.#props, this.#revision, this.#isBehind] = [props, scenarioRevision, isBehind];
 
@@ -123,7 +134,7 @@ class FlowGrid extends AsyncDirective {
     ]);
     if (drawn === this.#drawn && !hasNewMoves) return noChange;
     this.#drawn = drawn;
-    this.#zoom = hasRoomForFlow(state) ? clamp(size.width / DESIGN_WIDTH, 1, 1.6) : 1;
+    this.#zoom = zoomOf(size.width, state);
     this.#view = content.viewAt(props, Math.floor(size.width / this.#zoom) || DESIGN_WIDTH);
     // A screen reader ignores what a live region says when it appears. The measuring of a new column brings another rendering.
     if (!isBehind && this.#scroller.value && this.#spoken?.notes !== state.moveNotes)
@@ -197,13 +208,29 @@ class FlowGrid extends AsyncDirective {
     if (row.type !== 'move') {
       const y = this.#arranged.tops[at] ?? 0;
       top = y - (this.#isPinned(move) ? move.linesTop - move.top : LANES_HEIGHT);
-      bottom = y + heightOf(row, this.#view.layout) + FOOT_HEIGHT;
+      bottom = y + heightOf(row, this.#view.layout);
+      // The remark below the last row must not push the first one out of view.
+      if (bottom - move.top > this.#viewport || bottom + FOOT_HEIGHT - move.top <= this.#viewport)
+        bottom += FOOT_HEIGHT;
     }
-    this.#scrollTo(Math.min(top, Math.max(this.#top, bottom - this.#viewport)));
+    this.#scrollTo(Math.min(top, Math.max(this.#top, this.#uncut(bottom - this.#viewport, move))));
+  }
+
+  /** The nearest position from `top` on at which the list begins with a whole heading, unless that would hide some of `move`. */
+  #uncut(top: number, move: MoveRow): number {
+    const first = this.#arranged.moves.find((one) => one.bottom > top);
+    return first && first.top < top && first.id < move.id && first.lines.length === 0 ? first.bottom : top;
+  }
+
+  /** The list can scroll a little beyond its end, so that no heading is cut there. */
+  get #scrollHeight(): number {
+    const { moves, height } = this.#arranged;
+    const last = moves.at(-1);
+    return last ? this.#uncut(height - this.#viewport, last) + this.#viewport : height;
   }
 
   #scrollTo(wanted: number): void {
-    const top = Math.max(0, Math.min(wanted, this.#arranged.height - this.#viewport));
+    const top = Math.max(0, Math.min(wanted, this.#scrollHeight - this.#viewport));
     // Before the column is measured, the browser would correct the position, as if the reader had scrolled.
     if (top === this.#top || this.#viewport === 0) return;
     this.#top = top;
@@ -216,7 +243,7 @@ class FlowGrid extends AsyncDirective {
   }
 
   #template(): TemplateResult {
-    const { moves, rows, height } = this.#arranged;
+    const { moves, rows } = this.#arranged;
     const cursorAt = this.#indexOf(this.#cursor?.row);
     const cursor = cursorAt < 0 ? null : this.#cursor;
     const near = moves.filter(
@@ -228,8 +255,8 @@ class FlowGrid extends AsyncDirective {
           @scroll=${this.#scrolled} @keydown=${this.#keyPressed} @click=${this.#clicked} @focus=${this.#focused}
           @pointermove=${this.#pointerMoved} @pointerleave=${this.#left} @blur=${this.#left}>
         ${repeat(near, keyOf, (move, i) => html`${this.#gap(move.top - (near[i - 1]?.bottom ?? 0))}${this.#move(move)}`)}
-        ${this.#gap(height - (near.at(-1)?.bottom ?? 0))}
-      </div></div>
+        ${this.#gap(this.#scrollHeight - (near.at(-1)?.bottom ?? 0))}
+      </div>${moveMenu(this.#menuMove, this.#act)}</div>
       ${this.#isBehind ? html`<p class="moves-notice is-floating">Reading the run…</p>` : notice(this.#props, this.#content.moves, this.#act)}
       <p class="visually-hidden moves-spoken" aria-live="polite">${this.#spoken?.text}</p>`;
   }
@@ -323,11 +350,10 @@ class FlowGrid extends AsyncDirective {
   };
 
   readonly #scrolled = (): void => {
-    const { scrollTop = 0, scrollHeight = 0, clientHeight = 0 } = this.#scroller.value ?? {};
-    const top = scrollTop / this.#zoom;
+    const top = (this.#scroller.value?.scrollTop ?? 0) / this.#zoom;
     if (Math.abs(top - this.#top) < 2) return; // the column has scrolled itself
     this.#top = top;
-    this.#hasScrolledAway = scrollTop + clientHeight < scrollHeight - FOOT_HEIGHT;
+    this.#hasScrolledAway = top + this.#viewport < this.#arranged.height - FOOT_HEIGHT;
     this.setValue(this.#template());
   };
 
@@ -353,8 +379,6 @@ class FlowGrid extends AsyncDirective {
 
   readonly #clicked = (event: MouseEvent): void => {
     const { row, cell = 0 } = this.#cellAt(event) ?? {};
-    // The second half of a double click would leave out the move that has taken the first one's place.
-    if (row?.type === 'move' && actionsOf(row)[cell] === 'leave-out' && event.detail > 1) return;
     if (row) this.#activate(row, cell);
   };
 
@@ -426,7 +450,6 @@ class FlowGrid extends AsyncDirective {
 
   #activateMove(row: MoveRow, cell: number): void {
     const { dispatch, viewModel } = this.#props;
-    const { atUs } = row.heading.move;
     switch (actionsOf(row)[cell]) {
       case 'go':
         this.#content.isOverview = false;
@@ -435,9 +458,14 @@ class FlowGrid extends AsyncDirective {
         this.#point(null);
         dispatch({ type: 'scrubbed', atUs: momentOf(row.id, viewModel.scenario) });
         break;
-      case 'leave-out':
-        dispatch({ type: 'runEdited', edit: { type: 'leaveOut', atUs } });
+      case 'menu': {
+        this.#menuMove = row.heading.move;
+        this.setValue(this.#template());
+        const list = this.#scroller.value;
+        const button = list?.querySelector(`#${cellId(row, cell)}`);
+        if (list && button) openMoveMenu(list, button);
         break;
+      }
       case 'fold': {
         this.#content.choices.set(row.id, row.lines.length === 0);
         this.#hasScrolledAway = row.id !== this.#content.current;

@@ -2,26 +2,34 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { Styled } from '../../diagrams/appearance.ts';
-import { text } from '../../diagrams/flow/round.ts';
-import { drawHeading, moveText, TITLE_BASELINE } from '../../diagrams/moves/heading.ts';
+import { drawHeading, type HeadingType, moveText } from '../../diagrams/moves/heading.ts';
 import { isStruckOut } from '../../diagrams/moves/types.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { cellId } from './cells.ts';
 import type { MoveRow } from './rows.ts';
 
-const FOLD_WIDTH = 32;
-const LEAVE_WIDTH = 64;
+/** The column is shown enlarged, and these sizes then match those of the page around it. */
+export const IN_COLUMN: HeadingType = {
+  indent: 32,
+  baseline: 18,
+  titleSize: 12.5,
+  isBold: false,
+  outcomeSize: 11,
+  line: 15,
+};
+
+const BUTTON_WIDTH = 28;
 /** What the buttons take from a title. The estimate of a title's width is generous, so the two may overlap a little. */
-export const BUTTONS_WIDTH = FOLD_WIDTH + LEAVE_WIDTH - 6;
+export const BUTTONS_WIDTH = 2 * BUTTON_WIDTH - 12;
 /** A finger needs this much, and a heading with an outcome has it. */
 const BUTTON_HEIGHT = 44;
 
-export type MoveAction = 'go' | 'leave-out' | 'fold';
+export type MoveAction = 'go' | 'menu' | 'fold';
 
 /** What each cell of the row does, from left to right. */
 export function actionsOf({ id, heading, hasLines }: MoveRow): MoveAction[] {
   if (isStruckOut(heading.move)) return [];
-  const actions: MoveAction[] = id === 0 ? ['go'] : ['go', 'leave-out'];
+  const actions: MoveAction[] = id === 0 ? ['go'] : ['go', 'menu'];
   return hasLines ? [...actions, 'fold'] : actions;
 }
 
@@ -40,28 +48,23 @@ export function moveCells(row: MoveRow, ui: Styled, current: number, cursor: num
     ${buttons}`;
 }
 
-function button(
-  row: MoveRow,
-  action: 'leave-out' | 'fold',
-  cell: number,
-  hasCursor: boolean,
-): TemplateResult {
+const DOTS = 'M9 14h.01M14 14h.01M19 14h.01';
+
+function button(row: MoveRow, action: 'menu' | 'fold', cell: number, hasCursor: boolean): TemplateResult {
   const isFold = action === 'fold';
   const isOpen = row.lines.length > 0;
-  const width = isFold ? FOLD_WIDTH : LEAVE_WIDTH;
-  const x = row.heading.width - FOLD_WIDTH - (isFold ? 0 : LEAVE_WIDTH);
+  const x = row.heading.width - 6 - (isFold ? 1 : 2) * BUTTON_WIDTH;
   const subject = row.id === 0 ? 'the start' : `move ${row.id}`;
-  let hint = 'Replay the run without this move';
-  if (isFold) hint = isOpen ? 'Hide its messages' : 'Show its messages';
-  const face = isFold
-    ? svg`<path d=${isOpen ? 'm12 17.5 4-4 4 4' : 'm12 13.5 4 4 4-4'} />`
-    : text('', width / 2, TITLE_BASELINE - 0.5, 'Leave out', 11.5);
+  let [hint, face] = ['Change this move', DOTS];
+  if (isFold)
+    [hint, face] = isOpen ? ['Hide its messages', 'm10 16 4-4 4 4'] : ['Show its messages', 'm10 12 4 4 4-4'];
   return svg`<g role="gridcell" aria-colindex=${cell + 1} transform="translate(${x} 0)">
-    <g id=${cellId(row, cell)} class="move-button" role="button" aria-label="${isFold ? 'Messages of' : 'Leave out'} ${subject}" aria-expanded=${isFold ? isOpen : nothing}>
+    <g id=${cellId(row, cell)} class=${classes('move-button', `of-${action}`, hasCursor && 'is-shown')} role="button" aria-label="${isFold ? 'Messages' : 'Menu'} of ${subject}"
+      aria-expanded=${isFold ? isOpen : nothing} aria-haspopup=${isFold ? nothing : 'true'}>
       <title>${hint}</title>
-      <rect class="hit" width=${width} height=${Math.min(BUTTON_HEIGHT, row.heading.height)} />
-      <rect class=${classes('move-button-back', hasCursor && 'has-cursor')} x=${isFold ? 4 : 0} y="4" width=${isFold ? width - 8 : width} height="23" rx="6" />
-      ${face}
+      <rect class="hit" width=${BUTTON_WIDTH} height=${Math.min(BUTTON_HEIGHT, row.heading.height)} />
+      <rect class=${classes('move-button-back', hasCursor && 'has-cursor')} x="3" y="3" width="22" height="22" rx="6" />
+      <path d=${face} />
     </g>
   </g>`;
 }

@@ -4,6 +4,7 @@ import { type FlowLayout, FOOT_HEIGHT, heightOf } from '../../diagrams/flow/layo
 import type { FlowLine } from '../../diagrams/flow/types.ts';
 import type { PlacedHeading } from '../../diagrams/moves/heading.ts';
 import { LANES_HEIGHT, linesHeight, type MoveContent, PADDING } from '../../diagrams/moves/rounds.ts';
+import type { ListedMove } from '../../diagrams/moves/types.ts';
 
 export interface MoveRow {
   readonly type: 'move';
@@ -31,39 +32,32 @@ export interface Arrangement {
   readonly height: number;
 }
 
-/**
- * The moves whose lines fit into the column together with all headings. The current move comes first, then the ones before it from the
- * newest, then the later ones.
- */
-export function fittingMoves(
+/** Whether the lines of one move fit into the column together with all headings. */
+export function fitsWithHeadings(
   contents: readonly MoveContent[],
-  current: number,
+  number: number,
   layout: FlowLayout,
   viewport: number,
-): Set<number> {
-  let room = viewport - FOOT_HEIGHT;
-  for (const { heading } of contents) room -= heading.height;
-  const numbers = [...contents.keys()];
-  const fitting = new Set<number>();
-  for (const number of [...numbers.slice(0, current + 1).reverse(), ...numbers.slice(current + 1)]) {
-    room -= linesHeight(contents[number]?.lines ?? [], layout);
-    if (room < 0) break;
-    fitting.add(number);
-  }
-  return fitting;
+): boolean {
+  let height = FOOT_HEIGHT + linesHeight(contents[number]?.lines ?? [], layout);
+  for (const { heading } of contents) height += heading.height;
+  return height <= viewport;
 }
 
 /** A round has at most a change for each follower, and is among the last lines of its move when it is changed. */
 const REACH = 9;
 
 /** The current move, and those with a round that was still under way at its moment. Dropping a message must not fold that message away. */
-export function activeMoves(contents: readonly MoveContent[], current: number): number[] {
-  const atUs = contents[current]?.heading.move.atUs ?? 0;
+export function activeMoves(
+  moves: readonly ListedMove[],
+  linesOfMoves: readonly (readonly FlowLine[])[],
+  current: number,
+): number[] {
+  const atUs = moves[current]?.atUs ?? 0;
   const isUnderWay = (line: FlowLine) =>
     line.type === 'round' && line.marks.some(({ request, reply }) => (reply ?? request).endUs >= atUs);
-  const earlier = contents.slice(Math.max(0, current - REACH), current);
-  const active = earlier.filter(({ lines }) => lines.slice(-REACH).some(isUnderWay));
-  return [...active.map(({ heading }) => heading.move.number), current];
+  const earlier = moves.slice(Math.max(0, current - REACH), current).map(({ number }) => number);
+  return [...earlier.filter((number) => linesOfMoves[number]?.slice(-REACH).some(isUnderWay)), current];
 }
 
 /** The move `withFoot` has room for a remark below its lines. */

@@ -16,6 +16,7 @@ import { answerLink } from '../answer-link.ts';
 import type { PageProps } from '../card.ts';
 import { lines } from '../icons.ts';
 import { withServerNames } from '../renamed.ts';
+import { menuItem, toolsMenu } from '../tools-menu.ts';
 import { panelFrame } from './panel-frame.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
@@ -104,14 +105,13 @@ function experiments(
 
 /** The way to the prepared cases, and back. */
 function cases({ readCase, canReturn }: FiveReads, dispatch: Dispatch): TemplateResult {
-  const option = (words: string, name: string | null) =>
-    html`<option value=${name ?? ''} .selected=${live(name === readCase)}>${words}</option>`;
-  const choose = ({ target }: Event) =>
-    dispatch({ type: 'readCaseChosen', name: (target as HTMLSelectElement).value || null });
-  return html`<select class="choice ${readCase === null ? '' : 'chosen'}" aria-label="Case" @change=${choose}>
-    ${readCase === null ? option('More cases', null) : canReturn ? option('Back to your run', null) : nothing}
-    ${READ_CASES.map(({ name }) => option(name, name))}
-  </select>`;
+  const item = (label: string, name: string | null) =>
+    menuItem({ id: `case-${name}`, label, press: () => dispatch({ type: 'readCaseChosen', name }) });
+  const back = readCase !== null && canReturn ? item('Back to your run', null) : nothing;
+  return toolsMenu(
+    { id: 'cases', label: readCase ?? 'More cases', look: readCase === null ? 'choice' : 'choice chosen' },
+    html`${back}${READ_CASES.map(({ name }) => item(name, name))}`,
+  );
 }
 
 function row(

@@ -87,7 +87,9 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
   const offersCases = screenOf(state).hasMainControls && Boolean(viewModel.scenario.cases);
   const hasUndo = isOwn || goesOn || ((isFreePlay || offersCases) && undoable !== null);
   const isSkippable = showsOnlyOpening(viewModel, state) || !isAtRest(narration, frame);
-  const hasSpeed = isFreePlay || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
+  const isAfterOpening = screenOf(state).isWholePage && !showsOnlyOpening(viewModel, state);
+  const hasSpeed =
+    isFreePlay || isAfterOpening || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
   return playback({
     name: 'Story',
     play: playOf(props),

@@ -1,16 +1,14 @@
 // Decides which parts the stage's grid shows, and in which arrangement. style/stage-grid.css gives them their sizes.
 
-import { drawnCount } from '../../diagrams/large-clusters.ts';
 import type { Size } from '../../diagrams/types.ts';
 import { showsAnalysis } from '../../state/analysis.ts';
-import { hasRoomForFlow, isFlowOpen, selectedRound } from '../../state/flow.ts';
+import { hasRoomForFlow, isFlowOpen, selectedRound, showsBoard } from '../../state/flow.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { FEW } from './picture.ts';
 import { isLow, isStacked } from './shapes.ts';
 
 /** `upright` has everything below the cluster. `sideways` is for a low window, and has the controls in a third column. */
-type Arrangement = 'three-columns' | 'two-columns' | 'upright' | 'sideways';
+type Arrangement = 'board' | 'two-columns' | 'upright' | 'sideways';
 
 export type StageTab = 'logs' | 'moves' | 'analysis';
 
@@ -27,13 +25,13 @@ export interface GridPlan {
   readonly detail: Detail | null;
   /** The picture next to the cluster. */
   readonly view: 'logs' | 'moves' | null;
-  readonly analysis: 'table' | 'headline' | null;
+  /** `summary` and `headline` both have only the main line, but `summary` has room to offer the others. */
+  readonly analysis: 'table' | 'summary' | 'headline' | null;
+  /** Whether the board's column has the moves. A card that is about one of their rows leaves that row in view. */
+  readonly hasList: boolean;
 }
 
-type Outline = Omit<GridPlan, 'view' | 'analysis'>;
-
-/** From this height on, the middle column holds the logs of many servers above a card. */
-const TALL = 800;
+type Outline = Omit<GridPlan, 'view' | 'analysis' | 'hasList'>;
 
 /** The smallest pages that are not compact. */
 const TABLET: Record<'upright' | 'wide', Size> = {
@@ -56,25 +54,32 @@ export function planGrid(props: PageProps): GridPlan {
   else if (isCompact && hasAnalysis && wantsTable(state.scene)) tab = 'analysis';
 
   const plan = { arrangement, isCompact, tabs, tab, detail: detailOf(state) };
-  return { ...plan, view: viewOf(plan, props), analysis: hasAnalysis ? analysisOf(plan, state) : null };
+  return {
+    ...plan,
+    view: viewOf(plan, state),
+    analysis: hasAnalysis ? analysisOf(plan, props) : null,
+    hasList: arrangement === 'board' && (plan.detail === null || isAboutRow(plan, state)),
+  };
 }
 
 /** A link from a laptop can have an open line without asking for the full analysis. */
 const wantsTable = ({ analysis, openLine }: State['scene']): boolean =>
   analysis === 'all' || openLine !== null;
 
-function analysisOf({ isCompact, tab, detail }: Outline, { scene }: State): GridPlan['analysis'] {
-  if (detail !== null || tab === 'moves') return 'headline';
+function analysisOf(plan: Outline, { viewModel, state: { scene } }: PageProps): GridPlan['analysis'] {
+  if (plan.detail !== null || plan.tab === 'moves') return 'headline';
   if (wantsTable(scene)) return 'table';
+  if (!plan.isCompact) return 'summary';
   // The lines of a shared link stand above the grid, and have taken this room.
-  if (scene.answers?.length) return isCompact ? null : 'headline';
-  return isCompact ? 'headline' : 'table';
+  if (scene.answers?.length) return null;
+  // An upright phone gives the room to its pictures, unless time waits and the next move depends on the analysis.
+  return plan.arrangement === 'upright' && !viewModel.scenario.fork ? null : 'headline';
 }
 
 function arrangementOf({ viewModel, state }: PageProps): Arrangement {
   if (isLow(state.page)) return 'sideways';
   if (isStacked(state.page)) return 'upright';
-  return hasRoomForFlow(state) && isFlowOpen(viewModel, state) ? 'three-columns' : 'two-columns';
+  return showsBoard(viewModel, state) ? 'board' : 'two-columns';
 }
 
 function detailOf(state: State): Detail | null {
@@ -84,26 +89,26 @@ function detailOf(state: State): Detail | null {
   return panel ?? (state.site === null ? null : 'card');
 }
 
-function viewOf(plan: Outline, props: PageProps): GridPlan['view'] {
-  const { scene } = props.state;
-  switch (plan.detail) {
+const isAboutRow = ({ detail }: Outline, { scene }: State): boolean =>
+  detail === 'card' && selectedRound(scene) !== undefined;
+
+function viewOf(plan: Outline, state: State): GridPlan['view'] {
+  const { arrangement, detail, tab, isCompact } = plan;
+  if (arrangement === 'board') return detail === 'reads' ? null : 'logs';
+  switch (detail) {
     case null:
-      return plan.tab === 'analysis' ? null : plan.tab;
+      return tab === 'analysis' ? null : tab;
     case 'card': {
       // A card leaves in view what it points at: its row of the flow, or entries.
-      if (plan.tab === 'moves' && selectedRound(scene) !== undefined) return 'moves';
-      const pointsAtEntries = scene.selection?.type === 'entry' || scene.selection?.type === 'message';
-      return pointsAtEntries || fitsLogsWithCard(plan, props) ? 'logs' : null;
+      if (tab === 'moves' && isAboutRow(plan, state)) return 'moves';
+      const { selection } = state.scene;
+      const pointsAtEntries = selection?.type === 'entry' || selection?.type === 'message';
+      return pointsAtEntries || arrangement === 'sideways' || !isCompact ? 'logs' : null;
     }
     case 'timeouts':
-      return plan.isCompact ? null : 'logs';
+      return isCompact ? null : 'logs';
     case 'reads':
     case 'messages':
       return null;
   }
-}
-
-function fitsLogsWithCard({ arrangement, isCompact }: Outline, { viewModel, state }: PageProps): boolean {
-  if (arrangement === 'three-columns') return drawnCount(viewModel.frame) <= FEW || state.page.height >= TALL;
-  return arrangement === 'sideways' || !isCompact;
 }

@@ -1,16 +1,18 @@
-// The stage of free play: the cluster, the logs with the analysis, and the moves. Each part is a cell of one grid.
+// The stage of free play: the cluster, the logs, the analysis and the moves. Each part is a cell of one grid.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { minStageLogsHeight } from '../../diagrams/logs/stage-logs.ts';
+import { type LogsLook, minStageLogsHeight, ON_STAGE } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { hasCard } from '../../state/state.ts';
 import { gridSheet } from '../../style/sheets.ts';
-import styles from '../../style/stage-grid.css?inline';
-import { analysisHeadline, analysisTable } from '../analysis/load.ts';
+import boardStyles from '../../style/stage-board.css?inline';
+import gridStyles from '../../style/stage-grid.css?inline';
+import { analysisView } from '../analysis/load.ts';
+import { roomForLanes } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
@@ -24,72 +26,82 @@ import { stageTabs } from './tabs.ts';
 
 export { planGrid } from './grid-plan.ts';
 
-gridSheet.replaceSync(styles);
+gridSheet.replaceSync(gridStyles + boardStyles);
 
-/** The sizes of the cluster in the first of three columns. */
-const NARROW_CLUSTER = { few: { width: 338, height: 290 }, many: { width: 340, height: 312 } };
+const FILLING_LOGS: LogsLook = { ...ON_STAGE, fills: true };
+
+/** The smallest text of a diagram has 11 px. At these zooms it has 14 px, and 12 px. */
+const BOARD_ZOOM = 1.28;
+const PHONE_ZOOM = 1.1;
+
+/** The board's cluster is enlarged as far as it keeps this size. */
+const BOARD_CLUSTER = { few: { width: 338, height: 308 }, many: { width: 372, height: 340 } };
 
 /** The smallest cluster whose circles spell out their terms. A phone rather scales it down this far than do without them. */
 const PHONE_CLUSTER: Size = { width: 330, height: 290 };
 const LEAST_ZOOM = 0.9;
 
+/** The height at which five logs have each term above its command. */
+const STACKED_LOGS = 152;
+
 /** In less than this width, the two sides of a partition are scaled down. */
 const NARROWEST_CLUSTER = 220;
 
-/** The width of a page whose logs have eight entries without scaling. */
-const UNSCALED_WIDTH = { 'three-columns': 1270, 'two-columns': 880, upright: 600, sideways: Infinity };
+/** The width of a page whose logs are not enlarged. On the board it is that of the logs, which then have seven entries. */
+const UNSCALED_WIDTH = { board: 345, 'two-columns': 880, upright: 600, sideways: Infinity };
 
 /** The attributes by which the style sheet follows a plan. */
-export function gridAttributes(plan: GridPlan, frame: Frame): GridAttributes {
-  const { arrangement, isCompact, tab, detail, view, analysis } = plan;
+export function gridAttributes(props: PageProps, plan: GridPlan): GridAttributes {
+  const { arrangement, isCompact, tab, detail, view, analysis, hasList } = plan;
   return {
-    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'}`,
-    style: `--least-logs:${leastLogsHeight(frame)}px`,
+    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''}`,
+    style: `--least-logs:${leastLogsHeight(props.viewModel.frame)}px;--for-lanes:${roomForLanes(props)}px`,
   };
 }
 
 /** Each part has one place in the template, so that it keeps its focus and its scrolling while others come and go. */
 export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | null): TemplateResult {
   const { state } = props;
-  const { arrangement, tabs, detail, view } = plan;
+  const { tabs, detail, view } = plan;
   const ui = stageUi(props, { cluster: clusterSize(props, plan), logs: logsSize(props, plan) }, panel);
   const card = hasCard(state) ? openCard(props) : openSite(props, 'below');
-  const hasFlow = view === 'moves' || (arrangement === 'three-columns' && detail !== 'reads');
+  const hasFlow = view === 'moves' || plan.hasList;
   const parts = html`<div class="stage-head">${openWithoutRule(props)}${tabs.length > 0 && detail === null ? stageTabs(props, plan) : nothing}${moveByMoveViews(props)?.linkWarnings(props)}</div>
     ${panel ? html`<div class="stage-aside">${panel.content}</div>` : nothing}
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
-    ${view === 'logs' ? logsArea(props, ui, panel) : nothing}
-    ${analysisArea(props, plan)}
+    ${view === 'logs' ? logsArea(props, ui, panel, FILLING_LOGS) : nothing}
+    ${plan.analysis ? html`<div class="stage-analysis">${analysisView(props, plan)}</div>` : nothing}
     ${hasFlow ? html`<div class="stage-flow">${withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))}</div>` : nothing}`;
-  return aroundCluster(props, ui, { look: 'stage-cells', parts });
-}
-
-function analysisArea(props: PageProps, { analysis, tab }: GridPlan): TemplateResult | typeof nothing {
-  if (analysis === null) return nothing;
-  const content =
-    analysis === 'table' ? analysisTable(props, { isTab: tab === 'analysis' }) : analysisHeadline(props);
-  return html`<div class="stage-analysis">${content}</div>`;
+  return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
 }
 
 function clusterSize(props: PageProps, { arrangement }: GridPlan): Size {
   const { frame, ui } = props.viewModel;
-  if (arrangement === 'sideways')
-    return reduced(ui.size.cluster, Math.min(1, ui.size.cluster.width / NARROWEST_CLUSTER) || 1);
-  const { zoom } = centredIn(ui.size.cluster, PHONE_CLUSTER);
-  if (arrangement === 'upright' && zoom >= LEAST_ZOOM && zoom < 1)
-    return drawnCount(frame) > FEW ? reduced(ui.size.cluster, zoom) : PHONE_CLUSTER;
-  if (arrangement !== 'three-columns') return diagramSizes(props, STORY_SHAPES, false).cluster;
-  const design = drawnCount(frame) > FEW ? NARROW_CLUSTER.many : NARROW_CLUSTER.few;
-  return reduced(ui.size.cluster, clamp(centredIn(ui.size.cluster, design).zoom, 0.85, 2));
+  const area = ui.size.cluster;
+  const isMany = drawnCount(frame) > FEW;
+  if (arrangement === 'sideways') return reduced(area, Math.min(1, area.width / NARROWEST_CLUSTER) || 1);
+  if (arrangement === 'board')
+    return reduced(
+      area,
+      clamp(centredIn(area, isMany ? BOARD_CLUSTER.many : BOARD_CLUSTER.few).zoom, 1, 2.6),
+    );
+  const { zoom } = centredIn(area, PHONE_CLUSTER);
+  if (arrangement === 'upright' && zoom >= LEAST_ZOOM && zoom < BOARD_ZOOM) return reduced(area, zoom);
+  return diagramSizes(props, STORY_SHAPES, false).cluster;
 }
 
-/** The logs' scale follows the page, so that beside a card they lose columns and stay readable. */
-function logsSize({ viewModel: { frame, ui }, state }: PageProps, { arrangement, tabs }: GridPlan): Size {
-  const { cluster, logs } = ui.size;
-  const isForProjector = arrangement === 'two-columns' && tabs.length === 0;
-  const wanted = isForProjector ? zoomOf(cluster, state) : state.page.width / UNSCALED_WIDTH[arrangement];
-  const fitting = Math.max(1, logs.height / leastLogsHeight(frame));
-  return reduced(logs, clamp(wanted, tabs.length > 0 ? 1 : 0, fitting));
+function logsSize(props: PageProps, plan: GridPlan): Size {
+  const { frame, ui } = props.viewModel;
+  const fitting = Math.max(1, ui.size.logs.height / leastLogsHeight(frame));
+  return reduced(ui.size.logs, Math.min(logsZoom(props, plan), fitting));
+}
+
+/** Without a column, the logs' scale follows the page, so that beside a card they lose entries and stay readable. */
+function logsZoom({ viewModel: { ui }, state }: PageProps, { arrangement, tabs }: GridPlan): number {
+  if (arrangement === 'board') return Math.max(BOARD_ZOOM, ui.size.logs.width / UNSCALED_WIDTH.board);
+  if (tabs.length === 0) return zoomOf(ui.size.cluster, state);
+  const isSmall = arrangement === 'sideways' || ui.size.logs.height < STACKED_LOGS * PHONE_ZOOM;
+  return Math.max(isSmall ? 1 : PHONE_ZOOM, state.page.width / UNSCALED_WIDTH[arrangement]);
 }
 
 /** Half a row more is for the gap of a partition. */

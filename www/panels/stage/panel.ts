@@ -11,10 +11,10 @@ import { screenOf } from '../../scene/screen.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
-import { laneCount } from '../bottom-bar.ts';
+import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
-import { hasRoomForLanes, timelineRows } from './timeline-rows.ts';
+import { timelineRows } from './timeline-rows.ts';
 
 const SMALLEST_FONT = 11;
 
@@ -37,7 +37,10 @@ export function stagePanel(props: PageProps): OpenPanel | null {
     ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
   const isWide = hasMessages || panel === 'reads';
   const lacksTimers =
-    screenOf(state).isWholePage && !hasRoomForLanes(state.page) && laneCount(props.viewModel.frame) > 0;
+    !isWide &&
+    screenOf(state).isWholePage &&
+    laneCount(props.viewModel.frame) > 0 &&
+    !rowsBelow(props).hasServerLanes;
   return { content, isWide, ...(lacksTimers && { drawBeside: () => timerLanes(props) }) };
 }
 
@@ -46,7 +49,11 @@ function timerLanes(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { ui, frame } = viewModel;
   const beside = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline: ui.size.logs } } };
-  const rows = lanesWithin(ui.size.logs.height, laneCount(frame), timelineRows(state.page, 0, true).fontSize);
+  const rows = lanesWithin(
+    ui.size.logs.height,
+    laneCount(frame),
+    timelineRows(state.page, 0, 'medium').fontSize,
+  );
   return html`<div class="timer-lanes" inert>${PARTS.timeline.request()?.runTimeline({ ...props, viewModel: beside }, rows)}</div>`;
 }
 

@@ -6,7 +6,7 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { type LogsLook, ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { clockError } from '../../explain/server-health.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -16,6 +16,7 @@ import { latestKeyOf } from '../../state/view-model.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
+import { handOver } from './hand-over.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 import type { OpenPanel } from './panel.ts';
 import { isRoomy } from './parts.ts';
@@ -68,6 +69,7 @@ interface Surroundings {
   /** The classes of the element that holds the cluster and the parts. */
   readonly look: string;
   readonly parts: TemplateResult;
+  readonly isGrid?: boolean;
   readonly below?: TemplateResult | typeof nothing;
 }
 
@@ -75,14 +77,16 @@ interface Surroundings {
 export function aroundCluster(
   props: PageProps,
   ui: Ui,
-  { look, parts, below }: Surroundings,
+  { look, parts, below, isGrid }: Surroundings,
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { selection, messagesOf } = state.scene;
   // The panel with a client's messages has its actions too.
   const hasMenu = (selection?.type === 'client' && messagesOf === null) || selection?.type === 'link';
+  const glides = ui.glides && screenOf(state).isWholePage;
+  const place = isGrid ? 'grid' : 'opening';
   return html`<div class=${look}>
-      <div class="stage-cluster">
+      <div class="stage-cluster" .handsOver=${handOver(glides ? place : null)}>
         ${diagramArea('cluster', ui, () => moveByMoveViews(props)?.waitingCluster(props, ui) ?? clusterDiagram(viewModel.frame, ui, dispatch))}
         ${viewModel.ui.size.cluster.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
@@ -95,9 +99,10 @@ export function logsArea(
   { viewModel, dispatch }: PageProps,
   ui: Ui,
   panel: OpenPanel | null,
+  look: LogsLook = ON_STAGE,
 ): TemplateResult {
   const { frame } = viewModel;
-  const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, ON_STAGE, dispatch));
+  const drawLogs = () => renderIfChanged('logs', viewModel, () => stageLogs(frame, ui, look, dispatch));
   return html`<div class="stage-logs ${drawnCount(frame) > FEW ? 'many' : ''}">${diagramArea('logs', ui, panel?.drawBeside ?? drawLogs)}</div>`;
 }
 
@@ -112,7 +117,14 @@ export function stageUi(
   const needsMoreLines = panel?.isWide && frame.servers.some((server) => clockError(server, frame) !== null);
   const isSteady = isFreePlay && (holdsStill(state.page) || !panel) && !needsMoreLines;
   const latestKey = isFreePlay ? latestKeyOf(frame) : undefined;
-  return { ...ui, size: { ...ui.size, ...sizes }, isEnlarged: isWholePage, isSteady, latestKey };
+  return {
+    ...ui,
+    size: { ...ui.size, ...sizes },
+    isEnlarged: isWholePage,
+    hasBolts: isWholePage && isFreePlay,
+    isSteady,
+    latestKey,
+  };
 }
 
 /** The sizes at which the diagrams are drawn. The style sheet enlarges them to fill their areas. */

@@ -27,7 +27,7 @@ import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
-import { bar } from './toolbar.ts';
+import { bar, columnHead } from './toolbar.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
@@ -38,12 +38,16 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   // Until the grid has loaded, free play keeps the layout of the opening.
   const grid = offersFlow(viewModel, state) ? GRID.request() : null;
   const plan = grid?.planGrid(props) ?? null;
+  const isBoard = plan?.arrangement === 'board';
+  const hasRow = (hasToolbar || playsAnswer(state)) && !isBoard;
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
-    look: isWholePage ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''}` : '',
-    bar: html`${hasToolbar || playsAnswer(state) ? bar(props) : nothing}${sharedAnswer(props)}`,
-    grid: grid && plan && grid.gridAttributes(plan, viewModel.frame),
-    main: html`${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, said)}${hasMainControls ? nothing : controls}`,
+    look: isWholePage
+      ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''}`
+      : '',
+    bar: html`${hasRow ? bar(props) : nothing}${sharedAnswer(props)}`,
+    grid: grid && plan && grid.gridAttributes(props, plan),
+    main: html`${isBoard ? columnHead(props) : nothing}${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, withoutRepetition(said, plan))}${hasMainControls ? nothing : controls}`,
   });
 }
 
@@ -84,10 +88,22 @@ function withPointedRound(viewModel: ViewModel, state: State): ViewModel {
   return { ...viewModel, ui: { ...viewModel.ui, spotlight: { ...viewModel.ui.spotlight, names, entries } } };
 }
 
+const LOADING_MOVES: Sentence = {
+  text: 'Loading Move by move…',
+  aside: 'What you click now is played as soon as it has loaded.',
+};
+
+/** When nothing happens, the aside says what the board's picture and analysis show anyway. */
+function withoutRepetition(said: Sentence, plan: GridPlan | null): Sentence {
+  const repeats = said.kind === 'outcome' && plan?.arrangement === 'board' && plan.analysis !== null;
+  return repeats ? { ...said, aside: null } : said;
+}
+
 function sentence(props: PageProps, said: Sentence): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const isAskedInBar = state.problem?.type === 'timeWillRun' && offersMoves(props);
   if (state.problem !== null && !isAskedInBar) return problemText(state.problem, dispatch);
+  if (state.isLoadingMoves) return stageText(LOADING_MOVES);
   const invites =
     screenOf(state).hasMainControls && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
   const { narration, frame } = viewModel;

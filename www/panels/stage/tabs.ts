@@ -1,13 +1,15 @@
-// The tabs of a stage that has no room for three columns.
+// The tabs of a stage that has no room for the board's column.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { movesOf } from '../../moves/run-moves.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { ANALYSIS } from '../analysis/load.ts';
 import type { PageProps } from '../card.ts';
 import type { GridPlan, StageTab } from './grid-plan.ts';
 import { stageWords } from './words.ts';
 
-export function stageTabs({ viewModel, state, dispatch }: PageProps, plan: GridPlan): TemplateResult {
+export function stageTabs(props: PageProps, plan: GridPlan): TemplateResult {
+  const { viewModel, state, dispatch } = props;
   const count = movesOf(viewModel.scenario).moves.length;
   const words = stageWords(state);
   const labels = {
@@ -15,8 +17,11 @@ export function stageTabs({ viewModel, state, dispatch }: PageProps, plan: GridP
     moves: words(count > 0 ? 'Moves (#)' : 'Moves', count),
     analysis: words('Analysis'),
   };
+  // Without the main line on the page, its tab shows whether there is trouble.
+  const tone =
+    plan.analysis === null && plan.tabs.includes('analysis') && ANALYSIS.request()?.mainTone(props);
   const button = (tab: StageTab) =>
-    html`<button type="button" aria-pressed=${tab === plan.tab}
+    html`<button type="button" aria-pressed=${tab === plan.tab} data-tone=${(tab === 'analysis' && tone) || nothing}
       @click=${() => dispatch({ type: 'sceneChanged', changes: fieldsOf(tab, plan, state.scene) })}>${labels[tab]}</button>`;
   return html`<div class="stage-tabs" role="group" aria-label="Second picture">${plan.tabs.map(button)}</div>`;
 }

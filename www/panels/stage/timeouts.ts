@@ -13,6 +13,7 @@ import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeou
 import { isAvailable } from '../../scenario/vocabulary.ts';
 import type { PageProps } from '../card.ts';
 import { presetNotes } from '../preset-notes.ts';
+import { menuChoices, toolsMenu } from '../tools-menu.ts';
 import { choiceButton } from './choice.ts';
 import { panelFrame } from './panel-frame.ts';
 
@@ -39,7 +40,11 @@ function choices({ viewModel, dispatch }: PageProps): TemplateResult {
   const give = (commands: readonly Command[]) => dispatch({ type: 'commandGiven', commands, plays: true });
   const current = systemLike(frame.settings) ?? '';
   const preset = systemPresets().find(({ name }) => name === current);
-  const chooseSystem = ({ target }: Event) => give(runLike((target as HTMLSelectElement).value, viewModel));
+  const systems = systemPresets().map(({ name }) => ({
+    label: name,
+    isCurrent: name === current,
+    press: () => give(runLike(name, viewModel)),
+  }));
   return html`<div class="choices" role="group" aria-label="Choices">
     ${TIMEOUT_CHOICES.map((choice) =>
       choiceButton(
@@ -49,10 +54,10 @@ function choices({ viewModel, dispatch }: PageProps): TemplateResult {
         `An election timeout of ${durationRange(endsOf(choice.timeout))}${choice.crashes ? ', and the leader crashes' : ''}`,
       ),
     )}
-    <select class="choice ${current === '' ? '' : 'chosen'}" aria-label="Settings of a real system" title="Run these servers with the settings of a real system, and a client that keeps writing" @change=${chooseSystem}>
-      <option value="" disabled .selected=${live(current === '')}>Like etcd, Consul…</option>
-      ${systemPresets().map(({ name }) => html`<option .selected=${live(name === current)}>${name}</option>`)}
-    </select>
+    ${toolsMenu(
+      { id: 'systems', label: current || 'Like etcd, Consul…', look: current ? 'choice chosen' : 'choice' },
+      menuChoices('Use the settings of a real system, and a client that keeps writing', systems),
+    )}
   </div>
   ${preset ? presetNotes(preset) : nothing}`;
 }

@@ -1,4 +1,4 @@
-// The controls of the stage's toolbar that follow the scenarios: the size, *Rules*, *Move by move*, *Share* and *More*.
+// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *More*. They stand in the board's column, or else in a row.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -10,12 +10,13 @@ import { type Action, ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts'
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { canChangeMembers, canSwitch, playsAnswer } from '../../state/state.ts';
+import type { ViewModel } from '../../state/view-model.ts';
 import type { StageLabel } from '../../translations/stage.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
-import { menuItem, toolsMenu } from '../tools-menu.ts';
+import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
-import { stageWords } from './words.ts';
+import { type StageWords, stageWords } from './words.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -25,23 +26,35 @@ const SIZE_IN_ROW_FROM = 700;
 const RULE_NAMES_FROM = 1100;
 const RULE_COUNT_FROM = 360;
 
-export function stageTools(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const words = stageWords(state);
-  const system = moveByMoveViews(props)?.systemOf(props);
-  const size = playsAnswer(state) ? nothing : serverCount(props);
-  const isSizeInRow = state.page.width >= SIZE_IN_ROW_FROM;
-  const hasRules = canReplay(viewModel.scenario) && !playsAnswer(state);
-  return html`${isSizeInRow ? size : nothing}
-    ${hasRules ? guard([viewModel.scenario, state.page.width, words, system], () => rulesMenu(props, system)) : nothing}
+/** What follows the title in the row above a stage. */
+export function rowTools(props: PageProps): TemplateResult {
+  const isSizeInRow = props.state.page.width >= SIZE_IN_ROW_FROM;
+  return html`${isSizeInRow ? sizeMenu(props) : nothing}${rulesButton(props)}
     <span class="spring"></span>${replayProgress(props)}
-    ${canSwitch(state, viewModel.scenario) ? moveSwitch(props) : nothing}
-    <button type="button" class="button opens-share" aria-label=${words('Share or embed')} title="${words('Share or embed')} (S)" aria-haspopup="dialog"
-      @click=${() => dispatch({ type: 'shareRequested' })}>${words('Share')}</button>
-    ${moreMenu(props, isSizeInRow ? nothing : size)}`;
+    ${moveSwitch(props)}${shareButton(props)}${moreMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
 }
 
-function moveSwitch({ viewModel, state, dispatch }: PageProps): TemplateResult {
+/** The head of the board's column. The website shows *Share* and *More* in its bar, so they come first for the Tab key. */
+export function columnTools(
+  props: PageProps,
+  title: TemplateResult,
+  scenarios: TemplateResult,
+): TemplateResult {
+  return html`<div class="stage-setup" role="region" aria-label="Tools">
+    <div class="page-tools">${shareButton(props)}${moreMenu(props, nothing)}</div>
+    <div class="run-row">${title}${moveSwitch(props)}</div>
+    <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}</div>
+  </div>`;
+}
+
+function shareButton({ state, dispatch }: PageProps): TemplateResult {
+  const words = stageWords(state);
+  return html`<button type="button" class="button opens-share" aria-label=${words('Share or embed')} title="${words('Share or embed')} (S)" aria-haspopup="dialog"
+    @click=${() => dispatch({ type: 'shareRequested' })}>${words('Share')}</button>`;
+}
+
+function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
+  if (!canSwitch(state, viewModel.scenario)) return nothing;
   const words = stageWords(state);
   return html`<button type="button" class="button move-switch" role="switch" aria-checked=${viewModel.scenario.fork !== null} aria-keyshortcuts="J"
     title="${words('Time waits for your next move')} (J)" @click=${() => dispatch({ type: 'moveByMoveToggled' })}>${words('Move by move')}</button>`;
@@ -50,31 +63,49 @@ function moveSwitch({ viewModel, state, dispatch }: PageProps): TemplateResult {
 /** The workbench offers larger clusters. */
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-function serverCount({ viewModel, state, dispatch }: PageProps): TemplateResult {
+const sizeOf = ({ frame }: ViewModel): number => frame.servers.filter(({ removed }) => !removed).length;
+
+const sizeLabel = (size: number, words: StageWords): string =>
+  words(size === 1 ? '# server' : '# servers', size);
+
+function sizeMenu(props: PageProps): Content {
+  if (playsAnswer(props.state)) return nothing;
+  const label = sizeLabel(sizeOf(props.viewModel), stageWords(props.state));
+  return toolsMenu({ id: 'size', label }, html`${sizeItems(props)}`);
+}
+
+function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
+  if (playsAnswer(state)) return nothing;
   const words = stageWords(state);
   const replays = viewModel.scenario.fork !== null;
-  const label = (size: number) => words(size === 1 ? '# server' : '# servers', size);
-  const count = viewModel.frame.servers.filter(({ removed }) => !removed).length;
-  // The list is a menu: it always shows the present size, which is no choice.
-  const choose = ({ target }: Event) => {
-    const list = target as HTMLSelectElement;
-    const { value } = list;
-    list.selectedIndex = 0;
-    const servers = Number(value);
-    if (value === 'add')
+  const count = sizeOf(viewModel);
+  const add = menuItem({
+    id: 'add-server',
+    label: words('Add a server'),
+    detail: words('Now, in this run'),
+    press: () =>
       dispatch({
         type: 'commandGiven',
         commands: addServer(viewModel.frame, viewModel.procedures()),
         plays: true,
-      });
-    else if (replays) dispatch({ type: 'runEdited', edit: { type: 'size', servers } });
-    else dispatch({ type: 'clusterStarted', servers });
-  };
-  return html`<select class="server-count" aria-label=${words('Servers')} @change=${choose}>
-    <option value="" selected hidden>${label(count)}</option>
-    ${canChangeMembers(state, viewModel.scenario) ? html`<optgroup label=${words('Now, in this run')}><option value="add">${words('Add a server')}</option></optgroup>` : nothing}
-    <optgroup label=${words(replays ? 'Replay the same moves with' : 'Start over with')}>${guard([words], () => SIZES.map((size) => html`<option value=${size}>${label(size)}</option>`))}</optgroup>
-  </select>`;
+      }),
+  });
+  const choice = (servers: number) => ({
+    label: String(servers),
+    name: sizeLabel(servers, words),
+    isCurrent: servers === count,
+    press: () =>
+      dispatch(
+        replays
+          ? { type: 'runEdited', edit: { type: 'size', servers } }
+          : { type: 'clusterStarted', servers },
+      ),
+  });
+  const heading = words(
+    replays ? 'Replay the same moves with this many servers' : 'Start over with this many servers',
+  );
+  return html`${canChangeMembers(state, viewModel.scenario) ? add : nothing}
+    ${guard([heading, count], () => menuChoices(heading, SIZES.map(choice)))}`;
 }
 
 const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: StageLabel }>> = {
@@ -92,6 +123,15 @@ const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: Stage
   },
 };
 
+function rulesButton(props: PageProps): unknown {
+  const { viewModel, state } = props;
+  if (!canReplay(viewModel.scenario) || playsAnswer(state)) return nothing;
+  const system = moveByMoveViews(props)?.systemOf(props);
+  return guard([viewModel.scenario, state.page.width, stageWords(state), system], () =>
+    rulesMenu(props, system),
+  );
+}
+
 function rulesMenu(props: PageProps, system: string | null | undefined): TemplateResult {
   const { state, dispatch } = props;
   const { scenario } = props.viewModel;
@@ -106,7 +146,7 @@ function rulesMenu(props: PageProps, system: string | null | undefined): Templat
   };
   const names = system ? [system] : rules.map((rule) => words(RULE_TEXTS[rule].label));
   if (disabledRules(scenario).length > 0) names.push(words('modified'));
-  let label = words('Rules: #', names.join(', ') || words('as in the paper'));
+  let label = names.length > 0 ? words('Rules: #', names.join(', ')) : words('Rules');
   if (state.page.width < RULE_NAMES_FROM)
     label = words(
       rules.length > 0 && state.page.width >= RULE_COUNT_FROM ? 'Rules (#)' : 'Rules',
@@ -116,7 +156,7 @@ function rulesMenu(props: PageProps, system: string | null | undefined): Templat
     movesOf(scenario).moves.length > 0 ? 'A change replays the same moves.' : 'A change replays this run.';
   return toolsMenu(
     { id: 'rules', label },
-    html`<p>${words(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
+    html`<p>${names.length > 0 ? nothing : `${words('The rules are as in the paper.')} `}${words(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
   );
 }
 
@@ -166,7 +206,7 @@ function moreMenu({ viewModel, state, dispatch }: PageProps, size: Content): Tem
   // A server's card has a *More* too, so this one needs a longer accessible name.
   return toolsMenu(
     { id: 'tools', label: words('More'), name: words('More tools') },
-    html`${size}${workbench}${playsAnswer(state) ? nothing : edit}${ask}
+    html`${size}${size === nothing ? nothing : html`<hr />`}${workbench}${playsAnswer(state) ? nothing : edit}${ask}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />
       ${offersAnalysis(viewModel, state) ? analysis : nothing}
