@@ -81,9 +81,12 @@ function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
 export const rowsBelow = (props: PageProps): RunRows =>
   rowsWith(props, needsLanes(props) || (props.state.scene.hasLanes && offersLanes(props)));
 
+export const fitsLanes = ({ viewModel, state }: PageProps): boolean =>
+  hasRoomForLanes(state.page) && laneCount(viewModel.frame) > 0;
+
 /** The height that the lanes would add. The sentence has it until they open, so that they move no server. */
 export const roomForLanes = (props: PageProps): number =>
-  hasRoomForLanes(props.state.page) ? rowsWith(props, true).height - rowsBelow(props).height : 0;
+  fitsLanes(props) ? rowsWith(props, true).height - rowsBelow(props).height : 0;
 
 function lanesButton(props: PageProps, { hasServerLanes }: RunRows): TemplateResult {
   const label = stageWords(props.state)('A lane for each server');

@@ -58,23 +58,32 @@ export const menuChoices = (heading: string, choices: readonly MenuChoice[]): Te
       html`<button type="button" aria-label=${name ?? nothing} aria-current=${isCurrent || nothing} @click=${press}>${label}</button>`,
   )}</div>`;
 
-const KEY_STEPS: Readonly<Record<string, number>> = {
-  ArrowDown: 1,
-  ArrowRight: 1,
-  ArrowUp: -1,
-  ArrowLeft: -1,
-};
+/** The item that a key focuses. `at` is -1 while the focus is still on the menu's button. */
+function itemFor(key: string, items: readonly HTMLElement[], at: number): HTMLElement | undefined {
+  switch (key) {
+    case 'ArrowDown':
+    case 'ArrowRight':
+      return items[(at + 1) % items.length];
+    case 'ArrowUp':
+    case 'ArrowLeft':
+      return items.at(Math.max(at, 0) - 1);
+    case 'Home':
+      return items[0];
+    case 'End':
+      return items.at(-1);
+    default:
+      return undefined;
+  }
+}
 
-/** The arrow keys move through an open menu. */
 function onKey(event: KeyboardEvent): void {
   keepEscape(event);
-  const step = KEY_STEPS[event.key];
   const menu = (event.currentTarget as Element).parentElement?.querySelector(':popover-open');
-  if (!step || !menu) return;
+  const items = [...(menu?.querySelectorAll('button') ?? [])];
+  const item = itemFor(event.key, items, items.indexOf(event.target as HTMLButtonElement));
+  if (!item) return;
   event.preventDefault();
-  const items = [...menu.querySelectorAll('button')];
-  const at = items.indexOf(event.target as HTMLButtonElement);
-  items.at(step > 0 ? (at + 1) % items.length : Math.max(at, 0) - 1)?.focus();
+  item.focus();
 }
 
 function closeAfterChoice({ target, currentTarget }: Event): void {
@@ -90,10 +99,13 @@ function beforeToggle({ target, newState }: ToggleEvent): void {
   else if (menu.matches(':focus-within')) button.focus(); // Chromium does not restore the focus inside a shadow tree
 }
 
-/** Puts a menu below an element, or above it if that is in the lower half of the window. */
+/** A menu of a few items needs this much room. */
+const ROOM_BELOW = 220;
+
+/** Puts a menu below an element, or above it if that is near the bottom of the window. */
 export function placeMenu(menu: HTMLElement, anchor: Element): void {
   const { left, top, bottom } = anchor.getBoundingClientRect();
-  const opensUp = top > innerHeight / 2;
+  const opensUp = innerHeight - bottom < Math.min(top, ROOM_BELOW);
   menu.classList.toggle('opens-up', opensUp);
   menu.style.setProperty('--left', `${left}px`);
   menu.style.setProperty('--from-edge', `${4 + (opensUp ? innerHeight - top : bottom)}px`);

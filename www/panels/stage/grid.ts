@@ -12,7 +12,7 @@ import { gridSheet } from '../../style/sheets.ts';
 import boardStyles from '../../style/stage-board.css?inline';
 import gridStyles from '../../style/stage-grid.css?inline';
 import { analysisView } from '../analysis/load.ts';
-import { roomForLanes } from '../bottom-bar.ts';
+import { fitsLanes, roomForLanes } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
@@ -54,7 +54,7 @@ const UNSCALED_WIDTH = { board: 345, 'two-columns': 880, upright: 600, sideways:
 export function gridAttributes(props: PageProps, plan: GridPlan): GridAttributes {
   const { arrangement, isCompact, tab, detail, view, analysis, hasList } = plan;
   return {
-    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''}`,
+    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''} ${fitsLanes(props) ? 'fits-lanes' : ''}`,
     style: `--least-logs:${leastLogsHeight(props.viewModel.frame)}px;--for-lanes:${roomForLanes(props)}px`,
   };
 }
