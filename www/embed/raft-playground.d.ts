@@ -82,17 +82,19 @@ export interface RaftPlaygroundAttributes {
   playing?: boolean | '';
   /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
   speed?: string;
-  /** Offers a replay from this time to `at`. */
+  /** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
   since?: string;
   /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
   select?: string;
   /** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
   flow?: boolean | '';
-  /** The analysis on the playground's own stage. `auto` (the default) shows only its first line while all is well, `all` always shows all four, and `none` hides it. */
+  /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
   analysis?: 'auto' | 'all' | 'none';
+  /** Opens the timeline of the playground's own stage into a lane for each server. */
+  lanes?: boolean | '';
   /** The line whose reasons are open in the stage's analysis. */
   reasons?: 'cluster' | 'leader' | 'writes' | 'reads';
-  /** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
+  /** How far the run was watched before the playhead went back, to a selection in the message flow or to `since`. */
   watched?: string;
   /** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
   messages?: string;
