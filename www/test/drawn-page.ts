@@ -19,6 +19,7 @@ export async function loadPage() {
   localStorage.clear(); // an earlier file may have completed lessons
   // In happy-dom, a cancelled animation is an unhandled rejection.
   vi.spyOn(Animation.prototype, 'cancel').mockImplementation(() => {});
+  HTMLElement.prototype.showPopover ??= () => {}; // happy-dom has no popovers
   modules.fetch = async (address) =>
     new Response(readFileSync(`www/pkg/${/\w+\.wasm/.exec(String(address))?.[0]}`));
   const parts = [GRID, ...Object.values(LAYOUTS), ...Object.values(PARTS), ...Object.values(LOADERS)];

@@ -16,19 +16,54 @@ const texts = ({ root }: DrawnPage, selector = '.analysis-text') =>
   Array.from(root.querySelectorAll(selector), ({ textContent }) => textContent.trim());
 
 const STUCK = '300ms crash S3 S4 S5/310ms C1 put x=2 via S1';
+/** The toggle names the hidden lines. */
+const SHOW_ALL = 'Next leader · Writes · Reads Show the full analysis';
 
-test('a healthy cluster has one line, and the rest on request', async () => {
+test('the analysis has one line, and the rest on request', async () => {
   const page = await open(STUCK, 'at=250ms');
-  expect(texts(page)).toEqual(['S1 can commit writes, with 2 servers to spare.']);
-  await page.click('Show the full analysis');
+  expect(texts(page)).toEqual(['Cluster S1 can commit writes, with 2 servers to spare.']);
+  await page.click(SHOW_ALL);
   expect(texts(page)).toHaveLength(4);
   await page.click('Show less');
   expect(texts(page)).toHaveLength(1);
   expect(texts(await open(STUCK, 'at=400ms/analysis=none'))).toEqual([]);
 });
 
+test.each([
+  ['closed', 'auto', 1],
+  ['open', 'all', 4],
+])('the analysis stays %s while trouble comes and goes', async (_, extent, count) => {
+  const page = await open(`${STUCK}/400ms restart S3 S4 S5`, `at=250ms/analysis=${extent}`);
+  for (const [atUs, state] of [
+    [390_000, /Stuck/],
+    [2_000_000, /can commit writes/],
+  ] as const) {
+    page.dispatch({ type: 'scrubbed', atUs });
+    await page.settle();
+    expect(texts(page)).toHaveLength(count);
+    expect(texts(page)[0]).toMatch(state);
+  }
+});
+
+test('the opened analysis stays open after a command, and after a card', async () => {
+  const page = await open(STUCK, 'at=250ms');
+  for (const label of [SHOW_ALL, 'Crash', 'S2, ']) await page.click(label);
+  expect(texts(page)).toHaveLength(1);
+  await page.press('Escape');
+  expect(texts(page)).toHaveLength(4);
+});
+
+test('a past outage is among the reasons, and not in the line', async () => {
+  const page = await open('300ms crash S1', 'at=1500ms');
+  expect(texts(page)).toEqual([
+    expect.stringMatching(/^Cluster S\d can commit writes, with 1 server to spare.$/),
+  ]);
+  await page.click('Cluster');
+  expect(texts(page, '.analysis-reasons p').at(-1)).toMatch(/^No working leader for \d+\sms in this run.$/);
+});
+
 test('the first two lines lead to the diagnosis and to Ask the logs', async () => {
-  const page = await open(STUCK, 'at=400ms');
+  const page = await open(STUCK, 'at=400ms/analysis=all');
   page.store.apply({ type: 'hostChanged', host: { home: './' } });
   await page.click('Cluster');
   expect(texts(page, '.link').filter((text) => text === 'Why, and what helps')).toHaveLength(1);
@@ -49,7 +84,7 @@ test('a leader that has only failed in the trial offers no diagnosis', async () 
 test('an entry’s card begins with its fate, beside the most important line', async () => {
   const page = await open(STUCK, 'at=400ms/select=S1.3');
   expect(texts(page, '.inspect-body > :first-child')[0]).toMatch(/^It can still go either way\./);
-  expect(texts(page)).toEqual(['Stuck: 2 of 5 voters are running.']);
+  expect(texts(page)).toEqual(['Cluster Stuck: 2 of 5 voters are running.']);
 });
 
 test('at high speed the lines change twice a second, and a pause shows the exact moment', async () => {

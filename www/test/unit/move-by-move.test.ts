@@ -264,6 +264,21 @@ test('a failed download can be tried again, and clicks wait for it in order', as
   expect(page.typed()).toEqual(['crash S1', 'crash S4']);
 });
 
+test('the sentence says that a click waits for the download', async () => {
+  const page = await stage();
+  const code = await MOVE_BY_MOVE.load();
+  let arrive = () => {};
+  vi.spyOn(MOVE_BY_MOVE, 'value', 'get').mockReturnValueOnce(null);
+  vi.spyOn(MOVE_BY_MOVE, 'load').mockReturnValueOnce(
+    new Promise((resolve) => (arrive = () => resolve(code))),
+  );
+  await page.act(TOGGLE);
+  expect(page.sentence()).toMatch(/^Loading Move by move…/);
+  arrive();
+  await page.act();
+  expect(page.sentence()).toMatch(/^Time waits for your move/);
+});
+
 test('undo knows the kind of each change, also after a reload', async () => {
   const page = await stage(given('crash S1'));
   const { run } = page.effects;

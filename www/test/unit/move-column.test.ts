@@ -30,6 +30,22 @@ async function opened(script: string, atMs: number) {
       await page.click(label);
       await settle();
     },
+    /** Gives the list room for all moves with their messages. */
+    async makeTall() {
+      const { layout, page: window, size } = page.state();
+      page.dispatch({
+        type: 'resized',
+        layout,
+        page: window,
+        size: { ...size, flow: { ...size.flow, height: 3000 } },
+      });
+      await settle();
+    },
+    async leaveOut(number: number) {
+      await page.click(`Menu of move ${number}`);
+      await page.click('Leave out');
+      await settle();
+    },
     async goTo(number: number) {
       page.root
         .querySelectorAll('.of-move')
@@ -52,6 +68,33 @@ test('older moves fold and can be opened, and no band repeats a heading', async 
   await page.click('Messages of move 1');
   expect(page.names(OPEN)).toContain('Messages of move 1');
   expect(page.names('.flow-band')).toEqual([]);
+});
+
+test('only the current move shows its messages, even if those of all would fit', async () => {
+  const page = await opened('@300ms crash S1; @400ms C1 put x=2 via S3; @500ms C1 put x=3 via S3', 600);
+  await page.makeTall();
+  expect(page.names(OPEN)).toEqual(['Messages of move 3']);
+  await page.goTo(2);
+  expect(page.names(OPEN)).toEqual(['Messages of move 2']);
+  await page.click('Messages of move 3');
+  expect(page.names(OPEN)).toEqual(['Messages of move 2', 'Messages of move 3']);
+});
+
+test('a folded move shows only the most severe sentence of its outcome, and all once it is unfolded', async () => {
+  const page = await opened(
+    '@300ms partition S3 C1 | S1 S2 S4 S5; @310ms C1 put x=2 via S3; @900ms heal; @1500ms crash S1',
+    1600,
+  );
+  await page.makeTall();
+  const outcome = () =>
+    page.root.querySelectorAll('.move-heading')[3]?.querySelectorAll('.move-outcome tspan');
+  const shown = () => Array.from(outcome() ?? [], ({ textContent }) => textContent.trim()).join(' ');
+  expect([page.moves()[2], shown()]).toEqual([
+    '3. Heal the network. S3 steps down. S5 stays the leader. x=2 is overwritten.',
+    'x=2 is overwritten.',
+  ]);
+  await page.click('Messages of move 3');
+  expect(page.moves()[2]).toBe(`3. Heal the network. ${shown()}`);
 });
 
 test('repeated writes keep their own rounds, and only the moves in view are drawn', async () => {
@@ -96,7 +139,7 @@ test('move by move, a heading goes to the end of its move, and a renumbered writ
 
 test('after Leave out, a move without effect says so, also to a screen reader', async () => {
   const page = await opened(RETURN, 950);
-  await page.click('Leave out move 1');
+  await page.leaveOut(1);
   expect(page.moves()).toEqual(['1. Heal the network. This has no effect.']);
   expect(page.text('.moves-spoken')).toBe(
     'Replayed with one move left out. 1. Heal the network. This has no effect.',
@@ -118,7 +161,7 @@ test('a replay that stops says before which move, and why', async () => {
     '@300ms crash S1 S2 S3; @310ms restart S1; @320ms timeout S4; @600ms crash S4',
     610,
   );
-  await page.click('Leave out move 2');
+  await page.leaveOut(2);
   expect(page.text('.moves-notice p')).toBe(
     'The replay stopped before “Crash S4”: that move needs a leader, and there is none.',
   );

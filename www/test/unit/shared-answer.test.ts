@@ -102,6 +102,7 @@ test('on the stage, the answer stays with its moment, and goes when the run chan
     page.dispatch({ type: 'scrubbed', atUs: 210_000 });
     await page.settle();
     expect(texts(page, '.shared-answer .finding-text')).toEqual(answer);
+    if (change === 'Leave out') await page.click('Menu of move');
     await page.click(change);
     expect(texts(page, '.shared-answer'), change).toEqual([]);
     expect(await stageLink(page)).not.toMatch(/asked|answer/);

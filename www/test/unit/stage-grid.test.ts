@@ -18,6 +18,7 @@ const SELECTORS = {
   card: '.inspect-card',
   panel: '.stage-panel',
   table: '.lines-table .stage-analysis',
+  summary: '.lines-summary .stage-analysis',
   headline: '.lines-headline .stage-analysis',
   flow: '.stage-flow',
 };
@@ -28,20 +29,28 @@ const partsOf = ({ root }: DrawnPage): string =>
     .join(' ');
 
 test.each([
-  ['laptop', '', 'logs table flow'],
-  ['laptop', '/select=S1', 'logs card headline flow'],
-  ['laptop', '/panel=timeouts', 'logs panel headline flow'],
+  ['laptop', '', 'logs summary flow'],
+  ['laptop', '/analysis=all', 'logs table flow'],
+  ['laptop', '/select=S1', 'logs card headline'],
+  ['laptop', '/panel=timeouts', 'logs panel headline'],
   ['laptop', '/panel=reads', 'panel headline'],
-  ['laptop', '/flow=0', 'logs table'],
+  ['laptop', '/flow=0', 'logs summary'],
   ['laptop', '/analysis=none', 'logs flow'],
-  ['laptop', '/answers=cluster', 'logs headline flow'],
-  ['tablet', '', 'tabs logs table'],
-  ['phone', '', 'tabs logs headline'],
+  ['laptop', '/answers=cluster', 'logs summary flow'],
+  ['tablet', '', 'tabs logs summary'],
+  ['phone', '', 'tabs logs'],
   ['phone', '/flow=1', 'tabs headline flow'],
   ['phone', '/select=S1', 'card headline'],
   ['phone', '/flow=1/select=S1.1', 'logs card headline'],
 ] as const)('a %s with “%s” shows: %s', async (device, fields, parts) => {
   expect(partsOf(await drawnPage(RUN + fields, SIZES[device]))).toBe(parts);
+});
+
+test('an upright phone shows the main line while time waits, and otherwise only its tone', async () => {
+  const waiting = await drawnPage('#raft+1/0ms+timeout+S1/300ms+move-by-move/view=stage', SIZES.phone);
+  expect(partsOf(waiting)).toBe('tabs logs headline');
+  const stuck = await drawnPage(RUN.replace('S3', 'S3+S4'), SIZES.phone);
+  expect(stuck.root.querySelector('.stage-tabs [data-tone=bad]')?.textContent).toBe('Analysis');
 });
 
 test('each tab leads to the others, and leaves nothing hidden for a laptop', async () => {
@@ -62,6 +71,6 @@ test('a phone shows the reasons of a laptop’s link, and another tab closes the
   expect(partsOf(page)).toBe('tabs table');
   expect(page.root.querySelector('.analysis-reasons')?.textContent).toContain('A winner needs');
   await page.click('Logs');
-  expect(partsOf(page)).toBe('tabs logs headline');
+  expect(partsOf(page)).toBe('tabs logs');
   expect(page.scene().openLine).toBeNull();
 });

@@ -12,7 +12,9 @@ import { usedPage } from '../used-page.ts';
 
 beforeAll(() => Promise.all([loadPage(), REPLAYS.load(), MOVE_BY_MOVE.load(), PRESETS.load()]));
 
-const TOOLBAR = '.scenario-title > button, .title-row > button, .title-row > select';
+const BOARD_TOOLS = '.stage-setup > * > button';
+const TOOL_ROW = '.scenario-title > button, .title-row > button';
+const AS_IN_PAPER = 'The rules are as in the paper.';
 const LEASE_ANSWERS = /still answers a lease read, while ReadIndex waits.*paused at the moment/;
 
 async function newCluster() {
@@ -21,38 +23,49 @@ async function newCluster() {
   return page;
 }
 
-test('the toolbar has six controls, and names the rules that are on', async () => {
+test('the board has six tools, and names the rules that are on', async () => {
   const page = await newCluster();
-  expect(page.texts(TOOLBAR)).toEqual([
-    'Scenarios',
-    expect.stringMatching(/^5 servers/),
-    'Rules: as in the paper',
-    'Move by move',
+  expect(page.texts(BOARD_TOOLS)).toEqual([
     'Share',
     'More',
+    'Move by move',
+    'Scenarios',
+    '5 servers',
+    'Rules',
   ]);
+  expect(page.texts(TOOL_ROW)).toEqual([]);
+  expect(page.texts('#rules-menu > p').join()).toContain(AS_IN_PAPER);
   for (const rule of ['Leases', 'PreVote', 'CheckQuorum', 'Leases']) await page.click(rule);
   expect(page.names(/^Rules/)).toEqual(['Rules: PreVote, CheckQuorum']);
   expect(page.texts('[role=switch][aria-checked=true] b')).toEqual(['PreVote', 'CheckQuorum']);
+  expect(page.texts('#rules-menu > p').join()).not.toContain(AS_IN_PAPER);
+});
+
+test('without the board’s column, the same tools stand in a row', async () => {
+  const page = await usedPage('#raft+1/view=stage/at=1s/flow=0');
+  expect(page.texts(TOOL_ROW)).toEqual(['Scenarios', '5 servers', 'Rules', 'Move by move', 'Share', 'More']);
+  expect(page.texts(BOARD_TOOLS)).toEqual([]);
 });
 
 test.each([
   ['#raft+1/protocol+two-phase-commit/view=stage', []],
   ['?scenario=broken/one-vote&view=stage', ['Rules: modified']],
 ])('%s does not claim the rules of the paper', async (link, names) => {
-  expect((await usedPage(link)).names(/^Rules/)).toEqual(names);
+  const page = await usedPage(link);
+  expect(page.names(/^Rules/)).toEqual(names);
+  expect(page.drawn.root.textContent).not.toContain(AS_IN_PAPER);
 });
 
 test('move by move, another size and a preset keep the moves', async () => {
   const page = await newCluster();
-  expect(page.names('Presets of real systems')).toEqual([]);
+  expect(page.names('etcd')).toEqual([]);
   for (const name of ['Move by move', 'S3 crashes']) await page.click(name);
-  await page.fill('Servers', '7');
-  await page.fill('Presets of real systems', 'etcd');
+  await page.click('7 servers');
+  await page.click('etcd');
   expect(page.scenario()).toMatch(/servers 7.*move-by-move.*move crash/s);
   expect(page.names(/^Rules/)).toEqual(['Rules: etcd']);
-  await page.fill('Presets of real systems', '');
-  expect(page.names(/^Rules/)).toEqual(['Rules: as in the paper']);
+  await page.click('none');
+  expect(page.names(/^Rules/)).toEqual(['Rules']);
 });
 
 test('the card of an undecided entry shows how it survives, and turns the switch on', async () => {

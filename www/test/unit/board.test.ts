@@ -1,0 +1,70 @@
+// @vitest-environment happy-dom
+// The board's timeline, sentence and speed.
+
+import { beforeAll, describe, expect, test } from 'vitest';
+import { OPENING } from '../../scenario/catalog.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+
+beforeAll(loadPage);
+
+const STUCK = '#raft+1/0ms+timeout+S1/300ms+crash+S1+S2+S3/view=stage/at=3s';
+const PHONE = { width: 390, height: 792 };
+
+describe('the lanes of the timeline', () => {
+  const BUTTON = 'A lane for each server';
+  const buttonOf = ({ root }: DrawnPage) => root.querySelector(`[aria-label="${BUTTON}"]`);
+  const hasLanes = ({ root }: DrawnPage) =>
+    /S4.*S5/s.test(root.querySelector('.timeline-row')?.textContent ?? '');
+
+  test('open and close with a button, and a link keeps them', async () => {
+    const page = await drawnPage(STUCK);
+    const seen = () => [hasLanes(page), buttonOf(page)?.getAttribute('aria-expanded')];
+    expect(seen()).toEqual([false, 'false']);
+    await page.click(BUTTON);
+    expect(seen()).toEqual([true, 'true']);
+    const link = await page.share();
+    expect(link).toContain('/lanes=1');
+    expect(hasLanes(await drawnPage(link))).toBe(true);
+    await page.click(BUTTON);
+    expect(seen()).toEqual([false, 'false']);
+    expect(await page.share()).not.toContain('lanes');
+  });
+
+  test('are open for as long as Timeouts is', async () => {
+    const page = await drawnPage(STUCK);
+    await page.click('Timeouts');
+    expect(buttonOf(page)?.getAttribute('aria-disabled')).toBe('true');
+    await page.click(BUTTON);
+    expect([hasLanes(page), page.scene().hasLanes]).toEqual([true, false]);
+    await page.click('Timeouts');
+    expect(hasLanes(page)).toBe(false);
+  });
+
+  test('take no room on a phone, even if a link asks for them', async () => {
+    const page = await drawnPage(`${STUCK}/lanes=1`, PHONE);
+    expect([hasLanes(page), buttonOf(page)]).toEqual([false, null]);
+  });
+});
+
+test.each([
+  ['the board', '', undefined, false],
+  ['a board without the analysis', '/analysis=none', undefined, true],
+  ['a phone', '', PHONE, true],
+])(
+  'the idle sentence has its aside only where nothing else says it: %s',
+  async (_, fields, size, hasAside) => {
+    const said = (await drawnPage(STUCK + fields, size)).root.querySelector('.stage-text')?.textContent;
+    expect(said).toContain('Only two of five servers are up');
+    expect(said?.includes('Nobody can be elected')).toBe(hasAside);
+  },
+);
+
+test('a built-in scenario has the menu of speeds, and the opening has none', async () => {
+  const speeds = ({ root }: DrawnPage) => root.querySelector<HTMLSelectElement>('select[aria-label=Speed]');
+  expect(speeds(await drawnPage(`?scenario=${OPENING}&view=stage`))).toBeNull();
+  const page = await drawnPage('?scenario=leader-local-read&view=stage');
+  expect(page.scene().speed).toBeNull();
+  Object.assign(speeds(page) ?? {}, { value: '2' });
+  speeds(page)?.dispatchEvent(new Event('change'));
+  expect(page.scene().speed).toBe(2);
+});
