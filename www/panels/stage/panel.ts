@@ -8,6 +8,7 @@ import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/claims.ts';
 import { wayName } from '../../explain/ways-to-read.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { showsBoard } from '../../state/flow.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
@@ -49,11 +50,8 @@ function timerLanes(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { ui, frame } = viewModel;
   const beside = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline: ui.size.logs } } };
-  const rows = lanesWithin(
-    ui.size.logs.height,
-    laneCount(frame),
-    timelineRows(state.page, 0, 'medium').fontSize,
-  );
+  const { fontSize } = timelineRows(state.page, 0, showsBoard(viewModel, state) ? 'medium' : 'large');
+  const rows = lanesWithin(ui.size.logs.height, laneCount(frame), fontSize);
   return html`<div class="timer-lanes" inert>${PARTS.timeline.request()?.runTimeline({ ...props, viewModel: beside }, rows)}</div>`;
 }
 
