@@ -114,8 +114,8 @@ export interface Styled {
   /** The stage's labels in another language. An appearance would also give it the layout of a figure. */
   readonly translations?: Appearance['labels'] | undefined;
   readonly spotlight?: Spotlight;
-  /** Whether a cross means only a lost message. A crashed server then has the bolt of the button *Crash*. */
-  readonly hasBolts?: boolean;
+  /** Whether this is the playground's own stage. There a cross means only a lost message, and a crashed server has the bolt of *Crash*. */
+  readonly isOwnStage?: boolean;
 }
 
 export const nameOf = ({ appearance, names }: Styled, id: string): string =>

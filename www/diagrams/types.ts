@@ -111,8 +111,8 @@ export interface Ui {
   readonly glides?: boolean;
   /** Whether the cluster is drawn small and shown enlarged. Then it has smaller circles, no fine print, and no line at the bottom. */
   readonly isEnlarged?: boolean;
-  /** Whether a crashed server has a bolt in place of a cross. */
-  readonly hasBolts?: boolean;
+  /** Whether this is the playground's own stage, and not an embed, a lesson or a figure. */
+  readonly isOwnStage?: boolean;
   /** Whether the run is the trace of another Raft. It shows neither disks nor what a leader knows about its followers. */
   readonly isRecorded?: boolean;
   /** For a trace without times: each line takes 1 ms, and this is the number of the line at time 0. */

@@ -53,6 +53,8 @@ export interface Statement extends Caption {
   readonly actors?: Names;
   /** Who acts or waits in `aside`. */
   readonly asideActors?: Names;
+  /** Whether `aside` says only what the main line of the analysis says. */
+  readonly repeatsAnalysis?: boolean;
   /** Without claims, the sentences are about the whole picture. */
   readonly claims?: readonly Claim[];
   /** The subjects that an author has named with `say … about`. They replace those of the claims. */

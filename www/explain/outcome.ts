@@ -23,12 +23,17 @@ const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ 
 export function outcome(
   frame: Frame,
   isSettled = true,
-): Required<Pick<Statement, 'text' | 'aside' | 'claims'>> {
+): Required<Pick<Statement, 'text' | 'aside' | 'claims' | 'repeatsAnalysis'>> {
   const { servers, clients } = frame;
-  if (!isAboutSides(frame)) return { text: summary(frame), aside: null, claims: [] };
+  if (!isAboutSides(frame)) return { text: summary(frame), aside: null, claims: [], repeatsAnalysis: false };
   const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
   // Nothing fades once the story is told.
-  return { aside: null, ...words, claims: [...claims, mentions(...idsOf([...servers, ...clients]))] };
+  return {
+    aside: null,
+    repeatsAnalysis: false,
+    ...words,
+    claims: [...claims, mentions(...idsOf([...servers, ...clients]))],
+  };
 }
 
 /** Whether the sides of the network say who reaches whom. */
@@ -94,6 +99,7 @@ function noMajority(frame: Frame): Statement | null {
       leaders.length > 0
         ? `${list(leaders)} still ${verb(leaders, 'acts', 'act')} as leader, but can commit nothing.`
         : 'Nobody can be elected, and nothing can be committed.',
+    repeatsAnalysis: leaders.length === 0,
     claims: [areDown(frame), ...hasRole(leaders, 'leader')],
   };
 }
@@ -136,7 +142,12 @@ function led(frame: Frame, isSettled: boolean): Statement {
   const sets = majorities(leader.configuration, reached);
   const isAll = sets.every(({ counted, voters }) => counted.length === voters.length);
   const aside = `${capitalized(shareOf(sets, 'servers'))} are still a majority.`;
-  return { text, aside: !isAll && isMajority(sets) ? aside : null, claims: [...leads, areDown(frame)] };
+  return {
+    text,
+    aside: !isAll && isMajority(sets) ? aside : null,
+    repeatsAnalysis: true,
+    claims: [...leads, areDown(frame)],
+  };
 }
 
 /** Whether all servers run and their logs are equal as far as the frame has them, which includes their ends. */

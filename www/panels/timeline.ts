@@ -28,6 +28,7 @@ export interface TimelineProps {
   readonly rows: RunRows;
   /** Elsewhere, the page shows the time and handles the End key. */
   readonly isOnStage?: boolean;
+  readonly isOwnStage?: boolean;
   readonly servers: readonly string[];
   readonly names?: Ui['names'];
   readonly commandsUs: readonly number[];
@@ -110,7 +111,7 @@ class Timeline extends Directive {
     return drawRun(
       this.#layout,
       { data: past, atUs, reachedUs, commandsUs, violationsUs },
-      { names, hasBolts: isOnStage },
+      { names, isOwnStage: this.#props.isOwnStage === true },
     );
   }
 

@@ -82,7 +82,7 @@ export class NarrationBuilder {
     const steps = this.#steps.map((step, i) => (i === at ? asOfNow(step, frame, teller) : step));
     const failover =
       options.tellsFailover && steps[at]?.kind === 'outcome' && teller.failoverIn(frame, session);
-    if (failover && steps[at]) steps[at] = { ...steps[at], ...failover };
+    if (failover && steps[at]) steps[at] = { ...steps[at], repeatsAnalysis: false, ...failover };
     if (omitsClients && steps[at]) steps[at] = { ...steps[at], unnamed: ['clients'] };
     if (text === FRESH_RUN && frame.atUs >= FRESH_RUN_US && steps[at])
       steps[at] = { ...steps[at], ...outcome(frame), kind: 'outcome', ...INVITATION };

@@ -54,7 +54,7 @@ export function letteringOf(scene: Scene): Lettering {
 
 /** The crown, the votes or the bolt of a server. They are no text, but a message would hide what they say. */
 function signAbove({ role, up }: ServerFrame, { x, y }: Point, { r }: ServerLayout, ui: Styled): Box[] {
-  if (!up && ui.hasBolts) return [boxAround({ x, y: y - r - 10 }, { width: 14, height: 16 })];
+  if (!up && ui.isOwnStage) return [boxAround({ x, y: y - r - 10 }, { width: 14, height: 16 })];
   if (role === 'follower') return [];
   return [boxAround({ x, y: y - r - 10 }, { width: role === 'leader' ? 22 : 46, height: 16 })];
 }

@@ -78,7 +78,7 @@ export const server = (props: ServerProps): TemplateResult => {
     ${isNonVoter ? svg`<circle class="border" r=${layout.r} />` : nothing}
     ${alikeOf(s).length > 1 ? pile(r) : nothing}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? nothing : crashSign(layout, ui.hasBolts && !s.removed)}
+    ${s.up ? marksAround(props) : s.unpowered ? nothing : crashSign(layout, ui.isOwnStage && !s.removed)}
     ${inside.drawn}
     ${ui.isRecorded ? nothing : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => svg` ${drawn}`)}

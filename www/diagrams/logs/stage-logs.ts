@@ -80,6 +80,8 @@ export interface LogsLook {
   readonly showsNews?: boolean;
   /** Whether short logs have larger entries, so that they fill their area. */
   readonly fills?: boolean;
+  /** Stands above the servers' names. */
+  readonly title?: string;
 }
 
 /** The logs that accompany a cluster. */
@@ -178,6 +180,7 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
   );
   const content = svg`<g transform=${translate(plan)}>
       ${backdrop}${scroll?.slider ?? nothing}${indexHeader({ ...grid, count: used }, 7)}${news?.removedHeading(grid, right, 7)}
+      ${look.title && grid.from === 1 ? label(look.title, { x: 0, y: 7 }, FONT_SIZE, 'log-index start') : nothing}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
       ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}

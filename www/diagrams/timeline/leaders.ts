@@ -144,6 +144,11 @@ function nameCrowd(sheet: Sheet, row: Row, placed: readonly PlacedOutage[]): voi
   sheet.label([labelOf(sheet.ui, 'many outages')], [spot], row, STYLE);
 }
 
+/** A length alone means nothing to a newcomer. */
+function withNamedOutage([sentence, length]: readonly string[]): string[] {
+  return sentence && length ? [sentence, `${length} outage`, 'outage', length] : [];
+}
+
 /** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
 export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: TimelineLanes): void {
   const placed = placeOutages(sheet, lane, data);
@@ -156,7 +161,7 @@ export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: Timel
     const spots = [middle, ...(below ? [] : [{ x: box.x + 3, side: 'start' } as const])];
     if (
       sheet.label(
-        texts,
+        sheet.ui.isOwnStage ? withNamedOutage(texts) : texts,
         spots.map((spot) => ({ ...spot, within: inside })),
         lane,
         STYLE,

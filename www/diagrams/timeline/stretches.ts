@@ -95,7 +95,7 @@ export function drawStretches(sheet: Sheet, row: Row, stretches: readonly Stretc
   for (const stretch of shown) {
     if (stretch.look !== 'down') continue;
     const { x, width } = sheet.box(stretch, row);
-    const isPlain = stretch.removed || sheet.ui.hasBolts;
+    const isPlain = stretch.removed || sheet.ui.isOwnStage;
     const texts = isPlain ? stretch.texts : [...stretch.texts.map((text) => `✗ ${text}`), '✗'];
     sheet.label(texts, [{ x: x + 5, side: 'start', within: [x, x + width] }], row, {
       look: stretch.removed ? 'plain' : 'bad',

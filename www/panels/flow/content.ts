@@ -18,7 +18,7 @@ import { type Arrangement, activeMoves, arrange, fitsWithHeadings } from './rows
 const LOW = 300;
 
 /** On a lower page the rows move closer together, so that those of one move still fit. */
-const TIGHT_BELOW = 800;
+const TIGHT_BELOW = 700;
 
 /** The rows keep their width when a scroll bar appears, so it covers this much of them. Only the headings reach that far. */
 export const SCROLLBAR = 10;

@@ -23,12 +23,11 @@ import type { GridAttributes } from './parts.ts';
 import { aroundCluster, diagramSizes, FEW, logsArea, reduced, stageUi, zoomOf } from './picture.ts';
 import { STORY_SHAPES } from './shapes.ts';
 import { stageTabs } from './tabs.ts';
+import { stageWords } from './words.ts';
 
 export { planGrid } from './grid-plan.ts';
 
 gridSheet.replaceSync(gridStyles + boardStyles);
-
-const FILLING_LOGS: LogsLook = { ...ON_STAGE, fills: true };
 
 /** The smallest text of a diagram has 11 px. At these zooms it has 14 px, and 12 px. */
 const BOARD_ZOOM = 1.28;
@@ -69,10 +68,15 @@ export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | n
   const parts = html`<div class="stage-head">${openWithoutRule(props)}${tabs.length > 0 && detail === null ? stageTabs(props, plan) : nothing}${moveByMoveViews(props)?.linkWarnings(props)}</div>
     ${panel ? html`<div class="stage-aside">${panel.content}</div>` : nothing}
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
-    ${view === 'logs' ? logsArea(props, ui, panel, FILLING_LOGS) : nothing}
+    ${view === 'logs' ? logsArea(props, ui, panel, logsLook(props, plan)) : nothing}
     ${plan.analysis ? html`<div class="stage-analysis">${analysisView(props, plan)}</div>` : nothing}
     ${hasFlow ? html`<div class="stage-flow">${withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))}</div>` : nothing}`;
   return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
+}
+
+/** Without a tab above them, the logs need a title. */
+function logsLook({ state }: PageProps, { tabs }: GridPlan): LogsLook {
+  return { ...ON_STAGE, fills: true, ...(tabs.length === 0 && { title: stageWords(state)('Logs') }) };
 }
 
 function clusterSize(props: PageProps, { arrangement }: GridPlan): Size {

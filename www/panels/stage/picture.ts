@@ -121,7 +121,7 @@ export function stageUi(
     ...ui,
     size: { ...ui.size, ...sizes },
     isEnlarged: isWholePage,
-    hasBolts: isWholePage && isFreePlay,
+    isOwnStage: isWholePage && isFreePlay,
     isSteady,
     latestKey,
   };

@@ -26,7 +26,7 @@ import { panelClaims, panelSentence, stagePanel, withReadMode } from './panel.ts
 import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { stageText } from './sentence.ts';
-import { STORY_SHAPES } from './shapes.ts';
+import { isStacked, STORY_SHAPES } from './shapes.ts';
 import { bar, columnHead } from './toolbar.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
@@ -93,10 +93,10 @@ const LOADING_MOVES: Sentence = {
   aside: 'What you click now is played as soon as it has loaded.',
 };
 
-/** When nothing happens, the aside says what the board's picture and analysis show anyway. */
+/** On the board, the analysis stands beside the sentence. */
 function withoutRepetition(said: Sentence, plan: GridPlan | null): Sentence {
-  const repeats = said.kind === 'outcome' && plan?.arrangement === 'board' && plan.analysis !== null;
-  return repeats ? { ...said, aside: null } : said;
+  const hasAnalysis = plan?.arrangement === 'board' && plan.analysis !== null;
+  return said.repeatsAnalysis && hasAnalysis ? { ...said, aside: null } : said;
 }
 
 function sentence(props: PageProps, said: Sentence): TemplateResult {
@@ -104,8 +104,14 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const isAskedInBar = state.problem?.type === 'timeWillRun' && offersMoves(props);
   if (state.problem !== null && !isAskedInBar) return problemText(state.problem, dispatch);
   if (state.isLoadingMoves) return stageText(LOADING_MOVES);
+  // On a phone, a third line would touch the logs.
+  const hasRoom = !said.aside || !isStacked(state.page);
   const invites =
-    screenOf(state).hasMainControls && !state.hasSelected && stagePanelOf(state) === null && !said.isBad;
+    screenOf(state).hasMainControls &&
+    !state.hasSelected &&
+    stagePanelOf(state) === null &&
+    !said.isBad &&
+    hasRoom;
   const { narration, frame } = viewModel;
   const isIdle = narration !== null && isAtRest(narration, frame) && !showsOnlyOpening(viewModel, state);
   // An ordinary election needs no help, nor does a run that plays an answer.
