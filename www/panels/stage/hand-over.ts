@@ -5,7 +5,7 @@ import { AsyncDirective, directive, type PropertyPart } from 'lit-html/async-dir
 import { GLIDE_MS } from '../../diagrams/glide.ts';
 
 const TIMING = { duration: GLIDE_MS, easing: 'ease-in-out' };
-const APPEARING = '.stage-logs, .stage-setup, .stage-analysis, .stage-flow, .stage-head';
+const APPEARING = '.stage-logs, .stage-setup, .stage-analysis, .stage-flow, .stage-head, .stage-text';
 
 class HandOver extends AsyncDirective {
   /** By the time of the hand-over the page has its new classes, so the old place must be known before. */
