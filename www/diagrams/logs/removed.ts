@@ -76,7 +76,7 @@ export const REMOVED: LogLayer = {
 };
 
 /**
- * Columns to the right of the logs, under the indexes that their entries had. They move no row, and stay in view while the logs
+ * Columns to the right of the logs, in the order of the indexes that their entries had. They move no row, and stay in view while the logs
  * grow. If they are too many, the last column stands for the rest. `null` without entries.
  */
 export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
@@ -92,7 +92,8 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
   const width = firsts.length * column;
   const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
   const verb = indexes.length > 1 ? 'were' : 'was';
-  const heading = fitted([`${verb} ${range}`, range], width + DISTANCE);
+  // A newcomer does not understand "was 4". The longer word reaches a little beyond a single column.
+  const heading = ui.isOwnStage ? 'removed' : fitted([`${verb} ${range}`, range], width + DISTANCE);
   const layer = (left: number): LogLayer => ({
     draw({ id }, { grid }) {
       const sized = { ...grid, column, cell: { ...grid.cell, width: column - GAP } };
@@ -112,6 +113,11 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
     width: DISTANCE + width,
     layer,
     heading: (left: number, y: number) =>
-      label(heading, { x: left + DISTANCE + width / 2, y }, FONT_SIZE, 'removed-index'),
+      label(
+        heading,
+        { x: left + DISTANCE + width / 2 - (ui.isOwnStage ? 2 : 0), y },
+        FONT_SIZE,
+        'removed-index',
+      ),
   };
 }

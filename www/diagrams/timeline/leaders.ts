@@ -27,6 +27,17 @@ export function drawLeaders(sheet: Sheet, row: Row, data: TimelineLanes, withTer
   drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 }
 
+/** A thin bar above the lane continues the band of a leader that no majority follows any more, for as long as it has its crown. */
+export function drawStaleLeaders(sheet: Sheet, row: Row, { lanes, terms }: TimelineLanes): void {
+  for (const { role, term, toUs } of lanes.spans) {
+    if (role !== 'leader') continue;
+    const band = terms.findLast((span) => span.term === term && span.leader !== null);
+    const stale = { fromUs: band?.toUs ?? toUs, toUs };
+    if (stale.fromUs < toUs && sheet.shows(stale))
+      sheet.band(sheet.box(stale, { y: row.y - 4, height: 3 }), { look: 'leader thin', term, texts: [] });
+  }
+}
+
 /** One term, or several that are too short to have a number each. */
 interface TermRange extends Window {
   readonly first: number;

@@ -9,7 +9,7 @@ import { textWidth } from '../text-size.ts';
 import { baseline } from './band.ts';
 import { drawNoteLines, drawNoteTexts, notesOf } from './faults.ts';
 import type { Lane } from './layout.ts';
-import { drawGaps, drawLeaders, drawOutages } from './leaders.ts';
+import { drawGaps, drawLeaders, drawOutages, drawStaleLeaders } from './leaders.ts';
 import { type RunAxis, runAxis, xOnAxis } from './run-axis.ts';
 import type { RunRows } from './run-rows.ts';
 import { drawServers } from './servers.ts';
@@ -90,6 +90,7 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
     if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
   } else if (data) {
     drawLeaders(sheet, body, data, true);
+    if (ui.isOwnStage) drawStaleLeaders(sheet, body, data);
     drawGaps(sheet, body, null, data);
   }
   const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];

@@ -147,7 +147,7 @@ function toggle(hidden: readonly AnalysisLine[], { state, dispatch }: PageProps)
   const names = hidden.map(({ id, label }) => (id === 'reads' ? words('Reads') : label)).join(' · ');
   const label = isOpen
     ? words('Show less')
-    : html`<span class="analysis-names">${names}</span> <span class="visually-hidden">${words('Show the full analysis')}</span>`;
+    : html`<span class="analysis-names">${words('More')}: ${names}</span> <span class="visually-hidden">${words('Show the full analysis')}</span>`;
   return html`<button type="button" class="analysis-toggle" aria-expanded=${isOpen}
     @click=${() => dispatch({ type: 'analysisChosen', extent: isOpen ? 'auto' : 'all' })}>${label}${icons.down}</button>`;
 }
