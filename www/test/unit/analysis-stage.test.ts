@@ -17,7 +17,7 @@ const texts = ({ root }: DrawnPage, selector = '.analysis-text') =>
 
 const STUCK = '300ms crash S3 S4 S5/310ms C1 put x=2 via S1';
 /** The toggle names the hidden lines. */
-const SHOW_ALL = 'Next leader · Writes · Reads Show the full analysis';
+const SHOW_ALL = 'More: Next leader · Writes · Reads Show the full analysis';
 
 test('the analysis has one line, and the rest on request', async () => {
   const page = await open(STUCK, 'at=250ms');

@@ -59,6 +59,11 @@ test.each([
   },
 );
 
+test('the board keeps an aside that the analysis does not repeat', async () => {
+  const { root } = await drawnPage('#raft+1/0ms+timeout+S1/300ms+move-by-move/view=stage');
+  expect(root.querySelector('.stage-text .aside')?.textContent).toContain('No election timer fires');
+});
+
 test('a built-in scenario has the menu of speeds, and the opening has none', async () => {
   const speeds = ({ root }: DrawnPage) => root.querySelector<HTMLSelectElement>('select[aria-label=Speed]');
   expect(speeds(await drawnPage(`?scenario=${OPENING}&view=stage`))).toBeNull();

@@ -228,7 +228,7 @@ test.each(Array.from({ length: SEEDS }, (_, n) => FIRST + n))(
 );
 
 test('a link keeps the reasons that are open in the analysis', async () => {
-  const sender = await drawnPage('#raft+1/0ms+timeout+S1/100ms+crash+S1/view=stage/at=110ms');
+  const sender = await drawnPage('#raft+1/0ms+timeout+S1/100ms+crash+S1/view=stage/at=110ms/analysis=all');
   await sender.click('Next leader');
   expect(drawn(sender).panels.join()).toContain('A winner needs');
   await expectSame(sender, await sender.share(), []);
