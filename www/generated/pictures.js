@@ -2392,7 +2392,7 @@ var pictures = (function(exports) {
 		}, fontSize, "in-term start") : A$1}`;
 	}
 	/** The lines of a cell, and whether its term has a line above them. If the text needs that line too, the term stands before it. */
-	function linesOf$3({ term, texts = [], isProse, isRound }, { cell, fontSize }) {
+	function linesOf$4({ term, texts = [], isProse, isRound }, { cell, fontSize }) {
 		const available = Math.floor(cell.height / 12);
 		const within = (room, most) => {
 			const text = texts.find((one) => monospaceWidth(one, fontSize) <= room) ?? texts.at(-1);
@@ -2424,7 +2424,7 @@ var pictures = (function(exports) {
 			width: round$1(width + 2 * margin),
 			height: round$1(height + 2 * margin)
 		};
-		const { lines, isStacked } = linesOf$3(content, grid);
+		const { lines, isStacked } = linesOf$4(content, grid);
 		const divider = isStacked ? 0 : texts ? dividerAt(term, fontSize) : width;
 		const pitch = 11.5;
 		const rise = Math.max(0, lines.length - 1) * pitch / 2;
@@ -3134,7 +3134,7 @@ var pictures = (function(exports) {
 		});
 	} };
 	/**
-	* Columns to the right of the logs, under the indexes that their entries had. They move no row, and stay in view while the logs
+	* Columns to the right of the logs, in the order of the indexes that their entries had. They move no row, and stay in view while the logs
 	* grow. If they are too many, the last column stands for the rest. `null` without entries.
 	*/
 	function removedColumns(entries, ui) {
@@ -3147,7 +3147,7 @@ var pictures = (function(exports) {
 		const width = firsts.length * column;
 		const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
 		const verb = indexes.length > 1 ? "were" : "was";
-		const heading = fitted([`${verb} ${range}`, range], width + DISTANCE);
+		const heading = ui.isOwnStage ? "removed" : fitted([`${verb} ${range}`, range], width + DISTANCE);
 		const layer = (left) => ({ draw({ id }, { grid }) {
 			const sized = {
 				...grid,
@@ -3176,7 +3176,7 @@ var pictures = (function(exports) {
 			width: DISTANCE + width,
 			layer,
 			heading: (left, y) => label$1(heading, {
-				x: left + DISTANCE + width / 2,
+				x: left + DISTANCE + width / 2 - (ui.isOwnStage ? 2 : 0),
 				y
 			}, 11, "removed-index")
 		};
@@ -3419,7 +3419,8 @@ var pictures = (function(exports) {
 		};
 	}
 	/** As many columns of at least this width as fit, and `fewest` in any case. */
-	function arrange(frame, { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex }, least, fewest, widened = /* @__PURE__ */ new Map()) {
+	function arrange(frame, demands, least, fewest, widened = /* @__PURE__ */ new Map()) {
+		const { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex } = demands;
 		const last = Math.max(lastIndex, ...subjects);
 		const free = Math.max(0, margin - (lastIndex > lastIndexOf(frame) ? least : 0));
 		const names = headWidth(frame, !isPlain, ui);
@@ -3435,7 +3436,7 @@ var pictures = (function(exports) {
 			};
 			const widthFor = (count) => count * least + extraFor(count);
 			const leastCount = Math.max(2, fewest);
-			let count = 12;
+			let count = Math.max(demands.mostColumns ?? 12, Math.min(last, 12));
 			while (count > leastCount && widthFor(count) > room) count -= 1;
 			const narrowest = fewest > 0 ? least : TERM_COLUMN.least;
 			const needed = left + after + 2 + (fewest > 0 ? widthFor(leastCount) : leastCount * narrowest);
@@ -3624,6 +3625,12 @@ var pictures = (function(exports) {
 	init_legend();
 	init_rows$1();
 	var NEWS_COLUMN = 41;
+	/** The largest entries of logs that fill their area, and how many of them fit. */
+	var FILLING = {
+		column: 58,
+		row: 42,
+		count: 5
+	};
 	var HEADER_HEIGHT = 16;
 	var LOWEST_ROW = 16;
 	/** The legend gets no room that the rows need to be this high. */
@@ -3708,6 +3715,10 @@ var pictures = (function(exports) {
 			...grid,
 			count: used
 		}, 7)}${news?.removedHeading(grid, right, 7)}
+      ${look.title && grid.from === 1 ? label$1(look.title, {
+			x: 0,
+			y: 7
+		}, 11, "log-index start") : A$1}
       ${aside ? label$1(fitted([labelOf(ui, aside.heading)], asideWidth), {
 			x: right + (asideWidth + (aside.inset ?? 0)) / 2,
 			y: 7
@@ -3800,9 +3811,16 @@ var pictures = (function(exports) {
 	}
 	/** The least height of a cell with its term above its lines. A figure of a fixed height may have no room for all of them. */
 	var stackedHeight = (room, { lines = 1 }) => 24 + 12 * clamp$1(Math.floor((room - 24) / 12), 0, lines - 1);
+	function columnLimits({ showsNews, fills, lastIndex }) {
+		if (fills && lastIndex <= FILLING.count) return {
+			widestColumn: FILLING.column,
+			mostColumns: FILLING.count
+		};
+		return { widestColumn: showsNews ? NEWS_COLUMN : 1e400 };
+	}
 	/** The sizes and places of everything. The drawing is larger than the diagram, and so scaled down, if it does not fit otherwise. */
 	function planFor(frame, rows, items, ui, look) {
-		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, notes } = look;
+		const { isPlain = false, hasOnlyTerms = false, aside, hasIndexes, showsNews, fills, notes } = look;
 		const { top = 0, bottom = 0, beforeLegend = 0 } = notes ?? {};
 		const given = ui.size.logs;
 		const count = Math.max(...rows.map(({ place }) => place)) + 1;
@@ -3816,18 +3834,19 @@ var pictures = (function(exports) {
 		const lowestRow = Math.max(aside?.lowestRow(frame) ?? 0, isStacked ? stackedRow : LOWEST_ROW + Math.max(0, triangles - 3));
 		const subjects = subjectsOf$1(rows, ui, look, notes?.subjects);
 		const leastHeight = HEADER_HEIGHT + added + count * lowestRow;
+		const highestRow = fills ? FILLING.row : isPlain ? 36 : 50;
 		const at = (scale) => {
 			const [width, height] = [given.width * scale, given.height * scale];
 			const free = height - HEADER_HEIGHT - added;
 			const lines = Math.floor((free - count * Math.max(lowestRow, isPlain || hasIndexes ? EASY_ROW : 20) - 3) / 17);
 			const legend = logLegend(items, width, showsNews ? Math.min(lines, 3) : lines);
 			const legendHeight = legend.height > 0 ? legend.height + 3 : 0;
-			const row = Math.min((free - legendHeight) / count, Math.max(lowestRow, isPlain ? 36 : 50));
+			const row = Math.min((free - legendHeight) / count, Math.max(lowestRow, highestRow));
 			const cellHeight = round$1(Math.max(isStacked ? stackedCell : 13, Math.min(row * (isPlain ? .84 : .74), row - between)));
 			const { after, extra, needed, isNarrow = false, hasLongText, ...chosen } = columnsFor(frame, {
 				...look,
 				width: width - asideWidth,
-				widestColumn: showsNews ? NEWS_COLUMN : 1e400,
+				...columnLimits(look),
 				isPlain,
 				hasOnlyTerms,
 				isStacked,
@@ -3889,12 +3908,12 @@ var pictures = (function(exports) {
     ${hiddenSnapshot}${counter("before", before, left - 2)}${counter("after", after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`, name, view);
 	}
 	/** A digit as its mark would be read as the value of the item before it. */
-	var termItem = (ui, { isPlain }) => ({
+	var termItem = (ui, { isPlain, fills }) => ({
 		mark: b`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label$1("n", {
 			x: 0,
 			y: -1
 		}, 11, "term-sample soft strong")}`,
-		texts: isPlain ? ["term of the entry", "term"] : ["term"],
+		texts: isPlain && !fills ? ["term of the entry", "term"] : ["term"],
 		isShown: !isHidden(ui, "term-numbers")
 	});
 	// www/diagrams/memo.ts
@@ -5204,7 +5223,7 @@ var pictures = (function(exports) {
 		});
 		return lines && b`<path class="bridge" d=${lines.join("")} />`;
 	}
-	var LINE$4, lineAt, headingBoxes, islands;
+	var LINE$3, lineAt, headingBoxes, islands;
 	var init_islands = __esmMin((() => {
 		init_lit_html();
 		init_quorum();
@@ -5219,10 +5238,10 @@ var pictures = (function(exports) {
 		init_sites();
 		init_zones();
 		/** The height of a line in a heading. */
-		LINE$4 = 13;
+		LINE$3 = 13;
 		lineAt = ({ x, y, width }, line) => ({
 			x: round$1(x + width / 2),
-			y: round$1(y + 11 + line * LINE$4)
+			y: round$1(y + 11 + line * LINE$3)
 		});
 		headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
 		/** The islands. `target` is the one on which a dragged server or client would land. */
@@ -5329,10 +5348,10 @@ var pictures = (function(exports) {
 		const path = pathOf(layout, cut);
 		if (!back || !path || path.endsAtShore || isOfClient$1(cut)) return cutMark(path, layout, texts);
 		if (cut.from > cut.to || arrowOn(back, ui.spotlight)?.fate === "lost") return void 0;
-		return cross$3(linkPath(cut.from, cut.to, layout), layout, texts);
+		return cross$2(linkPath(cut.from, cut.to, layout), layout, texts);
 	});
 	var isOfClient$1 = ({ from, to }) => from.startsWith("C") || to.startsWith("C");
-	function cross$3(path, { size }, texts) {
+	function cross$2(path, { size }, texts) {
 		const at = freePlace(path, .5, CUT_SIGN, texts, size) ?? pointOnPath(path, .5);
 		return b`<g class="cut-mark"><path class="remains" d=${wireOf(path, [...texts, boxAround(at, CUT_SIGN)])} />
     <path d="M${round$1(at.x - 5)} ${round$1(at.y - 5)}l10 10m0 -10l-10 10" /></g>`;
@@ -5697,7 +5716,7 @@ var pictures = (function(exports) {
 				width: side,
 				height: side
 			}),
-			...signAbove(frame.servers[i], at, layout),
+			...signAbove(frame.servers[i], at, layout, ui),
 			...(labels[i]?.lines ?? []).map(({ x = 0, y, width }) => lineBox({
 				x: at.x + x,
 				y: at.y + y
@@ -5722,8 +5741,15 @@ var pictures = (function(exports) {
 			boxes
 		};
 	}
-	/** The crown or the votes of a server. They are no text, but a message would hide what they say. */
-	function signAbove({ role }, { x, y }, { r }) {
+	/** The crown, the votes or the bolt of a server. They are no text, but a message would hide what they say. */
+	function signAbove({ role, up }, { x, y }, { r }, ui) {
+		if (!up && ui.isOwnStage) return [boxAround({
+			x,
+			y: y - r - 10
+		}, {
+			width: 14,
+			height: 16
+		})];
 		if (role === "follower") return [];
 		return [boxAround({
 			x,
@@ -6092,7 +6118,7 @@ var pictures = (function(exports) {
     ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A$1}
     ${alikeOf(s).length > 1 ? pile(r) : A$1}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? A$1 : cross$2(layout)}
+    ${s.up ? marksAround(props) : s.unpowered ? A$1 : crashSign(layout, ui.isOwnStage && !s.removed)}
     ${inside.drawn}
     ${ui.isRecorded ? A$1 : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => b` ${drawn}`)}
@@ -6152,8 +6178,8 @@ var pictures = (function(exports) {
 	}
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
-	/** A cross in place of the crown. Across the circle, it would run through the name. */
-	var cross$2 = ({ r }) => b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
+	/** A sign in place of the crown. Across the circle, it would run through the name. */
+	var crashSign = ({ r }, isBolt = false) => isBolt ? b`<path class="bolt" d="M1.5 ${-r - 17}l-6.5 8h4.5l-1 6l7 -8.5h-4.5z" />` : b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
 	/** The marks around the circle: crown, lock, election timer or votes. */
 	var marksAround = (props) => {
 		const { server: s, layout, frame, ui } = props;
@@ -8601,21 +8627,23 @@ var pictures = (function(exports) {
 				playing: field("playing", FLAG, false, { inFragment: "play" }),
 				/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
 				speed: optional("speed", SPEED),
-				/** Offers a replay from this time to `at`. */
+				/** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
 				sinceUs: optional("since", TIME),
 				/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
 				selection: optional("select", SELECTION),
 				/** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
 				hasFlow: optional("flow", FLAG),
-				/** The analysis on the playground's own stage. `auto` (the default) shows only its first line while all is well, `all` always shows all four, and `none` hides it. */
+				/** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
 				analysis: field("analysis", oneOf([
 					"auto",
 					"all",
 					"none"
 				]), "auto"),
+				/** Opens the timeline of the playground's own stage into a lane for each server. */
+				hasLanes: field("lanes", FLAG, false),
 				/** The line whose reasons are open in the stage's analysis. */
 				openLine: optional("reasons", oneOf(LINE_IDS)),
-				/** With a selection in the message flow: how far the run was watched before the playhead went back to it. */
+				/** How far the run was watched before the playhead went back, to a selection in the message flow or to `since`. */
 				watchedUs: optional("watched", TIME),
 				/** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
 				messagesOf: optional("messages", OPERATION),
@@ -11176,11 +11204,13 @@ isOn: optional("figure", FLAG) },
 		if (!isAboutSides(frame)) return {
 			text: summary(frame),
 			aside: null,
-			claims: []
+			claims: [],
+			repeatsAnalysis: false
 		};
 		const { claims = [], ...words } = problemOf(frame) ?? led(frame, isSettled);
 		return {
 			aside: null,
+			repeatsAnalysis: false,
 			...words,
 			claims: [...claims, mentions$1(...idsOf([...servers, ...clients]))]
 		};
@@ -11225,6 +11255,7 @@ isOn: optional("figure", FLAG) },
 		return {
 			text: isMajority$1(sets) ? unreached : `Only ${shareOf(sets, "servers")} ${verb(voters, "is", "are")} up: not a majority.`,
 			aside: leaders.length > 0 ? `${list$1(leaders)} still ${verb(leaders, "acts", "act")} as leader, but can commit nothing.` : "Nobody can be elected, and nothing can be committed.",
+			repeatsAnalysis: leaders.length === 0,
 			claims: [areDown(frame), ...hasRole(leaders, "leader")]
 		};
 	}
@@ -11269,6 +11300,7 @@ isOn: optional("figure", FLAG) },
 		return {
 			text,
 			aside: !isAll && isMajority$1(sets) ? aside : null,
+			repeatsAnalysis: true,
 			claims: [...leads, areDown(frame)]
 		};
 	}
@@ -12121,10 +12153,32 @@ isOn: optional("figure", FLAG) },
 			whatIfAfter: null
 		};
 	}
+	// www/engine/refusal.ts
+	/** Wraps a function of a tool's module or of the command line, which refuses with a plain `Error`. It must not call the page's code. */
+	function withRefusals(call) {
+		return (...args) => {
+			try {
+				return call(...args);
+			} catch (thrown) {
+				throw thrown instanceof Error && thrown.name === "Error" ? new Refusal(thrown.message) : thrown;
+			}
+		};
+	}
+	var Refusal, isParseError, isRefusal;
+	var init_refusal = __esmMin((() => {
+		/** An error whose message says why a request cannot be carried out. The engine marks its own errors with the same property. */
+		Refusal = class extends Error {
+			isRefusal = true;
+		};
+		/** Whether a refusal names a place in the scenario's text. Such a frame is no `Error`, which in Safari has a `line` too. */
+		isParseError = (thrown) => !(thrown instanceof Error) && "line" in thrown;
+		/** Whether a request was refused. Anything else that is thrown is a bug, or a failure of the engine. */
+		isRefusal = (thrown) => typeof thrown === "object" && thrown !== null && ("isRefusal" in thrown || isParseError(thrown));
+	}));
 	// www/export/headless/engine.ts
 	/** Returns the session that the command line has opened. */
 	function connect(ask) {
-		native = ask;
+		native = withRefusals(ask);
 		return sessionWith(0);
 	}
 	function sessionWith(id) {
@@ -12172,10 +12226,11 @@ isOn: optional("figure", FLAG) },
 			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
 		};
 	}
-	var native, NO_SESSION, call, openSession, parseScenario, readOutline, parseCommands, editScenario, parseValue, valueText, resolveInSlices, isRefusal;
+	var native, NO_SESSION, call, openSession, parseScenario, readOutline, parseCommands, editScenario, parseValue, valueText, resolveInSlices;
 	var init_engine = __esmMin((() => {
+		init_refusal();
 		NO_SESSION = -1;
-		/** A refusal arrives as an `Error` with the page's message, but without its line and column as fields. */
+		/** A refusal arrives with the page's message, but without its line and column as fields. */
 		call = (name, ...args) => JSON.parse(native(NO_SESSION, name, ...args));
 		openSession = (text) => sessionWith(call("open", text));
 		parseScenario = (text) => call("parseScenario", text);
@@ -12186,7 +12241,6 @@ isOn: optional("figure", FLAG) },
 		valueText = (field, value) => call("valueText", field, JSON.stringify(value));
 		/** There is no page to keep responsive, so steps are played when a text opens. */
 		resolveInSlices = () => [];
-		isRefusal = (thrown) => thrown instanceof Error && thrown.name === "Error";
 	}));
 	// www/engine/cases.ts
 	init_engine();
@@ -12195,8 +12249,9 @@ isOn: optional("figure", FLAG) },
 	// www/state/problems.ts
 	var invalidField = ({ name, format }) => `“${name}” takes ${format.expected}.`;
 	// www/state/figure/field-error.ts
+	init_refusal();
 	/** Its message is for the author. It names the field and what it takes. */
-	var FieldError = class extends Error {
+	var FieldError = class extends Refusal {
 		constructor(field, reason = "") {
 			super(`${invalidField(field)} ${reason}`.trim());
 		}
@@ -12218,6 +12273,7 @@ isOn: optional("figure", FLAG) },
 	var playedStatements = ({ statements }, { cases }) => statements.filter((one) => one.case === null || one.case === cases?.shown);
 	// www/state/figure/variation.ts
 	init_engine();
+	init_refusal();
 	init_scenario();
 	init_settings();
 	init_say_lines();
@@ -12225,7 +12281,7 @@ isOn: optional("figure", FLAG) },
 	function presetNamed(name, presets) {
 		const wanted = name.toLowerCase();
 		const preset = presets.find((one) => one.id === wanted || one.name.toLowerCase() === wanted);
-		if (!preset) throw new Error(`the presets are ${presets.map(({ id }) => id).join(", ")}.`);
+		if (!preset) throw new Refusal(`the presets are ${presets.map(({ id }) => id).join(", ")}.`);
 		return preset;
 	}
 	/** Reads what follows the label of a case or a button. A command happens at time 0, unless it names another. Throws for the author. */
@@ -15351,6 +15407,7 @@ ${[...lines, ...below].join("\n")}
 				const failover = options.tellsFailover && steps[at]?.kind === "outcome" && teller.failoverIn(frame, session);
 				if (failover && steps[at]) steps[at] = {
 					...steps[at],
+					repeatsAnalysis: false,
 					...failover
 				};
 				if (omitsClients && steps[at]) steps[at] = {
@@ -18356,7 +18413,7 @@ ${[...lines, ...below].join("\n")}
 		for (const stretch of shown) {
 			if (stretch.look !== "down") continue;
 			const { x, width } = sheet.box(stretch, row);
-			const texts = stretch.removed ? stretch.texts : [...stretch.texts.map((text) => `✗ ${text}`), "✗"];
+			const texts = stretch.removed || sheet.ui.isOwnStage ? stretch.texts : [...stretch.texts.map((text) => `✗ ${text}`), "✗"];
 			sheet.label(texts, [{
 				x: x + 5,
 				side: "start",
@@ -18454,6 +18511,24 @@ ${[...lines, ...below].join("\n")}
 		});
 		const isVisible = (one) => one.look !== "candidate" || sheet.box(one, row).width >= LEAST_ELECTION;
 		drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
+	}
+	/** A thin bar above the lane continues the band of a leader that no majority follows any more, for as long as it has its crown. */
+	function drawStaleLeaders(sheet, row, { lanes, terms }) {
+		for (const { role, term, toUs } of lanes.spans) {
+			if (role !== "leader") continue;
+			const stale = {
+				fromUs: terms.findLast((span) => span.term === term && span.leader !== null)?.toUs ?? toUs,
+				toUs
+			};
+			if (stale.fromUs < toUs && sheet.shows(stale)) sheet.band(sheet.box(stale, {
+				y: row.y - 4,
+				height: 3
+			}), {
+				look: "leader thin",
+				term,
+				texts: []
+			});
+		}
 	}
 	var numbersOf = ({ first, last }) => first === last ? `${first}` : `${first}–${last}`;
 	/** The least space between two numbers. */
@@ -18572,6 +18647,15 @@ ${[...lines, ...below].join("\n")}
 		};
 		sheet.label([labelOf(sheet.ui, "many outages")], [spot], row, STYLE);
 	}
+	/** A length alone means nothing to a newcomer. */
+	function withNamedOutage([sentence, length]) {
+		return sentence && length ? [
+			sentence,
+			`${length} outage`,
+			"outage",
+			length
+		] : [];
+	}
 	/** Tints the gaps in the lane of the leaders. A length that does not fit into its gap is on a tab below it. */
 	function drawGaps(sheet, lane, below, data) {
 		const placed = placeOutages(sheet, lane, data);
@@ -18587,7 +18671,7 @@ ${[...lines, ...below].join("\n")}
 				x: box.x + 3,
 				side: "start"
 			}]];
-			if (sheet.label(texts, spots.map((spot) => ({
+			if (sheet.label(sheet.ui.isOwnStage ? withNamedOutage(texts) : texts, spots.map((spot) => ({
 				...spot,
 				within: inside
 			})), lane, STYLE)) continue;
@@ -19133,6 +19217,7 @@ ${[...lines, ...below].join("\n")}
 			if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
 		} else if (data) {
 			drawLeaders(sheet, body, data, true);
+			if (ui.isOwnStage) drawStaleLeaders(sheet, body, data);
 			drawGaps(sheet, body, null, data);
 		}
 		const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];
@@ -19583,7 +19668,7 @@ ${[...lines, ...below].join("\n")}
 				place = entry.line - 1;
 				lines.splice(place, 1 + entry.below.length);
 			}
-			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$2(name, value));
+			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$3(name, value));
 		}
 		return lines.join(lineEnd);
 	}
@@ -19598,7 +19683,7 @@ ${[...lines, ...below].join("\n")}
 		const last = fieldEntries(lines).findLast(({ field }) => field);
 		return last ? last.line + last.below.length : 1 + lines.findIndex((line) => /^\s*raft\s*\d/i.test(line));
 	}
-	function linesOf$2(name, value) {
+	function linesOf$3(name, value) {
 		const format = ALL_FIELDS.find((one) => one.name === name)?.format ?? TEXT;
 		if (format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
 		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
@@ -21847,13 +21932,13 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_geometry();
 	init_text_size();
-	var [TITLE_SIZE$1, LINE$2] = [15, 20];
+	var [TITLE_SIZE, LINE$1] = [15, 20];
 	/** The height depends only on the plan. A progress bar holds the chart's place, because its axes would jump with every result. */
 	function chartDiagram({ plan, cases, progress }, width, minHeight) {
 		const [form = "curves"] = formsOf(plan);
 		const { title } = chartCaption(plan, form, false);
-		const heading = wrapped(title, width, TITLE_SIZE$1 + 2);
-		const top = (heading.length + 1) * LINE$2 + 4;
+		const heading = wrapped(title, width, TITLE_SIZE + 2);
+		const top = (heading.length + 1) * LINE$1 + 4;
 		const plot = chart(chartData(plan, form, (index) => cases?.[index] ?? EMPTY$1, []), width, minHeight - top);
 		const { note } = chartCaption(plan, form, plot.isLog);
 		const height = Math.max(minHeight, top + plot.size.height);
@@ -21865,7 +21950,7 @@ ${[...lines, ...below].join("\n")}
 			height,
 			svg: b`<svg class="picture chart" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="img"
         aria-label="${title}. ${medians ? `Medians: ${medians.join("; ")}.` : "The experiment is running."}">
-      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$2} font-size=${TITLE_SIZE$1}>${line}</text>`)}${content}</svg>`
+      ${heading.map((line, i) => b`<text class="panel-title" y=${16 + i * LINE$1} font-size=${TITLE_SIZE}>${line}</text>`)}${content}</svg>`
 		};
 	}
 	// www/style/chart.css?inline
@@ -24161,11 +24246,13 @@ ${[...lines, ...below].join("\n")}
 			isUnsure: true
 		};
 		const sentences = [headline$2(cluster)];
+		let past;
 		if (lossPercent > 0 && (state === "NoLeaderYet" || state === "CommitsForNow")) sentences.push(phrase$1("Up to # of messages are lost.", lossOf(cluster)));
-		else if (canCommit(cluster) && leaderlessUs > 0) sentences.push(phrase$1("No working leader for *#* in this run.", durationOf(leaderlessUs)));
+		else if (canCommit(cluster) && leaderlessUs > 0) past = phrase$1("No working leader for *#* in this run.", durationOf(leaderlessUs));
 		const causing = cluster.cause === null ? [] : cluster.servers;
 		return {
 			sentences,
+			past,
 			lastClause: cluster.suspect,
 			clauses: cluster.reasons,
 			reasons: [reasonsOf(cluster)],
@@ -24542,10 +24629,15 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	/** All four lines, in the order of `LINE_IDS`. */
-	function analysisLines(analysis, vocabulary) {
+	var analysisLines = (analysis, vocabulary) => linesOf$2(analysis, vocabulary, pastInLine);
+	var pastInLine = (line) => line.past ? {
+		...line,
+		sentences: [...line.sentences, line.past]
+	} : line;
+	function linesOf$2(analysis, vocabulary, placePast) {
 		const textOf = (sentences) => plainText(partsOf$1({ sentences }, vocabulary));
 		return LINE_IDS.map((id) => {
-			const line = LINES[id].phrasesOf(analysis);
+			const line = placePast(LINES[id].phrasesOf(analysis));
 			const parts = partsOf$1(line, vocabulary);
 			const reasons = [plainText(rendered(line.clauses ?? [], vocabulary)), ...line.reasons.map(textOf)];
 			return {
@@ -25016,7 +25108,7 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_geometry();
 	init_text_size();
-	var [LARGE, SMALL, LINE$1] = [
+	var [LARGE, SMALL, LINE] = [
 		15,
 		12.5,
 		17
@@ -25050,7 +25142,7 @@ ${[...lines, ...below].join("\n")}
 			const top = height;
 			const details = wrapped(isWide ? reason : reason || how, isWide ? answerWidth : width, SMALL);
 			const baseline = top + padding + (isWide && details.length < 2 ? 24 : 14);
-			const textBottom = baseline + details.length * LINE$1 + 8;
+			const textBottom = baseline + details.length * LINE + 8;
 			const box = {
 				x: left,
 				y: isWide ? top + padding : textBottom,
@@ -25062,7 +25154,7 @@ ${[...lines, ...below].join("\n")}
 			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
       ${text$1("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text$1("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
       ${text$1("strong result at-end", width, baseline, size, answer)}
-      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE$1 + 1, SMALL, line))}
+      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
       ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
 				void 0,
 				server,
@@ -25785,10 +25877,11 @@ ${[...lines, ...below].join("\n")}
 			othersX: isLarge ? xAt(NAMED_SERVERS$1) : null
 		};
 	}
-	function heightOf(line, { isStacked }) {
+	function heightOf(line, { isStacked, isTight }) {
 		if (line.type !== "round") return line.type === "aside" ? 22 : 26;
-		if (clientOf$1(line)) return isStacked ? 30 : 21;
-		return isStacked ? 54 : 38;
+		if (!isStacked) return clientOf$1(line) ? 21 : 38;
+		if (clientOf$1(line)) return isTight ? 28 : 30;
+		return isTight ? 48 : 54;
 	}
 	var laneOf = (id, layout) => layout.lanes.get(id) ?? layout.othersX ?? layout.left;
 	/** The marks of the requests that have left, from left to right. */
@@ -25843,8 +25936,10 @@ ${[...lines, ...below].join("\n")}
     ${layout.isStacked ? textsAbove(row, labelOf(ui, "# (#)", roundLabels(ui, row)[0] ?? "", senderText(ui, row)), view) : textsBeside(row, view)}`;
 	}
 	/** Longer arcs are higher, so each can be followed back to the sender. One line through all marks would look like a relay. */
-	function arc(from, to, y, { left, right, laneWidth }) {
-		const top = round$1(y - 7 - 13 * Math.abs(to - from) / Math.max(4 * laneWidth, right - left - laneWidth));
+	function arc(from, to, y, layout) {
+		const { left, right, laneWidth } = layout;
+		const rise = layout.isStacked && layout.isTight ? 7 : 13;
+		const top = round$1(y - 7 - rise * Math.abs(to - from) / Math.max(4 * laneWidth, right - left - laneWidth));
 		return `M${from} ${y}C${round$1(from + (to - from) / 4)} ${top} ${to} ${top - 2} ${to} ${y - 4}`;
 	}
 	function pill(words, { laneWidth }) {
@@ -27644,9 +27739,14 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_selectable();
 	init_text_size();
-	var TITLE_SIZE = 13;
-	var OUTCOME_SIZE = 12;
-	var LINE = 17;
+	var IN_PICTURE = {
+		indent: 38,
+		baseline: 20,
+		titleSize: 13,
+		isBold: true,
+		outcomeSize: 12,
+		line: 17
+	};
 	var MOST_TITLE_LINES = 3;
 	/** The earlier outcome has a bar at its left. */
 	var BAR = 9;
@@ -27663,29 +27763,44 @@ ${[...lines, ...below].join("\n")}
 		return (move.number === 0 || isStruckOut(move) ? "" : `${move.number}. `) + sentencesText(ui, clauses);
 	}
 	/** A listed move belongs to one column or one picture, so only its width can change. */
-	var placements = /* @__PURE__ */ new WeakMap();
-	/** `reserved` is the room for buttons, right of the title. */
-	function placeHeading(move, ui, width, reserved = 0) {
-		const known = placements.get(move);
+	var placements = {
+		whole: /* @__PURE__ */ new WeakMap(),
+		short: /* @__PURE__ */ new WeakMap()
+	};
+	function placeHeading(move, ui, width, { type = IN_PICTURE, reserved = 0, isShort = false } = {}) {
+		const cache = isShort ? placements.short : placements.whole;
+		const known = cache.get(move);
 		if (known?.width === width) return known;
-		const room = width - 38 - 8;
-		const title = wrapped(titleText(ui, move.heading), room - reserved, TITLE_SIZE, (words, size) => textWidth(words, size, true));
-		if (title.length > MOST_TITLE_LINES) title.push(fitted([title.splice(2).join(" ")], room - reserved, TITLE_SIZE, true));
-		const [outcome, earlier] = [linesOf(move.outcome, ui, room), linesOf(move.earlier, ui, room - BAR)];
+		const { indent, baseline, titleSize, isBold, outcomeSize, line } = type;
+		const room = width - indent - 8;
+		const title = wrapped(titleText(ui, move.heading), room - reserved, titleSize, (words, size) => textWidth(words, size, isBold));
+		if (title.length > MOST_TITLE_LINES) title.push(fitted([title.splice(2).join(" ")], room - reserved, titleSize, isBold));
+		const outcome = linesOf(isShort ? mainSentence(move.outcome) : move.outcome, ui, room, outcomeSize);
+		const earlier = linesOf(move.earlier, ui, room - BAR, outcomeSize);
+		const lineCount = title.length + outcome.length + earlier.length;
 		const placed = {
 			move,
+			type,
 			width,
-			height: 13 + LINE * (title.length + outcome.length + earlier.length) + (earlier.length > 0 ? 4 : 0),
+			height: baseline - 7 + line * lineCount + (earlier.length > 0 ? 4 : 0),
 			title,
 			outcome,
 			earlier
 		};
-		placements.set(move, placed);
+		cache.set(move, placed);
 		return placed;
 	}
+	var WEIGHTS = {
+		plain: 0,
+		good: 1,
+		warning: 2,
+		bad: 3
+	};
+	/** The first of the most severe sentences. */
+	var mainSentence = (outcome) => outcome.toSorted((a, b) => WEIGHTS[b.tone] - WEIGHTS[a.tone]).slice(0, 1);
 	/** A heading folded to the first line of its title. */
 	function briefHeading(placed) {
-		const title = fitted([placed.title.join(" ")], placed.width - 38 - 4, TITLE_SIZE, true);
+		const title = fitted([placed.title.join(" ")], placed.width - 38 - 4, placed.type.titleSize, true);
 		return {
 			...placed,
 			height: 24,
@@ -27695,11 +27810,11 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	/** Lines break between sentences if they can. */
-	function linesOf(sentences, ui, room) {
+	function linesOf(sentences, ui, room, size) {
 		const lines = [];
 		let left = 0;
-		for (const { clause, tone } of sentences) for (const part of wrapped(sentencesText(ui, [clause]), room, OUTCOME_SIZE)) {
-			left -= textWidth(` ${part}`, OUTCOME_SIZE);
+		for (const { clause, tone } of sentences) for (const part of wrapped(sentencesText(ui, [clause]), room, size)) {
+			left -= textWidth(` ${part}`, size);
 			if (left >= 0) lines.at(-1)?.push({
 				text: ` ${part}`,
 				tone
@@ -27709,26 +27824,27 @@ ${[...lines, ...below].join("\n")}
 					text: part,
 					tone
 				}]);
-				left = room - textWidth(part, OUTCOME_SIZE);
+				left = room - textWidth(part, size);
 			}
 		}
 		return lines;
 	}
 	/** `current` is the number of the move that the playhead is in; `null` highlights none. */
 	function drawHeading(placed, current) {
-		const { move, width, height, title, outcome, earlier } = placed;
+		const { move, type, width, height, title, outcome, earlier } = placed;
+		const { indent, baseline, titleSize, line } = type;
 		const look = classes("move-heading", move.number === current && "is-current", current !== null && move.number > current && "is-later", isStruckOut(move) && "is-struck-out");
-		const titleY = height === 24 ? 17 : 20;
-		const outcomeY = 20 + LINE * title.length;
-		const earlierY = outcomeY + LINE * outcome.length + 3;
+		const titleY = height === 24 ? 17 : baseline;
+		const outcomeY = baseline + line * title.length;
+		const earlierY = outcomeY + line * outcome.length + 3;
 		return b`<g class=${look}>
     <rect class="move-back" width=${width} height=${height} />
     ${move.number > 0 ? b`<path class="move-rule" d="M0 0.5H${width}" />` : A$1}
     ${drawNumber(move, titleY - 4.5)}
-    ${title.map((line, i) => text("move-title", 38, titleY + LINE * i, line, TITLE_SIZE))}
-    ${drawLines("move-outcome", outcome, 38, outcomeY)}
-    ${earlier.length > 0 ? b`<rect class="move-earlier-bar" x=${38} y=${earlierY - 12} width="3" height=${LINE * earlier.length - 1} rx="1.5" />` : A$1}
-    ${drawLines("move-earlier", earlier, 47, earlierY)}
+    ${title.map((words, i) => text("move-title", indent, titleY + line * i, words, titleSize))}
+    ${drawLines("move-outcome", outcome, indent, outcomeY, type)}
+    ${earlier.length > 0 ? b`<rect class="move-earlier-bar" x=${indent} y=${earlierY - 12} width="3" height=${line * earlier.length - 1} rx="1.5" />` : A$1}
+    ${drawLines("move-earlier", earlier, indent + BAR, earlierY, type)}
   </g>`;
 	}
 	function drawNumber(move, y) {
@@ -27736,7 +27852,7 @@ ${[...lines, ...below].join("\n")}
 		const sign = move.number === 0 ? b`<path class="move-number" d="M16.5 ${y - 4}v8l7-4z" />` : text("move-number", 19, y + 4, isStruckOut(move) ? "" : String(move.number), 11);
 		return b`<rect class="move-badge" x=${19 - width / 2} y=${y - 9} width=${width} height="18" rx="9" />${sign}`;
 	}
-	var drawLines = (look, lines, x, y) => lines.map((line, i) => b`<text class=${look} x=${x} y=${y + LINE * i} font-size=${OUTCOME_SIZE}>${line.map((part) => b`<tspan class="move-${part.tone}">${part.text}</tspan>`)}</text>`);
+	var drawLines = (look, lines, x, y, type) => lines.map((line, i) => b`<text class=${look} x=${x} y=${y + type.line * i} font-size=${type.outcomeSize}>${line.map((part) => b`<tspan class="move-${part.tone}">${part.text}</tspan>`)}</text>`);
 	// www/diagrams/moves/rounds.ts
 	/** What these lines add to the height of their move. */
 	function linesHeight(lines, layout) {
@@ -28856,6 +28972,7 @@ ${[...lines, ...below].join("\n")}
 	var replicateLine = (via = "") => `replicate${clause("via", via)}`;
 	var allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
 	// www/moves/typed/kinds.ts
+	init_refusal();
 	init_quorum();
 	var VALUE_FORMS = {
 		server: /^S\d+$/,
@@ -28917,7 +29034,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The step lists all voters, so in another cluster it would change more than its label says. */
 	function prepareReplacement(frame, old, successor, voters) {
-		if (serverSet([...frame.configuration.voters.filter((id) => id !== old), successor]) !== voters) throw new Error("This cluster has other voters.");
+		if (serverSet([...frame.configuration.voters.filter((id) => id !== old), successor]) !== voters) throw new Refusal("This cluster has other voters.");
 		return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
 	}
 	var replacement = (label, until) => prepared(prepareReplacement, step(label, [
@@ -33580,7 +33697,7 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed .role {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .crossed {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .crossed {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
 	// www/style/figure-lettering.css?inline
 	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
 	// www/style/logs.css?inline
@@ -39844,7 +39961,10 @@ ${[...lines, ...below].join("\n")}
 				reachedUs,
 				commandsUs,
 				violationsUs
-			}, { names });
+			}, {
+				names,
+				isOwnStage: this.#props.isOwnStage === true
+			});
 		}
 		/** The stage simulates ahead of the playhead, so one answer of the engine lasts for many frames. */
 		#lanesOf(window) {
