@@ -9,11 +9,21 @@ test('the keyboard reads the analysis, and compares reads at a stale server', as
   await page.goto(`./#raft+1/${RUN.replaceAll(' ', '+')}/view=stage/at=600ms`);
   const analysis = page.getByRole('region', { name: 'Analysis' });
   const reads = analysis.getByRole('button', { name: /^Reads from any server/ });
+  const lines = analysis.locator('.analysis-line');
   await expect(reads).toBeVisible();
-  const box = await analysis.boundingBox();
+  await expect(lines).toHaveCount(1);
+  for (const [name, count] of [
+    [/Show the full analysis$/, 4],
+    [/^Show less$/, 1],
+  ] as const) {
+    await analysis.getByRole('button', { name }).press('Enter');
+    await expect(lines).toHaveCount(count);
+    await expect(analysis.locator('.analysis-toggle')).toBeFocused();
+  }
 
   await page.keyboard.press('y');
   await expect(analysis).toBeFocused();
+  const box = await analysis.boundingBox();
   await expect(analysis).toHaveAccessibleDescription(
     /S1 can commit writes.*S5 would return x=1, which is stale/,
   );

@@ -21,14 +21,19 @@ test('the timeline shows who led, and a click or a drag moves the playhead to th
   page,
 }) => {
   await page.goto(`./${CRASH}/view=stage/at=1500ms`);
-  await expect(timeline(page).locator('.band.leader')).toHaveText(['leader, term 1', 'leader, term 2']);
+  const bands = timeline(page).locator('.band.leader');
+  const lanes = page.getByRole('button', { name: 'A lane for each server' });
+  await lanes.click();
+  await expect(bands).toHaveText(['leader, term 1', 'leader, term 2']);
   await expect(timeline(page)).toContainText(/no leader for 1\d\d ms/);
+  await lanes.click();
+  await expect(bands).toHaveText(['S1 leads, term 1', 'S3 leads, term 2']);
   expect(await accessibilityProblems(page)).toEqual([]);
-  const second = await middleOf(timeline(page).locator('.band.leader').last());
+  const second = await middleOf(bands.last());
   await page.mouse.click(...second);
   const playheadX = async () => (await middleOf(timeline(page).locator('.now circle')))[0];
   await expect.poll(async () => Math.abs((await playheadX()) - second[0])).toBeLessThan(2);
-  await page.mouse.click(...(await middleOf(timeline(page).locator('.band.leader').first())));
+  await page.mouse.click(...(await middleOf(bands.first())));
   await expect.poll(() => atUs(page)).toBeLessThan(330_000);
   expect(await atUs(page)).toBeGreaterThan(290_000);
   await page.mouse.down();
@@ -42,7 +47,7 @@ test('the timeline shows who led, and a click or a drag moves the playhead to th
 
 test('one drag reaches the start of a long run, and a click returns to its end', async ({ page }) => {
   await page.goto(`./${CRASH}/view=stage/at=30000ms`);
-  await expect(timeline(page).locator('.band.leader')).toHaveText(['leader, term 2']);
+  await expect(timeline(page).locator('.band.leader')).toHaveText(['S3 leads, term 2']);
   const [x, y] = await middleOf(timeline(page));
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -50,7 +55,10 @@ test('one drag reaches the start of a long run, and a click returns to its end',
   await page.mouse.up();
   await expect(timeline(page).locator('.band.leader')).toHaveCount(2);
   expect(await atUs(page)).toBe(0);
-  await page.mouse.click(1351, y);
+  const end = await timeline(page)
+    .locator('.track')
+    .evaluateAll((all) => Math.max(...all.map((one) => one.getBoundingClientRect().right)));
+  await page.mouse.click(Math.ceil(end), y);
   await expect.poll(() => atUs(page)).toBe(30_000_000);
 });
 
@@ -83,7 +91,7 @@ test('no button moves when Restart appears, or when the workbench opens', async 
 
 test('the Tab key reaches Write before the picture', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=500ms');
-  await page.getByRole('button', { name: 'More tools' }).press('Tab');
+  await page.getByRole('button', { name: 'Rules', exact: true }).press('Tab');
   await expect(control(page, 'write')).toBeFocused();
 });
 

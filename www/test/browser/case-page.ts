@@ -1,22 +1,20 @@
 // Plays *Your own case* on the stage.
 
 import type { Page } from '@playwright/test';
-import { expect, rendered } from './page.ts';
+import { chooseInMenu, expect, rendered } from './page.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 export const moveSwitch = (page: Page) => page.getByRole('switch', { name: 'Move by move' });
 
 export async function chooseSize(page: Page, servers: number): Promise<void> {
-  await page.getByRole('combobox', { name: 'Servers' }).selectOption({ label: `${servers} servers` });
+  await chooseInMenu(page, 'size', `${servers} servers`);
   await expect(page.locator('.server')).toHaveCount(servers);
 }
 
-export async function choosePreset(page: Page, id: string): Promise<void> {
-  await button(page, /^Rules/).click();
-  await page.getByRole('combobox', { name: 'Presets of real systems' }).selectOption(id);
-  await expect(button(page, /^Rules/)).toContainText(id);
-  await page.keyboard.press('Escape');
+export async function choosePreset(page: Page, name: string): Promise<void> {
+  await chooseInMenu(page, 'rules', name);
+  await expect(button(page, /^Rules/)).toContainText(name);
 }
 
 /** Presses these buttons of the bar, or else of its menu *More…*. Returns the number of clicks. */

@@ -145,7 +145,9 @@ function measure(host: HTMLElement): string[] {
         found.push(`${nameOf(around)} cuts off ${name}`);
       return false;
     }
-    if (!isWithin(box, host.getBoundingClientRect())) found.push(`${name} leaves the playground`);
+    // On the board, Share and More are in the website's bar.
+    const bar = element.closest('.page-tools') && document.querySelector('.site-bar');
+    if (!isWithin(box, (bar ?? host).getBoundingClientRect())) found.push(`${name} leaves the playground`);
     return true;
   };
 

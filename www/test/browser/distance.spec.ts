@@ -3,6 +3,7 @@
 import type { Page } from '@playwright/test';
 import {
   accessibilityProblems,
+  chooseInMenu,
   chooseMore,
   expect,
   leader,
@@ -14,7 +15,7 @@ import {
 } from './page.ts';
 
 const menu = (page: Page) => page.locator('.stage-menu.site');
-const system = (page: Page) => page.getByRole('combobox', { name: 'Settings of a real system' });
+const system = (page: Page) => page.locator('.opens-systems');
 const timeouts = (page: Page) => page.getByRole('button', { name: 'Timeouts' });
 const sentence = (page: Page) => page.locator('.stage-text');
 
@@ -50,8 +51,8 @@ test.describe('on the stage', () => {
   test('a system, a loop and a distance show what a distance means for a cluster', async ({ page }) => {
     await visit(page);
     await timeouts(page).click();
-    await system(page).selectOption('etcd');
-    await expect(system(page)).toHaveValue('etcd');
+    await chooseInMenu(page, 'systems', 'etcd');
+    await expect(system(page)).toHaveText('etcd');
     await page.getByText('Compared with the real system. No fitted values.').click();
     await expect(page.getByText(/^Not modelled: /)).toBeVisible();
     expect(await accessibilityProblems(page)).toEqual([]);
@@ -127,7 +128,7 @@ test.describe('on the stage', () => {
       await visit(page);
       await expect(page.getByRole('group', { name: 'Story' }).getByRole('combobox')).toHaveCount(0);
       await timeouts(page).tap();
-      await system(page).selectOption('Consul server');
+      await chooseInMenu(page, 'systems', 'Consul server');
       await timeouts(page).tap();
       await playUntil(page, leader(page), 'ArrowRight');
       await server(page, /^S4, /).tap();

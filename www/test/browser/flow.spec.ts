@@ -41,17 +41,17 @@ test.describe('a first visit', () => {
   });
 });
 
-test('the logs keep eight entries beside it', async ({ page }) => {
+test('the logs keep six entries beside it, and four on the narrowest board', async ({ page }) => {
   await openRun(page, LOAD, 790);
-  for (const [width, height] of [
-    [1200, 700],
-    [1366, 768],
-    [1920, 1080],
+  for (const [width, height, entries] of [
+    [1200, 700, 4],
+    [1366, 768, 6],
+    [1920, 1080, 6],
   ] as const) {
     await page.setViewportSize({ width, height });
     await rendered(page);
     await expect(flow(page)).toBeInViewport({ ratio: 0.99 });
-    await expect(page.locator('.stage-logs .entry')).toHaveCount(5 * 8);
+    await expect(page.locator('.stage-logs .entry')).toHaveCount(5 * entries);
   }
 });
 
@@ -77,7 +77,7 @@ test('the keyboard leaves out a move, and keeps its place in the list', async ({
   await openRun(page, `${WRITE}; 300ms isolate S5; 900ms heal`, 1500, 1366, 650);
   await expect(row(page, /^2. Heal/)).toBeInViewport({ ratio: 0.99 });
   await flow(page).focus();
-  for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'Enter', 'Enter']) await page.keyboard.press(key);
   const heal = row(page, /^1. Heal the network. This has no effect/);
   await expect(flow(page)).toHaveAttribute('aria-activedescendant', (await heal.getAttribute('id')) ?? '');
   await expect(flow(page)).toBeFocused();
@@ -112,7 +112,7 @@ test.describe('on a phone', () => {
     await openRun(page, `${WRITE}; 300ms isolate S5; 900ms heal`, 1500, 390, 844);
     await page.getByRole('button', { name: /^Moves/ }).tap();
     await expect(row(page, /^1. Cut off/)).toBeInViewport({ ratio: 0.99 });
-    await button(page, 'Leave out move 1').tap();
+    for (const name of ['Menu of move 1', 'Leave out']) await button(page, name).tap();
     await expect(row(page, /no effect/)).toBeInViewport({ ratio: 0.99 });
   });
 

@@ -1,7 +1,7 @@
 // A newcomer's way through Crash, Split, Timeouts and Compare reads, on each kind of screen.
 
 import type { Page } from '@playwright/test';
-import { expect, mismatchedNames, rendered, server, test } from './page.ts';
+import { chooseInMenu, expect, mismatchedNames, rendered, server, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -91,6 +91,7 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
   await skipOpening(page);
   await expect(page.locator('.title-row').getByRole('button')).toHaveText([
     'Scenarios',
+    '5 servers',
     /^Rules/,
     'Share',
     'More',
@@ -98,7 +99,7 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
   await button(page, 'More tools').click();
   await button(page, 'Workbench').press('Escape');
   await expect(button(page, 'More tools')).toBeFocused();
-  await page.getByRole('combobox', { name: 'Servers' }).selectOption('3');
+  await chooseInMenu(page, 'size', '3 servers');
   await expect(page.locator('.server')).toHaveCount(3);
   await button(page, 'More tools').click();
   await button(page, 'Edit this run').click();

@@ -1,7 +1,17 @@
 // What a course asks its students to do, by clicking on the stage.
 
 import type { Page } from '@playwright/test';
-import { chooseMore, expect, galleryButton, leader, playUntil, scenarioTitle, server, test } from './page.ts';
+import {
+  chooseInMenu,
+  chooseMore,
+  expect,
+  galleryButton,
+  leader,
+  playUntil,
+  scenarioTitle,
+  server,
+  test,
+} from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -55,17 +65,17 @@ test('a server joins the running cluster, another leaves, and a new cluster can 
   page,
 }) => {
   await skipOpening(page);
-  const menu = page.getByRole('combobox', { name: 'Servers' });
+  const menu = button(page, /^\d servers$/);
   const sentence = page.locator('.stage-text');
-  await menu.selectOption('Add a server');
+  await chooseInMenu(page, 'size', 'Add a server');
   await expect(sentence).toContainText('S6 receives the log, but cannot vote');
   await menu.blur();
   await playUntil(page, sentence.filter({ hasText: 'All six servers have the same log' }), 'ArrowRight');
   await server(page, /^S1, /).click();
   await chooseMore(page, /^Remove$/);
   await playUntil(page, server(page, /^S1, .*removed/), 'ArrowRight');
-  await expect(menu.locator('option').first()).toHaveText('5 servers');
-  await menu.selectOption('3 servers');
+  await expect(menu).toHaveText('5 servers');
+  await chooseInMenu(page, 'size', '3 servers');
   await expect(server(page, /^S\d, /)).toHaveCount(3);
   await button(page, /^Undo the change of scenario$/).click();
   await expect(server(page, /^S\d, /)).toHaveCount(6);

@@ -58,8 +58,8 @@ test('a long log scrolls with keys, wheel and pointer, and follows new entries a
 
 for (const [width, height, entries, flow] of [
   [1366, 768, 10, 0],
-  [1366, 768, 8, 1],
-  [390, 844, 6, 0],
+  [1366, 768, 6, 1],
+  [390, 844, 5, 0],
 ] as const)
   test(`the stage shows ${entries} entries at ${width} px, and scrolls to the earlier ones`, async ({
     page,

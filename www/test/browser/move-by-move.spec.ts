@@ -47,12 +47,15 @@ for (const viewport of [LAPTOP, PHONE])
     test('four clicks lose a write that has reached two of five servers', async ({ page }) => {
       await page.goto('./');
       await press(button(page, 'Skip'));
-      await expect(page.locator('.stage-analysis')).toContainText('S3 can commit writes');
-      const parts = '.server > .body, .stage-logs, .stage-analysis, .stage-flow, .stage-footer, .move-switch';
+      await expect(page.locator('.stage-grid')).toBeVisible();
+      if (!hasTouch) await expect(page.locator('.stage-analysis')).toContainText('S3 can commit writes');
+      // On a phone, the main line of the analysis appears with the switch, and takes its room from the logs.
+      const parts = `.server > .body, .stage-footer, .move-switch${hasTouch ? '' : ', .stage-logs, .stage-analysis, .stage-flow'}`;
       const before = await boxes(page, parts);
 
       await press(moveSwitch(page));
       await expect(page.locator('.timer-held')).toHaveCount(4);
+      await expect(page.locator('.stage-analysis')).toContainText('S3 can commit writes');
       expect(await boxes(page, parts)).toEqual(before);
       const slots = await boxes(page, '.move-bar button');
       await press(button(page, /x=2 reaches only S\d and S\d$/));
@@ -82,7 +85,7 @@ for (const viewport of [LAPTOP, PHONE])
             .nth(move % 4),
         );
       }
-      await expect(button(page, hasTouch ? 'Moves (10)' : 'Leave out move 10')).toBeVisible();
+      await expect(button(page, hasTouch ? 'Moves (10)' : 'Menu of move 10')).toBeVisible();
       await expect(page.locator('.server')).toHaveCount(7);
       for (const part of await page.locator('.server, svg.logs, .analysis-line, .move-bar button').all())
         await expect(part).toBeInViewport({ ratio: 0.98 });
@@ -106,6 +109,7 @@ test('the keyboard keeps its place through moves, menus and the question whether
   await server(page, /^S1, /).press('Enter');
   for (const name of ['More', /reaches only S1$/])
     await button(page.locator('.inspect-card'), name).press('Enter');
+  await expect(page.locator('.inspect-card')).toHaveCount(0);
   await button(page, 'S1 crashes').press('Enter');
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
   await expect(nextMoves(page).locator(':focus')).toHaveCount(1);

@@ -22,7 +22,8 @@ export const open = (page: Page, scenario?: string): Promise<void> =>
 export const openText = (page: Page, text: string): Promise<void> =>
   openAt(page, `./#${encodeURIComponent(text)}`);
 
-export const scenarioTitle = (within: Page | Locator): Locator => within.locator('.scenario-title .title');
+export const scenarioTitle = (within: Page | Locator): Locator =>
+  within.locator(':is(.scenario-title, .stage-setup) .title');
 
 export const galleryButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Scenarios', exact: true });
@@ -68,10 +69,20 @@ export async function chooseMore(page: Page, name: string | RegExp): Promise<voi
   await page.getByRole('group', { name: 'More actions' }).getByRole('button', { name }).click();
 }
 
-/** Chooses an item under *More* in the stage's toolbar. */
+/** Chooses an item under the stage's *More*. */
 export async function chooseTool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'More tools' }).click();
   await page.getByRole('group', { name: 'More tools' }).getByRole('button', { name }).click();
+}
+
+/** Opens one of the stage's menus, and chooses an item. */
+export async function chooseInMenu(
+  page: Page,
+  menu: 'size' | 'rules' | 'systems' | 'cases',
+  name: string,
+): Promise<void> {
+  await page.locator(`[popovertarget=${menu}-menu]`).click();
+  await page.locator(`#${menu}-menu`).getByRole('button', { name, exact: true }).click();
 }
 
 /** Waits until the page shows the effect of the last action, which it renders in the next frame. Assertions that retry do not need this. */

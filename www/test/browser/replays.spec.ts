@@ -25,8 +25,7 @@ test('a run without its split survives Start over with Undo, a reload and Back',
     await press(page, name);
     await wait(page);
   }
-  await row(page, /^1\. /).hover();
-  await press(page, 'Leave out move 1');
+  await press(page, 'Menu of move 1', 'Leave out');
   async function expectEditedRun(): Promise<void> {
     await expect(row(page, /^1\. .*x=2 and x=3 are committed/)).toBeVisible();
     await expect(row(page, /^2\. Heal.*no effect/)).toBeVisible();

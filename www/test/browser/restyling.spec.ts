@@ -2,7 +2,7 @@
 
 import { type Browser, expect } from '@playwright/test';
 import { freshTest as test } from './fixtures.ts';
-import { chooseTool } from './page.ts';
+import { chooseTool, rendered } from './page.ts';
 
 interface TraceEvent {
   readonly name: string;
@@ -58,6 +58,10 @@ test('a change in the moves or the analysis does not lay out the page', async ({
 test('a new row does not resize the drawing of the other rows', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+load+C1+put+every+200ms/view=stage/speed=0.5/at=150ms');
   const drawing = page.locator('.move-lines > svg').last();
+  // The column is measured in one frame, and drawn at its size in the next.
+  await drawing.waitFor();
+  await rendered(page);
+  await rendered(page);
   const height = await drawing.getAttribute('height');
   const rows = await drawing.getByRole('row').count();
   await page.getByRole('button', { name: 'Play', exact: true }).click();

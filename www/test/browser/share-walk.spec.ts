@@ -34,6 +34,9 @@ async function screenOf(page: Page): Promise<{ words: string[]; servers: unknown
   };
 }
 
+/** A narrow flow has a row's sender in parentheses, and a wide one on a second line. */
+const letters = (text: string): string => text.replace(/[\s()]/g, '');
+
 async function saved(page: Page, label: string): Promise<Buffer> {
   const [download] = await Promise.all([page.waitForEvent('download'), choose(page, label)]);
   return readFileSync(await download.path());
@@ -95,10 +98,9 @@ for (const [seed, [name, url, act, share]] of PLACES.entries())
       await expect(toCopy(page)).toHaveValue(/\/by=.*\/is=.*\/length=/);
       const link = await toCopy(page).inputValue();
       await choose(page, 'Image');
-      const drawn = String(await saved(page, 'Save SVG')).replace(/<desc.*?<\/desc>|<[^>]*>|\s/gs, '');
+      const drawn = letters(String(await saved(page, 'Save SVG')).replace(/<desc.*?<\/desc>|<[^>]*>/gs, ''));
       const flow = await page.locator('.stage-flow :is(.flow-label, .move-title)').allTextContents();
-      for (const text of [...screen.words, ...flow.slice(-3)])
-        expect(drawn).toContain(text.replace(/\s/g, ''));
+      for (const text of [...screen.words, ...flow.slice(-3)]) expect(drawn).toContain(letters(text));
       const { src } = await copiedFrame(page);
       await choose(page, 'Close');
       for (const address of [link, src]) {

@@ -26,3 +26,38 @@ const textsBelow = (page: Page, selector: string, pixels: number): Promise<strin
         }),
     pixels,
   );
+
+interface VisibleText {
+  readonly text: string;
+  /** In pixels on the screen. */
+  readonly size: number;
+}
+
+/** The texts that the window shows, including those of diagrams and of the website's bar. */
+export const visibleTexts = (page: Page): Promise<VisibleText[]> =>
+  page.evaluate(() => {
+    function isShown(node: Text, element: Element): boolean {
+      if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return false;
+      const range = document.createRange();
+      range.selectNode(node);
+      const box = range.getBoundingClientRect();
+      if (box.width < 2 || box.bottom < 0 || box.top > innerHeight || box.left > innerWidth) return false;
+      for (let outer: Element | null = element; outer; outer = outer.parentElement) {
+        const { clipPath, overflowY, display } = getComputedStyle(outer);
+        if (clipPath !== 'none' && outer instanceof HTMLElement) return false; // only for screen readers
+        if (overflowY === 'visible' || display === 'contents') continue;
+        const { width, top, bottom } = outer.getBoundingClientRect();
+        if (width < 3 || box.top > bottom || box.bottom < top) return false;
+      }
+      return true;
+    }
+    function textsIn(node: Node): VisibleText[] {
+      if (node instanceof Element) return [...(node.shadowRoot ?? node).childNodes].flatMap(textsIn);
+      const element = node.parentElement;
+      if (!(node instanceof Text) || node.data.trim() === '' || !element || !isShown(node, element))
+        return [];
+      const zoom = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 0) : 1;
+      return [{ text: node.data.trim(), size: Number.parseFloat(getComputedStyle(element).fontSize) * zoom }];
+    }
+    return textsIn(document.body);
+  });

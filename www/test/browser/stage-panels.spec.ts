@@ -1,7 +1,7 @@
 // The stage's tabs, and its panels Timeouts and Compare reads.
 
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, server, test } from './page.ts';
+import { accessibilityProblems, chooseInMenu, expect, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
 test.use({ isFirstVisit: true, viewport: { width: 1280, height: 720 } });
@@ -20,7 +20,7 @@ async function openPanel(page: Page, name: string) {
 test('a case of Compare reads is played, shared and left again @main', async ({ page, context }) => {
   const panel = await openPanel(page, 'Compare reads');
   await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
-  await panel.getByRole('combobox', { name: 'Case' }).selectOption('Leader cut off');
+  await chooseInMenu(page, 'cases', 'Leader cut off');
   await expect(page.locator('.stage-text')).toContainText(
     'S1 answers 1, but x is already 2. S1 is cut off and does not know that S4 has replaced it.',
   );
@@ -38,7 +38,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await expect(button(embedded, stale)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0); // its preview has the same panel
-  await panel.getByRole('combobox', { name: 'Case' }).selectOption('Back to your run');
+  await chooseInMenu(page, 'cases', 'Back to your run');
   await expect(panel.getByRole('button', { name: / x=10, after \d+ ms / })).toHaveCount(5);
   await button(page, 'Read statistics').click();
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();

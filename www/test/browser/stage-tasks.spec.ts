@@ -27,7 +27,9 @@ for (const viewport of [
     test('PreVote keeps a returning follower from deposing the leader', async ({ page }) => {
       await visit(page, /^S1, /, 'Split off', 1500, 'Heal', 3000, /^Rules/);
       await expect(page.getByRole('group', { name: /^Rules/ })).toBeInViewport({ ratio: 1 });
-      expect(await accessibilityProblems(page, '.title-row')).toEqual([]);
+      expect(
+        await accessibilityProblems(page, viewport.width < 1200 ? '.title-row' : '.stage-setup'),
+      ).toEqual([]);
       await page.keyboard.press('ArrowDown');
       await expect(page.getByRole('switch', { name: 'PreVote', checked: false })).toBeFocused();
       await page.keyboard.press('Enter');
@@ -45,7 +47,18 @@ for (const viewport of [
 
     test('without the split both writes commit, and that run can be embedded', async ({ page }) => {
       const tab = viewport.width < 1200 ? [/^Moves/] : [];
-      await visit(page, 'Split', 1500, 'Write on each side', 2500, 'Heal', 3500, ...tab, 'Leave out move 1');
+      await visit(
+        page,
+        'Split',
+        1500,
+        'Write on each side',
+        2500,
+        'Heal',
+        3500,
+        ...tab,
+        'Menu of move 1',
+        'Leave out',
+      );
       await expect(move(page, /x=2 and x=3 are committed/)).toBeInViewport();
       for (const name of ['Share or embed', 'Embed']) await button(page, name).click();
       await expect(page.getByRole('textbox', { name: 'Text to copy' })).toHaveValue(/moves.messages/);

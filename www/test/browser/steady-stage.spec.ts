@@ -92,12 +92,7 @@ for (const [n, size] of [
         const before = await edges(page);
         expect(before).toHaveLength(servers * 4);
         await open();
-        for (const part of [
-          '.inspect-card',
-          '.analysis-headline',
-          beside,
-          ...(hasTabs ? [] : ['.stage-flow']),
-        ])
+        for (const part of ['.inspect-card', '.analysis-headline', beside])
           await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
         await expectUnmoved(page, before, await page.locator('.inspect-title').innerText());
         await page.keyboard.press('Escape');

@@ -1,0 +1,145 @@
+// The board after four moves: how much it says, how large, and how its menus answer the keyboard.
+
+import type { Locator, Page } from '@playwright/test';
+import { overlap } from '../../diagrams/geometry.ts';
+import { expect, rendered, test } from './page.ts';
+import { visibleTexts } from './small-text.ts';
+
+test.use({ isFirstVisit: true });
+
+/** The leader crashes, the network splits, each side gets a write, and the network heals. */
+const FOUR_MOVES = [
+  '#raft+1/servers+5/clients+1/seed+1/set+storage+write-first/set+client-retry+never/set+client-window+100',
+  '0ms+timeout+S3/70ms+C1+put+x=1+via+S3',
+  '224174us+crash+S3',
+  '842988us+clients+2/842988us+partition+S1+S4+S5+C2+.b+S2+S3+C1',
+  '1390074us+C1+put+x=2+via+S2/1390074us+C2+put+x=3+via+S1',
+  '1876105us+heal',
+  'view=stage/at=2260ms',
+].join('/');
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const list = (page: Page) => page.getByRole('grid', { name: 'Moves and messages' });
+const heal = (page: Page) => list(page).getByRole('gridcell', { name: /^4\. Heal.*x=2 is overwritten/ });
+
+async function openBoard(page: Page, width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await page.goto(`./${FOUR_MOVES}`);
+  await expect(button(page, 'More tools')).toBeVisible();
+  await expect(page.locator('.run-timeline')).toBeVisible();
+  if (width < 1200) await expect(button(page, 'Moves (4)')).toBeVisible();
+  else {
+    await expect(heal(page)).toBeVisible();
+    await expect(page.locator('.analysis-line')).toContainText('S1 can commit writes');
+  }
+  // A new size is measured in one frame, and drawn in the next.
+  await rendered(page);
+  await rendered(page);
+}
+
+/** A drawing's size is rounded to whole pixels, which scales its text by a fraction of a percent. */
+const textsBelow = async (page: Page, pixels: number) =>
+  (await visibleTexts(page)).filter(({ size }) => size < pixels - 0.05);
+
+const shareOfWindow = (part: Locator): Promise<number> =>
+  part.evaluate((element) => {
+    const { width, height } = element.getBoundingClientRect();
+    return (width * height) / (innerWidth * innerHeight);
+  });
+
+test('at 1366×768, the words are few and large, and the pictures have most room', async ({ page }) => {
+  await openBoard(page, 1366, 768);
+  const words = (await visibleTexts(page)).flatMap(({ text }) => text.match(/\S*[\p{L}\d]\S*/gu) ?? []);
+  expect(words).toEqual(expect.arrayContaining(['Playground', 'crashed', 'overwritten.', 'Timeouts']));
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(250);
+  expect(await textsBelow(page, 14)).toEqual([]);
+  const cluster = await shareOfWindow(page.locator('svg.cluster'));
+  expect(cluster).toBeGreaterThanOrEqual(0.22);
+  expect(cluster + (await shareOfWindow(page.locator('svg.logs')))).toBeGreaterThanOrEqual(0.45);
+});
+
+test('at 390×844, no text is smaller than 12 px', async ({ page }) => {
+  await openBoard(page, 390, 844);
+  expect(await textsBelow(page, 12)).toEqual([]);
+});
+
+test('at 1366×650, the pictures, the current move, the main line and the controls are in view', async ({
+  page,
+}) => {
+  await openBoard(page, 1366, 650);
+  const rows = list(page).getByRole('rowgroup').last().getByRole('row');
+  await expect(rows).toContainText([/Heal the network/, /heartbeat/, /append/, /C1/]);
+  const parts = page.locator('svg.cluster, svg.logs, .analysis-line');
+  const controls = ['Timeouts', 'Crash S1', 'Split', 'Compare reads'].map((name) => button(page, name));
+  const cells = (await rows.all()).map((row) => row.getByRole('gridcell').first());
+  await expect(parts).toHaveCount(3);
+  for (const part of [...(await parts.all()), ...cells, ...controls])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+});
+
+test('at 1200 px, Share and More cover nothing in the website’s bar', async ({ page }) => {
+  await openBoard(page, 1200, 700);
+  const tools = await page.locator('.page-tools').boundingBox();
+  const bar = page.getByRole('banner');
+  for (const part of await bar.locator(':is(a, button, input):visible').all()) {
+    const box = await part.boundingBox();
+    expect(tools && box && overlap(tools, box), await part.innerText()).toBe(false);
+  }
+});
+
+test('at 568×320, the tab Moves leaves the cluster its room', async ({ page }) => {
+  await openBoard(page, 568, 320);
+  await button(page, 'Moves (4)').click();
+  await expect(heal(page)).toBeInViewport();
+  const box = await page.locator('svg.cluster').boundingBox();
+  expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThan(150);
+});
+
+for (const { id, label, item, changed } of [
+  { id: 'size', label: '5 servers', item: '3 servers', changed: '3 servers' },
+  { id: 'rules', label: 'Rules', item: 'etcd', changed: 'Rules: etcd' },
+])
+  test(`in the menu “${label}”, only Enter changes the run`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.goto('./#raft+1/servers+5/leader+S1/start/move-by-move/view=stage');
+    const opener = page.locator(`.opens-${id}`);
+    const wanted = page.locator(`#${id}-menu`).getByRole('button', { name: item, exact: true });
+    const undo = page.getByRole('button', { name: /^Undo/, disabled: false });
+    await expect(opener).toHaveText(label);
+    await expect(button(page, 'More…')).toBeVisible();
+
+    for (const key of ['ArrowDown', 'ArrowUp', 'End', 'Enter']) await opener.press(key);
+    await expect(wanted).toBeVisible();
+    for (const key of ['ArrowDown', 'End', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
+    await expect(async () => {
+      await page.keyboard.press('ArrowDown');
+      expect(await wanted.evaluate((one) => one.matches(':focus'))).toBe(true);
+    }).toPass({ intervals: [0] });
+    await expect(opener).toHaveText(label);
+
+    await page.keyboard.press('Enter');
+    await expect(opener).toHaveText(changed);
+    await expect(opener).toBeFocused();
+    // That was the only change.
+    await undo.click();
+    await expect(opener).toHaveText(label);
+    await expect(undo).toHaveCount(0);
+  });
+
+test('the keyboard opens the menu of a move, and returns to that move', async ({ page }) => {
+  await openBoard(page, 1366, 768);
+  const opener = button(page, 'Menu of move 1');
+  await list(page).focus();
+  for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await expect(button(page, 'Leave out')).toBeFocused();
+  await expect(button(page, 'Leave out')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Leave out')).toBeHidden();
+  await expect(list(page)).toBeFocused();
+  await expect(list(page)).toHaveAttribute('aria-activedescendant', (await opener.getAttribute('id')) ?? '');
+  await expect(heal(page)).toBeVisible();
+
+  for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
+  await expect(list(page).getByRole('gridcell', { name: /^3\. Heal/ })).toBeVisible();
+  await expect(list(page)).toBeFocused();
+});
