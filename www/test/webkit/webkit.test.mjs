@@ -57,13 +57,14 @@ describe('WebKitGTK', { skip: BINARY === undefined && 'WebKitGTK is not installe
   );
 
   pageTest(
-    'Compare reads fills its panel, and its menus have the page’s style',
+    'Compare reads fills its panel, and its menu opens a case',
     `${STAGE_WITH_LEADER}/panel=reads`,
     async () => {
       const gap = (await app.box('.read-rows')).bottom - (await app.box('.read-rows > :last-child')).bottom;
       assert.ok(Math.abs(gap) < 2, `${gap} px are left below the rows`);
-      const menu = await app.find('list', /^Case$/);
-      assert.equal(await app.evaluate((select) => getComputedStyle(select).appearance, menu), 'none');
+      await app.click('button', /^More cases$/);
+      await app.click('button', /^Leader cut off$/);
+      await app.box('.opens-cases.chosen');
     },
   );
 
