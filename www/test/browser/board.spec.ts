@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from '@playwright/test';
 import { overlap } from '../../diagrams/geometry.ts';
-import { expect, rendered, test } from './page.ts';
+import { accessibilityProblems, expect, rendered, test } from './page.ts';
 import { visibleTexts } from './small-text.ts';
 
 test.use({ isFirstVisit: true });
@@ -126,7 +126,7 @@ for (const { id, label, item, changed } of [
     await expect(undo).toHaveCount(0);
   });
 
-test('the keyboard opens the menu of a move, and returns to that move', async ({ page }) => {
+test('the keyboard opens the menu of a move, and keeps its place in the list', async ({ page }) => {
   await openBoard(page, 1366, 768);
   const opener = button(page, 'Menu of move 1');
   await list(page).focus();
@@ -140,6 +140,8 @@ test('the keyboard opens the menu of a move, and returns to that move', async ({
   await expect(heal(page)).toBeVisible();
 
   for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
-  await expect(list(page).getByRole('gridcell', { name: /^3\. Heal/ })).toBeVisible();
+  const next = list(page).getByRole('gridcell', { name: /^1\. Split/ });
+  await expect(list(page)).toHaveAttribute('aria-activedescendant', (await next.getAttribute('id')) ?? '');
   await expect(list(page)).toBeFocused();
+  expect(await accessibilityProblems(page)).toEqual([]);
 });

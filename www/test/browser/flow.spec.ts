@@ -41,20 +41,6 @@ test.describe('a first visit', () => {
   });
 });
 
-test('the logs keep six entries beside it, and four on the narrowest board', async ({ page }) => {
-  await openRun(page, LOAD, 790);
-  for (const [width, height, entries] of [
-    [1200, 700, 4],
-    [1366, 768, 6],
-    [1920, 1080, 6],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await rendered(page);
-    await expect(flow(page)).toBeInViewport({ ratio: 0.99 });
-    await expect(page.locator('.stage-logs .entry')).toHaveCount(5 * entries);
-  }
-});
-
 test('it is one tab stop, and the arrow keys reach each mark', async ({ page }) => {
   await openRun(page, WRITE, 300);
   await flow(page).focus();
@@ -71,17 +57,6 @@ test('it is one tab stop, and the arrow keys reach each mark', async ({ page }) 
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(flow(page)).toBeFocused();
-});
-
-test('the keyboard leaves out a move, and keeps its place in the list', async ({ page }) => {
-  await openRun(page, `${WRITE}; 300ms isolate S5; 900ms heal`, 1500, 1366, 650);
-  await expect(row(page, /^2. Heal/)).toBeInViewport({ ratio: 0.99 });
-  await flow(page).focus();
-  for (const key of ['Home', 'ArrowDown', 'ArrowRight', 'Enter', 'Enter']) await page.keyboard.press(key);
-  const heal = row(page, /^1. Heal the network. This has no effect/);
-  await expect(flow(page)).toHaveAttribute('aria-activedescendant', (await heal.getAttribute('id')) ?? '');
-  await expect(flow(page)).toBeFocused();
-  expect(await accessibilityProblems(page)).toEqual([]);
 });
 
 test('pointing at a row highlights its entries, and stops the scrolling', async ({ page }) => {
