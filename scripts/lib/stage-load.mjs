@@ -11,7 +11,10 @@ const linkTo = (end, atMs) =>
   `#raft+1/0ms+timeout+S1/100ms+load+C1+put+every+200ms/${end}view=stage/speed=0.02/at=${atMs}ms/play=1`;
 
 /** The busy run at 1×, with two servers cut off. All lines of the analysis are shown, and each write changes two of them. */
-const SPLIT = linkTo('250ms+partition+S1+S2+S3+C1+%7C+S4+S5/', 300).replace('speed=0.02', 'speed=1');
+const SPLIT = linkTo('250ms+partition+S1+S2+S3+C1+%7C+S4+S5/', 300).replace(
+  'speed=0.02',
+  'analysis=all/speed=1',
+);
 
 /**
  * @typedef {{ seconds: number, rounds: number, cpuTime?: boolean, against?: string }} LoadOptions
