@@ -84,7 +84,8 @@ async function measure(browser, url, { seconds, cpuTime }) {
   if (cpuTime) await page.addInitScript(useSteadyFrames);
   await page.goto(url);
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor({ timeout: 100_000 });
-  await page.locator('.flow-rows[aria-busy=true]').waitFor({ state: 'detached', timeout: 600_000 });
+  // The list of moves loads later, and then has to read the run so far.
+  await page.locator('.flow-rows[aria-busy=false]').waitFor({ timeout: 600_000 });
   await page.evaluate(() => delete performance.now);
   await page.evaluate(countFrames, 2); // the page loads its other parts, and the story reads ahead
   const tools = await page.context().newCDPSession(page);
