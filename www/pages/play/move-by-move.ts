@@ -1,7 +1,7 @@
 // Carries out *Move by move*: the switch, typed moves and *Show how*. The switch and the moves are part of the scenario, so each action
 // makes a new text, and shows a session of it that shares the past with the present one. An action that fails changes nothing.
 
-import type { Session } from '../../engine/engine.ts';
+import { resolveInSlices, type Session } from '../../engine/engine.ts';
 import { Refusal } from '../../engine/refusal.ts';
 import type { Sliced } from '../../engine/sliced.ts';
 import { endOf, withTypedMoves } from '../../moves/typed/append.ts';
@@ -62,7 +62,7 @@ export class MoveByMove {
     switch (action.type) {
       case 'moveByMoveToggled':
         if (scenario.fork) this.#switchOff(session);
-        else this.#play(session, this.#position(session), []);
+        else void this.#run.inSlices(this.#switchOn(session));
         break;
       case 'movesMade':
         this.#play(session, this.#position(session), action.moves);
@@ -127,6 +127,13 @@ export class MoveByMove {
       type: 'sceneChanged',
       changes: { mode: scene.mode, playing: session.atUs() < endUs },
     });
+  }
+
+  /** The engine replays the whole past, which can be minutes long. */
+  *#switchOn(session: Session): Sliced {
+    const position = this.#position(session);
+    yield* resolveInSlices(position);
+    this.#play(session, position, []);
   }
 
   #switchOff(shown: Session): void {

@@ -279,6 +279,17 @@ test('the sentence says that a click waits for the download', async () => {
   expect(page.sentence()).toMatch(/^Time waits for your move/);
 });
 
+test('the switch replays a long past in slices, and a click meanwhile waits', async () => {
+  const page = await stage(given('load C1 put every 20ms'), { type: 'scrubbed', atUs: 10_000_000 });
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000)); // each slice is over at once
+  page.dispatch(TOGGLE);
+  clock.mockRestore();
+  expect([page.typed(), page.state().progress]).toEqual([undefined, 0]);
+  await page.act(given('crash S1'));
+  expect([page.typed(), page.state().progress]).toEqual([['crash S1'], null]);
+});
+
 test('undo knows the kind of each change, also after a reload', async () => {
   const page = await stage(given('crash S1'));
   const { run } = page.effects;
