@@ -57,11 +57,13 @@ describe('WebKitGTK', { skip: BINARY === undefined && 'WebKitGTK is not installe
   );
 
   pageTest(
-    'Compare reads fills its panel, and its menu opens a case',
+    'Compare reads fills its panel, its lists have the page’s style, and its menu opens a case',
     `${STAGE_WITH_LEADER}/panel=reads`,
     async () => {
       const gap = (await app.box('.read-rows')).bottom - (await app.box('.read-rows > :last-child')).bottom;
       assert.ok(Math.abs(gap) < 2, `${gap} px are left below the rows`);
+      const list = await app.find('list', /^Server$/);
+      assert.equal(await app.evaluate((select) => getComputedStyle(select).appearance, list), 'none');
       await app.click('button', /^More cases$/);
       await app.click('button', /^Leader cut off$/);
       await app.box('.opens-cases.chosen');
