@@ -304,7 +304,9 @@ class FlowGrid extends AsyncDirective {
       ([at, line]) => this.#isNear(topOf(at)) || this.#cursorIn(line) !== null,
     );
     const isLive = id === this.#content.lastSeen && view.seq === view.seenSeq;
-    const foot = isLive ? heartbeatsText(view.ui, this.#props.viewModel.frame) : '';
+    // Half a remark at the lower edge would look like a flaw.
+    const isCut = bottom - FOOT_HEIGHT / 4 > this.#top + this.#viewport;
+    const foot = isLive && !isCut ? heartbeatsText(view.ui, this.#props.viewModel.frame) : '';
     return svg`${repeat(
       near,
       ([, line]) => keyOf(line),

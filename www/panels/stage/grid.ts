@@ -43,10 +43,13 @@ const LEAST_ZOOM = 0.9;
 /** The height at which five logs have each term above its command. */
 const STACKED_LOGS = 152;
 
+/** In this width, long logs still have five entries. */
+const NARROWEST_LOGS = 315;
+
 /** In less than this width, the two sides of a partition are scaled down. */
 const NARROWEST_CLUSTER = 220;
 
-/** The width of a page whose logs are not enlarged. On the board it is that of the logs, which then have seven entries. */
+/** The width of a page whose logs are not enlarged. On the board it is that of the logs, which then have six entries. */
 const UNSCALED_WIDTH = { board: 345, 'two-columns': 880, upright: 600, sideways: Infinity };
 
 /** The attributes by which the style sheet follows a plan. */
@@ -102,7 +105,10 @@ function logsSize(props: PageProps, plan: GridPlan): Size {
 
 /** Without a column, the logs' scale follows the page, so that beside a card they lose entries and stay readable. */
 function logsZoom({ viewModel: { ui }, state }: PageProps, { arrangement, tabs }: GridPlan): number {
-  if (arrangement === 'board') return Math.max(BOARD_ZOOM, ui.size.logs.width / UNSCALED_WIDTH.board);
+  if (arrangement === 'board') {
+    const { width } = ui.size.logs;
+    return clamp(BOARD_ZOOM, width / UNSCALED_WIDTH.board, width / NARROWEST_LOGS);
+  }
   if (tabs.length === 0) return zoomOf(ui.size.cluster, state);
   const isSmall = arrangement === 'sideways' || ui.size.logs.height < STACKED_LOGS * PHONE_ZOOM;
   return Math.max(isSmall ? 1 : PHONE_ZOOM, state.page.width / UNSCALED_WIDTH[arrangement]);

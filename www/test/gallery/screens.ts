@@ -222,7 +222,7 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   playground: async (page) => {
     await page.goto(`${editorUrl(TWO_LEADERS, '').replace('?editor', './')}/view=stage/at=516ms`);
     await page.getByRole('button', { name: /^S4, .*leader/ }).waitFor();
-    await page.getByText('heartbeats continue').waitFor(); // the message flow loads later
+    await page.locator('.flow-rows[aria-busy=false]').waitFor(); // the message flow loads later
   },
   break: async (page) => {
     await page.goto('./?break=one-vote&shortest');
