@@ -196,6 +196,10 @@ class FlowGrid extends AsyncDirective {
     for (const { number } of affected.slice(0, 3).reverse()) this.#reveal(rows[number]);
   }
 
+  #isTall({ top, bottom }: MoveRow): boolean {
+    return bottom - top > this.#viewport;
+  }
+
   #isPinned({ top, linesTop }: MoveRow): boolean {
     return linesTop - top + LEAST_ROOM <= this.#viewport;
   }
@@ -207,7 +211,7 @@ class FlowGrid extends AsyncDirective {
     let [top, bottom] = [move.top, move.linesTop];
     if (row.type !== 'move') {
       const y = this.#arranged.tops[at] ?? 0;
-      top = y - (this.#isPinned(move) ? move.linesTop - move.top : LANES_HEIGHT);
+      if (this.#isTall(move)) top = y - (this.#isPinned(move) ? move.linesTop - move.top : LANES_HEIGHT);
       bottom = y + heightOf(row, this.#view.layout);
       // The remark below the last row must not push the first one out of view.
       if (bottom - move.top > this.#viewport || bottom + FOOT_HEIGHT - move.top <= this.#viewport)
@@ -289,7 +293,7 @@ class FlowGrid extends AsyncDirective {
       moveCells(move, view.ui, current, cursor),
     );
     return html`<div role="rowgroup">
-      <div class="move-top ${this.#isPinned(move) ? 'is-pinned' : ''}">
+      <div class="move-top ${this.#isTall(move) ? 'is-tall' : ''} ${this.#isPinned(move) ? 'is-pinned' : ''}">
         ${this.#canvas(move.heading.height, svg`<g role="row" aria-labelledby=${cellId(move, 0)} aria-rowindex=${move.index + 1}>${cells}</g>`)}
         ${isOpen ? this.#canvas(LANES_HEIGHT, svg`<g aria-hidden="true">${drawHead(view)}</g>`, 'move-lanes') : nothing}
       </div>
