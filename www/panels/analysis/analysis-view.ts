@@ -85,19 +85,19 @@ export function mainTone({ viewModel }: PageProps): AnalysisLine['tone'] | undef
   return lines && mainLine(lines).tone;
 }
 
-interface Verdict {
+interface OpenVerdict {
   readonly line: AnalysisLine;
   readonly write: AnalysedWrite;
 }
 
 /** An open verdict comes first, unless the cluster is stuck. */
-function leadingLine(lines: readonly AnalysisLine[], verdict: Verdict | null): AnalysisLine {
+function leadingLine(lines: readonly AnalysisLine[], verdict: OpenVerdict | null): AnalysisLine {
   const main = mainLine(lines);
   return verdict && main.tone !== 'bad' ? verdict.line : main;
 }
 
 /** The line *Writes*, if it begins with an undecided write. A healthy write counts only while time waits. */
-function openVerdict(lines: readonly AnalysisLine[], props: PageProps): Verdict | null {
+function openVerdict(lines: readonly AnalysisLine[], props: PageProps): OpenVerdict | null {
   const line = lines.find(({ id }) => id === 'writes');
   if (!line || (line.isQuiet && !props.viewModel.scenario.fork)) return null;
   const write = undecidedWrite(line.entries[0], props);
