@@ -18,7 +18,7 @@ import {
   toCopy,
   write,
 } from './editor-page.ts';
-import { expect, leader, test } from './page.ts';
+import { chooseInMenu, expect, leader, test } from './page.ts';
 
 test.use({ isFirstVisit: true });
 
@@ -32,7 +32,7 @@ async function startCluster(page: Page): Promise<void> {
   await page.goto('./');
   await expect(page.locator('[slot=first-picture]')).toHaveCount(0);
   await page.getByRole('button', { name: 'Skip' }).click();
-  await page.getByRole('combobox', { name: 'Servers', exact: true }).selectOption('3');
+  await chooseInMenu(page, 'size', '3 servers');
   await expect(page.locator('.server')).toHaveCount(3);
 }
 
