@@ -64,6 +64,15 @@ test('the board keeps an aside that the analysis does not repeat', async () => {
   expect(root.querySelector('.stage-text .aside')?.textContent).toContain('No election timer fires');
 });
 
+test.each([
+  ['is cut off', 'isolate', 1],
+  ['crashes', 'crash', 0],
+])('a thin bar continues the band only of a leader that keeps its crown: it %s', async (_, fault, bars) => {
+  const { root } = await drawnPage(`#raft+1/0ms+timeout+S1/300ms+${fault}+S1/view=stage/at=1s`);
+  expect(root.querySelectorAll('.run-timeline .band.leader:not(.thin)')).toHaveLength(2);
+  expect(root.querySelectorAll('.run-timeline .band.leader.thin')).toHaveLength(bars);
+});
+
 test('a built-in scenario has the menu of speeds, and the opening has none', async () => {
   const speeds = ({ root }: DrawnPage) => root.querySelector<HTMLSelectElement>('select[aria-label=Speed]');
   expect(speeds(await drawnPage(`?scenario=${OPENING}&view=stage`))).toBeNull();
