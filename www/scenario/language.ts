@@ -3,7 +3,8 @@
 
 import type { SettingName } from '../engine/settings.ts';
 import { MEASURES, SETTINGS as SETTING_ROWS } from '../generated/language.ts';
-import { type CommandWord, FAULTS, type Group, type ProtocolTag, type Word } from './vocabulary.ts';
+import type { Group } from './control-groups.ts';
+import { type CommandWord, FAULTS, type ProtocolTag, type Word } from './vocabulary.ts';
 
 export interface SettingWord {
   readonly name: SettingName;

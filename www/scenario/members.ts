@@ -1,10 +1,6 @@
-// The commands behind *Add a server*, *Add as a voter* and *Remove*. The engine completes them when the cluster is ready.
+// The commands behind *Add as a voter* and *Remove*. The engine completes them when the cluster is ready.
 
-import { serverName } from '../explain/format.ts';
-import { currentConfiguration } from '../explain/quorum.ts';
-import type { Command, Frame, Procedure } from '../generated/engine.ts';
-import { partition } from './commands.ts';
-import { mainServer } from './instructive.ts';
+import type { Command } from '../generated/engine.ts';
 
 export const join = (server: string): Command => ({ type: 'procedure', procedure: { kind: 'join', server } });
 
@@ -12,21 +8,3 @@ export const retire = (server: string): Command => ({
   type: 'procedure',
   procedure: { kind: 'retire', server },
 });
-
-/** Adds a running server that has no vote and is not joining or leaving already, or else a new one. */
-export function addServer(frame: Frame, pending: readonly Procedure[]): readonly Command[] {
-  const { voters } = currentConfiguration(frame);
-  const taken = [...voters, ...pending.map(({ server }) => server)];
-  const spare = frame.servers.find(({ id, up }) => up && !taken.includes(id));
-  if (spare) return [join(spare.id)];
-
-  const count = frame.servers.length + 1;
-  const id = serverName(count);
-  const commands: Command[] = [{ type: 'servers', count }];
-  // A server in no group would reach both sides of a split.
-  if (frame.groups) {
-    const main = mainServer(frame)?.id ?? serverName(1);
-    commands.push(partition(...frame.groups.map((group) => (group.includes(main) ? [...group, id] : group))));
-  }
-  return [...commands, join(id)];
-}

@@ -3,7 +3,7 @@
 import { exceptions, leaderWait, type Settings, settingValue } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
 import type { ConfigurationFrame, TimeRange } from '../generated/engine.ts';
-import type { Group } from './vocabulary.ts';
+import type { Group } from './control-groups.ts';
 
 export interface Warning {
   /** The group of controls with the setting to change. */

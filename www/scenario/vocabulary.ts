@@ -1,23 +1,8 @@
-// The groups of controls, and the words for faults. The rest of the scenario language is in language.ts.
+// The words for faults. The rest of the scenario language is in language.ts.
 
 import { KINDS, MESSAGES, type PacketKind, type Protocol } from '../generated/engine.ts';
 import { FAULTS as SERVER_FAULTS } from '../generated/faults.ts';
-
-/** The groups of controls, in the order of their tabs. */
-export const GROUPS = {
-  faults: 'Faults',
-  clients: 'Clients',
-  network: 'Network',
-  timing: 'Timing',
-  log: 'Log',
-  reads: 'Reading',
-  disk: 'Disk',
-  clocks: 'Clocks',
-  members: 'Members',
-  rules: 'Rules',
-  start: 'Start',
-} as const;
-export type Group = keyof typeof GROUPS;
+import type { Group } from './control-groups.ts';
 
 /** The protocol that a word of the language belongs to. Empty if it works with both. */
 export type ProtocolTag = 'raft' | '2pc' | '';

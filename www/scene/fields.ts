@@ -5,8 +5,7 @@
 // Names never change, because links contain them.
 
 import { LINE_IDS } from '../explain/analysis/line.ts';
-import type { Group } from '../scenario/vocabulary.ts';
-import { GROUPS } from '../scenario/vocabulary.ts';
+import { GROUPS, type Group } from '../scenario/control-groups.ts';
 import { BUTTONS, CASES, FOLLOW, HIDE, LABELS, NAMES, SLIDER, someOf } from './figure-formats.ts';
 import {
   BRANCH_ORIGIN,

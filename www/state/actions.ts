@@ -11,8 +11,8 @@ import type { Command, ParseErrorFrame, ReadTable, StaleRead } from '../generate
 import type { LessonCommand, LessonProgress } from '../lessons/progress.ts';
 import type { RunEdit } from '../moves/edits.ts';
 import type { Move } from '../moves/typed/kinds.ts';
+import type { Group } from '../scenario/control-groups.ts';
 import type { Entered } from '../scenario/entered.ts';
-import type { Group } from '../scenario/vocabulary.ts';
 import type { ModeOf, Overlay, Pane, Scene, Sheet, StagePanel, Tab, View } from '../scene/scene.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';

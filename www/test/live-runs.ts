@@ -14,9 +14,9 @@ import {
   operationItems,
   serverActions,
 } from '../panels/selection-actions.ts';
+import { addServer } from '../scenario/add-server.ts';
 import { loadSettings } from '../scenario/direct-write.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
-import { addServer } from '../scenario/members.ts';
 import { runLike, systemPresets } from '../scenario/system-presets.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../scenario/timeout-choices.ts';
 import { ENGINE } from './engine.ts';

@@ -5,9 +5,10 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { type Frame, KINDS, type PacketKind } from '../../generated/engine.ts';
 import { memoize, pointOnPath, round } from '../geometry.ts';
-import { summarizeBySide, summarizeRows } from '../large-clusters.ts';
+import { summarizeBySide } from '../large-clusters.ts';
 import { type Arrow, arrowAt, arrowCount } from '../message-rows.ts';
 import { sortedByLook } from '../selectable.ts';
+import { summarizeRows } from '../summary-rows.ts';
 import { type Dispatch, messageColour, type Ui } from '../types.ts';
 import { clusterDiagram } from './cluster.ts';
 import type { ClusterLayout } from './layout.ts';

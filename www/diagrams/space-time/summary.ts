@@ -7,7 +7,8 @@ import {
   ONE_BY_ONE,
   type ServerFrame,
 } from '../../generated/engine.ts';
-import { choose, MOST_CHOSEN, namesInFocus, placesOf, shownName, summarizeRows } from '../large-clusters.ts';
+import { choose, MOST_CHOSEN, namesInFocus, placesOf, shownName } from '../large-clusters.ts';
+import { summarizeRows } from '../summary-rows.ts';
 import type { Name, SpaceTimeData, Ui } from '../types.ts';
 
 let lastWindow:

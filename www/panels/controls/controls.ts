@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { commandText } from '../../engine/engine.ts';
-import { GROUPS, type Group } from '../../scenario/vocabulary.ts';
+import { GROUPS, type Group } from '../../scenario/control-groups.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';

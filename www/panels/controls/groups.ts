@@ -1,8 +1,9 @@
 // The groups of controls beyond faults: settings, rules, the start of a scenario, and the search through all of them.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Group } from '../../scenario/control-groups.ts';
 import { COMMANDS, SETTINGS } from '../../scenario/language.ts';
-import { type Group, isAvailable } from '../../scenario/vocabulary.ts';
+import { isAvailable } from '../../scenario/vocabulary.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { type ControlsProps, withExplanation } from './panel.ts';

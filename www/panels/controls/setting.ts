@@ -14,10 +14,11 @@ import {
   targetOf,
 } from '../../engine/settings.ts';
 import type { Command, Scenario, Scope, TimeRange, Value } from '../../generated/engine.ts';
+import type { Group } from '../../scenario/control-groups.ts';
 import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
 import { COMMANDS, canBeRare, SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { nearestStep, sliderSteps, VALUE_FIELDS } from '../../scenario/slider-steps.ts';
-import { findCommand, type Group, isAvailable } from '../../scenario/vocabulary.ts';
+import { findCommand, isAvailable } from '../../scenario/vocabulary.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { icons } from '../icons.ts';

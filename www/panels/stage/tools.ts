@@ -6,7 +6,7 @@ import { isMoveByMove } from '../../engine/scenario.ts';
 import { disabledRules } from '../../explain/disabled-rules.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
-import { addServer } from '../../scenario/members.ts';
+import { addServer } from '../../scenario/add-server.ts';
 import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';

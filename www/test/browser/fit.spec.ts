@@ -1,7 +1,7 @@
 // Checks that nothing overlaps, leaves the page or is cut off, from a phone to a large screen.
 
 import type { Page } from '@playwright/test';
-import { GROUPS } from '../../scenario/vocabulary.ts';
+import { GROUPS } from '../../scenario/control-groups.ts';
 import {
   accessibilityProblems,
   chooseControls,

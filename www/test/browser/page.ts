@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { GROUPS } from '../../scenario/vocabulary.ts';
+import { GROUPS } from '../../scenario/control-groups.ts';
 import { expect } from './expect.ts';
 
 export { inTurn, sample } from '../sample.ts';

@@ -4,9 +4,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as engine from '../../generated/language.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
+import { GROUPS } from '../../scenario/control-groups.ts';
 import { EXPECTATIONS } from '../../scenario/expectations.ts';
 import { COMMANDS, EXPERIMENT_WORDS, HEADERS, OPERATIONS, SETTINGS } from '../../scenario/language.ts';
-import { GROUPS, isAvailable } from '../../scenario/vocabulary.ts';
+import { isAvailable } from '../../scenario/vocabulary.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 

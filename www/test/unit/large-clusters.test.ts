@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { effectOf } from '../../diagrams/cluster/gestures.ts';
-import { alikeOf, namesOrCount, shownName, summarize, summarizeRows } from '../../diagrams/large-clusters.ts';
+import { alikeOf, namesOrCount, shownName, summarize } from '../../diagrams/large-clusters.ts';
+import { summarizeRows } from '../../diagrams/summary-rows.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { linesOf, startEngine } from '../engine.ts';
 import { aClient, aFrame, aMessage, aServer, aUi, flightsOf } from '../frames.ts';

@@ -23,8 +23,8 @@ import {
   operationItems,
   serverActions,
 } from '../../panels/selection-actions.ts';
+import { addServer } from '../../scenario/add-server.ts';
 import { FRESH_RUN_US } from '../../scenario/fresh-run.ts';
-import { addServer } from '../../scenario/members.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import type { Action } from '../../state/actions.ts';
 import { nextMovesAt } from '../../what-if/next-moves.ts';
