@@ -22,7 +22,7 @@ export type RunEdit =
 /** Moves that the run could go on with. */
 export interface UnplayedMoves {
   readonly moves: readonly RunMove[];
-  /** Why the first of them was not played. With `replaced`, they followed a move that the visitor has replaced, and another variation still has them. */
+  /** Why the first of them was not played. With `replaced`, the visitor has changed the run before them, and another variation still has them. */
   readonly reason: StopReason | 'replaced';
   /** The scenario in which they were made. It tells which role each server had. */
   readonly text: string;

@@ -104,7 +104,7 @@ function resultText({ state, viewModel }: PageProps, moves: readonly ListedMove[
   const rest = unplayed?.reason === 'replaced' ? unplayed.moves.length : 0;
   if (rest > 0)
     clauses.push(
-      phrase(rest > 1 ? '# moves followed the replaced one' : 'one move followed the replaced one', rest),
+      phrase(rest > 1 ? '# later moves have not been played' : 'one later move has not been played', rest),
     );
   return sentencesText(ui, clauses);
 }

@@ -1,6 +1,6 @@
 // How a change of the run enters its history. Whatever the change, no move is lost that the visitor has not deleted.
 
-import { movesOf } from '../../moves/run-moves.ts';
+import { movesOf, type RunMove } from '../../moves/run-moves.ts';
 import { beginsWith, dropsMoves, hasSameMoves, sharedMoves } from '../../moves/shared-moves.ts';
 import { type MoveNotes, NO_MOVE_NOTES } from '../move-notes.ts';
 import {
@@ -68,12 +68,13 @@ export function withMove(version: Version, text: string): Version {
     others: next.others.filter((one) => one.name !== null || !isContained(one, [next.current])),
   };
 
-  // The move has replaced one of another variation, if the two part at that move.
+  // If another variation parts from this one at the new move, its later moves can be played here.
   const kept = sharedMoves(before, after) ?? Infinity;
   for (const other of keptOthers(next)) {
     const shared = sharedMoves(after, scenarioOf(other.text)) ?? -1;
-    if (shared < kept || shared === movesOf(after).moves.length) continue;
-    const moves = movesOf(scenarioOf(other.text)).moves.slice(shared + 1);
+    const made = movesOf(after).moves[shared];
+    if (shared < kept || !made) continue;
+    const moves = movesAfter(made, movesOf(scenarioOf(other.text)).moves.slice(shared));
     if (moves.length === 0) break;
     return withText(next, text, {
       ...NO_MOVE_NOTES,
@@ -81,4 +82,11 @@ export function withMove(version: Version, text: string): Version {
     });
   }
   return next;
+}
+
+/** A new move takes the place of the first of `later`, unless it only decides what happens to an earlier message. */
+function movesAfter(made: RunMove, later: readonly RunMove[]): readonly RunMove[] {
+  const handlesMessage = made.commands.some(({ type }) => type === 'handle');
+  const isInserted = handlesMessage && !made.typed && made.atUs < (later[0]?.atUs ?? 0);
+  return isInserted ? later : later.slice(1);
 }

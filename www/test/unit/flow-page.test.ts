@@ -212,7 +212,7 @@ describe('what if', () => {
     expect(stuck?.aside).toContain('It has retried after a refusal');
   });
 
-  test('the card warns of later commands, whose rows then go', async () => {
+  test('the card warns of later commands, whose rows then go, and which can be played again', async () => {
     const page = await afterWrite();
     await page.click('Crash S3');
     await page.wait(50);
@@ -222,6 +222,12 @@ describe('what if', () => {
     expect(page.card()).toContain('This starts a variation without the later command “crash S3”.');
     await page.click('The request is lost');
     expect(page.rows()).not.toContain('S3 crashed');
+    // Losing a message replaces no move.
+    expect(page.root.textContent).toContain('One later move has not been played.');
+    await page.click('Play the rest');
+    await page.wait(50);
+    const titles = Array.from(page.root.querySelectorAll('.move-title'), (one) => one.textContent);
+    expect(titles.slice(1)).toEqual(['Write x=2', 'Drop AppendEntries S3 → S4', 'Crash the leader, S3']);
   });
 });
 
