@@ -123,15 +123,10 @@ impl Files {
         Ok(all)
     }
 
-    /// Reads the scenarios for a command that needs a single run of each. Among several scenarios, as in the folder of the
-    /// built-in ones, each case counts as a scenario of its own.
+    /// Reads the scenarios as single runs: each case counts as a scenario of its own.
     pub(crate) fn read(&self) -> Result<Vec<Named>, String> {
-        let all = self.read_with_cases()?;
-        if all.len() == 1 {
-            return all.into_iter().map(Named::into_single_run).collect();
-        }
         let mut runs = Vec::new();
-        for mut run in all.into_iter().flat_map(Named::into_cases) {
+        for mut run in self.read_with_cases()?.into_iter().flat_map(Named::into_cases) {
             run.scenario = run.scenario.without_other_cases();
             runs.push(run);
         }
@@ -159,7 +154,7 @@ impl Files {
 
     /// Reads the only scenario.
     pub(crate) fn read_one(&self) -> Result<Named, String> {
-        only(self.read()?)
+        only(self.read_with_cases()?)?.into_single_run()
     }
 
     /// Reads the text of every named scenario.

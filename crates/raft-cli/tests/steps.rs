@@ -137,13 +137,7 @@ fn run_and_check_play_every_case_even_after_one_stops() {
 
 #[test]
 fn no_command_drops_a_case() {
-    for command in [
-        &["hunt"][..],
-        &["shrink"],
-        &["sweep"],
-        &["reads"],
-        &["run", "--trace", "-"],
-    ] {
+    for command in [&["shrink"][..], &["sweep"], &["run", "--trace", "-"]] {
         let (status, text) = raft(&[command, &[CASES]].concat());
         assert_eq!(status, 2, "{command:?}");
         assert!(text.contains("needs a single run"), "{text}");
@@ -153,9 +147,14 @@ fn no_command_drops_a_case() {
 }
 
 #[test]
-fn among_several_scenarios_each_case_is_a_run() {
-    let (status, text) = raft(&["reads", "--json", CASES, "raft 1; servers 3"]);
-    assert_eq!((status, text.lines().count()), (0, 3), "{text}");
+fn hunt_and_reads_take_each_case_as_a_run() {
+    for command in [&["reads"][..], &["hunt", "--seeds", "1..2"]] {
+        for (files, runs) in [(&[CASES][..], 2), (&[CASES, "raft 1; servers 3"], 3)] {
+            let (status, text) = raft(&[command, &["--json"], files].concat());
+            assert_ne!(status, 2, "{text}");
+            assert_eq!(text.lines().count(), runs, "{text}");
+        }
+    }
 }
 
 #[test]
