@@ -1903,53 +1903,11 @@ var pictures = (function(exports) {
 		/** The kinds of messages, in the order in which the engine numbers them. */
 		KINDS = Object.keys(MESSAGES);
 	})), 
-	// www/diagrams/message-rows.ts
-	REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, arrowAt, arrowCount, areArrowsVisible;
-	var init_message_rows = __esmMin((() => {
-		init_settings();
-		/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
-		[REFUSED, COPY, HEARTBEAT] = [
-			100,
-			200,
-			400
-		];
-		/**
-		* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
-		* hidden; below `any`, all messages.
-		*/
-		MIN_ARROW_WIDTH = {
-			routine: 4,
-			any: 1
-		};
-		arrowAt = (rows, row) => {
-			const value = (column) => rows[row * 10 + column];
-			const kind = value(4);
-			return {
-				seq: value(0),
-				id: value(1),
-				from: value(2),
-				to: value(3),
-				kind: kind % REFUSED,
-				refused: kind % COPY >= REFUSED,
-				copy: kind % HEARTBEAT >= COPY,
-				isHeartbeat: kind >= HEARTBEAT,
-				term: value(5),
-				sentUs: value(6),
-				endUs: value(7),
-				fate: value(8),
-				entries: value(9)
-			};
-		};
-		arrowCount = (rows) => Math.floor(rows.length / 10);
-		/** Whether messages are wide enough to be visible in a window of time. */
-		areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
-	})), 
 	// www/diagrams/large-clusters.ts
-	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf, FAR_BEHIND, numberOf$1, groupBy, placesOf, summarizeRows;
+	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf, FAR_BEHIND, numberOf$1, groupBy, placesOf;
 	var init_large_clusters = __esmMin((() => {
 		init_engine$1();
 		init_sites();
-		init_message_rows();
 		/** With more states than this, servers are told apart only by their side and by whether they run. */
 		MOST_STATES = 3;
 		/** The servers for which this one stands: itself, and in a summary all servers that are drawn as one with it. */
@@ -2113,27 +2071,6 @@ var pictures = (function(exports) {
 				own: [...own, ...clients],
 				any: [...any, ...clients]
 			};
-		};
-		/**
-		* The rows of messages that are drawn, with the places of those that are drawn. Of the messages between servers, only
-		* those of the servers that are drawn themselves remain.
-		*/
-		summarizeRows = (rows, frame, summary) => {
-			if (frame === summary) return rows;
-			const { own, any } = placesOf(frame, summary);
-			const kept = new Float64Array(rows.length);
-			let length = 0;
-			for (let i = 0; i < rows.length; i += 10) {
-				const [from, to] = [rows[i + 2], rows[i + 3]];
-				const places = Math.max(from, to) >= frame.servers.length ? any : own;
-				const [a, b] = [places[from] ?? -1, places[to] ?? -1];
-				if (a < 0 || b < 0) continue;
-				kept.set(rows.subarray(i, i + 10), length);
-				kept[length + 2] = a;
-				kept[length + 3] = b;
-				length += 10;
-			}
-			return kept.subarray(0, length);
 		};
 	}));
 	// www/diagrams/selectable.ts
@@ -4256,6 +4193,44 @@ var pictures = (function(exports) {
 	* A `guard` around it must list `ui.motion`.
 	*/
 	var moving = e$1(Moving);
+	// www/diagrams/message-rows.ts
+	init_settings();
+	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
+	var [REFUSED, COPY, HEARTBEAT] = [
+		100,
+		200,
+		400
+	];
+	/**
+	* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
+	* hidden; below `any`, all messages.
+	*/
+	var MIN_ARROW_WIDTH = {
+		routine: 4,
+		any: 1
+	};
+	var arrowAt = (rows, row) => {
+		const value = (column) => rows[row * 10 + column];
+		const kind = value(4);
+		return {
+			seq: value(0),
+			id: value(1),
+			from: value(2),
+			to: value(3),
+			kind: kind % REFUSED,
+			refused: kind % COPY >= REFUSED,
+			copy: kind % HEARTBEAT >= COPY,
+			isHeartbeat: kind >= HEARTBEAT,
+			term: value(5),
+			sentUs: value(6),
+			endUs: value(7),
+			fate: value(8),
+			entries: value(9)
+		};
+	};
+	var arrowCount = (rows) => Math.floor(rows.length / 10);
+	/** Whether messages are wide enough to be visible in a window of time. */
+	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
 	// www/diagrams/cluster/message-shapes.ts
 	init_lit_html();
 	init_engine$1();
@@ -4633,7 +4608,6 @@ var pictures = (function(exports) {
 	init_quorum();
 	init_appearance();
 	init_geometry();
-	init_message_rows();
 	init_text_size();
 	init_types();
 	init_partition_sides();
@@ -7980,91 +7954,10 @@ var pictures = (function(exports) {
 			"reads"
 		];
 	}));
-	// www/generated/faults.ts
-	var FAULTS$2, DISK_REPLACEMENTS;
-	var init_faults = __esmMin((() => {
-		/** For each fault of a server, or its end: its word, the group of its control, the only protocol that has it, its label and its description. */
-		FAULTS$2 = [
-			[
-				"crash",
-				"faults",
-				"",
-				"Crash",
-				"The process ends. What it has written survives, synced or not."
-			],
-			[
-				"restart",
-				"faults",
-				"",
-				"Restart",
-				"The server starts again. It first syncs what was written but not synced."
-			],
-			[
-				"power-off",
-				"faults",
-				"",
-				"Power off",
-				"The machine loses power. Unsynced data is lost."
-			],
-			[
-				"power-on",
-				"faults",
-				"",
-				"Power on",
-				"The machine starts again with what is on its disk."
-			],
-			[
-				"wipe",
-				"disk",
-				"raft",
-				"Wipe",
-				"The server starts again with an empty disk. Raft assumes that disks keep what they acknowledged (Figure 2)."
-			],
-			[
-				"pause",
-				"faults",
-				"",
-				"Pause",
-				"The process stops running. Messages wait; the disk and the clock continue."
-			],
-			[
-				"freeze",
-				"faults",
-				"",
-				"Freeze",
-				"The machine and its clock stop, as during a VM migration. After resume its clock is behind."
-			],
-			[
-				"resume",
-				"faults",
-				"",
-				"Resume",
-				"The process continues. It first handles everything that is due."
-			],
-			[
-				"backup",
-				"disk",
-				"raft",
-				"Back up",
-				"Copies what the server’s disk has synced."
-			],
-			[
-				"restore-backup",
-				"disk",
-				"raft",
-				"Restore backup",
-				"The server starts again with the last copy of its disk. It has forgotten what it promised since then (Figure 2)."
-			]
-		];
-		/** The faults after which a server lacks data that it had synced. */
-		DISK_REPLACEMENTS = ["wipe", "restore-backup"];
-	})), 
-	// www/scenario/vocabulary.ts
-	GROUPS$1;
-	var init_vocabulary = __esmMin((() => {
-		init_engine$1();
-		init_faults();
-		/** The groups of controls, in the order of their tabs. */
+	// www/scenario/control-groups.ts
+	var GROUPS$1;
+	var init_control_groups = __esmMin((() => {
+		/** The title of each group, in the order of the tabs. */
 		GROUPS$1 = {
 			faults: "Faults",
 			clients: "Clients",
@@ -8078,16 +7971,6 @@ var pictures = (function(exports) {
 			rules: "Rules",
 			start: "Start"
 		};
-		[...FAULTS$2.map(([name, group, protocol, label, description]) => {
-			return {
-				name,
-				example: "S1 S2",
-				group,
-				protocol,
-				label,
-				description
-			};
-		})];
 	}));
 	// www/scenario/server-names.ts
 	/** `S3` for the third name, in any case. Any other word stays as it is. */
@@ -8566,7 +8449,7 @@ var pictures = (function(exports) {
 	var PANES, VIEWS$1, WAYS$1, OPERATION, WORKBENCH, EMBED, FIELDS;
 	var init_fields = __esmMin((() => {
 		init_line();
-		init_vocabulary();
+		init_control_groups();
 		init_figure_formats();
 		init_formats();
 		/** The views that the workbench shows side by side. Each of them can be shown alone. */
@@ -16564,12 +16447,34 @@ ${[...lines, ...below].join("\n")}
 		const scaled = b`<g transform="scale(${scale.toFixed(4)})">${template}</g>`;
 		return renderer.picture(b`<svg class="picture" width=${width} height=${height}>${scaled}</svg>`, texts);
 	}
+	// www/diagrams/summary-rows.ts
+	init_large_clusters();
+	/**
+	* The rows of messages that are drawn, with the places of those that are drawn. Of the messages between servers, only
+	* those of the servers that are drawn themselves remain.
+	*/
+	var summarizeRows = (rows, frame, summary) => {
+		if (frame === summary) return rows;
+		const { own, any } = placesOf(frame, summary);
+		const kept = new Float64Array(rows.length);
+		let length = 0;
+		for (let i = 0; i < rows.length; i += 10) {
+			const [from, to] = [rows[i + 2], rows[i + 3]];
+			const places = Math.max(from, to) >= frame.servers.length ? any : own;
+			const [a, b] = [places[from] ?? -1, places[to] ?? -1];
+			if (a < 0 || b < 0) continue;
+			kept.set(rows.subarray(i, i + 10), length);
+			kept[length + 2] = a;
+			kept[length + 3] = b;
+			length += 10;
+		}
+		return kept.subarray(0, length);
+	};
 	// www/diagrams/cluster/moving-messages.ts
 	init_lit_html();
 	init_engine$1();
 	init_geometry();
 	init_large_clusters();
-	init_message_rows();
 	init_selectable();
 	init_types();
 	init_message_paths();
@@ -17060,7 +16965,6 @@ ${[...lines, ...below].join("\n")}
 	init_engine$1();
 	init_appearance();
 	init_geometry();
-	init_message_rows();
 	init_selectable();
 	init_types();
 	var LOST$2 = 2;
@@ -17677,7 +17581,6 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_appearance();
 	init_geometry();
-	init_message_rows();
 	init_selectable();
 	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
 	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
@@ -17831,7 +17734,6 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/styled.ts
 	init_operation();
 	init_appearance();
-	init_message_rows();
 	function styledWindow(data, ui) {
 		if (!ui.appearance) return data;
 		const { frame, lanes, arrows: rows } = data;
@@ -29260,7 +29162,6 @@ ${[...lines, ...below].join("\n")}
 		return atZero.length + (isSetup ? 1 : 0);
 	}
 	// www/moves/move-name.ts
-	init_message_rows();
 	init_engine$1();
 	/** The session must be simulated until just before the move. Its playhead stays, and may be anywhere. */
 	function nameOfMove(move, session) {
@@ -32796,7 +32697,6 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
-	init_message_rows();
 	init_scenario();
 	var space_time_default = {
 		about: "the clip, or a short scenario, on a time axis",
@@ -34223,9 +34123,11 @@ ${[...lines, ...below].join("\n")}
 			explainedIn: "no-op"
 		};
 	}
+	// www/generated/faults.ts
+	/** The faults after which a server lacks data that it had synced. */
+	var DISK_REPLACEMENTS = ["wipe", "restore-backup"];
 	// www/explain/rule-history.ts
 	init_scenario();
-	init_faults();
 	init_rules_off();
 	var ALL_ON = /* @__PURE__ */ new Set();
 	var known$1 = /* @__PURE__ */ new WeakMap();
@@ -37645,8 +37547,8 @@ ${[...lines, ...below].join("\n")}
 		"replayed on a new cluster of #": "已在 # 个节点的新集群上重放",
 		"replayed with the settings of #": "已按 # 的设置重放",
 		"the paper": "论文",
-		"one move followed the replaced one": "被替换的操作之后还有 1 步",
-		"# moves followed the replaced one": "被替换的操作之后还有 # 步",
+		"one later move has not been played": "之后还有 1 步没有重放",
+		"# later moves have not been played": "之后还有 # 步没有重放",
 		"make a move instead of “#”": "请选一步操作来代替“#”",
 		"or: #": "或：#",
 		"undone: #": "已撤销：#",
@@ -38353,7 +38255,6 @@ ${[...lines, ...below].join("\n")}
 	// www/export/headless/main.ts
 	init_large_clusters();
 	init_layout();
-	init_message_rows();
 	init_types();
 	init_violation_highlight();
 	init_scene();
@@ -40062,7 +39963,6 @@ ${[...lines, ...below].join("\n")}
 		return `${outcomes[0]?.[0] ?? "✓"} ${name}${words.length === 0 ? "" : ` (${words.join(", ")})`}`;
 	}
 	// www/pages/judge/lanes.ts
-	init_message_rows();
 	init_engine$1();
 	var [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [
 		0,
