@@ -1,7 +1,6 @@
 // What the reader can do with the cluster, a server or a client: the label, key and effect of each action. The
 // footer and the menus of the stage, the inspector, the controls for faults, the keys and the help read this file.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
 import { sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
@@ -17,8 +16,7 @@ import { clientsOn, mainServer, splitCommand, writeCommand } from '../scenario/i
 import { join, retire } from '../scenario/members.ts';
 import { type Destination, moveCommand } from '../scenario/partition.ts';
 import { isOutsideCluster, possibleActions } from '../scenario/possible-actions.ts';
-import type { Action, Dispatch } from '../state/actions.ts';
-import { linesOf } from './command-lines.ts';
+import type { Action } from '../state/actions.ts';
 
 /** Something that the reader can do now. */
 export interface Item {
@@ -39,18 +37,6 @@ export const actionOf = ({ does, isRequest }: Item): Action =>
   'type' in does ? does : { type: 'commandGiven', commands: does, ...(isRequest && { isRequest }) };
 
 export const isPossible = ({ can }: Item): boolean => can !== false;
-
-/**
- * A button for each item that has an effect now. Buttons are reused by their position in `items`, so do not filter that list: the focused
- * button would turn into another action.
- */
-export function itemButtons(items: readonly Item[], dispatch: Dispatch): (TemplateResult | typeof nothing)[] {
-  return items.map((item) => {
-    if (!isPossible(item)) return nothing;
-    return html`<button type="button" class="button ${item.kind ?? ''}" title="${'type' in item.does ? item.label : linesOf(item.does)}${item.key ? ` (${item.key})` : ''}"
-      @click=${() => dispatch(actionOf(item))}>${item.label}</button>`;
-  });
-}
 
 const shows = (commands: readonly Command[]): Action => ({ type: 'commandGiven', commands, plays: true });
 

@@ -9,16 +9,23 @@ import {
   majorities,
   reachedBy,
 } from '../../explain/quorum.ts';
-import { type Frame, type LogCell, type Majority, ONE_BY_ONE } from '../../generated/engine.ts';
+import {
+  type Frame,
+  type LogCell,
+  type Majority,
+  ONE_BY_ONE,
+  type ServerFrame,
+} from '../../generated/engine.ts';
 import type { Label } from '../../translations/labels.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { committedIn, entryAt, isSameEntry } from '../changes/compare.ts';
 import { isLand } from '../cluster/zones.ts';
 import { type Box, interpolate, type Point, round } from '../geometry.ts';
-import { confirmedCopies } from '../logs/copies.ts';
+import { type ConfirmedCopies, countCopies } from '../logs/copies.ts';
 import { grown } from '../segments.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
+import type { Ui } from '../types.ts';
 import { joinedOutline } from './joined-outline.ts';
 import { cellWithLayers, hasArrowLayer } from './rows.ts';
 
@@ -245,4 +252,19 @@ function rounded(corners: readonly Point[]): string {
     return `${towards(-1)}Q${written(at)} ${towards(1)}`;
   });
   return `M${curves.join('L')}Z`;
+}
+
+/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
+export function confirmedCopies(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>): ConfirmedCopies | null {
+  const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
+  const marked = ({ id, log }: ServerFrame) => log.findLast((cell) => spotlight?.entries?.(id, cell));
+  const uncommitted = ({ log, lastIndex, commitIndex }: ServerFrame) =>
+    log.find(({ index }) => index === lastIndex && index > commitIndex);
+  for (const entryOf of [marked, uncommitted])
+    for (const leader of leaders) {
+      const entry = entryOf(leader);
+      // A leader never commits an entry of an earlier term by counting its copies (§5.4.2).
+      if (entry?.term === leader.term) return countCopies(entry, leader);
+    }
+  return null;
 }

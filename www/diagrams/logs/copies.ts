@@ -19,21 +19,6 @@ export interface ConfirmedCopies {
   readonly sets: readonly Majority[];
 }
 
-/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
-export function confirmedCopies(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>): ConfirmedCopies | null {
-  const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
-  const marked = ({ id, log }: ServerFrame) => log.findLast((cell) => spotlight?.entries?.(id, cell));
-  const uncommitted = ({ log, lastIndex, commitIndex }: ServerFrame) =>
-    log.find(({ index }) => index === lastIndex && index > commitIndex);
-  for (const entryOf of [marked, uncommitted])
-    for (const leader of leaders) {
-      const entry = entryOf(leader);
-      // A leader never commits an entry of an earlier term by counting its copies (§5.4.2).
-      if (entry?.term === leader.term) return countCopies(entry, leader);
-    }
-  return null;
-}
-
 /** What each leader has counted for its last entry, while that is uncommitted or in the spotlight. A stale leader counts too. */
 export function leadersCounts(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>): ConfirmedCopies[] {
   return leadersOf(frame).flatMap((leader) => {
@@ -44,7 +29,7 @@ export function leadersCounts(frame: Frame, { spotlight }: Pick<Ui, 'spotlight'>
   });
 }
 
-function countCopies(entry: LogCell, leader: ServerFrame): ConfirmedCopies | null {
+export function countCopies(entry: LogCell, leader: ServerFrame): ConfirmedCopies | null {
   const { id, confirmed, configuration, commitIndex } = leader;
   if (!confirmed) return null;
   const sets = majorities(configuration, [], 'commit').map((set, i) => ({

@@ -9,8 +9,9 @@ import { shownRead } from '../../state/sequences.ts';
 import type { PageProps } from '../card.ts';
 import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
+import { itemButtons } from '../item-buttons.ts';
 import { popup } from '../popup.ts';
-import { clientItems, itemButtons } from '../selection-actions.ts';
+import { clientItems } from '../selection-actions.ts';
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);

@@ -12,10 +12,11 @@ import type { ViewModel } from '../../state/view-model.ts';
 import { commandButton } from '../controls/panel.ts';
 import { answer, facts, notAvailable } from '../facts.ts';
 import { icons } from '../icons.ts';
+import { itemButtons } from '../item-buttons.ts';
 import { linkItems } from '../network-actions.ts';
 import { openCard } from '../on-demand.ts';
 import { keepsFocus } from '../popup.ts';
-import { clientItems, itemButtons } from '../selection-actions.ts';
+import { clientItems } from '../selection-actions.ts';
 
 export function inspector(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const { selection } = state.scene;

@@ -1,8 +1,8 @@
 // A leader's row counts what the leader counts.
 
 import { beforeAll, expect, test } from 'vitest';
+import { confirmedCopies } from '../../diagrams/appearance/voters.ts';
 import { hidesRows, layOutTable } from '../../diagrams/log-table/layout.ts';
-import { confirmedCopies } from '../../diagrams/logs/copies.ts';
 import { BESIDE_CLUSTER, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { isMajority, leaderOf } from '../../explain/quorum.ts';
 import { drawElement } from '../../export/headless/elements.ts';
