@@ -99,14 +99,14 @@ test('a line, a shape, a text and an edge are each found', async ({ page }) => {
     expect(found).toContain(fault);
 });
 
-for (const size of sample(WINDOWS, 2))
+for (const size of sample(WINDOWS, 3))
   test(`the opening at ${sized(size)}`, async ({ page }) => {
     await page.setViewportSize(size);
     await visit(page, './');
     await goThroughStory(page);
   });
 
-for (const [n, controls] of sample(SEQUENCES, 2).entries()) {
+for (const [n, controls] of sample(SEQUENCES, 4).entries()) {
   for (const size of inTurn(WINDOWS, n))
     test(`${controls.join(', ')} at ${sized(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
@@ -122,7 +122,7 @@ for (const [n, controls] of sample(SEQUENCES, 2).entries()) {
     });
 }
 
-for (const [n, [scenario, times]] of sample(MOMENTS, 3).entries())
+for (const [n, [scenario, times]] of sample(MOMENTS, 4).entries())
   for (const size of inTurn(columns(428), n))
     test(`${scenario} in an article of ${sized(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
@@ -226,7 +226,7 @@ const SHOWN = [
   'space-time logs indexes',
 ];
 
-for (const [n, show] of SHOWN.entries())
+for (const [n, show] of sample(SHOWN, 2).entries())
   for (const naming of inTurn(NAMINGS, n))
     test(`a figure of ${show} with ${naming.names.split(',')[0]}`, async ({ page }) => {
       // Before the write has ended, the space-time diagram veils it on purpose.

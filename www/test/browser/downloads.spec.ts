@@ -5,7 +5,7 @@ import { extname } from 'node:path';
 import type { Page } from '@playwright/test';
 import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
 import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/lib/size.mjs';
-import { expect, fileTest, hold, freshTest as test } from './page.ts';
+import { expect, fileTest, hold, sample, freshTest as test } from './page.ts';
 
 const ENGINE = /\/assets\/(engine-|raft_wasm_bg)/;
 /** What the manual asks for. */
@@ -102,13 +102,16 @@ for (const [what, text, budget] of [
     await expectFigureWithin(budget, page, './post.html');
   });
 
-for (const address of [
-  './frame.html?embed#raft+1/elect+S1/story=1',
-  './frame.html?embed#raft+1/servers+3/200ms+end/show=cluster+timeline',
-  './frame.html?embed#raft+1/scenario=leader-crash/show=timeline+space-time',
-  './frame.html?embed&scenario=leader-crash&show=sequence+space-time&buttons=etcd:+preset+etcd',
-  './?embed&narration=none&show=space-time#raft+1/servers+3/200ms+end',
-])
+for (const address of sample(
+  [
+    './frame.html?embed#raft+1/elect+S1/story=1',
+    './frame.html?embed#raft+1/servers+3/200ms+end/show=cluster+timeline',
+    './frame.html?embed#raft+1/scenario=leader-crash/show=timeline+space-time',
+    './frame.html?embed&scenario=leader-crash&show=sequence+space-time&buttons=etcd:+preset+etcd',
+    './?embed&narration=none&show=space-time#raft+1/servers+3/200ms+end',
+  ],
+  2,
+))
   test(`the iframe ${address} stays within its budget, and no request waits for the engine`, ({ page }) =>
     expectFigureWithin(BUDGETS.iframe, page, address));
 

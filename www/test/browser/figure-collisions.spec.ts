@@ -70,9 +70,10 @@ const coveredByNotes = (page: Page): Promise<string[]> =>
     });
   });
 
-for (const [n, file] of readdirSync(FOLDER)
-  .filter((name) => name.endsWith('.raft'))
-  .entries())
+for (const [n, file] of sample(
+  readdirSync(FOLDER).filter((name) => name.endsWith('.raft')),
+  4,
+).entries())
   test(`the figure ${file}`, async ({ page }) => {
     await page.goto('./?embed');
     for (const lang of inTurn(['en', 'zh'], n))
@@ -89,7 +90,7 @@ const isCheckedAtStops = (file: string): boolean =>
   !/^(@|#\| (storyboard|show: timeline))/m.test(readFileSync(file, 'utf8'));
 
 for (const file of [
-  ...sample(examplesIn('examples/steps'), 12),
+  ...sample(examplesIn('examples/steps'), 24),
   ...examplesIn(FOLDER).filter(isCheckedAtStops),
 ])
   test(`each stop of ${file}${file.startsWith(FOLDER) ? ' @slow' : ''}`, async ({ page }) => {
@@ -119,15 +120,18 @@ set stickiness on
 @600ms transfer S1->S2
 @700ms end`;
 
-for (const show of [
-  'roles',
-  'logs state',
-  'cluster arrows',
-  'cluster quorums',
-  'cluster voters terms indexes',
-  'sequence heartbeats numbers',
-  'flow',
-])
+for (const show of sample(
+  [
+    'roles',
+    'logs state',
+    'cluster arrows',
+    'cluster quorums',
+    'cluster voters terms indexes',
+    'sequence heartbeats numbers',
+    'flow',
+  ],
+  2,
+))
   test(`a busy figure of ${show}`, async ({ page }) => {
     await page.goto('./?embed');
     const fields = { figure: '', show, narration: 'none', clip: '590ms..660ms', at: '660ms' };

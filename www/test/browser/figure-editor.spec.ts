@@ -93,7 +93,7 @@ test.describe('from a first visit, clicks make', () => {
     await expect(figure.locator('[data-name]')).toHaveText(['node 1', 'node 2', 'node 3']);
   });
 
-  test('ReadIndex at a follower as a sequence diagram', async ({ page }) => {
+  test('ReadIndex at a follower as a sequence diagram @slow', async ({ page }) => {
     await startCluster(page);
     const id = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
     const [a = '', b = ''] = ['S1', 'S2', 'S3'].filter((other) => other !== id);

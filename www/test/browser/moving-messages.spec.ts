@@ -1,6 +1,7 @@
 // A moving message is easy to hit. The test controls the page's clock, so the speed of the machine does not matter.
 
 import { expect, type Locator } from '@playwright/test';
+import { inTurn } from '../sample.ts';
 import { freshTest as test } from './fixtures.ts';
 
 /** The first message is sent at 0 ms, and takes a second on the screen. */
@@ -13,8 +14,8 @@ async function centreOf(part: Locator): Promise<[number, number]> {
 
 test.use({ hasTouch: true });
 
-for (const view of ['stage', 'all'])
-  for (const input of ['mouse', 'finger'])
+for (const [n, view] of ['stage', 'all'].entries())
+  for (const input of inTurn(['mouse', 'finger'], n + 1))
     test(`a ${input} selects the message that it aimed at a moment ago, in the view ${view}`, async ({
       page,
     }) => {

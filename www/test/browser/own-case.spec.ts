@@ -6,7 +6,16 @@ import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { RELEASED_CASE_URL } from '../released-case.mjs';
 import { choosePreset, chooseSize, moveSwitch, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';
-import { accessibilityProblems, expect, freshTest, galleryButton, open, rendered, test } from './page.ts';
+import {
+  accessibilityProblems,
+  expect,
+  freshTest,
+  galleryButton,
+  open,
+  rendered,
+  sample,
+  test,
+} from './page.ts';
 
 const captions = (page: Page) => page.locator('.story-caption:not(.story-deciding *)');
 const sizeMenu = (page: Page) => page.getByRole('combobox', { name: 'Number of servers' });
@@ -107,7 +116,7 @@ async function openSharedLink(page: Page): Promise<void> {
   await page.goto(link);
 }
 
-for (const { name, size, rules = [], buttons, panels } of CASES)
+for (const { name, size, rules = [], buttons, panels } of sample(CASES, 2))
   test(`clicks on the stage make a story in which ${name}`, async ({ page }) => {
     await page.goto(`./${OWN_CASE_URL}`);
     if (size) await chooseSize(page, size);

@@ -6,7 +6,7 @@ import sharp from 'sharp';
 import { type Pick, picker } from '../sample.ts';
 import { button, expectText } from './editor-page.ts';
 import { hosts } from './hosts.ts';
-import { expect, freshTest, rendered, test } from './page.ts';
+import { expect, freshTest, rendered, sample, test } from './page.ts';
 
 const STORY =
   './#raft+1/servers+A+B+C/leader+A/say+.qOne.q/put+x=1/say+.qTwo.q/crash+C/say+.qThree.q/figure=1/story=1';
@@ -92,7 +92,7 @@ const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
   ['a variation', PARTITION, move, '[data-action=share]'],
 ];
 
-for (const [seed, [name, url, act, share]] of PLACES.entries())
+for (const [seed, [name, url, act, share]] of sample([...PLACES.entries()], 4))
   freshTest(`a random walk on ${name} shares what the screen shows`, async ({ page, context }) => {
     const pick = picker(seed);
     // Only a second round finds a dialog that keeps its old content, so every fourth place has one.

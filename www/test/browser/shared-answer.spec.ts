@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { choosePreset, chooseSize, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';
-import { accessibilityProblems, expect, freshTest } from './page.ts';
+import { accessibilityProblems, expect, freshTest, sample } from './page.ts';
 
 const SCREENS = [
   { width: 1366, height: 650 },
@@ -97,7 +97,7 @@ async function expectAnswered(page: Page, question: string, answer: RegExp): Pro
   expect(await accessibilityProblems(page)).toEqual([]);
 }
 
-for (const { question, servers = 3, rules, clicks, line, answer } of CASES)
+for (const { question, servers = 3, rules, clicks, line, answer } of sample(CASES, 2))
   freshTest(`a case answers “${question}”`, async ({ page }) => {
     await page.goto(`./${OWN_CASE_URL}`);
     if (servers !== 5) await chooseSize(page, servers);

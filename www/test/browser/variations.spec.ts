@@ -80,7 +80,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('in a short walk, Redo takes back each Undo, and a reload changes nothing', async ({ page }) => {
+test('in a short walk, Redo takes back each Undo, and a reload changes nothing @slow', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 1300 }); // so that all rows are drawn
   await page.goto(PREPARED);
   async function shown() {

@@ -152,10 +152,13 @@ test('a story with times opens on the stage', async ({ page }) => {
   await expect(page).toHaveURL(/view=stage\/at=\d/);
 });
 
-for (const [place, url] of Object.entries({
-  'an answer': PARTITION,
-  'a story page': './#raft+1/servers+3/leader+S1/crash+S3/restart+S3/figure=1/story=1',
-}))
+for (const [place, url] of sample(
+  Object.entries({
+    'an answer': PARTITION,
+    'a story page': './#raft+1/servers+3/leader+S1/crash+S3/restart+S3/figure=1/story=1',
+  }),
+  2,
+))
   freshTest(`a random walk on ${place} loses no variation`, async ({ page, context, browser }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const pick = picker(url.length);

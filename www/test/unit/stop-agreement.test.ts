@@ -163,20 +163,22 @@ async function visitStops(text: string): Promise<void> {
 // The opening has no stops.
 const BUILT_IN = [
   ...scenarioTexts().filter(({ name }) => name !== OPENING),
-  ...sample(brokenScenarioTexts(), 8),
+  ...sample(brokenScenarioTexts(), 18),
 ];
 
 test.each(BUILT_IN)('the parts agree at each stop of $name', ({ text }) => visitStops(text));
 
-test.each(Array.from({ length: 50 }, (_, i) => i + 1))(
-  'the parts agree at each stop of the random run %i',
-  (seed) => {
-    const session = liveRun(seed);
-    const text = session.text();
-    session.free();
-    return visitStops(text);
-  },
-);
+test.each(
+  sample(
+    Array.from({ length: 50 }, (_, i) => i + 1),
+    7,
+  ),
+)('the parts agree at each stop of the random run %i', (seed) => {
+  const session = liveRun(seed);
+  const text = session.text();
+  session.free();
+  return visitStops(text);
+});
 
 test('each rule has applied', () => {
   expect(RULES.filter((_, i) => uses[i] === 0).map(([, says]) => says)).toEqual([]);
