@@ -42,6 +42,7 @@ const FORMER_ANCHORS = {
   },
   'docs/ARCHITECTURE.md': {
     'data-flow': ['messages'],
+    'the-stages-parts': ['the-analysis', 'the-message-flow', 'moves-and-replays', 'move-by-move'],
     'cards-and-figures': ['pictures'],
     'the-ui-www': ['the-page-www'],
   },
@@ -67,7 +68,10 @@ const FORMER_ANCHORS = {
     'playback-and-controls': ['time'],
   },
   'docs/GLOSSARY.md': { 'findings-and-severity': ['what-is-wrong'] },
-  'docs/LIBRARIES.md': { 'faults-and-checks': ['what-is-tried-and-judged'] },
+  'docs/LIBRARIES.md': {
+    'a-first-hunt': ['a-stale-read-with-openraft-0926', 'a-stale-read-in-raft-rs-070'],
+    'faults-and-checks': ['what-is-tried-and-judged'],
+  },
   'docs/OWN.md': { 'in-the-playground': ['the-page'] },
   'docs/PLAYGROUND.md': {
     'questions-and-search': ['the-gallery'],
@@ -133,6 +137,7 @@ const FORMER_ANCHORS = {
  * @type {Record<string, Record<string, Record<string, string>>>}
  */
 const ON_OTHER_PAGES = {
+  'docs/ARCHITECTURE.md': { 'where-a-change-goes': { 'a-first-change': 'contributing.html#a-first-change' } },
   'docs/EMBEDDING.md': {
     'the-element': {
       'the-element': 'element.html',

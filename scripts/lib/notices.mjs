@@ -1,5 +1,7 @@
 // @ts-check
 // Third-party licence notices. Vite says which modules a bundle contains, and Cargo which crates a program links.
+// The build fails if a bundled package has no licence file, or if a WebAssembly file has an unknown origin. Rust's standard library and
+// the C library inside QuickJS are not packages, so their notices are kept in `licences/`.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

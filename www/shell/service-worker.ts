@@ -1,5 +1,8 @@
 // The service worker. It stores files of one release of the website, and answers from them when the network does not. It also keeps
 // the assets of earlier releases that open tabs still run. offline-client.ts registers it.
+//
+// A new release installs only when it has its own version of all that is stored. Each tab holds a Web Lock named after its build, which
+// tells the worker to keep that build. HTML comes from the server if it answers within two seconds.
 
 import { cleanupOutdatedCaches } from 'workbox-precaching';
 import { fetchAndNotePause, isThrottled } from './offline-download.ts';

@@ -1,4 +1,9 @@
 //! What the clients and the operator got from the cluster.
+//!
+//! `Progress` cannot detect some outages, because the cluster believes that it lacks a majority or that all is well. Without
+//! `leave-joint`, `promote-caught-up` or `serve-strangers`, clients get no response for ten seconds. Without `transfer-caught-up` or
+//! `transfer-refuses-proposals`, a transfer fails. Such a failure could be bad luck, so it must recur with eight of ten new seeds, and
+//! never with the rule on.
 
 use raft_core::{Duration, NodeId, Note, Role};
 use raft_trace::{Event, Order, Outcome, TraceEvent, WorldTime};

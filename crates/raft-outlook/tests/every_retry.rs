@@ -1,4 +1,7 @@
 //! Compares the verdict on writes with an exhaustive search of `retry_model.rs`.
+//!
+//! The test takes every position with up to three different terms and two entries in each log (three with `SWEEP`). A continuation may
+//! have any number of elections, and logs that are one entry longer. Each verdict must match the reachable endings exactly.
 
 use super::retry_model::{
     EndingSearch, FILLER, FIRST, ModelCluster, SECOND, copies, entries, latest_term, positions,

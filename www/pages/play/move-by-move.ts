@@ -1,5 +1,8 @@
 // Carries out *Move by move*: the switch, typed moves and *Show how*. The switch and the moves are part of the scenario, so each action
 // makes a new text, and shows a session of it that shares the past with the present one. An action that fails changes nothing.
+//
+// The switch is on exactly if `Scenario.fork` is set, so *Undo*, links, reloads and the CLI need no second store. Switching off turns
+// the whole scenario into its timed form, which `movesOf` treats as a fixed start.
 
 import { resolveInSlices, type Session } from '../../engine/engine.ts';
 import { Refusal } from '../../engine/refusal.ts';

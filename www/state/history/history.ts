@@ -1,5 +1,8 @@
 // The history of a run, as one immutable value. A *variation* is a whole scenario. A *version* is all variations at one moment of the
 // visitor's work, and *Undo* and *Redo* are two stacks of versions. This file only rearranges values: it never looks into a scenario.
+//
+// `Recorder` enters each change. `Run.showHistory` shows any such value, from a recent session or in slices, so *Undo*, *Redo*, a
+// switch, *Back* and a reload all take one path.
 
 import type { Scene } from '../../scene/scene.ts';
 import { type MoveNotes, NO_MOVE_NOTES } from '../move-notes.ts';

@@ -1,4 +1,5 @@
 // The outcomes of all built-in scenarios, and of seeded runs, against an independent oracle.
+// The oracle works out the working leader, outages, commits and stale reads by itself, and must catch nine planted mistakes.
 
 import { beforeAll, expect, test } from 'vitest';
 import { finish } from '../../engine/sliced.ts';

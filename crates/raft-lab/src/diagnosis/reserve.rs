@@ -1,4 +1,10 @@
 //! How many more voters may fail, whichever they are. Only those count that could take the place of the others.
+//!
+//! With broken links between followers and more than 12 voters, the number is a lower bound. A voter does not count if:
+//!
+//! * its disk is full, or its disk or link takes longer than an election timeout;
+//! * its link loses 80 % or more, or cannot carry the heartbeats;
+//! * it lacks entries committed an election timeout ago.
 
 use super::facts::RunFacts;
 use super::hearing::Hearing;

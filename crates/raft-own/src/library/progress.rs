@@ -1,4 +1,14 @@
 //! Judges Progress. A majority that runs and is connected must commit, also while the other servers stay down or cut off.
+//!
+//! Steady loss, latency or slow disks do not restart the count. Instead, the judge measures how the messages within the majority arrived,
+//! including the wait for the sender's disk. A message is *late* after a third of the election timeout, or half of `maxRoundTrip` if that
+//! is less. The limit is lower with more than five servers, or with a fast clock.
+//!
+//! | the worst link | election timeouts allowed |
+//! |---|---|
+//! | 15 % of messages are lost or late | no limit, so a cluster that does not commit is not judged |
+//! | 5 % are lost or late, or most take more than half of the limit | 80 if the term has increased, because elections often fail on such a network; otherwise 40 |
+//! | anything better | 40 |
 
 use super::delivery::{Delivery, delay_limit};
 use super::host::Host;

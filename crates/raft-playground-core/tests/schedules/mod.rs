@@ -7,6 +7,17 @@
 //! * `cluster.rs` hosts the servers, and remembers which request each reply answers.
 //! * `faults.rs` draws the settings and the schedule, and `recovery.rs` ends all faults.
 //! * `beliefs.rs` checks what a server concludes, `promises.rs` what it tells others, and `logs.rs` the properties of Figure 3.
+//!
+//! Each seed draws 1 to 5 servers, their settings, and 450 actions.
+//!
+//! | a server | must have |
+//! |---|---|
+//! | leads | a majority of durable votes, in reply to requests of this term |
+//! | raises a `matchIndex` | an acknowledgement of those entries, in reply to a request of this term. The index never falls. |
+//! | commits an entry | acknowledgements from a majority, or a leader that has committed it |
+//! | answers a ReadIndex read | replies from a majority to requests that it sent after the read began |
+//! | holds a lease | replies from a majority to requests of this term. The lease counts from when it sent them, and those servers give no vote meanwhile. |
+//! | sends a vote or an acknowledgement | it on disk, and must keep it |
 
 mod beliefs;
 mod cluster;

@@ -1,4 +1,8 @@
 //! The verdicts on the writes of a running cluster, against continuations that use only the simulator.
+//!
+//! The seeded positions have delayed messages, old leaders, candidates, slow disks, snapshots and `no-op off`. To show that the
+//! continuations are thorough, they must reach both endings for nine in ten undecided writes, and refute four verdicts that the logs
+//! alone would give.
 
 pub(crate) mod continuations;
 pub(crate) mod positions;

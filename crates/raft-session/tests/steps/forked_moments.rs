@@ -1,4 +1,6 @@
 //! Forks live runs at seeded moments, and checks the moves against a fresh run of their printed timed form.
+//!
+//! All events before the fork must be identical, and no election timer may fire unless a step asks for it.
 
 use super::random::{FEATURES, OTHERS, PLAIN, TIMING, agrees, random_text};
 use super::{resolved, seeds};
