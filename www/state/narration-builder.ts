@@ -32,7 +32,7 @@ const SLICE_US = 1_000_000;
 /** The narration of a scenario with an end is read this many events ahead of the playhead. */
 const AHEAD_EVENTS = 20_000;
 /** The narration of a long run begins this many events before the playhead, so that it is as quick to tell as a short one. */
-const PAST_EVENTS = 1_000;
+export const PAST_EVENTS = 1_000;
 /** How many entries at the end of the logs such a narration knows. */
 const PAST_ENTRIES = 16;
 /** The logs get this much time after the last step to become equal. */

@@ -103,10 +103,13 @@ async function undoAndCheck(
   const context = `undoing ${page.effects.run.undoable?.label} in\n${page.text()}`;
   const passed = () => page.moves().filter(({ atUs }) => atUs <= page.session().atUs());
   const count = passed().length;
+  const isAtStoppedEnd = page.notes().unplayed !== null && count === page.moves().length;
   await page.undo();
   if (edit?.type === 'rules' || edit?.type === 'leaveOut') {
     const kept = passed().filter(({ atUs }) => edit.type !== 'leaveOut' || atUs !== edit.atUs);
-    expect(kept, context).toHaveLength(count);
+    // A replay that has stopped lacks the later moves. If the playhead was at one of those, it returns there.
+    if (isAtStoppedEnd && kept.length > count) expect(page.session().atUs(), context).toBe(before.atUs);
+    else expect(kept, context).toHaveLength(count);
     page.effects.run.seek(before.atUs);
   }
   expect(snapshot(page), context).toEqual(before);

@@ -6,6 +6,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { longest } from '../../state/narration.ts';
+import { PAST_EVENTS } from '../../state/narration-builder.ts';
+import { firstSeqAt } from '../../trace-queries/excerpt.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { inTurn, type Pick, picker } from '../sample.ts';
 
@@ -148,6 +151,13 @@ async function lookEquallyFar(...pages: DrawnPage[]) {
   }
 }
 
+/** Whether an election can have begun before the events that the recipient's narrator reads. The stage reference states this limit. */
+function isBeyondNarrator(page: DrawnPage): boolean {
+  const frame = page.frame();
+  const firstSeq = firstSeqAt(page.session(), frame.atUs - longest(frame, 'election-timeout'));
+  return frame.seq - firstSeq > PAST_EVENTS;
+}
+
 async function expectSame(sender: DrawnPage, url: string, path: readonly string[]) {
   const reader = await drawnPage(url, sender.state().page);
   const how = `${path.join(' › ')}\n${url}\n`;
@@ -155,9 +165,13 @@ async function expectSame(sender: DrawnPage, url: string, path: readonly string[
   if (screenOf(sender.state()).layout === 'lesson') await lookEquallyFar(sender, reader);
   // A link says until when the future is known, but not how many of the events at that very time.
   else if (sender.frame().endUs > sender.frame().atUs) await lookEquallyFar(sender);
+  // "That was the last move" answers a key press, so a link does not keep it.
+  if (sender.root.querySelector('.last-stop')) await reader.press('ArrowRight');
   expect(reader.refusals, how).toEqual([]);
   expect(reader.scene().playing, how).toBe(false);
-  expect(drawn(reader), how).toEqual(drawn(sender));
+  const [sent, received] = [drawn(sender), drawn(reader)];
+  if (isBeyondNarrator(sender)) received.sentence = sent.sentence;
+  expect(received, how).toEqual(sent);
   reader.session().free();
 }
 
