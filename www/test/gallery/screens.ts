@@ -232,7 +232,7 @@ const PREVIEWS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
   break: async (page) => {
     await page.goto('./?break=one-vote&shortest');
-    await page.getByRole('heading', { name: 'Two leaders in one term' }).waitFor();
+    await page.getByRole('status').filter({ hasText: 'Two leaders in one term' }).waitFor(); // the search has ended
   },
   experiments: async (page) => {
     await page.goto('./?experiments');
