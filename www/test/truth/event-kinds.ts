@@ -483,6 +483,8 @@ export const NETWORK_KINDS: Kinds = {
   'The network now delivers {any}.': happened('Hastened'),
   '{S} was down.': ([id], moment) => wasDown(numberOf(id), moment),
   'A partition or a cut link blocked it.': wasBlocked,
+  'It is not part of the current step.': (_, { event }) =>
+    event?.event.type === 'Lost' && event.event.because === 'suppressed',
   'The network is split: {any}.': ([groups = ''], { frame }) =>
     groups === frame.groups?.map((group) => group.join(', ').replace(/, (?=[^,]*$)/, ' and ')).join(' | '),
   'No partition separates the servers.': (_, { frame }) =>
@@ -503,6 +505,8 @@ export const NETWORK_KINDS: Kinds = {
   'There are {n} clients now.': ([n], { frame }) => frame.clients.length === Number(n),
   'A setting changed: {any}.': ([setting = ''], { event }) =>
     event?.event.type === 'SettingChanged' && event.event.setting === setting,
+  'The steps hold the election timers.': (_, { event }) => event?.event.type === 'Steered' && event.event.on,
+  'All timers run again.': (_, { event }) => event?.event.type === 'Steered' && !event.event.on,
   'The scenario has ended.': (_, { frame }) => frame.ended,
   'The previous caption no longer describes the run.': (_, { frame }) => frame.said === '',
 };

@@ -18,11 +18,13 @@ const FILES = ['scenarios', 'lessons']
 
 test.each(sample(FILES, 30))('%s takes every change of its header', (file) => {
   const text = readFileSync(file, 'utf8');
-  const { servers, protocol } = parseScenario(text);
+  const { servers, protocol, steps } = parseScenario(text);
+  // A step that names a client creates it, so steps that write cannot have none.
+  const clientCounts = steps.length > 0 ? [1, 2, 9] : [0, 1, 2, 9];
   const sizes = [1, 2, 3, 4, 5, 6, 9, 101];
   const changes: ScenarioChanges[] = [
     ...sizes.map((servers) => ({ servers })),
-    ...[0, 1, 2, 9].map((clients) => ({ clients })),
+    ...clientCounts.map((clients) => ({ clients })),
     ...sizes.filter((size) => size < servers && protocol === 'raft').map((voters) => ({ voters })),
     { protocol: 'raft' },
     { protocol: 'twoPhaseCommit' },
