@@ -2498,17 +2498,6 @@ var pictures = (function(exports) {
 		serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf$1(s, ui), s.up && s.role === "leader" ? CROWN : badge);
 	}));
 	// www/diagrams/logs/copies.ts
-	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
-	function confirmedCopies(frame, { spotlight }) {
-		const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
-		const marked = ({ id, log }) => log.findLast((cell) => spotlight?.entries?.(id, cell));
-		const uncommitted = ({ log, lastIndex, commitIndex }) => log.find(({ index }) => index === lastIndex && index > commitIndex);
-		for (const entryOf of [marked, uncommitted]) for (const leader of leaders) {
-			const entry = entryOf(leader);
-			if (entry?.term === leader.term) return countCopies(entry, leader);
-		}
-		return null;
-	}
 	/** What each leader has counted for its last entry, while that is uncommitted or in the spotlight. A stale leader counts too. */
 	function leadersCounts(frame, { spotlight }) {
 		return leadersOf(frame).flatMap((leader) => {
@@ -10381,6 +10370,17 @@ isOn: optional("figure", FLAG) },
 			return `${towards(-1)}Q${written(at)} ${towards(1)}`;
 		}).join("L")}Z`;
 	}
+	/** The copies of a leader's last entry in the spotlight, or else of its newest entry while that is uncommitted. */
+	function confirmedCopies(frame, { spotlight }) {
+		const leaders = leadersOf(frame).sort((a, b) => b.term - a.term);
+		const marked = ({ id, log }) => log.findLast((cell) => spotlight?.entries?.(id, cell));
+		const uncommitted = ({ log, lastIndex, commitIndex }) => log.find(({ index }) => index === lastIndex && index > commitIndex);
+		for (const entryOf of [marked, uncommitted]) for (const leader of leaders) {
+			const entry = entryOf(leader);
+			if (entry?.term === leader.term) return countCopies(entry, leader);
+		}
+		return null;
+	}
 	var DOT_PITCH, WIDEST_COUNT, VOTERS, MESSAGE_ROOM, outline, CORNER$1;
 	var init_voters = __esmMin((() => {
 		init_lit_html();
@@ -15125,7 +15125,7 @@ ${[...lines, ...below].join("\n")}
 		});
 		if (step.kind === "outcome" || hasExpired) return asOutcome();
 		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
-		if (step.kind !== "opening" && frame.seq > step.seq + PAST_EVENTS && frame.atUs > (frame.scenarioEndUs ?? 0)) return asOutcome();
+		if (step.kind !== "opening" && frame.seq > step.seq + 1e3 && frame.atUs > (frame.scenarioEndUs ?? 0)) return asOutcome();
 		return {
 			...step,
 			claims: [...step.claims, mentions$1(...[...frame.servers, ...frame.clients].map(({ id }) => id))]
@@ -15277,7 +15277,7 @@ ${[...lines, ...below].join("\n")}
 			#tellerFor(Teller, session, frame, text) {
 				const { branch, seq, atUs } = frame;
 				const teller = this.#teller;
-				const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2 * PAST_EVENTS;
+				const isNear = teller && teller.start.atUs <= atUs && seq < teller.seq + 2e3;
 				const isLong = teller && isEndless(frame) && seq > teller.start.seq + LONGEST_EVENTS;
 				if (isNear && !isLong && teller instanceof Teller && branch === this.#branch && text === this.#text) return teller;
 				this.#branch = branch;
