@@ -2,7 +2,7 @@
 
 use super::{said, seeds};
 use crate::answers::stories;
-use raft_core::{Duration, NodeId, Note, Payload, Role, Term};
+use raft_core::{Duration, NodeId, Note, Payload, Role, Rules, Term};
 use raft_scenario::{
     Absence, Aside, Availability, Command, Headline, Reason, Scenario, Standing, StepAction, StepOutcome,
     StepResult, ToldStep, WaitTime,
@@ -312,11 +312,15 @@ fn false_claims(
     };
     let mut claims = vec![(format!("{verdict:?}"), trial.verdict_holds(verdict))];
     claims.push((format!("{time:?}"), trial.time_holds(time, result)));
-    assert_eq!(
-        account.reasons.is_empty(),
-        verdict == Availability::Commits,
-        "{account:?}"
-    );
+    // A trial's reasons are facts about the disks and the timing, so it may have none if a rule that is off is to blame.
+    let has_rule_off = after.run().world().settings().rules != Rules::ALL;
+    if !(has_rule_off && matches!(verdict, Availability::NoCommitInTrial(_))) {
+        assert_eq!(
+            account.reasons.is_empty(),
+            verdict == Availability::Commits,
+            "{account:?}"
+        );
+    }
     for reason in &account.reasons {
         claims.push((format!("{reason:?}"), trial.reason_holds(reason)));
     }
