@@ -80,8 +80,10 @@ export const embedChunks = (): Rolldown.CodeSplittingOptions =>
     first: (isUsedBy) =>
       isUsedBy('embed/preload.ts', VIEW_DETAILS, ...PLAIN_FIGURE) ||
       (isUsedBy(...DIAGRAMS) && isUsedBy(...PICTURES, PRESETS)),
-    // The controls are small, and never load without the narrator. Readouts mostly come with them.
-    narrator: (isUsedBy) => isUsedBy(NARRATOR, BUTTONS, SLIDER, READOUTS),
+    // The controls are small, and never load without the narrator. Readouts mostly come with them. The few modules that the stage shares
+    // with a story or a diagram are here too, so that none of them loads the others.
+    narrator: (isUsedBy) =>
+      isUsedBy(NARRATOR, BUTTONS, SLIDER, READOUTS) || (isUsedBy(...STAGE) && isUsedBy(STORY, ...DIAGRAMS)),
     // The other pictures import the narrator. A cluster with a layer needs neither.
     layers: (isUsedBy) => isUsedBy(LAYERS),
     pictures: (isUsedBy) => isUsedBy(...PICTURES),

@@ -88,7 +88,7 @@ test('the stage works before the message flow has loaded, which stays within its
 
 for (const [what, text, budget] of [
   ['from the README', README_BLOCK, BUDGETS.plainCodeBlock],
-  ['with a story', 'raft 1\n#| story: true\nelect S1', BUDGETS.codeBlock],
+  ['with a story', 'raft 1\n#| story: true\nelect S1', BUDGETS.storyCodeBlock],
   ['with a layer', 'raft 1\n#| show: cluster disks\nelect S1', BUDGETS.layeredCodeBlock],
   ['with every part', EVERYTHING.replace('#|', '#| lang: zh\n#|'), BUDGETS.codeBlock],
 ] as const)
