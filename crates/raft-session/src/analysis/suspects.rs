@@ -29,7 +29,9 @@ impl Prospects<'_> {
         let configuration = leader.map_or(self.best_known_configuration(), |leader| &leader.configuration);
         let voters = self.running(&|server| configuration.is_voter(server.id));
         let mut suspects = self.timing_troubles(voters);
-        if leader.is_none() && self.have_similar_timeouts(voters) {
+        // On a network that is too slow, even the usual range of timeouts is narrower than a message's delay.
+        let is_network_slow = suspects.contains(&Reason::SlowRoundTrip);
+        if leader.is_none() && !is_network_slow && self.have_similar_timeouts(voters) {
             suspects.push(Reason::SimilarTimeouts);
         }
         if let Some(threat) = leader.and_then(|leader| self.threat(leader))

@@ -168,6 +168,10 @@ impl Trial<'_> {
     fn reason_holds(&self, reason: &Reason) -> bool {
         let (topology, future) = (self.after.topology(), &self.future);
         let keeps_leading = |id: &NodeId| self.server(*id).role == Role::Leader && future.winners.is_empty();
+        let settings = self.after.run().world().settings();
+        let timeouts = settings.election_timeouts();
+        let (first, second) = (Endpoint::Server(NodeId(1)), Endpoint::Server(NodeId(2)));
+        let slowest = settings.latency.of(first, second).usual.max.0;
         match reason {
             Reason::Absent(ids, absence) => ids.iter().all(|&id| match absence {
                 Absence::Down => !self.server(id).up,
@@ -199,21 +203,9 @@ impl Trial<'_> {
             }),
             Reason::EndlessTransfer(id) => future.end.server(*id).unwrap().transfer.is_some(),
             Reason::LateVotes | Reason::NobodyCanWin => future.winners.is_empty(),
-            Reason::SimilarTimeouts => {
-                let timeouts = self.after.run().world().settings().election_timeouts();
-                future.winners.is_empty() && timeouts.max.0 - timeouts.min.0 < 15_000
-            }
-            Reason::LateHeartbeats => {
-                let settings = self.after.run().world().settings();
-                let shortest = settings.election_timeouts().min.0;
-                let slowest = settings
-                    .latency
-                    .of(Endpoint::Server(NodeId(1)), Endpoint::Server(NodeId(2)))
-                    .usual
-                    .max
-                    .0;
-                settings.heartbeat.0 + slowest >= shortest
-            }
+            Reason::SimilarTimeouts => future.winners.is_empty() && timeouts.max.0 - timeouts.min.0 < 15_000,
+            Reason::LateHeartbeats => settings.heartbeat.0 + slowest >= timeouts.min.0,
+            Reason::SlowRoundTrip => 2 * slowest >= timeouts.min.0,
             _ => false,
         }
     }
