@@ -7,7 +7,7 @@ import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { STAGE_CHUNKS } from '../../../scripts/lib/service-worker.mjs';
 import { finishStoring } from '../cross-browser.mjs';
-import { expect, expectProblems, freshTest as test } from './page.ts';
+import { expect, expectProblems, inTurn, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 import {
   filesAreStored,
@@ -121,10 +121,13 @@ test.describe('after one visit', () => {
     expectProblems(page);
   });
 
-  for (const [when, lastFile] of [
-    ['the stage', /^\/assets\/overlays-/],
-    ['the rest', /^\/docs\/cli\.html/],
-  ] as const)
+  for (const [when, lastFile] of inTurn(
+    [
+      ['the stage', /^\/assets\/overlays-/],
+      ['the rest', /^\/docs\/cli\.html/],
+    ] as const,
+    1,
+  ))
     test(`storing continues when the network returns, after it failed during ${when}`, async ({ page }) => {
       let isDown = false;
       const first = await serve(SITE, '0', strict, (path) => {

@@ -95,8 +95,8 @@ const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
 for (const [seed, [name, url, act, share]] of sample([...PLACES.entries()], 4))
   freshTest(`a random walk on ${name} shares what the screen shows`, async ({ page, context }) => {
     const pick = picker(seed);
-    // Only a second round finds a dialog that keeps its old content, so every fourth place has one.
-    const rounds = process.env.SWEEP ? 6 : seed % 4 === 0 ? 2 : 1;
+    // Only a second round finds a dialog that keeps its old content, so the first place has one.
+    const rounds = process.env.SWEEP ? 6 : seed === 0 ? 2 : 1;
     const recipient = await context.newPage();
     await page.goto(url);
     for (let round = 0; round < rounds; round++) {

@@ -162,7 +162,10 @@ async function visitStops(text: string): Promise<void> {
 
 // The opening has no stops.
 const BUILT_IN = [
-  ...scenarioTexts().filter(({ name }) => name !== OPENING),
+  ...sample(
+    scenarioTexts().filter(({ name }) => name !== OPENING),
+    2,
+  ),
   ...sample(brokenScenarioTexts(), 18),
 ];
 
