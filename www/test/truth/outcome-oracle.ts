@@ -5,10 +5,11 @@ import type { Session } from '../../engine/engine.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { finish } from '../../engine/sliced.ts';
-import type { Configuration, Event, Frame, TraceEvent } from '../../generated/engine.ts';
+import type { Event, Frame, TraceEvent } from '../../generated/engine.ts';
 import type { MoveOutcome, OperationFact, OutcomeFact } from '../../moves/list/outcome.ts';
 import { readOutcomes } from '../../moves/list/read-outcomes.ts';
 import type { RunMove } from '../../moves/run-moves.ts';
+import { TracedCluster, type TracedEntry } from './traced-cluster.ts';
 
 /** Each disagreement as a sentence. The playhead returns to its time. */
 export function outcomeErrors(
@@ -36,15 +37,6 @@ export function outcomeErrors(
   return errors;
 }
 
-interface RawServer {
-  runs: boolean;
-  leadsTerm: number;
-  /** When it took its role. */
-  sinceUs: number;
-  follows: number;
-  configuration: Configuration;
-}
-
 interface RawReign {
   readonly atUs: number;
   readonly leader: string | null;
@@ -61,101 +53,48 @@ class RawRun {
   readonly committedUs = new Map<number, number>();
   /** When a leader gave up its role without stopping. */
   readonly stepDowns: { atUs: number; electedUs: number; server: string }[] = [];
-  readonly #servers = new Map<number, RawServer>();
-  readonly #logs = new Map<number, (number | undefined)[]>();
-  readonly #cuts = new Set<string>();
-  readonly #losses: ReturnType<typeof timedSettings>;
-  #groups: readonly string[][] = [];
-  #voters: number[] = [];
-  #isSteered = false;
+  readonly #cluster = new TracedCluster();
+  /** When each server that leads was elected. */
+  readonly #electedUs = new Map<number, number>();
 
   constructor(session: Session, seenUs: number) {
-    this.#losses = timedSettings(session.scenario()).filter(({ setting }) => setting.name === 'loss');
+    const losses = timedSettings(session.scenario()).filter(({ setting }) => setting.name === 'loss');
     for (let seq = 0; seq < session.eventCount(); seq += 512)
       this.events.push(...session.events(seq, 512).filter(({ atUs }) => atUs <= seenUs));
-    for (const [i, { event, atUs }] of this.events.entries()) {
-      this.#applyToNetwork(event);
-      if ('server' in event) this.#applyToServer(event.server, event, atUs);
-      if (this.events[i + 1]?.atUs !== atUs) this.#noteReign(atUs);
+    for (const [i, traced] of this.events.entries()) {
+      const { event, atUs } = traced;
+      this.#cluster.apply(traced);
+      if ('server' in event) this.#followServer(event.server, event, atUs);
+      if (this.events[i + 1]?.atUs === atUs) continue;
+      const inForce = losses.filter((loss) => loss.atUs <= atUs).map(({ setting }) => setting);
+      this.#cluster.isDeadLink = (from, to) => settingValue(inForce, 'loss', { from, to }) === 1e6;
+      this.#noteReign(atUs);
     }
   }
 
-  #newServer(runs: boolean): RawServer {
-    return {
-      runs,
-      leadsTerm: 0,
-      sinceUs: 0,
-      follows: 0,
-      configuration: { voters: this.#voters, outgoing: [], learners: [] },
-    };
-  }
-
-  #applyToNetwork(event: Event): void {
-    if (event.type === 'Began') this.#voters = Array.from({ length: event.voters }, (_, i) => i + 1);
-    if (event.type === 'Began' || event.type === 'ServersAdded')
-      while (this.#servers.size < event.servers)
-        this.#servers.set(this.#servers.size + 1, this.#newServer(true));
-    if (event.type === 'Steered') this.#isSteered = event.on;
-    if (event.type === 'Partitioned') this.#groups = event.groups;
-    if (event.type === 'LinkCut') this.#cuts.add(event.from + event.to);
-    if (event.type === 'LinkMended') this.#cuts.delete(event.from + event.to);
-    if (event.type === 'Healed') {
-      this.#groups = [];
-      this.#cuts.clear();
-    }
-  }
-
-  #applyToServer(id: number, event: Event, atUs: number): void {
-    const server = this.#servers.get(id) as RawServer;
-    const log = this.#logs.get(id) ?? [];
-    this.#logs.set(id, log);
-    if (['Crashed', 'PoweredOff', 'Restarted'].includes(event.type))
-      this.#servers.set(id, this.#newServer(event.type === 'Restarted'));
-    if (event.type === 'Paused' || event.type === 'Resumed') server.runs = event.type === 'Resumed';
-    if (event.type === 'Written' && event.write.snapshot)
-      log.fill(undefined, 0, event.write.snapshot.lastIndex + 1);
-    if (event.type === 'Written' && event.write.append) {
-      log.length = event.write.append.first;
-      for (const { term, payload } of event.write.append.entries) {
-        const op = Number(payload.type === 'command' ? /C\d+\.(\d+)/.exec(payload.text)?.[1] : Number.NaN);
-        this.entries.set(op, (this.entries.get(op) ?? new Set()).add(`${log.length}/${term}`));
-        log.push(op);
+  #followServer(id: number, event: Event, atUs: number): void {
+    const { log } = this.#cluster.server(id);
+    if (event.type === 'Crashed' || event.type === 'PoweredOff') this.#electedUs.delete(id);
+    if (event.type === 'Written' && event.write.append)
+      for (let index = event.write.append.first; index <= log.length; index++) {
+        const { op, term } = log[index - 1] as TracedEntry;
+        if (op !== null) this.entries.set(op, (this.entries.get(op) ?? new Set()).add(`${index}/${term}`));
       }
-    }
     if (event.type === 'Committed')
-      for (const op of log.slice(0, event.through + 1))
-        if (op !== undefined && !this.committedUs.has(op)) this.committedUs.set(op, atUs);
-    if (event.type !== 'Noted') return;
-    const { note } = event;
-    if (note.type === 'LeaderKnown') server.follows = note.leader;
-    if (note.type === 'ConfigurationChanged') server.configuration = note.configuration;
-    if (note.type === 'Became') {
-      if (server.leadsTerm > 0) this.stepDowns.push({ atUs, electedUs: server.sinceUs, server: `S${id}` });
-      server.sinceUs = atUs;
-      [server.leadsTerm, server.follows] = note.role === 'leader' ? [note.term, id] : [0, 0];
-    }
-  }
-
-  #passes(from: string, to: string, atUs: number): boolean {
-    const [one, other] = [from, to].map((name) => this.#groups.find((group) => group.includes(name)));
-    const losses = this.#losses.filter((loss) => loss.atUs <= atUs).map(({ setting }) => setting);
-    const isDead = settingValue(losses, 'loss', { from, to }) === 1e6;
-    return from === to || !(isDead || this.#cuts.has(from + to) || (one && other && one !== other));
+      for (const { op } of log.slice(0, event.through))
+        if (op !== null && !this.committedUs.has(op)) this.committedUs.set(op, atUs);
+    if (event.type !== 'Noted' || event.note.type !== 'Became') return;
+    const electedUs = this.#electedUs.get(id);
+    if (electedUs !== undefined) this.stepDowns.push({ atUs, electedUs, server: `S${id}` });
+    if (event.note.role === 'leader') this.#electedUs.set(id, atUs);
+    else this.#electedUs.delete(id);
   }
 
   #noteReign(atUs: number): void {
-    let reign: RawReign = { atUs, leader: null, term: 0, isSteered: this.#isSteered };
-    for (const [id, { runs, leadsTerm, configuration }] of this.#servers) {
-      if (!runs || leadsTerm <= reign.term) continue;
-      const supports = (voter: number) =>
-        this.#servers.get(voter)?.runs &&
-        this.#servers.get(voter)?.follows === id &&
-        this.#passes(`S${id}`, `S${voter}`, atUs) &&
-        this.#passes(`S${voter}`, `S${id}`, atUs);
-      const sets = [configuration.voters, configuration.outgoing].filter((set) => set.length > 0);
-      if (sets.every((set) => 2 * set.filter(supports).length > set.length))
-        reign = { atUs, leader: `S${id}`, term: leadsTerm, isSteered: false };
-    }
+    const leader = this.#cluster.workingLeader();
+    const reign: RawReign = leader
+      ? { atUs, leader: `S${leader.id}`, term: leader.term, isSteered: false }
+      : { atUs, leader: null, term: 0, isSteered: this.#cluster.isSteered };
     const last = this.reigns.at(-1);
     const isSame = last ? JSON.stringify({ ...last, atUs }) === JSON.stringify(reign) : reign.leader === null;
     if (!isSame) this.reigns.push(reign);

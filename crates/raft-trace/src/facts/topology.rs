@@ -25,6 +25,8 @@ pub struct Topology {
 struct Node {
     up: bool,
     paused: bool,
+    /// The last term that it has reported. A crash does not change it.
+    term: Term,
     /// Its term, while it considers itself the leader.
     leads: Option<Term>,
     /// The leader that it knows of. A leader follows itself.
@@ -41,6 +43,7 @@ impl Topology {
             topology.nodes.push(Node {
                 up: server.up,
                 paused: server.paused,
+                term: server.term,
                 leads: (server.role == Role::Leader).then_some(server.term),
                 follows: server.leader,
                 configuration: Arc::new(server.configuration.clone()),
@@ -261,12 +264,20 @@ impl Topology {
     fn leader_with(&self, counts: &dyn Fn(NodeId, NodeId) -> bool) -> Option<NodeId> {
         let (mut leader, mut term) = (None, None);
         for id in self.ids() {
-            let supports = |voter| self.node(voter).follows == Some(id) && counts(id, voter);
+            let supports = |voter| self.follows(voter, id) && counts(id, voter);
             if self.node(id).leads > term && self.has_majority(id, &supports) {
                 (leader, term) = (Some(id), self.node(id).leads);
             }
         }
         leader
+    }
+
+    /// A server that does not know yet that it votes counts as a follower. It starts no election, and accepts the leader's first message.
+    /// Otherwise every change that needs its new voters would begin with an outage.
+    fn follows(&self, voter: NodeId, leader: NodeId) -> bool {
+        let node = self.node(voter);
+        node.follows == Some(leader)
+            || !node.configuration.is_voter(voter) && node.term <= self.node(leader).term
     }
 
     fn has_majority(&self, id: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
@@ -282,9 +293,9 @@ impl Topology {
                 self.links.take();
             }
             Event::Crashed { server } | Event::PoweredOff { server, .. } => {
-                *self.node_mut(*server) = Node::default();
+                self.reset(*server, Node::default());
             }
-            Event::Restarted { server } => *self.node_mut(*server) = self.started_node(),
+            Event::Restarted { server } => self.reset(*server, self.started_node()),
             Event::Paused { server } => self.node_mut(*server).paused = true,
             Event::Resumed { server } => self.node_mut(*server).paused = false,
             Event::Noted { server, note } => return self.note(*server, note),
@@ -309,14 +320,19 @@ impl Topology {
         }
     }
 
+    fn reset(&mut self, id: NodeId, node: Node) {
+        let term = self.node(id).term;
+        *self.node_mut(id) = Node { term, ..node };
+    }
+
     fn note(&mut self, id: NodeId, note: &Note) -> bool {
         let node = self.node_mut(id);
         match note {
             Note::Became {
                 role: Role::Leader,
                 term,
-            } => (node.leads, node.follows) = (Some(*term), Some(id)),
-            Note::Became { .. } => (node.leads, node.follows) = (None, None),
+            } => (node.term, node.leads, node.follows) = (*term, Some(*term), Some(id)),
+            Note::Became { term, .. } => (node.term, node.leads, node.follows) = (*term, None, None),
             Note::LeaderKnown { leader } => node.follows = Some(*leader),
             Note::ConfigurationChanged { configuration, .. } => node.configuration = configuration.clone(),
             _ => return false,
