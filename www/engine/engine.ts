@@ -51,7 +51,7 @@ type ViewMethod =
   | 'events' | 'messages' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
   | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
   | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes' | 'writeFates' | 'analysis'
-  | 'analysisWhilePlaying';
+  | 'analysisWhilePlaying' | 'leaderHistory';
 
 /** Starts a run of a scenario. Throws a {@link ParseErrorFrame}. */
 export const openSession = Session.open;

@@ -49,8 +49,16 @@ noCommitUs: number,
 suspect: Phrase | null,
 /** The leader that can commit, or that seemed to until the trial. */
 leader: NodeId | null,
-/** How many more voters may stop, whichever they are, before those that answer the leader are no majority. */
+/** The other leaders that commit writes too, as after `recover`. */
+rivals: Array<NodeId>,
+/** How many more of the leader's followers may stop, whichever voters they are, while it keeps committing. */
 spare: number,
+/** The servers whose crash stopped the leader in a trial, although the others were a majority. */
+neededInTrial: Array<NodeId>,
+/** The running servers that do not vote. Any number of them may stop. */
+nonVoters: Array<NodeId>,
+/** Whether the line counts a voter's stalled disk as a fault that lasts, although every stall ends by itself. */
+assumesStall: boolean,
 /** The number of voters. In a joint configuration, all three counts are of the list that is worse off. */
 voters: number,
 /** How many of them are a majority. */
@@ -63,7 +71,8 @@ cause: ClusterCause | null,
 servers: Array<NodeId>,
 /** All reasons, worded as in the result of a `wait`. */
 reasons: Phrase[],
-/** The length of the timeline's outages that have ended, without the wait for the run's first leader. */
+/** The length of the timeline's outages that have ended, without the wait for the run's first leader. It is 0 if that length would
+ * mislead, as after an election that was started by hand. */
 leaderlessUs: number,
 /** The loss on the worst link between running voters if it is heavy, or else 0. A link that loses everything counts as cut. */
 lossPercent: number,
@@ -83,7 +92,7 @@ reason: ExclusionReason,
 by: Array<NodeId>, };
 
 /** Why a server cannot lead next. */
-export type ExclusionReason = "Down" | "Paused" | "Stalled" | "DiskFull" | "NotVoter" | "NoMajority" | "LogBehind" | "HearsLeader" | "LateVotes" | "CannotCommit";
+export type ExclusionReason = "Down" | "Paused" | "Stalled" | "DiskFull" | "NotVoter" | "NoMajority" | "LogBehind" | "HearsLeader" | "LateVotes" | "CannotCommit" | "Outvoted";
 
 /** Why it is not certain who can lead next. */
 export type NextLeaderDoubt = "RuleOff" | "ChangingMembers" | "OldLeader" | "Trial";
@@ -152,7 +161,7 @@ export type TrialOutcome = "Agrees" | "Vetoes" | "Overrules" | "CutShort";
 
 /** How many writes of each group are not listed. */
 export type UnlistedWrites = {
-/** Acknowledged and then lost, in a run without Raft's guarantees. */
+/** Acknowledged and then lost. */
 alreadyLost: number,
 /** Undecided. */
 canBeLost: number,

@@ -664,6 +664,13 @@ writes: Array<[number, number, number]>,
 /** Whether the window contains more than a diagram can show, so that some arrows, spans, marks or operations are missing. */
 thinned: boolean, };
 
+/** The leaders of a run up to the playhead. */
+export type LeaderHistory = {
+/** Whether exactly one election was won, and its winner has never stopped working. */
+hasOneReign: boolean,
+/** Why a leader last stopped working. `None` if none has, or if no event says why. */
+lastEnd: ReignEnd | null, };
+
 /** A period in which a leader holds a lease without interruption, by its own clock. */
 export type LeaseSpan = {
 /** The leader. */
@@ -1313,6 +1320,20 @@ ours: Term, };
 
 /** A region with its servers and clients. */
 export type RegionFrame = { name: string, members: Array<string>, };
+
+/** Why a leader stopped working. */
+export type ReignEnd = {
+/** The leader. */
+leader: NodeId,
+/** The cause. */
+cause: ReignEndCause,
+/** The server with the later term for the last three causes, or else the leader. */
+server: NodeId,
+/** That server's term. */
+term: Term, };
+
+/** The kinds of [`ReignEnd`]. */
+export type ReignEndCause = "Crashed" | "PoweredOff" | "Paused" | "LostMajority" | "BlockedByDisk" | "QuorumLost" | "Removed" | "HandedOver" | "LaterTerm" | "UnnoticedTerm";
 
 /** A server's answer to a client. */
 export type Reply = { "type": "Done",

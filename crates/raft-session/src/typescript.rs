@@ -8,7 +8,7 @@ use crate::view::frame::{
 };
 use crate::view::outline::OutlineFrame;
 use crate::view::scenario::{ScenarioFrame, TimedCommand};
-use crate::view::{MessageFacts, ONE_BY_ONE};
+use crate::view::{LeaderHistory, MessageFacts, ONE_BY_ONE};
 use crate::warnings::LineWarning;
 use crate::{Figures, ReadTable};
 use raft_core::{Entry, Index, NodeId, Term};
@@ -39,6 +39,7 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<EntryCopies>();
     types.visit::<CommitReason>();
     types.visit::<Uncommitted>();
+    types.visit::<LeaderHistory>();
     types.visit::<MessageInspection>();
     types.visit::<MessageFacts>();
     types.visit::<EntryInspection>();

@@ -28,8 +28,8 @@ pub(crate) struct Disk {
     without_sync: bool,
     /// How many batches were started, including those before restarts.
     batches: u32,
-    /// Whether the current or next batch is delayed, and by how much the next one is.
-    stalled: bool,
+    /// By how much the current or next batch is delayed in all, and by how much the next one is.
+    stalled: Option<Duration>,
     stall: Duration,
     /// How many losses of power hit unsynced writes.
     torn: u32,
@@ -163,7 +163,7 @@ impl Disk {
 
     /// Delays the current batch, or the next one if the disk is idle. Returns whether there is a current batch.
     pub(crate) fn stall(&mut self, by: Duration) -> bool {
-        self.stalled = true;
+        self.stalled.get_or_insert_default().0 += by.0;
         if self.syncing.is_none() {
             self.stall.0 += by.0;
         }
@@ -175,7 +175,7 @@ impl Disk {
         self.stall > Duration(0) && self.pending.is_empty()
     }
 
-    pub(crate) fn is_stalled(&self) -> bool {
+    pub(crate) fn total_stall(&self) -> Option<Duration> {
         self.stalled
     }
 
@@ -183,7 +183,7 @@ impl Disk {
     /// become true with the next honest sync. Returns the last write of the batch.
     pub(crate) fn finish_batch(&mut self, lies: bool, now: WorldTime) -> Option<(WriteId, Synced)> {
         let through = self.syncing.take()?;
-        self.stalled = false;
+        self.stalled = None;
         let without_sync = mem::take(&mut self.without_sync);
         let synced = match (without_sync, lies) {
             (true, _) => Synced::Later,
@@ -228,7 +228,7 @@ impl Disk {
         self.waiting.clear();
         self.syncing = None;
         self.without_sync = false;
-        self.stalled = false;
+        self.stalled = None;
         self.stall = Duration(0);
     }
 

@@ -307,7 +307,7 @@ impl Server {
             unpowered: self.unpowered,
             torn: self.torn,
             paused: self.is_paused(),
-            stalled: self.disk.is_stalled(),
+            stall: self.disk.total_stall(),
             durable: self.disk.durable().clone(),
             claimed: self.disk.claimed().cloned(),
             pending: self.disk.pending().cloned().collect(),

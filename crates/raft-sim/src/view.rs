@@ -3,10 +3,17 @@
 use crate::World;
 use crate::client::Client;
 use crate::network::InTransit;
+use raft_core::NodeId;
 use raft_scenario::Link;
 use raft_trace::{ClusterState, InFlight, WorldTime};
 
 impl World {
+    /// Whether a leader's process waits for its disk, and so has not sent a heartbeat that was due.
+    #[must_use]
+    pub fn is_blocked_past_heartbeat(&self, id: NodeId) -> bool {
+        self.servers[id.0 as usize - 1].is_blocked_past_heartbeat(self.now())
+    }
+
     /// The state of the cluster, taken from the servers, disks, clients and the network, not from the trace. Tests
     /// compare it with the state derived from the events, which shows that the trace is complete.
     #[must_use]

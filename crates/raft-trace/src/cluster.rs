@@ -183,7 +183,9 @@ impl ClusterState {
             Event::SyncClaimed { server, through } | Event::SyncPostponed { server, through } => {
                 self.server_mut(*server).claim(*through);
             }
-            Event::DiskStalled { server, .. } => self.server_mut(*server).stalled = true,
+            Event::DiskStalled { server, by } => {
+                self.server_mut(*server).stall.get_or_insert_default().0 += by.0;
+            }
             Event::Paused { server } => self.server_mut(*server).paused = true,
             Event::Resumed { server } => self.server_mut(*server).paused = false,
             Event::Committed { server, through } => self.server_mut(*server).commit_index = *through,

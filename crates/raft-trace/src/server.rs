@@ -2,8 +2,8 @@
 
 use crate::{KeyValue, Protocol, TimerState, TwoPhaseState, WorldTime, surviving_writes};
 use raft_core::{
-    Configuration, Durable, Index, Log, NodeId, Note, Payload, ProgressState, Role, Snapshot, SortedSet,
-    Term, Timer, Write, WriteId,
+    Configuration, Durable, Duration, Index, Log, NodeId, Note, Payload, ProgressState, Role, Snapshot,
+    SortedSet, Term, Timer, Write, WriteId,
 };
 use std::mem;
 use std::sync::Arc;
@@ -22,8 +22,8 @@ pub struct ServerState {
     pub torn: bool,
     /// Whether the process is paused.
     pub paused: bool,
-    /// Whether the disk's current or next batch of writes is delayed.
-    pub stalled: bool,
+    /// By how much the disk's current or next batch of writes is delayed in all, if it is.
+    pub stall: Option<Duration>,
     /// The role in the current term.
     pub role: Role,
     /// `currentTerm`, in memory.
@@ -256,7 +256,7 @@ impl ServerState {
 
     /// Applies the pending writes up to `through` to what a disk holds. This also ends a stall.
     fn carry_out(&mut self, through: WriteId, held: &mut Durable) {
-        self.stalled = false;
+        self.stall = None;
         let done = self.pending.iter().take_while(|write| write.id <= through);
         for write in self.pending.drain(..done.count()) {
             if let Some(two_phase) = &mut self.two_phase {

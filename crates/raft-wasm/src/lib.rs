@@ -27,7 +27,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, Outline, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead, WordedOperation } from '../generated/engine.ts';
+const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, LeaderHistory, Outline, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead, WordedOperation } from '../generated/engine.ts';
 import type { Analysis } from '../generated/analysis.ts';
 import type { DiskLogs, EntryFate, WriteFate } from '../generated/outlook.ts';";
 

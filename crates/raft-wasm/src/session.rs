@@ -233,6 +233,12 @@ impl Session {
         to_object(&self.0.analysis_while_playing())
     }
 
+    /// Who has led before the playhead, and why the last leader stopped working.
+    #[wasm_bindgen(js_name = leaderHistory, unchecked_return_type = "LeaderHistory")]
+    pub fn leader_history(&self) -> JsValue {
+        to_object(&self.0.leader_history())
+    }
+
     /// The fates of all writes that have begun before the playhead, in that order.
     #[wasm_bindgen(js_name = writeFates, unchecked_return_type = "WriteFate[]")]
     pub fn write_fates(&self) -> JsValue {

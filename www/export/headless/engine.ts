@@ -64,6 +64,7 @@ function sessionWith(id: number): OwnSession {
     writeFates: () => ask('writeFates'),
     analysis: () => ask('analysis'),
     analysisWhilePlaying: () => ask('analysisWhilePlaying'),
+    leaderHistory: () => ask('leaderHistory'),
     whyUncommitted: (...args) => ask('whyUncommitted', ...args),
   };
 }

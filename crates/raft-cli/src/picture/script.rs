@@ -142,6 +142,7 @@ fn answer(
         )),
         "analysis" => json(&session.analysis()),
         "analysisWhilePlaying" => json(&session.analysis_while_playing()),
+        "leaderHistory" => json(&session.leader_history()),
         "writeFates" => json(&session.write_fates()),
         "whyUncommitted" => json(&session.facts().why_uncommitted(server(0)?, index(1)?)),
         "fingerprint" => json(&session.fingerprint().to_string()),

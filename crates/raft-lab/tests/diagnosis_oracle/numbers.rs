@@ -227,7 +227,7 @@ pub(super) fn check_quorum(diagnosis: &Diagnosis, record: &Record, settings: &Se
                 let mut messages = record
                     .during(&lately)
                     .flat_map(|state| state.cluster.in_flight.iter());
-                end.server(id).stalled
+                end.server(id).stall.is_some()
                     || settings.write.of(id).usual.min.0 + settings.fsync.of(id).usual.min.0 >= timeout.0
                     || record.during(&lately).all(|state| state.is_writing(id))
                     || messages.any(|one| {

@@ -46,7 +46,7 @@ impl<'a> Prospects<'a> {
             ExclusionReason::DiskFull
         } else if self.has_votes_coming(server) {
             return None;
-        } else if server.stalled {
+        } else if self.is_stalled(server) {
             ExclusionReason::Stalled
         } else {
             return self.obstacle_to_campaign(server, loyalty);
@@ -85,11 +85,15 @@ impl<'a> Prospects<'a> {
     }
 
     /// Whether a candidate can win its present election. Votes count even if their voters have stopped since.
-    fn has_votes_coming(&self, candidate: &ServerState) -> bool {
+    pub(super) fn has_votes_coming(&self, candidate: &ServerState) -> bool {
         if candidate.role != Role::Candidate {
             return false;
         }
-        let mut votes = if candidate.stalled { 0 } else { only(candidate.id) };
+        let mut votes = if self.is_stalled(candidate) {
+            0
+        } else {
+            only(candidate.id)
+        };
         for voter in candidate.votes.keys() {
             votes |= only(*voter);
         }

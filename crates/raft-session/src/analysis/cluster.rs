@@ -1,12 +1,14 @@
 //! The first line of the analysis: whether the cluster can commit writes.
 
 use super::next_leader::doubt;
+use super::spare::{SpareClaim, SpareFinding};
 use super::{ClusterClaim, ClusterFinding, NextLeaderDoubt, Prospects, Trials, TriedVerdict};
 use crate::step_wording::{self, Phrase};
 use crate::view::View;
 use raft_core::{Configuration, NodeId, Rule};
 use raft_scenario::{Availability, Reason};
 use raft_trace::server_set::{ServerSet, only};
+use raft_trace::{ServerState, uncommitted_configurations};
 use serde::Serialize;
 
 /// One or two split votes are normal.
@@ -32,8 +34,16 @@ pub struct ClusterLine {
     suspect: Option<Phrase>,
     /// The leader that can commit, or that seemed to until the trial.
     pub leader: Option<NodeId>,
-    /// How many more voters may stop, whichever they are, before those that answer the leader are no majority.
+    /// The other leaders that commit writes too, as after `recover`.
+    pub rivals: Vec<NodeId>,
+    /// How many more of the leader's followers may stop, whichever voters they are, while it keeps committing.
     pub spare: u32,
+    /// The servers whose crash stopped the leader in a trial, although the others were a majority.
+    pub needed_in_trial: Vec<NodeId>,
+    /// The running servers that do not vote. Any number of them may stop.
+    pub non_voters: Vec<NodeId>,
+    /// Whether the line counts a voter's stalled disk as a fault that lasts, although every stall ends by itself.
+    pub assumes_stall: bool,
     /// The number of voters. In a joint configuration, all three counts are of the list that is worse off.
     pub voters: u32,
     /// How many of them are a majority.
@@ -47,7 +57,8 @@ pub struct ClusterLine {
     /// All reasons, worded as in the result of a `wait`.
     #[cfg_attr(test, ts(type = "Phrase[]"))]
     reasons: Vec<Phrase>,
-    /// The length of the timeline's outages that have ended, without the wait for the run's first leader.
+    /// The length of the timeline's outages that have ended, without the wait for the run's first leader. It is 0 if that length would
+    /// mislead, as after an election that was started by hand.
     pub leaderless_us: u64,
     /// The loss on the worst link between running voters if it is heavy, or else 0. A link that loses everything counts as cut.
     pub loss_percent: u32,
@@ -169,13 +180,18 @@ impl ClusterLine {
             && !leadership.was_led_before(view.seq);
         let loss_percent = prospects.heavy_loss(attendance.running);
         let (voters, _) = attendance.worst_list(attendance.running);
-        let (_, spare) = attendance.worst_list(attendance.working);
+        let has_majority = attendance.worst_list(attendance.working).1.is_some();
+        // The line names a number only for an unthreatened leader on a reliable network.
+        let is_spare_told = availability == Availability::Commits && loss_percent == 0;
+        let spare = attendance.spare(is_spare_told, trials);
+        let commits = matches!(state, ClusterStatus::Commits | ClusterStatus::CommitsForNow);
+        let rivals = if commits { trials.rivals() } else { 0 };
         ClusterLine {
             is_well: (state == ClusterStatus::Commits || is_starting)
-                && attendance.absent == 0
+                && attendance.absent | spare.needed | rivals == 0
                 && loss_percent == 0,
             state,
-            unsure: if state == ClusterStatus::Stuck && spare.is_some() {
+            unsure: if state == ClusterStatus::Stuck && has_majority {
                 doubt(prospects)
             } else {
                 None
@@ -184,14 +200,22 @@ impl ClusterLine {
             no_commit_us,
             suspect: suspect.as_ref().map(step_wording::reason),
             leader,
-            spare: leader.and(spare).unwrap_or(0),
+            rivals: prospects.ids(rivals),
+            spare: spare.spare,
+            needed_in_trial: prospects.ids(spare.needed),
+            non_voters: prospects.ids(attendance.non_voters()),
+            assumes_stall: attendance.running & prospects.running(&|server| prospects.is_stalled(server))
+                != 0,
             voters: voters.count_ones(),
             needed: attendance.needed(voters),
             running: (voters & attendance.running).count_ones(),
             cause,
             servers: servers.unwrap_or_else(|| prospects.ids(attendance.absent)),
             reasons: reasons.iter().map(step_wording::reason).collect(),
-            leaderless_us: leadership.leaderless_until(view.at).0,
+            leaderless_us: leadership
+                .measured_leaderless(view.seq, view.at)
+                .unwrap_or_default()
+                .0,
             loss_percent,
             failed_elections,
         }
@@ -252,7 +276,7 @@ fn failed_elections(view: &View<'_>, leader: Option<NodeId>) -> u32 {
 struct Attendance<'a> {
     prospects: &'a Prospects<'a>,
     configuration: &'a Configuration,
-    has_leader: bool,
+    leader: Option<&'a ServerState>,
     running: ServerSet,
     /// The running voters that are connected to the leader, or are in the main group.
     connected: ServerSet,
@@ -279,7 +303,7 @@ impl<'a> Attendance<'a> {
         Attendance {
             prospects,
             configuration,
-            has_leader: leader.is_some(),
+            leader,
             running: (new | old) & prospects.running(&|_| true),
             connected,
             working,
@@ -288,7 +312,7 @@ impl<'a> Attendance<'a> {
     }
 
     fn needed(&self, voters: ServerSet) -> u32 {
-        if self.has_leader {
+        if self.leader.is_some() {
             self.prospects.quorums.needed(voters, Rule::CommitMajority)
         } else {
             self.prospects.needed(voters)
@@ -305,6 +329,48 @@ impl<'a> Attendance<'a> {
             new
         };
         (worst, spare(worst))
+    }
+
+    /// Each list of voters of which a majority is needed. With `membership when-applied`, the leader's log can have a list that it does not use yet.
+    fn lists(&self) -> Vec<ServerSet> {
+        let upcoming = self
+            .leader
+            .and_then(|leader| uncommitted_configurations(leader).last());
+        let mut lists = Vec::new();
+        for configuration in upcoming.into_iter().chain([self.configuration]) {
+            for voters in self.prospects.quorums.voter_sets(configuration) {
+                if voters != 0 && !lists.contains(&voters) {
+                    lists.push(voters);
+                }
+            }
+        }
+        lists
+    }
+
+    fn non_voters(&self) -> ServerSet {
+        let mut others = self.prospects.running(&|_| true);
+        for voters in self.lists() {
+            others &= !voters;
+        }
+        others
+    }
+
+    /// How many of the leader's followers may stop. Without `needs_trial`, this only counts voters.
+    fn spare(&self, needs_trial: bool, trials: &mut Trials<'_>) -> SpareFinding {
+        let Some(leader) = self.leader else {
+            return SpareFinding::default();
+        };
+        let (mut spare, mut lists) = (u32::MAX, self.lists());
+        for voters in &mut lists {
+            let needed = self.needed(*voters);
+            *voters &= self.working;
+            spare = spare.min(voters.count_ones().saturating_sub(needed));
+        }
+        if !needs_trial {
+            return SpareFinding { spare, needed: 0 };
+        }
+        let leader = (leader.id, leader.term);
+        trials.spare(SpareClaim { leader, spare, lists })
     }
 
     /// Why voters are absent from a cluster that is not stuck.

@@ -6,7 +6,7 @@
 //! 1. The *reasoning* reads the state and the settings: `prospects.rs`, `candidates.rs`, `obstacles.rs` and `timing.rs`. It knows who can
 //!    win and why, and how many servers are to spare. The timers that steps hold count as running.
 //! 2. A *trial* runs a copy of the world for a short time (`trial.rs`), and can veto the reasoning (`veto.rs`). `suspects.rs` then looks
-//!    for the cause in the state. The page calls a trial "a test".
+//!    for the cause in the state. `spare.rs` crashes the servers that are to spare. The page calls a trial "a test".
 
 mod candidates;
 mod cluster;
@@ -14,6 +14,7 @@ mod next_leader;
 mod obstacles;
 mod prospects;
 mod reads;
+mod spare;
 mod suspects;
 mod timing;
 mod trial;

@@ -74,6 +74,8 @@ pub enum ExclusionReason {
     LateVotes,
     /// The server could win, but its entries would reach no majority.
     CannotCommit,
+    /// A majority has already voted for the candidate `by`, which is about to win.
+    Outvoted,
 }
 
 /// Why it is not certain who can lead next.
@@ -123,9 +125,11 @@ impl NextLeaderLine {
             }
         }
         let mut unsure = doubt(&prospects);
+        let voted_for = prospects.members(prospects.running(&|server| prospects.has_votes_coming(server)));
+        let favourite = voted_for.first().map(|server| (server.id, server.term));
         let finding = match unsure {
             Some(_) => SuccessionFinding::Agrees,
-            None => trials.succession(cluster.leader, &candidates),
+            None => trials.succession(cluster.leader, &candidates, favourite),
         };
         let (mut no_commit_us, mut suspects) = (0, Vec::new());
         if !candidates.is_empty() {
@@ -137,13 +141,22 @@ impl NextLeaderLine {
                 (no_commit_us, suspects) = (time.0, prospects.suspects(None));
             }
             SuccessionFinding::OtherWinner => unsure = Some(NextLeaderDoubt::Trial),
+            SuccessionFinding::Decided(winner) => {
+                suspects.clear();
+                let mut servers = std::mem::replace(&mut candidates, vec![winner]);
+                servers.retain(|id| *id != winner);
+                if !servers.is_empty() {
+                    let (reason, by) = (ExclusionReason::Outvoted, vec![winner]);
+                    excluded.insert(0, Exclusion { servers, reason, by });
+                }
+            }
         }
+        let is_confirmed = matches!(finding, SuccessionFinding::Agrees | SuccessionFinding::Decided(_));
         let has_successor = !candidates.is_empty() && no_commit_us == 0;
         NextLeaderLine {
             is_well: cluster.is_well && (has_successor || cluster.needed == cluster.voters),
             if_crashes: cluster.leader,
-            has_only_votes: !candidates.is_empty()
-                && (finding != SuccessionFinding::Agrees || !suspects.is_empty()),
+            has_only_votes: !candidates.is_empty() && (!is_confirmed || !suspects.is_empty()),
             no_commit_us,
             suspects: suspects.iter().map(step_wording::reason).collect(),
             unsure,

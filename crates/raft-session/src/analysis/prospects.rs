@@ -1,5 +1,6 @@
 //! Whether a cluster can commit writes while its faults last, and why not. This is the reasoning, which reads one state.
 
+use super::trial::has_lasting_stall;
 use raft_core::{Body, Configuration, Message, NodeId, Role, Rule};
 use raft_scenario::{Availability, DiskMode, Reason, Settings};
 use raft_sim::deciding_plan;
@@ -117,12 +118,17 @@ impl<'a> Prospects<'a> {
 
     /// The latest leader that can commit a write.
     pub(crate) fn working_leader(&self) -> Option<&'a ServerState> {
-        let leaders = self.running(&|leader| {
+        let leaders = self.members(self.working_leaders());
+        leaders.into_iter().max_by_key(|leader| leader.term)
+    }
+
+    /// All leaders that can commit a write. After `recover`, or with a rule off, there can be several.
+    pub(super) fn working_leaders(&self) -> ServerSet {
+        self.running(&|leader| {
             leader.role == Role::Leader
                 && !self.is_stuck_in_transfer(leader)
                 && self.is_quorum(leader, self.acknowledging(leader))
-        });
-        self.members(leaders).into_iter().max_by_key(|leader| leader.term)
+        })
     }
 
     /// Whether a majority would accept this leader's next heartbeat.
@@ -337,7 +343,11 @@ impl<'a> Prospects<'a> {
     }
 
     pub(super) fn has_working_disk(&self, server: &ServerState) -> bool {
-        !server.stalled && !self.has_full_disk(server)
+        !self.is_stalled(server) && !self.has_full_disk(server)
+    }
+
+    pub(super) fn is_stalled(&self, server: &ServerState) -> bool {
+        has_lasting_stall(server, self.settings)
     }
 
     pub(super) fn has_full_disk(&self, server: &ServerState) -> bool {

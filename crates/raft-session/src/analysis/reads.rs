@@ -128,7 +128,9 @@ fn is_spare(server: &ServerState, prospects: &Prospects<'_>) -> bool {
 
 /// With `storage blocking`, a server answers nothing while it waits for its stalled disk.
 fn is_blocked(server: &ServerState, prospects: &Prospects<'_>) -> bool {
-    prospects.settings.storage == Storage::Blocking && server.stalled && !server.pending.is_empty()
+    prospects.settings.storage == Storage::Blocking
+        && prospects.is_stalled(server)
+        && !server.pending.is_empty()
 }
 
 /// A server answers a read once it has applied all that it knows to be committed, which takes time with the setting `apply`.

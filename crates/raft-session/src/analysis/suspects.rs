@@ -58,7 +58,7 @@ impl Prospects<'_> {
     pub(super) fn disk_failure(&self, leader: &ServerState) -> Option<Absence> {
         if self.has_full_disk(leader) {
             Some(Absence::DiskFull)
-        } else if leader.stalled && self.settings.storage != Storage::Parallel {
+        } else if self.is_stalled(leader) && self.settings.storage != Storage::Parallel {
             Some(Absence::Stalled)
         } else {
             None

@@ -1,13 +1,13 @@
 //! A short run in a copy of a position, which shows what the simulator does while the present faults last.
 //!
-//! The copy gets no further commands, its election timers run, and its stalled disks stay stalled. Each leader gets one probe write
+//! The copy gets no further commands, its election timers run, and its long stalls last. Each leader gets one probe write
 //! per interval. The trial only records what happens. `veto.rs` compares that with the reasoning.
 
 use raft_core::{Duration, Index, NodeId, Note, Role, Term};
 use raft_scenario::{Command, Fault, Settings};
 use raft_sim::{ProbeResult, World};
 use raft_trace::server_set::{ServerSet, only};
-use raft_trace::{Event, TraceEvent, WorldTime};
+use raft_trace::{Event, ServerState, TraceEvent, WorldTime};
 
 /// A trial lasts at most this many intervals. With two, a single split vote would look like an outage.
 const INTERVALS: u64 = 10;
@@ -34,6 +34,13 @@ fn interval(settings: &Settings) -> Duration {
     settings.election_timeouts().max.max(SHORTEST_INTERVAL)
 }
 
+/// Whether a disk's stall counts as a fault that lasts. One that is shorter than an election timeout only delays a write.
+pub(super) fn has_lasting_stall(server: &ServerState, settings: &Settings) -> bool {
+    server
+        .stall
+        .is_some_and(|stall| stall >= settings.election_timeouts().min)
+}
+
 pub(crate) struct Trial {
     world: World,
     events: Vec<TraceEvent>,
@@ -53,6 +60,10 @@ pub(crate) struct Trial {
     pub(super) winners: Vec<Incumbent>,
     /// The probes that were committed, with their leaders, in that order.
     pub(super) commits: Vec<(Incumbent, Index)>,
+    /// The followers that have acknowledged a leader's first probe, in that order.
+    pub(super) acknowledgers: Vec<NodeId>,
+    /// Each leader's first probe.
+    first_probes: Vec<(NodeId, Index)>,
 }
 
 impl Trial {
@@ -73,6 +84,8 @@ impl Trial {
             is_cut_short: false,
             winners: Vec::new(),
             commits: Vec::new(),
+            acknowledgers: Vec::new(),
+            first_probes: Vec::new(),
             world,
         };
         // Wakeups without an event can still be due.
@@ -80,7 +93,7 @@ impl Trial {
             trial.world.step(&mut trial.events);
         }
         for server in &cluster.servers {
-            if server.stalled {
+            if has_lasting_stall(server, trial.world.settings()) {
                 trial.act(&Command::Stall(server.id, LASTING_STALL));
             }
         }
@@ -184,6 +197,9 @@ impl Trial {
                     }
                     ProbeResult::Appended(index) if self.probe_of((id, term)).is_none() => {
                         self.probes.push(((id, term), index));
+                        if self.first_probes.iter().all(|(leader, _)| *leader != id) {
+                            self.first_probes.push((id, index));
+                        }
                     }
                     ProbeResult::Appended(_) | ProbeResult::Refused => {}
                 }
@@ -223,6 +239,21 @@ impl Trial {
                         self.unprobed.push(server);
                     }
                     has_news = true;
+                }
+                Event::Noted {
+                    server,
+                    note:
+                        Note::Progress {
+                            follower,
+                            match_index,
+                            ..
+                        },
+                } => {
+                    let is_covered =
+                        |(leader, index): &(NodeId, Index)| *leader == server && *index <= match_index;
+                    if self.first_probes.iter().any(is_covered) && !self.acknowledgers.contains(&follower) {
+                        self.acknowledgers.push(follower);
+                    }
                 }
                 Event::Crashed { .. } => has_news = true,
                 _ => {}

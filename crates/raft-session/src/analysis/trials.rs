@@ -1,18 +1,28 @@
 //! Runs the trials of one analysis, unless a recent one has answered the same question.
 
-use super::trial::{MAX_TRIAL_EVENTS, Trial};
+use super::spare::{SpareClaim, SpareFinding};
+use super::trial::{Incumbent, MAX_TRIAL_EVENTS, Trial};
 use super::veto::{ClusterClaim, ClusterFinding, SuccessionFinding, check_succession};
 use raft_core::NodeId;
 use raft_sim::World;
 use raft_trace::WorldTime;
+use raft_trace::server_set::ServerSet;
 
 /// The findings of the latest trials, with the claims that they checked.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Findings {
     cluster: Option<(ClusterClaim, ClusterFinding)>,
-    /// The claim is the leader that crashes, and whether anybody can take over. The candidates themselves change with every write.
-    succession: Option<((Option<NodeId>, bool), SuccessionFinding)>,
+    /// The other leaders that have committed a probe in the cluster's trial.
+    rivals: ServerSet,
+    /// The followers in the cluster's trial, the fastest first.
+    acknowledgers: Vec<NodeId>,
+    spare: Option<(SpareClaim, SpareFinding)>,
+    succession: Option<(SuccessionClaim, SuccessionFinding)>,
 }
+
+/// The leader that crashes, whether nobody can take over, and the candidate for which a majority has voted. The list of candidates is
+/// no part of the claim, because it changes with every write.
+type SuccessionClaim = (Option<NodeId>, bool, Option<Incumbent>);
 
 pub(crate) struct Trials<'a> {
     at: WorldTime,
@@ -42,22 +52,49 @@ impl<'a> Trials<'a> {
         {
             return finding;
         }
-        let finding = claim.check(&mut self.begin());
+        let mut trial = self.begin();
+        let finding = claim.check(&mut trial);
         *self.findings = Findings {
             cluster: Some((claim, finding)),
+            rivals: claim.check_rivals(&mut trial),
+            acknowledgers: trial.acknowledgers,
+            spare: None,
             succession: None,
         };
         finding
     }
 
-    pub(super) fn succession(&mut self, leader: Option<NodeId>, candidates: &[NodeId]) -> SuccessionFinding {
-        let claim = (leader, candidates.is_empty());
+    /// The other leaders that have committed a probe in the last [`Trials::cluster`].
+    pub(super) fn rivals(&self) -> ServerSet {
+        self.findings.rivals
+    }
+
+    /// Call this after [`Trials::cluster`].
+    pub(super) fn spare(&mut self, claim: SpareClaim) -> SpareFinding {
+        if let Some((known, finding)) = &self.findings.spare
+            && *known == claim
+        {
+            return *finding;
+        }
+        let acknowledgers = self.findings.acknowledgers.clone();
+        let finding = claim.check(&acknowledgers, &mut || self.begin());
+        self.findings.spare = Some((claim, finding));
+        finding
+    }
+
+    pub(super) fn succession(
+        &mut self,
+        leader: Option<NodeId>,
+        candidates: &[NodeId],
+        favourite: Option<Incumbent>,
+    ) -> SuccessionFinding {
+        let claim = (leader, candidates.is_empty(), favourite);
         if let Some((known, finding)) = self.findings.succession
             && known == claim
         {
             return finding;
         }
-        let finding = check_succession(&mut self.begin(), leader, candidates);
+        let finding = check_succession(&mut self.begin(), leader, candidates, favourite);
         self.findings.succession = Some((claim, finding));
         finding
     }

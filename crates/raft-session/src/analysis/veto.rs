@@ -3,8 +3,8 @@
 //! The reasoning is a second model of the simulator, and knows little about timing and disks. A trial knows all of that, but is only
 //! one run: it cannot show that something never happens. So a veto reports what was observed, and only a commit overrules "stuck".
 //!
-//! A trial draws the same random numbers as the run, so its winner is usually the visitor's next leader. No result here names that winner,
-//! or says when anything happened.
+//! A trial draws the same random numbers as the run, so its winner is usually the visitor's next leader. No result here names that winner
+//! before the votes are cast, or says when anything happened.
 
 use super::Prospects;
 use super::trial::{Incumbent, Trial};
@@ -28,6 +28,8 @@ pub(crate) struct ClusterClaim {
     replicas: ServerSet,
     /// Whether the state shows that the leader's own disk will stop it.
     has_failed_disk: bool,
+    /// The other leaders that can commit.
+    rivals: ServerSet,
 }
 
 /// What a trial shows about a [`ClusterClaim`].
@@ -65,6 +67,33 @@ impl ClusterClaim {
             leader: leader.map(|leader| (leader.id, leader.term)),
             replicas,
             has_failed_disk: leader.is_some_and(|leader| prospects.disk_failure(leader).is_some()),
+            rivals: prospects.working_leaders() & !leader.map_or(0, |leader| only(leader.id)),
+        }
+    }
+
+    /// The claim that this leader keeps committing, whoever acknowledges its entries.
+    pub(super) fn commits(leader: Incumbent) -> ClusterClaim {
+        ClusterClaim {
+            availability: Availability::Commits,
+            leader: Some(leader),
+            replicas: 0,
+            has_failed_disk: false,
+            rivals: 0,
+        }
+    }
+
+    /// The other leaders that do commit. Call this after [`ClusterClaim::check`], with the same trial.
+    pub(super) fn check_rivals(&self, trial: &mut Trial) -> ServerSet {
+        loop {
+            let mut confirmed = 0;
+            for (committer, _) in &trial.commits {
+                if !trial.winners.contains(committer) {
+                    confirmed |= self.rivals & only(committer.0);
+                }
+            }
+            if confirmed == self.rivals || !trial.advance() {
+                return confirmed;
+            }
         }
     }
 
@@ -204,13 +233,16 @@ pub(crate) enum SuccessionFinding {
     NoCommit(Duration),
     /// The first winner is not on the list, and it committed a probe.
     OtherWinner,
+    /// The candidate for which a majority has voted wins that election, and commits a probe.
+    Decided(NodeId),
 }
 
-/// Crashes the leader, if there is one, and runs until a new leader commits.
+/// Crashes the leader, if there is one, and runs until a new leader commits. `favourite` is a candidate for which a majority has voted.
 pub(super) fn check_succession(
     trial: &mut Trial,
     leader: Option<NodeId>,
     candidates: &[NodeId],
+    favourite: Option<Incumbent>,
 ) -> SuccessionFinding {
     if let Some(leader) = leader {
         trial.crash(leader);
@@ -224,6 +256,9 @@ pub(super) fn check_succession(
     match successor(trial) {
         Some(winner) if named == 0 || winner == trial.winners[0] && !contains(named, winner.0) => {
             SuccessionFinding::OtherWinner
+        }
+        Some(winner) if Some(winner) == favourite && winner == trial.winners[0] => {
+            SuccessionFinding::Decided(winner.0)
         }
         None if trial.is_cut_short => SuccessionFinding::CutShort,
         None if named != 0 && trial.commits.is_empty() => SuccessionFinding::NoCommit(trial.elapsed()),

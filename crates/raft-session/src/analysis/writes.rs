@@ -31,7 +31,7 @@ pub struct WritesLine {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct UnlistedWrites {
-    /// Acknowledged and then lost, in a run without Raft's guarantees.
+    /// Acknowledged and then lost.
     pub already_lost: usize,
     /// Undecided.
     pub can_be_lost: usize,
@@ -121,10 +121,7 @@ impl WritesLine {
                 continue;
             }
             let write = judge.analyse(op, prospects, leader);
-            let is_past = group == WriteGroup::WillBeLost
-                && op != latest
-                && !write.write.is_acknowledged
-                && !write.is_retried;
+            let is_past = group == WriteGroup::WillBeLost && op != latest && !write.is_retried;
             line.is_well &= group == WriteGroup::Safe || write.is_in_progress || is_past;
             line.listed.insert(sizes[..=group as usize].iter().sum(), write);
             sizes[group as usize] += 1;
@@ -190,8 +187,12 @@ impl<'a> WriteJudge<'a> {
                 WriteGroup::AlreadyLost
             }
             Some(Fate::CanBeLost) => WriteGroup::CanBeLost,
-            Some(Fate::WillBeLost) if !self.is_requested(op) => WriteGroup::WillBeLost,
-            Some(Fate::WillBeLost) | None => WriteGroup::NoVerdict,
+            Some(Fate::WillBeLost) if self.is_requested(op) => WriteGroup::NoVerdict,
+            Some(Fate::WillBeLost) if self.view.timeline.is_acknowledged(op, self.view.seq) => {
+                WriteGroup::AlreadyLost
+            }
+            Some(Fate::WillBeLost) => WriteGroup::WillBeLost,
+            None => WriteGroup::NoVerdict,
             Some(Fate::Safe) => WriteGroup::Safe,
         }
     }

@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::analysis::{Analysis, Findings, Trials, WriteJudge, live_outlook, trial_length};
+use crate::view::LeaderHistory;
 use raft_core::{Index, NodeId};
 use raft_outlook::{EntryFate, OperationEntries, WriteFate};
 use raft_trace::{Protocol, WorldTime};
@@ -47,6 +48,12 @@ impl Session {
         let world = || self.history.world_at_time(script, self.seq(), at);
         let mut trials = Trials::new(at, &world, &mut recent.findings);
         Some(Analysis::of(&view, &self.lost_writes(at), &mut trials))
+    }
+
+    /// Who has led before the playhead, and why the last leader stopped working.
+    #[must_use]
+    pub fn leader_history(&self) -> LeaderHistory {
+        self.view().leader_history()
     }
 
     /// What becomes of the entry that a server has at the playhead. `None` if it has no such entry.

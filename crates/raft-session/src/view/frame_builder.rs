@@ -221,7 +221,7 @@ fn server(server: &ServerState) -> ServerFrame {
         unpowered: server.unpowered,
         torn: server.torn,
         paused: server.paused,
-        stalled: server.stalled,
+        stalled: server.stall.is_some(),
         role: server.role,
         term: server.term,
         voted_for: server.voted_for.map(|id| id.to_string()),

@@ -1,7 +1,8 @@
 //! Who leads, who votes and who is cut off over time, for frames and the [`Timeline`](super::Timeline).
 
 use super::periods::Periods;
-use raft_core::{Configuration, Duration, NodeId, Note, Role, SharedVec, Term};
+use super::reigns::Reigns;
+use raft_core::{Configuration, Duration, NodeId, Note, Role, SharedVec, Term, Timer};
 use raft_sim::World;
 use raft_trace::server_set::{ServerSet, contains};
 use raft_trace::{Event, Membership, Quorums, Seq, Topology, TraceEvent, WorldTime};
@@ -29,14 +30,28 @@ pub(crate) struct Leadership {
     counted_term: Term,
     /// The voters that are cut off.
     pub(super) isolations: Periods<ServerSet>,
+    pub(super) reigns: Reigns,
 }
 
 impl Leadership {
     /// Adds the events of one moment. `world` is the state after it.
     pub(crate) fn observe(&mut self, moment: &[TraceEvent], world: &World) {
         let mut has_changed = false;
-        for TraceEvent { event, .. } in moment {
+        for TraceEvent {
+            seq, cause, event, ..
+        } in moment
+        {
             has_changed |= matches!(event, Event::Steered { .. });
+            let is_timeout = matches!(
+                event,
+                Event::TimerFired {
+                    timer: Timer::Election,
+                    ..
+                }
+            );
+            if is_timeout && cause.is_none() && self.first_led.is_some() {
+                self.reigns.force_election(*seq);
+            }
             if self.topology.observe_with_loss(event, &world.settings().loss) {
                 has_changed = true;
                 self.membership.observe(event, &self.topology);
@@ -48,6 +63,7 @@ impl Leadership {
         }
         let TraceEvent { at, seq, .. } = moment[0];
         let leader = self.membership.working_leader();
+        self.reigns.observe(moment, world, &self.topology, leader);
         let configuration = self.follow_configuration(seq, world);
         let isolated = self.topology.isolated(&configuration, leader);
         let term = match leader {
@@ -85,8 +101,15 @@ impl Leadership {
         self.first_led.is_some_and(|first| first < seq)
     }
 
+    /// The [leaderless time](Leadership::leaderless_until) at a playhead. `None` after an election that was started by hand, and after
+    /// a leader that was blocked for some time before its followers noticed.
+    pub(crate) fn measured_leaderless(&self, position: Seq, at: WorldTime) -> Option<Duration> {
+        let is_measured = self.reigns.are_outages_measured(position);
+        is_measured.then(|| self.leaderless_until(at))
+    }
+
     /// The length of all outages that have ended by this time. The wait for the run's first leader does not count.
-    pub(crate) fn leaderless_until(&self, at: WorldTime) -> Duration {
+    fn leaderless_until(&self, at: WorldTime) -> Duration {
         let last = self.outages.last_ended(at);
         Duration(
             last.and_then(|last| Some(last.value?.0 + (last.to - last.from).0))
@@ -214,6 +237,7 @@ impl Leadership {
         self.terms.heap_bytes()
             + self.outages.heap_bytes()
             + self.isolations.heap_bytes()
+            + self.reigns.heap_bytes()
             + self.elections.len() * size_of::<(Seq, u32)>() as u64
     }
 }

@@ -28,6 +28,7 @@ mod orders;
 pub mod outline;
 mod periods;
 mod refusals;
+mod reigns;
 mod removals;
 pub mod scenario;
 mod server_faults;
@@ -51,6 +52,7 @@ pub use frame::ONE_BY_ONE;
 pub use meaning::MessagePurpose;
 pub use message_facts::{MessageFacts, StepLoss};
 pub use object::Object;
+pub use reigns::{LeaderHistory, ReignEnd, ReignEndCause};
 pub use text_diagram::TextDiagram;
 pub use window::ARROW_FIELDS;
 

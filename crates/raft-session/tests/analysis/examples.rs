@@ -50,6 +50,19 @@ fn the_leaderless_time_is_that_of_the_timeline() {
 }
 
 #[test]
+fn a_change_that_needs_its_new_voters_is_no_outage() {
+    for change in ["voters 3;@500ms voters S1 S4 S5", "voters 1;@500ms add S2"] {
+        let session = played(
+            &format!("servers 5;set pre-vote on;{change};@0ms timeout S1"),
+            1_500,
+        );
+        let lanes = session.timeline_lanes(WorldTime(100_000), session.at(), false);
+        assert!(lanes.outages.is_empty(), "{change}");
+        assert!(session.leader_history().has_one_reign, "{change}");
+    }
+}
+
+#[test]
 fn a_caption_gives_the_same_leaderless_time() {
     for seed in 1..=10 {
         let position = Position::after(&format!("seed {seed};servers A B C;leader A;crash A;wait 1s;say"));

@@ -3,11 +3,11 @@
 //! The test takes 100 seeded positions, or 2,000 with `SWEEP`. They draw from every setting and fault, with the extreme values too, and
 //! one in twenty has a rule off. The oracle's runs last 100 election timeouts or 600,000 events, ten times as long as a trial.
 //!
-//! * **Cluster:** A leader that "can commit writes" must keep committing, and stay in office. It must survive the crash of every set of
-//!   as many followers as the line can spare, and one more must be too many. A stuck cluster must commit nothing, whoever campaigns. What
-//!   a trial has observed must happen in the oracle too, with one of up to 20 seeds.
+//! * **Cluster:** A leader that "can commit writes" must keep committing, and stay in office. After the crash of every set of as many
+//!   followers as the line can spare, and of all learners, writes must go on with the timers running. One more must be too many. A stuck
+//!   cluster must commit nothing, whoever campaigns. What a trial has observed must happen in the oracle too, with one of up to 20 seeds.
 //! * **Next leader:** The oracle crashes the leader. A successor must commit, unless the line says only who has the votes. Then it picks
-//!   whose timer fires first: exactly the named servers must be able to win.
+//!   whose timer fires first: exactly the named servers must be able to win. A decided election must end as named with five seeds.
 //! * **Writes:** The oracle looks for each write whose key is written once: at the end of that run, and after twelve of the continuations
 //!   of `live_fates`, which also end the faults.
 //! * **Reads:** The oracle reads every key at every running server, and compares the answers with the clients' history.

@@ -104,21 +104,47 @@ fn commits(sandbox: &Sandbox, future: &Sandbox, line: &ClusterLine) -> Checked {
     } else {
         require(has_rare_trouble(sandbox), "nothing threatens the leader")?;
     }
-    // The next configuration brings another majority.
-    let configuration = |run: &Sandbox| run.world.raft(leader).map(|raft| raft.configuration().clone());
-    if configuration(sandbox) == configuration(future) && line.trial != TrialOutcome::Overrules {
-        let others = Vec::from_iter(sandbox.servers().filter(|server| *server != leader));
-        let survives = |count| {
-            subsets(&others, count).all(|crashed| sandbox.after_crash_of(&crashed).can_commit(leader))
-        };
-        require(survives(line.spare), "so many servers may stop")?;
-        // A server that was too slow for the trial may be just fast enough here.
-        require(
-            line.spare + 1 >= line.voters || line.trial == TrialOutcome::Vetoes || !survives(line.spare + 1),
-            "no more servers may stop",
-        )?;
+    for rival in &line.rivals {
+        require(future.has_committed(*rival, sandbox), "the other leader commits")?;
+    }
+    if line.trial != TrialOutcome::Overrules && line.rivals.is_empty() {
+        spare(sandbox, future, line, leader)?;
     }
     require(future.still_leads(leader, sandbox), DEPOSED_BY_CHANCE)
+}
+
+/// Crashes every choice of so many followers, together with all servers that do not vote, and lets the timers run.
+fn spare(sandbox: &Sandbox, future: &Sandbox, line: &ClusterLine, leader: NodeId) -> Checked {
+    let is_follower = |server: &NodeId| *server != leader && !line.non_voters.contains(server);
+    let followers = Vec::from_iter(sandbox.servers().filter(is_follower));
+    let without_learners = sandbox.after_crash_of(&line.non_voters);
+    for crashed in subsets(&followers, line.spare) {
+        require(
+            without_learners.after_crash_of(&crashed).keeps_committing(),
+            "so many servers may stop",
+        )?;
+    }
+    if !line.needed_in_trial.is_empty() {
+        let weakened = sandbox.after_crash_of(&line.needed_in_trial);
+        let is_stopped = |run: Sandbox| {
+            !run.still_leads(leader, sandbox) || run.longest_time_without_commit().0 >= 4 * run.timeout().0
+        };
+        return require(
+            is_stopped(weakened.run_freely())
+                || (1..SEEDS).any(|seed| is_stopped(weakened.with_seed(seed).run_freely())),
+            "the crash of these servers can stop the leader",
+        );
+    }
+    // The next configuration brings another majority, and a server that was too slow for the trial may be just fast enough here.
+    let configuration = |run: &Sandbox| run.world.raft(leader).map(|raft| raft.configuration().clone());
+    if configuration(sandbox) != configuration(future) || line.trial == TrialOutcome::Vetoes {
+        return Ok(());
+    }
+    let is_too_many = |crashed: Vec<NodeId>| !sandbox.after_crash_of(&crashed).can_commit(leader);
+    require(
+        line.spare + 1 >= line.voters || subsets(&followers, line.spare + 1).any(is_too_many),
+        "no more servers may stop",
+    )
 }
 
 /// Whether a message can be lost at random, or a message or a write can take unusually long.
@@ -184,6 +210,19 @@ fn next_leader(sandbox: &Sandbox, analysis: &Analysis) -> Checked {
     }
     if line.no_commit_us > 0 {
         can_lack_commit(&sandbox, line.no_commit_us)?;
+    }
+    // Another server could win only if votes were lost that have been cast, and that would be a new fault.
+    if line
+        .excluded
+        .iter()
+        .any(|it| it.reason == ExclusionReason::Outvoted)
+    {
+        let wins_first = |run: Sandbox| run.winners.first().map(|(id, _)| *id) == Some(line.candidates[0]);
+        return require(
+            has_rare_trouble(&sandbox)
+                || (1..SEEDS).all(|seed| wins_first(until_successor(&sandbox.with_seed(seed)))),
+            "the election is decided",
+        );
     }
     for server in sandbox.servers() {
         if line.candidates.contains(&server) {

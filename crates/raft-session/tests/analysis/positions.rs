@@ -243,7 +243,7 @@ pub(super) fn kinds(position: &Position, world: &World) -> [(&'static str, bool)
                 .any(|&(from, to)| !cluster.cuts.contains(&(to, from))),
         ),
         ("paused", servers().any(|it| it.paused)),
-        ("stalled", servers().any(|it| it.stalled)),
+        ("stalled", servers().any(|it| it.stall.is_some())),
         (
             "learner",
             servers().any(|it| !it.configuration.learners.is_empty()),

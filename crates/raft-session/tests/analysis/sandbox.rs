@@ -99,8 +99,13 @@ impl Sandbox {
         for procedure in Vec::from_iter(sandbox.world.procedures()) {
             sandbox.act(&Command::Cancel(procedure));
         }
-        // A stall lasts, like the other faults.
-        for server in cluster.servers.iter().filter(|server| server.stalled) {
+        // A stall of at least an election timeout lasts, like the other faults.
+        let timeout = sandbox.world.settings().election_timeouts().min;
+        for server in cluster
+            .servers
+            .iter()
+            .filter(|server| server.stall >= Some(timeout))
+        {
             sandbox.act(&Command::Stall(server.id, Duration::secs(86_400)));
         }
         sandbox
@@ -135,6 +140,15 @@ impl Sandbox {
         sandbox.act(&Command::Steer(None));
         sandbox.keep_writing(condition);
         sandbox
+    }
+
+    /// Whether a write is still committed after the timers have run for ten election timeouts, or for all events of a busy cluster.
+    pub(super) fn keeps_committing(&self) -> bool {
+        let is_late = |commit: &Commit| commit.after.0 >= 10 * self.timeout().0;
+        let run = self.run_freely_until(&|run| run.commits.last().is_some_and(is_late));
+        run.commits
+            .last()
+            .is_some_and(|last| is_late(last) || run.events_left == 0)
     }
 
     /// Whether this leader commits a new write, if no election gets in its way.

@@ -34,7 +34,7 @@ fn a_leader_that_cannot_commit_is_not_said_to() {
     use ClusterStatus::*;
     for (fault, state) in [
         ("@1s set storage write-first;@1s stall S1 60s", NoCommitInTrial),
-        ("@1s set storage write-first;@1s stall S1 5ms", NoCommitInTrial),
+        ("@1s set storage write-first;@1s stall S1 150ms", NoCommitInTrial),
         ("@1s set storage blocking;@1s stall S1 60s", ReplacedInTrial),
         ("@1s set disk S1 full", ReplacedInTrial),
         ("@1s set disk S2 S3 full", Stuck),
@@ -67,6 +67,85 @@ fn a_slow_follower_is_not_to_spare() {
     let cluster = confirmed(&format!("{LED};@1s set fsync S3 60s"), 1_001).cluster;
     assert_eq!((cluster.state, cluster.spare), (ClusterStatus::Commits, 0));
     assert_eq!(cluster.servers, [NodeId(3)]);
+}
+
+#[test]
+fn a_follower_that_cannot_keep_its_leader_in_office_is_not_to_spare() {
+    let blocking = "set pre-vote on;set check-quorum on;set storage blocking";
+    for (servers, slow, spare, needed) in [
+        (3, "S3", 0, 1),
+        (5, "S2", 1, 2),
+        (5, "S2 S4", 0, 1),
+        (7, "S5", 2, 3),
+    ] {
+        let text = format!("servers {servers};{blocking};@0ms timeout S1;@700ms set fsync {slow} 1s");
+        let cluster = confirmed(&text, 1_000).cluster;
+        assert_eq!(
+            (
+                cluster.state,
+                cluster.spare,
+                cluster.needed_in_trial.len(),
+                cluster.is_well
+            ),
+            (ClusterStatus::Commits, spare, needed, false),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_change_that_takes_effect_later_counts_for_the_servers_to_spare() {
+    let text = "servers 4;voters 3;set membership when-applied;@0ms timeout S1;@700ms crash S4;@701ms add S4";
+    assert_eq!(confirmed(text, 700).cluster.spare, 1);
+    assert_eq!(confirmed(text, 710).cluster.spare, 0);
+}
+
+#[test]
+fn learners_are_not_counted_as_servers_to_spare() {
+    let text = "servers 3;voters 1;@0ms timeout S1;@100ms learner S2;@200ms learner S3";
+    let cluster = confirmed(text, 500).cluster;
+    assert_eq!(
+        (cluster.spare, cluster.non_voters),
+        (0, vec![NodeId(2), NodeId(3)])
+    );
+}
+
+#[test]
+fn a_stall_is_a_fault_only_if_it_lasts_an_election_timeout() {
+    let cluster = |stall| confirmed(&format!("{LED};@700ms stall S2 S3 {stall}"), 5_000).cluster;
+    let (short, long) = (cluster("10ms"), cluster("1s"));
+    assert_eq!(
+        (short.state, short.spare, short.assumes_stall),
+        (ClusterStatus::Commits, 1, false)
+    );
+    assert_eq!((long.state, long.assumes_stall), (ClusterStatus::Stuck, true));
+}
+
+#[test]
+fn both_leaders_of_a_split_brain_are_named() {
+    let text = "servers 5;@0ms timeout S1;@700ms partition S1 S2 S3 | S4 S5;@1500ms recover S4 S5";
+    let cluster = confirmed(text, 2_500).cluster;
+    assert_eq!(
+        (cluster.leader, cluster.rivals),
+        (Some(NodeId(4)), vec![NodeId(1)])
+    );
+    // A leader that is merely cut off commits nothing.
+    assert_eq!(
+        confirmed(&format!("{LED};@1s isolate S1"), 2_000).cluster.rivals,
+        []
+    );
+}
+
+#[test]
+fn an_election_is_decided_once_a_majority_has_voted() {
+    let candidates = |until| {
+        let position = Position::after(&format!("servers 5;leader S1;crash S1;timeout S2 until {until}"));
+        let analysis = analysis_at(&position);
+        assert_eq!(oracle::check(&position, &analysis), [const { Ok(()) }; 4]);
+        analysis.next_leader.candidates
+    };
+    assert_eq!(candidates("RequestVote").len(), 4);
+    assert_eq!(candidates("RequestVoteReply"), [NodeId(2)]);
 }
 
 #[test]

@@ -176,7 +176,7 @@ impl Trial<'_> {
             Reason::Absent(ids, absence) => ids.iter().all(|&id| match absence {
                 Absence::Down => !self.server(id).up,
                 Absence::Paused => self.server(id).paused,
-                Absence::Stalled => self.server(id).stalled,
+                Absence::Stalled => self.server(id).stall.is_some(),
                 _ => topology.runs(id) && topology.ids().any(|other| !topology.connected(id, other)),
             }),
             Reason::Needs(needed, of, _) => *needed == of / 2 + 1,

@@ -39,6 +39,15 @@ impl Server {
         self.halted.as_ref().is_some_and(|halted| halted.blocked)
     }
 
+    /// Whether the process waits for its disk, and should have sent a heartbeat before this time.
+    pub(crate) fn is_blocked_past_heartbeat(&self, now: WorldTime) -> bool {
+        let Some(halted) = self.halted.as_ref().filter(|halted| halted.blocked) else {
+            return false;
+        };
+        let is_overdue = |(timer, armed): &(Timer, Armed)| *timer == Timer::Heartbeat && armed.due < now;
+        halted.timers.iter().any(is_overdue)
+    }
+
     /// Stops the process, unless it is stopped already.
     pub(super) fn halt(&mut self, env: &mut Environment) -> &mut Halted {
         let id = self.id;
