@@ -12,6 +12,11 @@ export const ANALYSIS_LABELS = {
   '*# can commit writes,* with no server to spare.': '*# 可以提交写入，*但不能再少任何节点。',
   '*# can commit writes,* with 1 server to spare.': '*# 可以提交写入，*还能容忍 1 个节点故障。',
   '*# can commit writes,* with # servers to spare.': '*# 可以提交写入，*还能容忍 # 个节点故障。',
+  '*# can commit writes,* with no voter to spare.': '*# 可以提交写入，*但不能再少任何投票者。',
+  '*# can commit writes,* with 1 voter to spare.': '*# 可以提交写入，*还能容忍 1 个投票者故障。',
+  '*# can commit writes,* with # voters to spare.': '*# 可以提交写入，*还能容忍 # 个投票者故障。',
+  '# can crash without affecting writes: only voters count.': '# 宕机不影响写入：只有投票者才算数。',
+  '*Split brain:* # can each commit writes.': '*脑裂：*# 各自都能提交写入。',
   '# can commit writes, but *up to # of messages are lost.*': '# 可以提交写入，但*丢包率高达 #。*',
   '*# leads for now,* but #.': '*# 暂时还是 Leader，*但是，#。',
   '*No working leader yet,* but one can be elected.': '*还没有可用的 Leader，*但可以选出。',
@@ -26,8 +31,11 @@ export const ANALYSIS_LABELS = {
   'An election starts when a server’s timer runs out.': '某个节点的计时器到期后，选举就会开始。',
   'Progress is possible, but may take many attempts.': '集群仍可能取得进展，但也许需要多次尝试。',
   'This holds while the current faults last.': '这一结论的前提是当前的故障持续存在。',
+  'This assumes that the stall lasts.': '前提是磁盘持续卡顿。',
 
   // What a trial has shown.
+  'In a test without #, the leader did not keep committing writes.':
+    '在少了 # 的试运行中，Leader 未能持续提交写入。',
   '*# leads, but a test committed no write in #.*': '*# 是 Leader，但试运行 # 没有提交任何写入。*',
   '*# leads, but in a test it was replaced* before it committed a write.':
     '*# 是 Leader，但在试运行中，*它在提交写入之前就被取代了。',
@@ -96,6 +104,8 @@ export const ANALYSIS_LABELS = {
   '# cannot win: # would not vote for a log that is behind.': '# 的日志落后，得不到 # 的选票，无法当选。',
   '# cannot take over while heartbeats from # prevent an election.': '#2 的心跳阻止了选举，#1 无法接任。',
   '# would time out before hearing from #.': '# 在收到 # 的选票之前就会超时。',
+  '# cannot win this election: a majority has already voted for #.':
+    '多数派已经投票给 #2，#1 无法赢得这次选举。',
   '# could win, but could not replicate to a majority.': '# 可以当选，但无法把条目复制到多数派。',
 
   // The writes. The other labels are in fates.ts.
@@ -108,7 +118,8 @@ export const ANALYSIS_LABELS = {
   '# other writes': '另外 # 次写入',
   '*# will be lost,* unless #’s retry succeeds.': '*# 将会丢失，*除非 # 重试成功。',
   '*# is lost,* unless #’s retry succeeds.': '*# 已经丢失，*除非 # 重试成功。',
-  '*# will not be written,* unless #’s retry succeeds.': '*# 不会写入，*除非 # 重试成功。',
+  '*# is not written yet,* and # is still trying.': '*# 还没有写入，*# 仍在重试。',
+  'Not written yet: #.': '还没有写入：#。',
   'This includes what can happen after the faults end.': '这也包括故障结束之后可能发生的情况。',
   '“Cluster” and “Next leader” assume that the faults last. A write’s fate also covers restarts and a healed network.':
     '“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。',
@@ -140,12 +151,15 @@ export const ANALYSIS_LABELS = {
   '*# gets no answer unless it retries.*': '*除非重试，否则 # 不会得到答复。*',
   '# has been the leader all the time.': '# 一直是 Leader。',
   'The leader, #, crashed.': 'Leader # 宕机了。',
+  'The leader, #, lost power.': 'Leader # 断电了。',
+  'The leader, #, was blocked by its disk, and stopped sending heartbeats.':
+    'Leader # 被磁盘阻塞，不再发送心跳。',
+  'The leader, #, heard from no majority, so CheckQuorum made it step down.':
+    'Leader # 收不到多数派的回复，于是 CheckQuorum 使它退位。',
   'The leader, #, was paused.': 'Leader # 被暂停了。',
   'The leader, #, lost touch with a majority.': 'Leader # 与多数派失去了联系。',
   'The leader, #, was removed.': 'Leader # 被移出了集群。',
   '# handed over to #.': '# 把领导权移交给了 #。',
-  '*# came back with a higher term, so # stepped down.*': '*# 带着更大的任期回来，于是 # 退位了。*',
-  'Election timeouts had raised that term to #.': '选举超时已使这个任期增加到 #。',
   '*# had reached term #, so # stepped down.*': '*# 的任期已增加到 #，于是 # 退位了。*',
   '# has reached term #, which # does not know yet.': '# 的任期已增加到 #，而 # 还不知道。',
   'The voters are #.': '投票者是 #。',

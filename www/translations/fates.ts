@@ -11,6 +11,8 @@ export const FATE_LABELS = {
   '# was not written.': '# 没有写入。',
   '# has no effect.': '# 不会生效。',
   '# was acknowledged, then lost.': '# 已得到确认，随后却丢失了。',
+  '# was acknowledged, but will be lost.': '# 已得到确认，却将会丢失。',
+  '# was acknowledged, but can still be lost.': '# 已得到确认，但仍可能丢失。',
   'No verdict on #.': '无法判定 # 的结局。',
 
   // The reasons.

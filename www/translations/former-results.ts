@@ -2,6 +2,11 @@
 
 /** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. Later rows build on earlier ones. */
 export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
+  '*# is not written yet,* and # is still trying.': '*# will not be written,* unless #’s retry succeeds.',
+  '*# can commit writes,* with no voter to spare.': '*# can commit writes,* with no server to spare.',
+  '*# can commit writes,* with 1 voter to spare.': '*# can commit writes,* with 1 server to spare.',
+  '*# can commit writes,* with # voters to spare.': '*# can commit writes,* with # servers to spare.',
+  'The leader, #, lost power.': 'The leader, #, crashed.',
   'After #, there is no leader yet': 'After #, there is no leader',
   '# is on # of # # and is committed': '# is on # of #, committed',
   '# is on # of # # but is not committed': '# is on # of #, not committed',
@@ -61,3 +66,9 @@ export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
   'the entry is not stored on #': 'the entry does not reach #',
   'split off #': 'cut off #',
 };
+
+/** Labels that no picture says any more. A published figure that replaces one is still valid. */
+export const RETIRED_LABELS: readonly string[] = [
+  '*# came back with a higher term, so # stepped down.*',
+  'Election timeouts had raised that term to #.',
+];

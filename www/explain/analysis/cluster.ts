@@ -6,6 +6,8 @@ import { DOUBTS, TEST } from './leader.ts';
 import type { LineTone } from './line.ts';
 import { durationOf, IN_LINE, type LinePhrases, phrase, server, serverList } from './phrases.ts';
 
+const LASTING_STALL = phrase('This assumes that the stall lasts.');
+
 export function clusterLine({ cluster }: Analysis): LinePhrases {
   const { state, leader, lossPercent, leaderlessUs } = cluster;
   if (cluster.unsure !== null)
@@ -26,16 +28,19 @@ export function clusterLine({ cluster }: Analysis): LinePhrases {
     sentences.push(phrase('Up to # of messages are lost.', lossOf(cluster)));
   else if (canCommit(cluster) && leaderlessUs > 0)
     past = phrase('No working leader for *#* in this run.', durationOf(leaderlessUs));
+  if (cluster.assumesStall && cluster.cause === 'StalledDisks') sentences.push(LASTING_STALL);
+  const isVetoed = state === 'NoCommitInTrial' || state === 'ReplacedInTrial';
 
   const causing = cluster.cause === null ? [] : cluster.servers;
   return {
     sentences,
     past,
+    note: cluster.assumesStall && isVetoed ? LASTING_STALL : undefined,
     lastClause: cluster.suspect,
     clauses: cluster.reasons,
     reasons: [reasonsOf(cluster)],
     tone: toneOf(cluster),
-    servers: leader === null ? cluster.servers : [leader, ...causing],
+    servers: leader === null ? cluster.servers : [leader, ...cluster.rivals, ...causing],
     isQuiet: cluster.isWell,
   };
 }
@@ -59,11 +64,29 @@ function reasonsOf(cluster: ClusterLine): Phrase[] {
     ];
   if (state === 'NoCommitInTrial' || state === 'ReplacedInTrial') return [TEST];
   reasons.push(phrase('A leader needs # of # voters, including itself.', cluster.needed, cluster.voters));
+  if (state === 'Commits') reasons.push(...aboutSpare(cluster));
   if (state === 'NoLeaderYet') reasons.push(phrase('An election starts when a server’s timer runs out.'));
   if (isUnlikely(cluster)) reasons.push(phrase('Progress is possible, but may take many attempts.'));
-  if (trial === 'Vetoes') reasons.push(TEST);
+  if (trial === 'Vetoes' || cluster.neededInTrial.length > 0) reasons.push(TEST);
   if (trial === 'CutShort')
     reasons.push(phrase('This cluster is too large or too busy for a complete test of this line.'));
+  return reasons;
+}
+
+/** Why the number of servers to spare is not simply the number beyond a majority. */
+function aboutSpare({ neededInTrial, nonVoters }: ClusterLine): Phrase[] {
+  const reasons: Phrase[] = [];
+  if (nonVoters.length > 0)
+    reasons.push(
+      phrase('# can crash without affecting writes: only voters count.', serverList(nonVoters, 'and')),
+    );
+  if (neededInTrial.length > 0)
+    reasons.push(
+      phrase(
+        'In a test without #, the leader did not keep committing writes.',
+        serverList(neededInTrial, 'and'),
+      ),
+    );
   return reasons;
 }
 
@@ -73,20 +96,25 @@ const isUnlikely = ({ lossPercent, failedElections }: ClusterLine): boolean =>
 const lossOf = ({ lossPercent }: ClusterLine): Phrase => `${lossPercent} %`;
 
 function toneOf(cluster: ClusterLine): LineTone {
-  if (cluster.state === 'Stuck' || cluster.state === 'NoCommitInTrial') return 'bad';
+  if (cluster.state === 'Stuck' || cluster.state === 'NoCommitInTrial' || cluster.rivals.length > 0)
+    return 'bad';
   if (isUnlikely(cluster)) return 'warning';
   if (cluster.state === 'Commits') return cluster.trial === 'CutShort' ? 'neutral' : 'good';
   return cluster.isWell ? 'neutral' : 'warning';
 }
 
 function headline(cluster: ClusterLine): Phrase {
-  const { state, spare, failedElections } = cluster;
+  const { state, rivals, failedElections } = cluster;
   if (state === 'Stuck') return phrase('*Stuck:* #.', causeOf(cluster));
   if (state === 'NoCommitInTrial') return withoutCommit(cluster);
   if (cluster.leader === null)
     return failedElections > 0
       ? phrase('*# elections have failed,* although a win is possible.', failedElections)
       : phrase('*No working leader yet,* but one can be elected.');
+  if (rivals.length > 0) {
+    const leaders = [cluster.leader, ...rivals].sort((a, b) => a - b);
+    return phrase('*Split brain:* # can each commit writes.', serverList(leaders, 'and', IN_LINE));
+  }
   const leader = server(cluster.leader);
   if (state === 'CommitsForNow') return phrase('*# leads for now,* but #.', leader, causeOf(cluster));
   if (state === 'ReplacedInTrial')
@@ -94,6 +122,16 @@ function headline(cluster: ClusterLine): Phrase {
   if (cluster.trial === 'Overrules') return phrase('*# can still commit writes,* as a test shows.', leader);
   if (cluster.lossPercent > 0)
     return phrase('# can commit writes, but *up to # of messages are lost.*', leader, lossOf(cluster));
+  return withSpare(leader, cluster);
+}
+
+/** Servers that do not vote can always crash, so beside them the line counts voters. */
+function withSpare(leader: Phrase, { spare, nonVoters }: ClusterLine): Phrase {
+  if (nonVoters.length > 0) {
+    if (spare === 0) return phrase('*# can commit writes,* with no voter to spare.', leader);
+    if (spare === 1) return phrase('*# can commit writes,* with 1 voter to spare.', leader);
+    return phrase('*# can commit writes,* with # voters to spare.', leader, spare);
+  }
   if (spare === 0) return phrase('*# can commit writes,* with no server to spare.', leader);
   if (spare === 1) return phrase('*# can commit writes,* with 1 server to spare.', leader);
   return phrase('*# can commit writes,* with # servers to spare.', leader, spare);

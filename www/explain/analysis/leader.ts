@@ -17,6 +17,7 @@ const EXCLUSIONS: Readonly<Record<ExclusionReason, Label>> = {
   HearsLeader: '# cannot take over while heartbeats from # prevent an election.',
   LateVotes: '# would time out before hearing from #.',
   CannotCommit: '# could win, but could not replicate to a majority.',
+  Outvoted: '# cannot win this election: a majority has already voted for #.',
 };
 
 export const DOUBTS: Readonly<Record<NonNullable<NextLeaderLine['unsure']>, Label>> = {

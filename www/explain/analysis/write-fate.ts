@@ -26,8 +26,12 @@ const BROKEN_GUARANTEES: readonly FateReason[] = ['RuleOff', 'LyingDisk', 'Repla
 
 const lacksGuarantees = ({ verdict }: WriteFate): boolean => BROKEN_GUARANTEES.includes(verdict.reason);
 
-/** Without Raft's guarantees the engine predicts nothing, but the verdict still reports a loss that the captions have shown. */
+/**
+ * A client that was told of success will not send its write again, so that loss has a group of its own. Without Raft's guarantees the
+ * engine predicts nothing, but the verdict still reports a loss that the captions have shown.
+ */
 export function groupOf(write: WriteFate): WriteGroup {
+  if (write.isAcknowledged && write.verdict.fate === 'WillBeLost') return 'AlreadyLost';
   return write.isLost && lacksGuarantees(write) ? 'AlreadyLost' : write.verdict.fate;
 }
 
@@ -48,9 +52,13 @@ export const fateHeadline = (write: WriteFate): Phrase =>
 
 function headlineLabel(write: WriteFate): FateLabel {
   const { fate, reason } = write.verdict;
-  if (groupOf(write) === 'AlreadyLost') return '# was acknowledged, then lost.';
+  if (groupOf(write) === 'AlreadyLost')
+    return reason === 'NoWinnerHasIt'
+      ? '# was acknowledged, but will be lost.'
+      : '# was acknowledged, then lost.';
   if (fate === null) return 'No verdict on #.';
-  if (fate === 'CanBeLost') return '# can still go either way.';
+  if (fate === 'CanBeLost')
+    return write.isAcknowledged ? '# was acknowledged, but can still be lost.' : '# can still go either way.';
   if (fate === 'Safe')
     return write.isAcknowledged ? '# is safe.' : '# is safe, although # has no confirmation.';
   if (reason === 'NeverAppended') return '# was not written.';

@@ -130,12 +130,15 @@ function toneOf(group: WriteGroup, isQuiet: boolean): LineTone {
   return isQuiet || group === null ? 'neutral' : 'warning';
 }
 
+/** Whether no leader has accepted a write so far, and its client is still looking for one. */
+export const isOnItsWay = ({ write, isRetried }: AnalysedWrite): boolean =>
+  isRetried && write.verdict.reason === 'NeverAppended';
+
 export function headline({ write, isRetried }: AnalysedWrite): Phrase {
   const { fate, reason } = write.verdict;
   if (!isRetried || fate !== 'WillBeLost' || reason === 'Overtaken') return strong(fateHeadline(write));
   const values = [writeName(write.operation), clientOf(write)];
-  if (reason === 'NeverAppended')
-    return phrase('*# will not be written,* unless #’s retry succeeds.', ...values);
+  if (reason === 'NeverAppended') return phrase('*# is not written yet,* and # is still trying.', ...values);
   if (reason === 'InNoLog') return phrase('*# is lost,* unless #’s retry succeeds.', ...values);
   return phrase('*# will be lost,* unless #’s retry succeeds.', ...values);
 }
@@ -153,7 +156,7 @@ function summariesAfter(
 ): Phrase[] {
   const sentences: Phrase[] = [];
   for (const [group, label] of SUMMARIES) {
-    const members = all.filter((one) => one !== first && groupOf(one.write) === group);
+    const members = all.filter((one) => one !== first && !isOnItsWay(one) && groupOf(one.write) === group);
     if (members.length === 0) continue;
     const count = members.length + unlisted[group === null ? 'noVerdict' : UNLISTED[group]];
     const names = count > MOST_NAMED ? phrase('# other writes', count) : namesOf(members);
@@ -163,6 +166,10 @@ function summariesAfter(
     else if (group === 'CanBeLost') sentences.push(phrase('# can still go either way.', names));
     else sentences.push(phrase(label, names));
   }
+  const waiting = all.filter((one) => one !== first && isOnItsWay(one));
+  if (waiting.length > MOST_NAMED)
+    sentences.push(phrase('Not written yet: #.', phrase('# other writes', waiting.length)));
+  else if (waiting.length > 0) sentences.push(phrase('Not written yet: #.', namesOf(waiting)));
   return sentences;
 }
 

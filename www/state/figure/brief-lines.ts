@@ -11,11 +11,11 @@ import {
   writeName,
 } from '../../explain/analysis/phrases.ts';
 import { clientOf, fateReasons, groupOf } from '../../explain/analysis/write-fate.ts';
-import { headline, mainWrite } from '../../explain/analysis/writes.ts';
-import { serverName, serverNumber } from '../../explain/format.ts';
+import { headline, isOnItsWay, mainWrite } from '../../explain/analysis/writes.ts';
+import { serverNumber } from '../../explain/format.ts';
 import type { AnalysedWrite, Analysis } from '../../generated/analysis.ts';
-import type { Uncommitted, UncommittedReason } from '../../generated/engine.ts';
-import type { ReignEnd, RunPast, WritePast } from '../../trace-queries/past.ts';
+import type { ReignEnd, ReignEndCause, Uncommitted, UncommittedReason } from '../../generated/engine.ts';
+import type { RunPast, WritePast } from '../../trace-queries/past.ts';
 import type { Label } from '../../translations/labels.ts';
 import type { Phrase } from '../../translations/phrase.ts';
 
@@ -44,13 +44,14 @@ function briefWrites(line: LinePhrases, analysis: Analysis, past: RunPast): Line
   if (group === null) return withoutVerdict(line, main);
   const history = past.ofWrite(main);
   const isRoutine = group === 'Safe' && write.isAcknowledged;
+  const isCalm = group === 'Safe' || (isOnItsWay(main) && main.isInProgress);
   return {
     ...line,
     sentences: [...historyOf(main, history), ...others.slice(0, 1)],
     // For a write that is not committed, the sentences already say what the note would.
     note: write.verdict.reason === 'Committed' ? line.note : undefined,
     // Green would tell a client without an answer that all is well.
-    tone: isRoutine ? 'good' : group === 'Safe' ? 'neutral' : 'warning',
+    tone: isRoutine ? 'good' : isCalm ? 'neutral' : 'warning',
     isQuiet: isRoutine,
   };
 }
@@ -72,12 +73,13 @@ function historyOf(main: AnalysedWrite, { commit, obstacle, isForgotten }: Write
   const { write } = main;
   const { fate, reason } = write.verdict;
   const name = writeName(write.operation);
-  if (fate === 'WillBeLost')
-    return write.isAcknowledged ? [headline(main)] : [headline(main), phrase('It was never acknowledged.')];
+  if (isOnItsWay(main)) return [headline(main)];
+  if (fate === 'WillBeLost') return [headline(main), phrase('It was never acknowledged.')];
   if (reason !== 'Committed') {
     const why = obstacle && whyUncommitted(name, obstacle);
     if (!why) return [headline(main)];
-    if (fate === 'CanBeLost') return [why, phrase('It can still be committed or lost.')];
+    if (fate === 'CanBeLost')
+      return [why, write.isAcknowledged ? headline(main) : phrase('It can still be committed or lost.')];
     return [why, phrase('It is safe all the same: no server can win an election without it.')];
   }
   const sentences = [strong(phrase('# is safe.', name))];
@@ -116,12 +118,12 @@ function whyUncommitted(name: Phrase, { reason, copies }: Uncommitted): Phrase |
 
 function briefCluster(line: LinePhrases, { cluster }: Analysis, past: RunPast): LinePhrases {
   const sentences: Phrase[] = [];
-  const end = past.lastReignEnd();
+  const { lastEnd: end, hasOneReign } = past.leaders;
   // The line of a stuck cluster names its cause.
-  if (end && cluster.state !== 'Stuck') sentences.push(...reignEnd(end, past));
+  if (end && cluster.state !== 'Stuck') sentences.push(reignEnd(end));
   if (line.past) sentences.push(line.past);
   sentences.push(...line.sentences);
-  if (cluster.state === 'Commits' && cluster.leader && past.isUnchallenged(serverName(cluster.leader)))
+  if (cluster.state === 'Commits' && cluster.leader && hasOneReign)
     sentences.push(phrase('# has been the leader all the time.', server(cluster.leader)));
 
   const { servers, configuration } = past.frame;
@@ -134,33 +136,25 @@ function briefCluster(line: LinePhrases, { cluster }: Analysis, past: RunPast): 
   return { ...line, sentences, tone: end && line.tone === 'good' ? 'neutral' : line.tone };
 }
 
-function reignEnd(end: ReignEnd, { frame }: RunPast): Phrase[] {
-  const leader = named(end.leader);
-  switch (end.kind) {
-    case 'crashed':
-      return [phrase('The leader, #, crashed.', leader)];
-    case 'paused':
-      return [phrase('The leader, #, was paused.', leader)];
-    case 'lostMajority':
-      return [phrase('The leader, #, lost touch with a majority.', leader)];
-    case 'removed':
-      return [phrase('The leader, #, was removed.', leader)];
-    case 'handedOver':
-      return [phrase('# handed over to #.', leader, named(end.server))];
-    case 'cameBack':
-    case 'laterTerm': {
-      const other = named(end.server);
-      if (!frame.servers.some(({ id, term }) => id === end.leader && term >= end.term))
-        return [phrase('# has reached term #, which # does not know yet.', other, end.term, leader)];
-      if (end.kind === 'laterTerm')
-        return [phrase('*# had reached term #, so # stepped down.*', other, end.term, leader)];
-      // It may have timed out once more after its return, so it did not come back with this very term.
-      return [
-        phrase('*# came back with a higher term, so # stepped down.*', other, leader),
-        phrase('Election timeouts had raised that term to #.', end.term),
-      ];
-    }
-  }
+/** The values are the leader and its successor. */
+const REIGN_ENDS: Readonly<Record<Exclude<ReignEndCause, 'LaterTerm' | 'UnnoticedTerm'>, Label>> = {
+  Crashed: 'The leader, #, crashed.',
+  PoweredOff: 'The leader, #, lost power.',
+  Paused: 'The leader, #, was paused.',
+  LostMajority: 'The leader, #, lost touch with a majority.',
+  BlockedByDisk: 'The leader, #, was blocked by its disk, and stopped sending heartbeats.',
+  QuorumLost: 'The leader, #, heard from no majority, so CheckQuorum made it step down.',
+  Removed: 'The leader, #, was removed.',
+  HandedOver: '# handed over to #.',
+};
+
+function reignEnd(end: ReignEnd): Phrase {
+  const [leader, other] = [server(end.leader), server(end.server)];
+  if (end.cause === 'LaterTerm')
+    return phrase('*# had reached term #, so # stepped down.*', other, end.term, leader);
+  if (end.cause === 'UnnoticedTerm')
+    return phrase('# has reached term #, which # does not know yet.', other, end.term, leader);
+  return phrase(REIGN_ENDS[end.cause], leader, other);
 }
 
 /** A read that has happened matters more than those that could. */

@@ -4,7 +4,7 @@ import type { StepWording } from '../../diagrams/appearance/build.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
-import { FORMER_RESULT_LABELS } from '../../translations/former-results.ts';
+import { FORMER_RESULT_LABELS, RETIRED_LABELS } from '../../translations/former-results.ts';
 import { isLabel, labelsFor } from '../../translations/labels.ts';
 import { isChinese } from '../../translations/language.ts';
 import { MOVE_LABELS } from '../../translations/moves.ts';
@@ -24,7 +24,8 @@ const ALIASES = new Map(Object.keys(RESULT_LABELS.Names).map((key) => [key.repla
 export const isResultLabel = (text: string): boolean =>
   Object.hasOwn(CHINESE, text) || ALIASES.has(text) || Object.values(FORMER_RESULT_LABELS).includes(text);
 
-export const isKnownLabel = (text: string): boolean => isLabel(text) || isResultLabel(text);
+export const isKnownLabel = (text: string): boolean =>
+  isLabel(text) || isResultLabel(text) || RETIRED_LABELS.includes(text);
 
 export const pictureLabels = ({
   lang,

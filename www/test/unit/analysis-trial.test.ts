@@ -36,6 +36,7 @@ test('a leader’s disk that is stalled or full', () => {
   const blocking = `set storage blocking;set election-timeout 1000ms..1900ms;${LED};@1s stall S1 60s`;
   expect(said('cluster', `${blocking};@1100ms C1 put x=1 via S1`, 1200)).toMatchInlineSnapshot(`
     "warning: S1 leads, but in a test it was replaced before it committed a write. S1 has a stalled disk.
+    This assumes that the stall lasts.
     While S1 waits for its disk, it sends no heartbeats and handles no replies.
     The test sent writes to each leader in a copy of this run, in which the current faults last."
   `);
@@ -43,6 +44,7 @@ test('a leader’s disk that is stalled or full', () => {
     said('cluster', `set storage write-first;${LED};@500ms stall S1 60s;@600ms C1 put x=1`, 1000),
   ).toMatchInlineSnapshot(`
     "bad: S1 leads, but a test committed no write in 3 s. S1 has a stalled disk.
+    This assumes that the stall lasts.
     S1 sends entries only after storing them, but its heartbeats continue.
     The test sent writes to each leader in a copy of this run, in which the current faults last."
   `);
