@@ -24,34 +24,22 @@ interface Settings extends BlockLook {
   readonly home: string | undefined;
 }
 
+/** The callback that unified passes to a transformer with three parameters. */
+type Done = (error?: Error) => void;
+
 export default function remarkRaft(options?: Readonly<RemarkRaftOptions> | null) {
   const settings = checkedOptions(options ?? {});
-  return (tree: MarkdownNode, file: MarkdownFile): Promise<undefined> | undefined => {
+  return (tree: MarkdownNode, file: MarkdownFile, done?: Done): Promise<undefined> | undefined => {
     const blocks = [...figureBlocks(tree)];
-    const isSynchronous = isCalledSynchronously();
-    // A promise would make `processSync` throw.
-    if (blocks.length === 0) return isSynchronous ? undefined : Promise.resolve(undefined);
-    if (isSynchronous)
-      throw new Error(
-        `${pathOf(file)}: raft-playground/remark draws blocks asynchronously. Use “process” or “run” instead of “processSync” or “runSync”.`,
-      );
-    return replaceBlocks(blocks, file, settings);
+    const replaced = blocks.length > 0 ? replaceBlocks(blocks, file, settings) : undefined;
+    if (!done) return replaced ?? Promise.resolve(undefined);
+    if (replaced) replaced.then(done, done);
+    else done(); // at once, so that `processSync` works for a file without a block
+    return undefined;
   };
 }
 
 const pathOf = ({ path, filename }: MarkdownFile): string => path ?? filename ?? 'Markdown';
-
-/**
- * unified's own error does not say which plugin is asynchronous, and only the stack tells a plugin how it was called. `runSync` calls `run`,
- * and `processSync` calls `process`. A bundler changes the paths of these methods, but not their names.
- */
-function isCalledSynchronously(): boolean {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = Infinity; // each earlier plugin adds frames
-  const { stack = '' } = new Error();
-  Error.stackTraceLimit = stackTraceLimit;
-  return /\.(process|run) .*\n.*\.\1Sync /.test(stack);
-}
 
 async function replaceBlocks(
   blocks: readonly FigureBlock[],

@@ -31,7 +31,7 @@ export interface MarkdownFile {
 /**
  * Turns each `raft` block into a picture, which `raft-playground/markdown` makes interactive in the browser.
  * The transformer rejects, naming the file and line, if a block is invalid or an `expect` fails.
- * unified's `processSync` works only for a file without a block.
+ * Drawing is asynchronous, so unified's `processSync` and `runSync` work only for a file without a block.
  */
 export default function remarkRaft(
   options?: Readonly<RemarkRaftOptions> | null,

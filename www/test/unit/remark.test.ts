@@ -3,7 +3,6 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runInThisContext } from 'node:vm';
 import { beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { readAnswers } from '../../../scripts/lib/answers.mjs';
 import type { HastElement } from '../../../scripts/lib/remark-html.mjs';
@@ -118,16 +117,22 @@ test.each([
   expect(warnings[0]).toContain('post.svx:10: ');
 });
 
-test('processSync works without a block, and is named as the cause with one, also in a bundle', () => {
-  const processor = runInThisContext(
-    'new (class { process(work) { return work(); } processSync(work) { return this.process(work); } })',
-    { filename: '/site/bundle.js' },
-  );
-  const run = (children: MarkdownNode[]) =>
-    processor.processSync(() => remarkRaft()({ type: 'root', children }, { path: 'post.md' }));
-  expect(run([])).toBeUndefined();
-  expect(remarkRaft()({ type: 'root', children: [] }, {})).toBeInstanceOf(Promise);
-  expect(() => run([block(HEAD)])).toThrow(/^post.md: raft-playground.* instead of “processSync”/);
+test('unified’s callback is called at once without a block, as processSync needs', async () => {
+  const transform = remarkRaft();
+  expect(transform).toHaveLength(3); // unified counts the parameters
+  const done = vi.fn();
+  void transform({ type: 'root', children: [] }, {}, done);
+  expect(done.mock.calls).toEqual([[]]);
+  await expect(transform({ type: 'root', children: [] }, {})).resolves.toBeUndefined();
+});
+
+test('unified’s callback gets the drawn tree or the error, and no promise is rejected', async () => {
+  const errorOf = (children: MarkdownNode[]) =>
+    new Promise((done) => void remarkRaft()({ type: 'root', children }, { path: 'post.md' }, done));
+  const children = [block(HEAD)];
+  expect(await errorOf(children)).toBeUndefined();
+  expect(children).toMatchObject([{ data: { hName: 'p' } }]);
+  expect(String(await errorOf([block(`${HEAD}crash Z`)]))).toContain('post.md:14: ');
 });
 
 test.each([
