@@ -1,6 +1,7 @@
 // Entry point of `raft-playground/remark`: replaces the `raft` blocks of a Markdown tree with live pictures.
 
 import { readFile } from 'node:fs/promises';
+import { basename } from 'node:path';
 import type { LineWarning } from '../../generated/engine.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
@@ -68,22 +69,28 @@ async function replaceBlocks(
 }
 
 /**
- * If a plugin throws for a Markdown file of a collection, Astro 6 and early versions of 7 only log the error. They cache and publish the post
- * without its content, and the next build is silent. Exiting prevents both. MDX files fail properly.
+ * If a plugin throws, some generators only log the error, and publish the post without its content. Exiting prevents that.
+ *
+ * Nuxt Content does so for every file. Astro 6 and early versions of 7 do so for a Markdown file of a collection, but not for MDX. They also
+ * cache the empty post, so the next build is silent. `sync` and `check` fill that cache. So does `check --watch`, which renders the posts
+ * only once, as it starts.
  */
 function failBuild(message: string, file: MarkdownFile): never {
-  if (isAstroBuild() && file.path && !file.path.endsWith('.mdx')) {
+  const isMarkdownFile = file.path && !file.path.endsWith('.mdx');
+  const isAstroBuild = isRunning(['astro'], ['build', 'sync', 'check']);
+  const isNuxtBuild = isRunning(['nuxt', 'nuxi'], ['build', 'generate']);
+  if ((isAstroBuild && isMarkdownFile) || isNuxtBuild) {
     console.error(`raft-playground: ${message}`);
     process.exit(1);
   }
   throw new Error(message);
 }
 
-/** `sync` and `check` fill the cache that `build` reads. So does `check --watch`, which renders the posts only once, as it starts. */
-function isAstroBuild(): boolean {
+/** Whether this process is one of `programs` with one of `commands`. After `dev`, such a word is only an argument. */
+function isRunning(programs: readonly string[], commands: readonly string[]): boolean {
   const [, program = '', ...args] = process.argv;
-  if (!/[\\/]astro(\.m?js)?$/.test(program)) return false;
-  const command = args.find((arg) => ['dev', 'build', 'sync', 'check'].includes(arg));
+  if (!programs.includes(basename(program).replace(/\.m?js$/, ''))) return false;
+  const command = args.find((arg) => arg === 'dev' || commands.includes(arg));
   return command !== undefined && command !== 'dev';
 }
 

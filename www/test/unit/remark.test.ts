@@ -141,6 +141,10 @@ test.each([
   ['/bin/astro check --watch', true],
   ['/bin/astro dev --mode build', false],
   ['/astro/bin/vite build', false],
+  ['/.bin/nuxt generate', true],
+  ['/bin/nuxi.mjs build --prerender', true],
+  ['/bin/nuxt.mjs dev build', false],
+  ['/.bin/nuxt', false],
 ])('a mistake ends the process of %s: %s', async (command, exits) => {
   const { argv } = process;
   process.argv = ['node', ...command.split(' ')];
