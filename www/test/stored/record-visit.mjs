@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium } from '@playwright/test';
+import { chromium, expect } from '@playwright/test';
 import { findBrowser } from '../../../scripts/lib/browser.mjs';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { RELEASED_CASE_URL } from '../released-case.mjs';
@@ -12,6 +12,11 @@ import { RELEASED_CASE_URL } from '../released-case.mjs';
 const HOME = 'http://localhost/';
 const INVALID = '# Mine\nservers A B C\nleader A\nnot a step';
 const QUESTION = 'Who leads after S1/甲 crashes?';
+const PREPARED_RUN = [
+  '#raft+1/servers+5/0ms+timeout+S2/70ms+C1+put+x=1/300ms+C1+put+x=2/600ms+crash+S1/900ms+C1+put+x=3',
+  'view=stage/at=2s/asked=Why/answers=writes+cluster/answered=2s/brief=1/comment=Mine',
+].join('/');
+const COMMENT = 'See “S1/甲” (100%).';
 const STORY = `raft 1
 #| show: cluster logs
 #| caption: L’été (1)
@@ -111,7 +116,7 @@ async function playOwnCases(page) {
     await page.waitForURL(new RegExp(rules.slice(-4)));
     await press(page, 'Split…', 'A', 'B', 'A and B are cut off', 'Ann writes x=1', 'Let it run');
     await press(page, 'What happens to C?', 'C crashes');
-    recorded.push(...(await variationLinks(page, /crash\+S3/)));
+    recorded.push(...(await variationLinks(page, /is=.*crash\+S3/)));
   }
   return recorded;
 }
@@ -171,6 +176,7 @@ async function shareAnswers(page) {
     await Reflect.get(element, 'pause').call(element);
     await Reflect.get(element, 'seek').call(element, 250);
   });
+  await page.keyboard.press('y'); // from release 0.13.0 on, only the main line is shown at first
   await page.locator('.analysis-line[data-line=leader]').click();
   await page.waitForURL(/is=.*reasons=leader/);
   return {
@@ -181,6 +187,98 @@ async function shareAnswers(page) {
     stage: await shareQuestion(page, 'Link'),
     embed: await shareQuestion(page, 'Embed'),
   };
+}
+
+/**
+ * Returns the text that *Share* offers, once it matches.
+ *
+ * @param {Page} page
+ * @param {RegExp} pattern
+ */
+async function sharedText(page, pattern) {
+  const field = page.getByRole('textbox', { name: /to copy/i });
+  await expect(field).toHaveValue(pattern, { timeout: 30_000 });
+  return field.inputValue();
+}
+
+/**
+ * Makes two variations of a shared run, names them, and leaves a move for *Redo*. Returns the links to them, and the tab's storage.
+ *
+ * @param {Page} page
+ */
+async function makeVariations(page) {
+  await page.goto(`${HOME}releases/versions.txt`);
+  await page.evaluate(() => sessionStorage.clear());
+  await page.goto(HOME + PREPARED_RUN);
+  for (const [move, server, name] of /** @type {const} */ ([
+    [2, 'S3', 'S3/丙 (50%)'],
+    [1, 'S4', 'Early_2.0'],
+  ])) {
+    await press(page, `Menu of move ${move}`, 'Instead…');
+    await page.locator(`svg.cluster .server[aria-label^=${server}]`).click();
+    await press(page, 'Crash');
+    await page.keyboard.press('b');
+    await page
+      .locator('.tree .current')
+      .getByRole('button', { name: /^Rename/ })
+      .click();
+    await page.getByRole('textbox', { name: 'Variation name' }).fill(name);
+    await press(page, 'Save name');
+    await page.keyboard.press('Escape');
+  }
+  await press(page, /^Split/, /^Undo/);
+  const { link, servers } = await shareRun(page);
+  await press(page, /^Share/);
+  await page.getByRole('checkbox', { name: 'Open in Present' }).check();
+  const presented = (await sharedText(page, /is=.*present=1/)).replace(HOME, '');
+  await page.goto(`${HOME}releases/versions.txt`);
+  return { link, presented, servers, tab: await page.evaluate(() => ({ ...sessionStorage })) };
+}
+
+/**
+ * Returns the link to an own case in which another move has replaced the second one.
+ *
+ * @param {Page} page
+ */
+async function varyOwnCase(page) {
+  await page.goto('about:blank');
+  await page.goto(HOME + OWN_CASE_URL);
+  await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', 'Menu of move 2', 'Instead…', 'Let it run');
+  await page.waitForURL(/is=.*others=/);
+  return page.url().replace(HOME, '');
+}
+
+/**
+ * Shares an own case with a question and a sentence, and then with another deciding panel. Returns the links with what they begin with, and the code block.
+ *
+ * @param {Page} page
+ */
+async function shareBriefCase(page) {
+  await page.goto('about:blank');
+  await page.goto(HOME + OWN_CASE_URL);
+  await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', /^Share/);
+  await page.getByRole('textbox', { name: 'Question' }).fill(QUESTION);
+  await page.getByRole('textbox', { name: 'Your sentence' }).fill(COMMENT);
+  const links = [await sharedText(page, /is=.*comment=/)];
+  await page.getByRole('combobox', { name: 'Panel shown first' }).selectOption({ index: 1 });
+  links.push(await sharedText(page, /is=.*deciding=2/));
+  await press(page, 'Embed');
+  const block = await sharedText(page, /^```raft/);
+  const stories = [];
+  for (const link of links) {
+    await page.goto('about:blank');
+    await page.goto(link);
+    const panel = page.locator('.story-deciding');
+    stories.push({
+      link: link.replace(HOME, ''),
+      picture: await panel.getByRole('img').first().getAttribute('aria-label'),
+      deciding: await panel.locator('.story-number').textContent(),
+      lines: await page
+        .locator('.story-answer .finding')
+        .evaluateAll((all) => all.map((line) => line.getAttribute('data-line'))),
+    });
+  }
+  return { question: QUESTION, comment: COMMENT, stories, block };
 }
 
 /**
@@ -312,6 +410,11 @@ export async function recordVisit(site, isAtLeast) {
       ...(isAtLeast('0.12.0') && {
         moveByMove: await playMoveByMove(page),
         answers: await shareAnswers(page),
+      }),
+      ...(isAtLeast('0.13.0') && {
+        history: await makeVariations(page),
+        variedOwnCase: await varyOwnCase(page),
+        briefCase: await shareBriefCase(page),
       }),
       tabWithUnsavedDraft: await leaveUnsavedDraft(page),
     };

@@ -302,6 +302,7 @@ describe.each([
   ['0.10.0', 'b6841ca', {}],
   ['0.11.0', 'aa6ae68', {}],
   ['0.12.0', '2017820', {}],
+  ['0.13.0', '77d217a', {}],
 ])('release %s', (_, commit, addedByExport) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;

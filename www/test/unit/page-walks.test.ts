@@ -165,7 +165,7 @@ test.each([
   expect(runOf(tab).undoable).toBeNull();
 });
 
-test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820'])(
+test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820', '77d217a'])(
   'Play returns to a run that release %s has kept',
   async (commit) => {
     const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
@@ -183,18 +183,21 @@ test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820'])(
   },
 );
 
-test('Play returns to the moves that release 0.12.0 has kept, with Move by move on', async () => {
-  const { moveByMove } = JSON.parse(readFileSync('www/test/stored/2017820.json', 'utf8')).visit;
-  for (const [key, text] of Object.entries<string>(moveByMove.tab)) sessionStorage.setItem(key, text);
-  const tab = new Tab();
-  await tab.play();
-  expect(runOf(tab)).toMatchObject({
-    text: expect.stringMatching(/move-by-move\nmove writeReachingOne.*move crash S1.*move run 1500ms/s),
-    atUs: 1_634_006,
-    view: 'stage',
-    notice: null,
-  });
-});
+test.each(['2017820', '77d217a'])(
+  'Play returns to the typed moves that release %s has kept',
+  async (commit) => {
+    const { moveByMove } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8')).visit;
+    for (const [key, text] of Object.entries<string>(moveByMove.tab)) sessionStorage.setItem(key, text);
+    const tab = new Tab();
+    await tab.play();
+    expect(runOf(tab)).toMatchObject({
+      text: expect.stringMatching(/move-by-move\nmove writeReachingOne.*move crash S1.*move run 1500ms/s),
+      atUs: 1_634_006,
+      view: 'stage',
+      notice: null,
+    });
+  },
+);
 
 test('Back returns to the commands that choosing a case has dropped', async () => {
   const tab = new Tab();

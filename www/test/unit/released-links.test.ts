@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
-// The links that releases 0.11.0 and 0.12.0 made on the stage and in *Your own case*. `stored/record-visit.mjs` recorded them in those releases.
+// The links that releases 0.11.0 to 0.13.0 made on the stage and in *Your own case*. `stored/record-visit.mjs` recorded them in those releases.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { helpers } from '../../pages/run/helpers.ts';
 import { openLink } from '../../scenario/links.ts';
+import { variationsOf } from '../../state/history/history.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
@@ -14,6 +15,7 @@ beforeAll(loadPage);
 const visitOf = (commit: string) => JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8')).visit;
 const visit = visitOf('aa6ae68');
 const visit12 = visitOf('2017820');
+const visit13 = visitOf('77d217a');
 
 const labelsOf = (root: Element, selector: string): (string | null)[] =>
   Array.from(root.querySelectorAll(selector), (element) => element.getAttribute('aria-label'));
@@ -30,6 +32,7 @@ async function expectWholeAndSameRun(link: string): Promise<void> {
 test.each([
   ...Object.values<{ link: string; servers: string[] }>(visit.stage),
   ...Object.values<{ link: string; servers: string[] }>(visit12.stage),
+  ...Object.values<{ link: string; servers: string[] }>(visit13.stage),
 ])('a link of split, write and heal shows the same run: %#', async ({ link, servers }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -45,6 +48,8 @@ test.each<{ link: string; panels: { picture: string }[] }>([
   ...visit.variations,
   ...visit12.ownCases,
   ...visit12.variations,
+  ...visit13.ownCases,
+  ...visit13.variations,
 ])('a link with moves shows the same pictures: %#', async ({ link, panels }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -76,6 +81,8 @@ test.each([
   ['its story', moveByMove.story, OWN_MOVES],
   ['a timed run', answers.forked, LATER_MOVES],
   ['its story with a question', answers.story, LATER_MOVES],
+  ['a story with a brief answer', visit13.briefCase.stories[0].link, OWN_MOVES],
+  ['a timed run with a brief answer', visit13.answers.story, LATER_MOVES],
 ])('a link that was played move by move keeps its moves: %s', async (_, link, moves) => {
   const page = await openedUnchanged(link);
   const { fork } = page.session().scenario();
@@ -127,6 +134,80 @@ test.each([
   expect(embed.scene().atUs).toBe(199_000);
 });
 
+const { briefCase } = visit13;
+
+// The words of a brief answer come from the run, and may be corrected.
+test.each<{ link: string; lines: string[]; deciding: string; picture: string }>(briefCase.stories)(
+  'a shared case keeps its brief answer, its sentence and its deciding panel $deciding',
+  async ({ link, lines, deciding, picture }) => {
+    const page = await openedUnchanged(link);
+    while (page.root.querySelector('[aria-busy]')) await page.settle();
+    expect(page.scene()).toMatchObject({ asked: briefCase.question, isBrief: true });
+    expect(linesIn(page.root, '.story-answer .finding')).toEqual(lines);
+    expect(page.root.querySelector('.finding-comment q')?.textContent).toBe(briefCase.comment);
+    expect(page.root.querySelector('.story-deciding .story-number')?.textContent).toBe(deciding);
+    expect(labelsOf(page.root, '.story-deciding [role=img]')[0]).toBe(picture);
+  },
+);
+
+test('the code block of a shared case keeps the same', async () => {
+  const text = briefCase.block.replace(/^```.*/gm, '').trim();
+  const figure = await opened(element(`<raft-playground figure><pre>${text}</pre></raft-playground>`));
+  expect(figure.refusals).toEqual([]);
+  expect(figure.scene()).toMatchObject({
+    asked: briefCase.question,
+    answers: ['writes'],
+    isBrief: true,
+    deciding: 2,
+    comment: briefCase.comment,
+  });
+});
+
+test.each([
+  ['its link', () => openedUnchanged(visit13.answers.stage)],
+  ['its embed', () => opened(element(visit13.answers.embed.replace(/<\/?div>|<script.*/g, '')))],
+])('a run from the stage keeps its brief answer and the time of that: %s', async (_, open) => {
+  const page = await open();
+  expect(page.refusals).toEqual([]);
+  expect(page.scene()).toMatchObject({ answers: ['leader'], isBrief: true, answeredUs: 250_000 });
+  expect(page.root.textContent).toContain(visit13.answers.question);
+});
+
+/** The variations in the order in which they were made, each with its name and its last lines. */
+const variationsIn = (page: DrawnPage, lines: number) =>
+  variationsOf(page.state().history.present)
+    .toSorted((a, b) => a.id - b.id)
+    .map(({ name, text }) => [name, ...text.trim().replace(/ +/g, ' ').split('\n').slice(-lines)]);
+
+const OTHER_VARIATIONS = [
+  [null, '@300ms C1 put x=2', '@600ms crash S1', '@900ms C1 put x=3'],
+  ['S3/丙 (50%)', '@70ms C1 put x=1', '@300ms C1 put x=2', '@599999us crash S3'],
+];
+
+test('a link keeps its variations, with their order and their names', async () => {
+  const page = await openedUnchanged(visit13.history.link);
+  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(visit13.history.servers);
+  expect(variationsIn(page, 3)).toEqual([
+    ...OTHER_VARIATIONS,
+    ['Early_2.0', '@0ms timeout S2', '@70ms C1 put x=1', '@299999us crash S4'],
+  ]);
+});
+
+test('a link keeps a variation with typed moves', async () => {
+  const page = await openedUnchanged(visit13.variedOwnCase);
+  expect(variationsIn(page, 4)).toEqual([
+    [null, 'move crash S1', 'try crash S1', 'move run 1500ms', 'wait 1500ms'],
+    [null, `move ${OWN_MOVES[0]}`, 'try put x=1 via S1 to S2', 'move run 1500ms', 'wait 1500ms'],
+  ]);
+});
+
+test('a link opens in Present, waits before its first move, and has its variations', async () => {
+  const page = await openedUnchanged(visit13.history.presented);
+  expect(page.root.querySelector('.present-move')).not.toBeNull();
+  expect(page.scene()).toMatchObject({ isPresenting: true, playing: false, atUs: 299_000 });
+  expect(variationsIn(page, 3).slice(0, -1)).toEqual(OTHER_VARIATIONS);
+});
+
 /** Opens a link, and returns where *Open the original run* leads. */
 async function offeredUrl(link: string): Promise<string | null | undefined> {
   helpers.originalRun = async (release, url) => `releases/${release}/${url}`;
@@ -158,10 +239,13 @@ test.each([
 });
 
 test.each([
-  ['typed moves', moveByMove.link],
-  ['a story with a question', answers.story],
-  ['a shared answer', answers.stage],
-])('a link to %s offers release 0.12.0 if the run differs', async (_, recorded) => {
+  ['typed moves', '0.12.0', moveByMove.link],
+  ['a story with a question', '0.12.0', answers.story],
+  ['a shared answer', '0.12.0', answers.stage],
+  ['variations', '0.13.0', visit13.history.link],
+  ['a talk', '0.13.0', visit13.history.presented],
+  ['a brief answer', '0.13.0', briefCase.stories[0].link],
+])('a link to %s offers release %s if the run differs', async (_, release, recorded) => {
   const link = recorded.replace(/is=\w+/, 'is=00000000');
-  expect(await offeredUrl(link)).toBe(`releases/0.12.0/${link}`);
+  expect(await offeredUrl(link)).toBe(`releases/${release}/${link}`);
 });

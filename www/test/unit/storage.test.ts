@@ -227,27 +227,34 @@ describe('earlier releases', () => {
     });
   });
 
-  test.each(['fe11f70', 'b6a24a5', '93f903e', '234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820'])(
-    'the programs, traces and lesson results of %s open',
-    async (commit) => {
-      const { localStorage: items, programs, traces } = storedBy(commit);
-      Object.assign(localStorage, items);
-      for (const [name, records] of Object.entries({ programs, traces })) {
-        const old = await openDB(`raft-playground.${name}`, 1, {
-          upgrade: (created) => created.createObjectStore(name, { keyPath: 'id', autoIncrement: true }),
-        });
-        for (const record of records) await old.put(name, record);
-      }
-      const tab = await openTab();
-      expect([tab.text, tab.saved.worked]).toEqual(['function Heartbeat(me) {} // été', 7]);
-      expect(tab.names().slice(1)).toEqual(Array.from({ length: 110 }, (_, n) => `// v${109 - n}`));
-      expect(await keptTraces.all()).toEqual(traces);
-      expect(syncResults()).toMatchObject({
-        completed: ['01-consensus', '06-figure-8'],
-        scores: { '02-elections': { unaided: 1, questions: 2 } },
+  test.each([
+    'fe11f70',
+    'b6a24a5',
+    '93f903e',
+    '234d29f',
+    '8722afa',
+    'b6841ca',
+    'aa6ae68',
+    '2017820',
+    '77d217a',
+  ])('the programs, traces and lesson results of %s open', async (commit) => {
+    const { localStorage: items, programs, traces } = storedBy(commit);
+    Object.assign(localStorage, items);
+    for (const [name, records] of Object.entries({ programs, traces })) {
+      const old = await openDB(`raft-playground.${name}`, 1, {
+        upgrade: (created) => created.createObjectStore(name, { keyPath: 'id', autoIncrement: true }),
       });
-    },
-  );
+      for (const record of records) await old.put(name, record);
+    }
+    const tab = await openTab();
+    expect([tab.text, tab.saved.worked]).toEqual(['function Heartbeat(me) {} // été', 7]);
+    expect(tab.names().slice(1)).toEqual(Array.from({ length: 110 }, (_, n) => `// v${109 - n}`));
+    expect(await keptTraces.all()).toEqual(traces);
+    expect(syncResults()).toMatchObject({
+      completed: ['01-consensus', '06-figure-8'],
+      scores: { '02-elections': { unaided: 1, questions: 2 } },
+    });
+  });
 
   test('0.2.0 cannot cut the history, and its later edits are picked up', async () => {
     Object.assign(localStorage, storedBy('49f97a6').localStorage);

@@ -2,6 +2,7 @@
 
 // Variations, *Undo* and *Redo* on the playground's own page, and what a reload and a link keep of them.
 
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { numberAt } from '../../moves/moments.ts';
 import { REPLAYS } from '../../pages/play/effects.ts';
@@ -447,4 +448,30 @@ describe('a link', () => {
     );
     expect([embed.includes('crash S5'), /others=|crash.S1/.test(embed)]).toEqual([true, false]);
   });
+});
+
+test('the history that release 0.13.0 has kept has its variations, its question, Undo and Redo', async () => {
+  const { history } = JSON.parse(readFileSync('www/test/stored/77d217a.json', 'utf8')).visit;
+  for (const [key, text] of Object.entries<string>(history.tab)) sessionStorage.setItem(key, text);
+  const tab = new HistoryTab();
+  await tab.play();
+  const unplayed = { reason: 'replaced', moves: [{ atUs: 900_000 }] };
+  const question = { asked: 'Why', answers: ['writes', 'cluster'], answeredUs: 2_000_000 };
+  expect([tab.shown.notice(), tab.atUs]).toEqual([null, 299_999]);
+  expect(tab.history.present).toMatchObject({
+    current: { name: 'Early_2.0', text: expect.stringMatching(/crash S4\n$/) },
+    others: [
+      { name: 'S3/丙 (50%)', text: expect.stringMatching(/crash S3\n$/), notes: { unplayed } },
+      { name: null, text: expect.stringMatching(/crash S1\n.*x=3\n$/), seenUs: 2_000_000 },
+    ],
+  });
+
+  await tab.redo();
+  expect(tab.shown.text()).toMatch(/crash S4\n.*partition/s);
+  for (const last of [/crash S4\n$/, /crash S3\n$/, /x=3\n$/]) {
+    await tab.undo();
+    expect(tab.shown.text()).toMatch(last);
+  }
+  expect([tab.history.undo, tab.history.present.others]).toEqual([[], []]);
+  expect(tab.shown.scene()).toMatchObject({ ...question, isBrief: true, comment: 'Mine' });
 });
