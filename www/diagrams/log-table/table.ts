@@ -14,6 +14,7 @@ import {
   termAt,
 } from '../../explain/logs/table.ts';
 import type { Cell, Fate } from '../../generated/outlook.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import { nameOf } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import {
@@ -70,7 +71,8 @@ export function logTable(table: LogTable, area: Size, act: Drawing['act']): Temp
   const layout = tableLayout(table, area);
   const { width, height, zoom } = layout;
   const pressed = (event: KeyboardEvent) => {
-    const action = event.ctrlKey || event.metaKey || event.altKey ? null : keyAction(event.key, table);
+    const action =
+      event.ctrlKey || event.metaKey || event.altKey ? null : keyAction(shortcutKey(event), table);
     if (action === null || event.defaultPrevented) return;
     event.preventDefault();
     act(action);

@@ -7,6 +7,7 @@ import { engine } from '../../engine/engine.ts';
 import { whenIdle } from '../../engine/lazy.ts';
 import { USUAL_WIDTHS } from '../../figure/height.ts';
 import { belongsToInputMethod } from '../../keyboard/input-method.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import type { PageProps } from '../../panels/card.ts';
 import { caseSwitch } from '../../panels/case-switch.ts';
 import { copyText } from '../../panels/copy-text.ts';
@@ -241,7 +242,7 @@ class EditorPage extends Page {
     const [target] = event.composedPath();
     if (target instanceof HTMLInputElement) return; // it has its own undo and arrow keys
     const by = key === ' ' && !(target instanceof HTMLButtonElement) ? 1 : STOP_KEYS[key];
-    const letter = ctrlKey || metaKey ? key.toLowerCase() : '';
+    const letter = ctrlKey || metaKey ? shortcutKey(event).toLowerCase() : '';
     if (letter === 'y' || (letter === 'z' && shiftKey)) pane.redo();
     else if (letter === 'z') pane.undo();
     else if (this.#isPresenting && by) preview.step(by);

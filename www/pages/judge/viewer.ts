@@ -4,6 +4,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type { Size } from '../../diagrams/types.ts';
 import type { Recordings } from '../../generated/recording.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import { Clipboard } from '../../panels/clipboard.ts';
 import { oncePerFrame } from '../../shell/once-per-frame.ts';
 import { Player } from '../../shell/playback.ts';
@@ -182,7 +183,7 @@ export class Viewer {
   }
 
   readonly #keyPressed = (event: KeyboardEvent): void => {
-    const action = KEYS[event.key];
+    const action = KEYS[shortcutKey(event)];
     if (!action || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const [target] = event.composedPath();
     const takesKey = event.key === ' ' ? 'select, input, button, [role=button]' : 'select';

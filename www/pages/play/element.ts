@@ -8,6 +8,7 @@ import { html, render, type TemplateResult } from 'lit-html';
 import type { Size } from '../../diagrams/types.ts';
 import { engine } from '../../engine/engine.ts';
 import { lateLoads } from '../../engine/lazy.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import { engineFailure, loadingPage, page, unreadableScenario } from '../../panels/page.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -566,9 +567,7 @@ export class RaftPlayground extends HTMLElement {
     if (this.#viewModel === null) return false;
     const { frame, violation, narration } = this.#viewModel;
     const shortcut = SHORTCUTS.value?.shortcut ?? figureKey;
-    // With the Command key, macOS reports a lowercase letter despite Shift.
-    const key = event.metaKey && event.shiftKey ? event.key.toUpperCase() : event.key;
-    const action = shortcut(key, this.state, frame, violation, narration);
+    const action = shortcut(shortcutKey(event), this.state, frame, violation, narration);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key

@@ -1,6 +1,7 @@
 // The keys of a figure, and those that belong to the focused element. Only the other screens load shortcuts.ts.
 
 import { belongsToInputMethod } from '../../keyboard/input-method.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import type { Action } from '../../state/actions.ts';
 import { hasDialog, type State } from '../../state/state.ts';
 
@@ -25,7 +26,8 @@ const NUMBER_KEYS = /^([\d.,mus]|Enter|Tab|Backspace|Delete|Home|End|Arrow(Left|
 
 /** Whether a key press is meant for the focused element (text in a field, arrows on a slider, Space on a button) and not for the page. */
 export function belongsToFocus(event: KeyboardEvent, target = event.composedPath()[0]): boolean {
-  const undoes = (event.key === 'z' || event.key === 'Z') && (event.ctrlKey || event.metaKey);
+  const key = shortcutKey(event);
+  const undoes = (key === 'z' || key === 'Z') && (event.ctrlKey || event.metaKey);
   if (
     (!undoes && (event.ctrlKey || event.metaKey)) ||
     event.altKey ||
@@ -39,7 +41,7 @@ export function belongsToFocus(event: KeyboardEvent, target = event.composedPath
   if (target.closest('[contenteditable]')) return true;
   if (target.closest('select, textarea')) return event.key !== 'Escape';
   const input = target.closest('input');
-  if (input?.dataset.keys === 'number') return NUMBER_KEYS.test(event.key);
+  if (input?.dataset.keys === 'number') return NUMBER_KEYS.test(key);
   if (input && !['range', 'checkbox', 'radio'].includes(input.type))
     return event.key !== 'Escape' && event.key !== '?';
   if (input && / |Arrow|Home|End|Page/.test(event.key)) return true;

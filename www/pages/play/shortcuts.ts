@@ -70,7 +70,7 @@ const byMove =
   (state, _, __, narration) =>
     hasCard(state) || hasDialog(state) ? null : (narration?.route?.toMove(by) ?? null);
 
-/** What each key does, by `KeyboardEvent.key`. All other keys belong to the actions of the selection, or to the controls of the stage. */
+/** What each key does, by `shortcutKey`. All other keys belong to the actions of the selection, or to the controls of the stage. */
 export const KEYS: Readonly<Record<string, Shortcut>> = {
   ' ': 'playToggled',
   k: 'playToggled',

@@ -6,6 +6,7 @@ import { isAllWell } from '../../explain/analysis/lines.ts';
 import type { PlacedPicture } from '../../figure/draw.ts';
 import { columnsFor, panelWidthFor } from '../../figure/story-pictures.ts';
 import { verdictBox } from '../../figure/verdict.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { figureLinkOf } from '../../scene/figure-link.ts';
@@ -325,8 +326,8 @@ class WhatIfController {
   }
 
   #keyPressed(event: KeyboardEvent): void {
-    const { key, ctrlKey, metaKey, shiftKey, altKey } = event;
-    const isUndo = (ctrlKey || metaKey) && !shiftKey && !altKey && key.toLowerCase() === 'z';
+    const { key, ctrlKey, metaKey, altKey } = event;
+    const isUndo = (ctrlKey || metaKey) && !altKey && shortcutKey(event) === 'z';
     if (isUndo && this.#canUndo) this.#actions.undo();
     else if (key === 'Escape' && this.#menu !== SUGGESTED) this.#actions.closeMenu();
     else return;

@@ -1,6 +1,10 @@
 // @vitest-environment happy-dom
 
+import { history, historyKeymap, undo } from '@codemirror/commands';
+import { EditorView, keymap } from '@codemirror/view';
 import { expect, test } from 'vitest';
+import { redoKey } from '../../editor/redo-key.ts';
+import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import { belongsToFocus } from '../../pages/play/keys.ts';
 import { KEYS, shortcut } from '../../pages/play/shortcuts.ts';
 import { SHORTCUTS } from '../../panels/help.ts';
@@ -118,4 +122,36 @@ test('a focused control gets its keys first', () => {
   expect(isTaken('<button></button>', 'ArrowRight')).toBe(false);
   expect(isTaken('<div role="slider"></div>', 'ArrowRight')).toBe(true);
   expect(isTaken('<div role="slider"></div>', '?')).toBe(false);
+});
+
+test.each<[string, KeyboardEventInit, string]>([
+  ['Caps Lock', { key: 'Z', code: 'KeyZ' }, 'z'],
+  ['Caps Lock and Shift', { key: 'z', code: 'KeyZ', shiftKey: true }, 'Z'],
+  ['Command and Shift', { key: 'z', code: 'KeyZ', metaKey: true, shiftKey: true }, 'Z'],
+  ['Russian', { key: 'я', code: 'KeyZ' }, 'z'],
+  ['Russian and Shift', { key: 'Я', code: 'KeyZ', shiftKey: true }, 'Z'],
+  ['a Russian letter on a bracket', { key: 'х', code: 'BracketLeft' }, '['],
+  ['Russian punctuation', { key: '?', code: 'Digit7', shiftKey: true }, '?'],
+  ['a Hindi vowel sign', { key: 'ो', code: 'KeyA' }, 'a'],
+  ['a Persian digit', { key: '۳', code: 'Digit3' }, '3'],
+  ['QWERTZ', { key: 'z', code: 'KeyY' }, 'z'],
+  ['a German umlaut', { key: 'ü', code: 'BracketLeft' }, 'ü'],
+  ['AZERTY', { key: 'w', code: 'KeyZ' }, 'w'],
+  ['an AZERTY digit', { key: '3', code: 'Digit3', shiftKey: true }, '3'],
+  ['Dvorak', { key: 'z', code: 'Slash' }, 'z'],
+  ['Dvorak punctuation', { key: ';', code: 'KeyZ' }, ';'],
+  ['a named key', { key: 'End', code: 'Numpad1' }, 'End'],
+])('the key of a shortcut with %s', (_, init, key) => {
+  const press = (ctrlKey: boolean) => new KeyboardEvent('keydown', { ...init, ctrlKey });
+  expect(shortcutKey(press(false))).toBe(key);
+  expect(belongsToFocus(press(true)), 'with Ctrl, only Z is the page’s').toBe(key.toLowerCase() !== 'z');
+});
+
+test('a text editor redoes with Caps Lock', () => {
+  const view = new EditorView({ extensions: [history(), redoKey, keymap.of(historyKeymap)] });
+  view.dispatch({ changes: { from: 0, insert: 'crash S1' } });
+  undo(view);
+  view.contentDOM.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, shiftKey: true }));
+  expect(view.state.doc.toString()).toBe('crash S1');
+  view.destroy();
 });
