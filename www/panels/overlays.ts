@@ -19,6 +19,7 @@ import { help } from './help.ts';
 import { lessonList } from './lessons/list.ts';
 import { placeholder } from './placeholder.ts';
 import { withServerNames } from './renamed.ts';
+import { draftsOf } from './share/drafts.ts';
 import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
@@ -32,15 +33,15 @@ function shareContent(props: PageProps, shown: SceneLink): unknown {
   const { scene, asking, playgroundUrl } = props.state;
   if (scene.mode.type === 'figure') {
     const code = FIGURE_SHARE.request();
-    return code ? shareForm(code.shareableFigure(props)) : placeholder(FIGURE_SHARE);
+    return code ? shareForm(code.shareableFigure(props), draftsOf(props)) : placeholder(FIGURE_SHARE);
   }
   if (scene.mode.type === 'logs' && asking)
     return shareForm({ ...shareableQuestion(asking, shown), playgroundUrl });
   if (isMoveByMove(props.viewModel.scenario) && screenOf(props.state).layout === 'stage') {
     const code = CASE_SHARE.request();
-    return code ? shareForm(code.shareableCase(props, shown)) : placeholder(CASE_SHARE);
+    return code ? shareForm(code.shareableCase(props, shown), draftsOf(props)) : placeholder(CASE_SHARE);
   }
-  return shareForm({ ...shareableRun(props, shown), playgroundUrl });
+  return shareForm({ ...shareableRun(props, shown), playgroundUrl }, draftsOf(props));
 }
 
 export function overlay(

@@ -104,8 +104,8 @@ export type Action =
   | { readonly type: 'messageStepped'; readonly by: 1 | -1 }
   | { readonly type: 'undoRequested' }
   | { readonly type: 'redoRequested' }
-  /** The visitor has typed a question into *Share*. */
-  | { readonly type: 'questionEdited'; readonly question: string | null }
+  /** The visitor has typed into *Share*. */
+  | { readonly type: 'shareEdited'; readonly drafts: Partial<Pick<State, 'questionDraft' | 'commentDraft'>> }
   | { readonly type: 'problemDismissed' }
   | { readonly type: 'pauseAtViolationToggled' }
   | { readonly type: 'violationDismissed'; readonly seq: number }

@@ -120,8 +120,9 @@ export interface State extends Host {
   readonly replayProgress: number | null;
   /** The history, with the playhead and origin of the last change. `Recorder.history` has the present ones. */
   readonly history: RunHistory;
-  /** The question that the visitor has typed into *Share*. */
+  /** The question and the sentence that the visitor has typed into *Share*. */
   readonly questionDraft: string | null;
+  readonly commentDraft: string | null;
   /** Counts the changes of the run and of its playhead. */
   readonly revision: number;
   /** The value of `revision` when playback last reached the end of the run. While both are equal, the playhead is still there. */
@@ -237,12 +238,13 @@ export const INITIAL_STATE: State = {
       current: newVariation(0, ''),
       others: [],
       atUs: 0,
-      origin: { preset: null, written: NO_TEXT, draft: null, questionDraft: null },
+      origin: { preset: null, written: NO_TEXT, draft: null, questionDraft: null, commentDraft: null },
     },
     undo: [],
     redo: [],
   },
   questionDraft: null,
+  commentDraft: null,
   revision: 0,
   stoppedAtRevision: -1,
   lastStopAtRevision: -1,

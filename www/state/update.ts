@@ -107,8 +107,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replayProgress: action.progress };
     case 'historyChanged':
       return { history: action.history };
-    case 'questionEdited':
-      return { questionDraft: action.question };
+    case 'shareEdited':
+      return action.drafts;
     case 'shareOpened':
       return { sharing: action.link };
     case 'editorRequested':
@@ -311,7 +311,7 @@ function afterOpening(
     recap: null,
     beginningNote: null,
     ...(written && { startUs: 0, figure: null, figureCase: null, finishedCases: [] }),
-    ...(written && !isDraft && { questionDraft: null }),
+    ...(written && !isDraft && { questionDraft: null, commentDraft: null }),
     branches: { ...(keepsScene ? branches : INITIAL_STATE.branches), names },
   };
   if (isDraft || keepsScene) return fresh;

@@ -36,6 +36,8 @@ interface StoredVariation extends Pick<Variation, 'id' | 'name' | 'isUndone' | '
 }
 
 interface StoredVersion extends Pick<Origin, 'preset' | 'draft' | 'questionDraft'> {
+  /** Earlier releases have not stored it. */
+  readonly commentDraft?: string | null;
   /** The current one comes first. */
   readonly variations: readonly StoredVariation[];
   readonly atUs: number;
@@ -178,10 +180,14 @@ function decoded(version: StoredVersion, texts: readonly string[]): Version {
     titleSource: version.titleSource,
   };
   const [preset, draft] = [optional(version.preset), optional(version.draft)];
+  const [questionDraft, commentDraft] = [
+    optional(version.questionDraft),
+    optional(version.commentDraft ?? null),
+  ];
   return {
     current: checked(current, 'object'),
     others,
     atUs: checked(version.atUs, 'number'),
-    origin: { preset, written, draft, questionDraft: optional(version.questionDraft) },
+    origin: { preset, written, draft, questionDraft, commentDraft },
   };
 }

@@ -28,7 +28,7 @@ export class Recorder {
 
   /** The history, with the playhead and whatever else has changed without a step. */
   get history(): RunHistory {
-    const { history, scene, preset, written, questionDraft } = this.#store.state;
+    const { history, scene, preset, written, questionDraft, commentDraft } = this.#store.state;
     const { asked, answers, answeredUs, isBrief, comment, atUs, watchedUs } = scene;
     const { opened: _, ...text } = written;
     const { current, others } = history.present;
@@ -42,7 +42,7 @@ export class Recorder {
       },
       others,
       atUs,
-      origin: { preset, written: text, draft: null, questionDraft },
+      origin: { preset, written: text, draft: null, questionDraft, commentDraft },
     };
     return { ...history, present };
   }

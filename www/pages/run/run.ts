@@ -227,7 +227,9 @@ export class Run {
     const present = { ...history.present, current: { ...current, text: session.text() } };
     this.recorder.history = { ...history, present };
     this.#show(session, { preset: origin.preset, written, isDraft: false, keepsScene: isSameScenario });
-    apply({ type: 'questionEdited', question: origin.questionDraft });
+    // Typing into *Share* is no step, so *Undo* must not take it back.
+    const { questionDraft, commentDraft } = origin;
+    if (!isSameScenario) apply({ type: 'shareEdited', drafts: { questionDraft, commentDraft } });
     if (current.question) apply({ type: 'sceneChanged', changes: current.question });
     if (draft !== null && draft !== this.#store.state.draft) dispatch({ type: 'draftEdited', text: draft });
     const atUs = momentIn(this.#scenario);

@@ -25,6 +25,8 @@ const LABELS: Readonly<Record<ShareFormat, string>> = {
 /** Discord's limit, in characters. */
 const LONGEST_MESSAGE = 2000;
 
+const ONE_VARIATION = 'A file or an embed has only the current variation.';
+
 interface Copyable {
   /** The snippet is made again when this changes. */
   readonly key: unknown;
@@ -55,7 +57,7 @@ export class CopyBox {
   }
 
   render(given: Copyable): TemplateResult {
-    const { key, formats, ifTooLong } = given;
+    const { key, formats } = given;
     if (key !== this.#key && !given.isWaiting) void this.#make(given);
     const format = formats.find((one) => one === this.#format) ?? formats[0] ?? 'link';
     const page = given.playgroundUrl ?? location.href.replace(/[?#].*$/s, '');
@@ -65,6 +67,7 @@ export class CopyBox {
     const textOf = (one: ShareFormat) =>
       made && made.key === key ? snippetText(one, made.snippet, page) : '';
     const text = textOf(format);
+    const ifTooLong = made?.snippet.hasOthers ? `${given.ifTooLong} ${ONE_VARIATION}` : given.ifTooLong;
     const status = text && this.#copied.text === text ? this.#copied.status : '';
     const button = (one: ShareFormat) =>
       html`<button type="button" class="share-button ${one === format ? 'primary' : ''}" ?disabled=${!textOf(one)}
@@ -145,9 +148,10 @@ export function localWarning(format: ShareFormat): TemplateResult {
   return html`<p class="share-warning">Others cannot open this URL, because the playground is running on your computer. Share an image or a file instead, or publish the playground: run <code>npm run releases</code>, deploy it as the manual’s “Publish a release” describes, and share from there.</p>`;
 }
 
-function lengthWarning({ length }: string, { title, text }: Snippet): TemplateResult {
+function lengthWarning({ length }: string, { title, text, hasOthers }: Snippet): TemplateResult {
   return html`<p class="share-warning">This link has ${length} characters, which is too long for Discord (at most ${LONGEST_MESSAGE}).
-    ${text && html`<a class="link" download=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(text)}">Download the scenario file</a> and attach it instead.`}</p>`;
+    ${text && html`<a class="link" download=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(text)}">Download the scenario file</a> and attach it instead.`}
+    ${hasOthers ? ONE_VARIATION : nothing}</p>`;
 }
 
 const omissionWarning = (count: number): TemplateResult =>

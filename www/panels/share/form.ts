@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { AsyncDirective, directive } from 'lit-html/async-directive.js';
 import { CopyBox } from './copy-box.ts';
+import type { ShareDrafts, TypedTexts } from './drafts.ts';
 import { ImageBox, type SharedImage } from './image-box.ts';
 import { toggle } from './inputs.ts';
 import type { ShareFormat, Snippet } from './snippets.ts';
@@ -41,19 +42,22 @@ export interface Shareable<Options> {
 /** A preview or an embed takes too long to make for each letter of a question. */
 const TYPING_PAUSE_MS = 250;
 
-/** Keeps the sender's choices for as long as the dialog is open. */
+/** Keeps the sender's choices for as long as the dialog is open. Their texts last longer, in `drafts`. */
 class ShareForm<Options> extends AsyncDirective {
   #shared: Shareable<Options> | null = null;
+  #drafts: ShareDrafts | undefined;
   #chosen = { tab: 'link' } as Chosen<Options>;
   #typing: ReturnType<typeof setTimeout> | undefined;
   readonly #redraw = (): void => {
-    if (this.isConnected && this.#shared) this.setValue(this.render(this.#shared));
+    if (this.isConnected && this.#shared) this.setValue(this.render(this.#shared, this.#drafts));
   };
   readonly #text = new CopyBox(this.#redraw);
   readonly #image = new ImageBox(this.#redraw);
 
-  render(given: Shareable<Options>): TemplateResult {
+  render(given: Shareable<Options>, drafts?: ShareDrafts): TemplateResult {
+    if (this.#shared === null) this.#chosen = { ...this.#chosen, ...drafts?.typed };
     this.#shared = given;
+    this.#drafts = drafts;
     const chosen = this.#chosen;
     const shared = given.variant?.(chosen) ?? given;
     const tabs: ShareTab[] = ['link'];
@@ -93,6 +97,7 @@ class ShareForm<Options> extends AsyncDirective {
 
   readonly #choose = (change: Partial<Options> | { tab: ShareTab }): void => {
     this.#chosen = { ...this.#chosen, ...change };
+    this.#drafts?.keep(change as TypedTexts);
     if ('question' in change) {
       clearTimeout(this.#typing);
       this.#typing = setTimeout(() => {
@@ -104,4 +109,7 @@ class ShareForm<Options> extends AsyncDirective {
   };
 }
 
-export const shareForm = directive(ShareForm) as <Options>(shared: Shareable<Options>) => unknown;
+export const shareForm = directive(ShareForm) as <Options>(
+  shared: Shareable<Options>,
+  drafts?: ShareDrafts,
+) => unknown;

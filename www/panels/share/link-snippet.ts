@@ -16,5 +16,11 @@ export async function snippetOf(link: SceneLink, title: string, withFingerprint:
   const rest = { ...others, ...(controls && others.mode?.type === 'figure' && { controls }) };
   const isUsual = playing === undefined || playing === playsByDefault(withDefaults(rest));
   const url = await urlOf({ ...link, scene: isUsual ? rest : { ...rest, playing } }, links, withFingerprint);
-  return { title, url, scene: link.scene, text: link.run?.text };
+  return {
+    title,
+    url,
+    hasOthers: Boolean(link.run?.others?.length),
+    scene: link.scene,
+    text: link.run?.text,
+  };
 }

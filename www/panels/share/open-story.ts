@@ -4,12 +4,14 @@ import { Lazy } from '../../engine/lazy.ts';
 import { problem } from '../../state/actions.ts';
 import type { PageProps } from '../card.ts';
 
-const CODE = new Lazy(() => Promise.all([import('./window.ts'), import('./figure.ts')]));
+const CODE = new Lazy(() =>
+  Promise.all([import('./window.ts'), import('./figure.ts'), import('./drafts.ts')]),
+);
 
 export async function shareStory(props: PageProps): Promise<void> {
   props.dispatch({ type: 'paused' });
   const code = await CODE.load().catch(() => null);
   if (code === null) return props.dispatch(problem({ type: 'partNotLoaded' }));
-  const [{ openShare }, { shareableFigure }] = code;
-  openShare(shareableFigure(props));
+  const [{ openShare }, { shareableFigure }, { draftsOf }] = code;
+  openShare(shareableFigure(props), draftsOf(props));
 }

@@ -14,14 +14,10 @@ const knownChanges = memo<LineId[]>();
 /** The stage has its own analysis, so a link repeats lines of it only below a question. `storyUs` is when the sender began. */
 export function answerOptionsOf(
   chosen: Partial<AnswerOptions>,
-  { state: { scene, questionDraft }, viewModel }: PageProps,
+  { state: { scene }, viewModel }: PageProps,
   storyUs: number,
 ): AnswerOptions {
-  const {
-    question = questionDraft ?? scene.asked ?? '',
-    comment = scene.comment ?? '',
-    isChinese = false,
-  } = chosen;
+  const { question = scene.asked ?? '', comment = scene.comment ?? '', isChinese = false } = chosen;
   const typed = { question, comment, deciding: null, isChinese };
   if (question.trim() === '') return { ...typed, answers: [], comment: '' };
   const { text, frame } = viewModel;

@@ -111,21 +111,16 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
     },
     options(chosen, choose) {
       const options = withDefaultOptions(chosen, props);
-      function answer(change: Partial<RunOptions>): void {
-        choose(change);
-        if (change.question !== undefined)
-          props.dispatch({ type: 'questionEdited', question: change.question });
-      }
       return [
         chosen.tab === 'image' ? imageLooks(options, choose) : starts(options, choose, props),
         partChoices(options, choose, props),
-        offersAnswer(options, props) ? answerInputs(answerOfferOf(options, props), options, answer) : nothing,
+        offersAnswer(options, props) ? answerInputs(answerOfferOf(options, props), options, choose) : nothing,
       ];
     },
     moreOptions: (chosen, choose) =>
       chosen.tab === 'image' ? nothing : looks(withDefaultOptions(chosen, props), choose, props),
     preview: ({ tab }, snippet) => preview(snippet, tab),
-    footer: html`<div class="share-footer">${editorButton(props, shown)}${asFile(title, props)}</div>`,
+    footer: html`<div class="share-footer">${editorButton(props, shown)}${asFile(title, shown, props)}</div>`,
   };
 }
 
@@ -314,11 +309,15 @@ function preview({ url, scene, theme }: Snippet, tab: ShareTab): TemplateResult 
   )}`;
 }
 
-function asFile(title: string, { viewModel, state, dispatch }: PageProps): TemplateResult {
+function asFile(
+  title: string,
+  { run }: SceneLink,
+  { viewModel, state, dispatch }: PageProps,
+): TemplateResult {
   const open = async (event: Event) => {
     const [file] = (event.target as HTMLInputElement).files ?? [];
     if (file) dispatch(await readFile(file));
   };
-  return html`<a class="link" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">Save as a file</a>
+  return html`<a class="link" download=${fileName(title)} title=${fileName(title)} href="data:text/plain;charset=utf-8,${encodeURIComponent(sharedText(viewModel, state))}">${run?.others?.length ? 'Save this variation as a file' : 'Save as a file'}</a>
       <label class="link share-file" title="You can also drop or paste a file anywhere on the page">Open a file<input type="file" class="visually-hidden" accept=".raft,.svg,.txt,text/plain" @change=${open} /></label>`;
 }

@@ -22,6 +22,8 @@ export interface Snippet {
   readonly url: UrlParts | null;
   /** A page that shows the same, such as an answer. Links then lead there. */
   readonly ownPage?: string;
+  /** Whether the link has variations that a file or an embed would not have. */
+  readonly hasOthers?: boolean;
   /** The rest is for embeds. */
   readonly scene: StatedScene;
   readonly text?: string | undefined;

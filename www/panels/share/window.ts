@@ -4,11 +4,12 @@ import { html, nothing, render } from 'lit-html';
 import '../../style/later-sheets.ts';
 import { sheetOf, sheets } from '../../style/sheets.ts';
 import { dialog } from '../dialog.ts';
+import type { ShareDrafts } from './drafts.ts';
 import { SHARE_TITLE, type Shareable, shareForm } from './form.ts';
 
 const HOST = 'raft-share';
 
-export function openShare<Options>(shared: Shareable<Options>): void {
+export function openShare<Options>(shared: Shareable<Options>, drafts?: ShareDrafts): void {
   if (document.querySelector(HOST)) return; // a second click came while this code was loading
   const opener = (document.activeElement?.shadowRoot ?? document).activeElement as HTMLElement | null;
   const host = document.createElement(HOST);
@@ -26,5 +27,5 @@ export function openShare<Options>(shared: Shareable<Options>): void {
   }
   window.addEventListener('popstate', close);
   document.body.append(host);
-  render(dialog(SHARE_TITLE, html`${shareForm(shared)}`, close, 'share'), root);
+  render(dialog(SHARE_TITLE, html`${shareForm(shared, drafts)}`, close, 'share'), root);
 }

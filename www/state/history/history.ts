@@ -31,6 +31,7 @@ export interface Origin {
   readonly written: Omit<ScenarioText, 'opened'>;
   readonly draft: string | null;
   readonly questionDraft: string | null;
+  readonly commentDraft: string | null;
 }
 
 export interface Version {
