@@ -8,7 +8,8 @@ import { shortened } from '../explain/operation-result.ts';
 import type { BranchFrame } from '../generated/engine.ts';
 import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
-import { MAX_BRANCH_NAME, type State } from '../state/state.ts';
+import { MOST_VARIATIONS } from '../state/history/history.ts';
+import { hasVariations, MAX_BRANCH_NAME, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { branchComparison } from './branch-comparison.ts';
 import type { PageProps } from './card.ts';
@@ -20,12 +21,14 @@ const COMPARE = lines('M2.5 3h4v10h-4zM9.5 3h4v10h-4z');
 const RENAME = lines('M3 13l.6-2.8L10.8 3 13 5.2 5.8 12.4z');
 const DELETE = lines('M3 4.5h10M6.5 4V2.8h3V4M4.5 5l.6 8h5.8l.6-8');
 
+const LIMIT = `A run can have ${MOST_VARIATIONS}. Beyond that, the one that you used longest ago is removed, unnamed ones first.`;
+
 export function branches(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const all = variationRows(viewModel, state);
   const rows = treeOrder(all);
   return html`<p class="soft">${
     rows.length > 1
-      ? 'Each variation is one history of the cluster. Variations stay until you delete them.'
+      ? `Each variation is one history of the cluster. ${hasVariations(state) ? LIMIT : 'Variations stay until you delete them.'}`
       : 'To start a variation, go back to before a move and make another one. The later moves stay as they are.'
   }</p>
     <ol class="tree">${tree(rows, viewModel.frame.atUs)}${rows.map((row) => branchRow(row, state, dispatch))}</ol>

@@ -18,6 +18,8 @@ export type Problem =
   /** A value from a form does not fit its command. The reader wrote no line, so there is no position to name. */
   | { readonly type: 'valueRefused'; readonly found: string; readonly expected: string }
   | { readonly type: 'unknownScenario'; readonly name: string }
+  /** `names` are those of the removed variations that had one. */
+  | { readonly type: 'tooManyVariations'; readonly names: readonly string[] }
   | { readonly type: 'fieldsDamaged'; readonly fields: readonly Field<unknown>[] }
   /** The link's fingerprint differs. `originalRun` is the URL of the release that made the link, if this site keeps it. */
   | {
@@ -39,7 +41,6 @@ const NOTICES = {
   momentTooFar:
     'Reaching the linked moment was taking too long, so the run stopped early. You can play on from here.',
   answerTooLong: 'This takes more steps than a scenario allows, so it cannot be played.',
-  tooManyVariations: `A run can have ${MOST_VARIATIONS} variations, so the one that you used longest ago was removed.`,
   variationsDamaged: 'Some variations in this link were cut off or damaged. The others are shown.',
   historyShortened: 'The tab had no room for the whole history, so Undo no longer reaches its oldest steps.',
   /** A question, which the action `timeReleased` answers. */
@@ -71,6 +72,10 @@ export function noticeOf(problem: Problem): string {
       return `Expected ${problem.expected}${problem.found && `, not “${problem.found}”`}.`;
     case 'unknownScenario':
       return `There is no scenario named “${problem.name.slice(0, 40)}”. This is the default one.`;
+    case 'tooManyVariations': {
+      const named = problem.names.map((name) => `“${name}”`).join(', ');
+      return `A run can have ${MOST_VARIATIONS} variations. Removed: ${named || 'the unnamed one that you used longest ago'}.`;
+    }
     case 'fieldsDamaged': {
       const [first, second] = problem.fields;
       const names = problem.fields.map(({ name }) => `“${name}”`).join(', ');

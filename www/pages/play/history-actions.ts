@@ -15,8 +15,8 @@ import {
   switchedTo,
   undone,
   withChange,
+  withName,
   withoutVariation,
-  withVariationChanged,
 } from '../../state/history/history.ts';
 import { branchName, hasVariations } from '../../state/state.ts';
 import type { Run } from '../run/run.ts';
@@ -43,9 +43,7 @@ export class HistoryActions {
     else if (action.type === 'branchChosen') this.#switchTo(action.id, action.keepsTime ?? false);
     else if (action.type === 'branchRemoved') this.#delete(action.id);
     else if (action.type === 'branchNamed')
-      this.#run.recorder.amend((present) =>
-        withVariationChanged(present, action.id, { name: branchName(action.name) }),
-      );
+      this.#run.recorder.history = withName(this.#run.recorder.history, action.id, branchName(action.name));
     else return false;
     return true;
   }

@@ -18,7 +18,7 @@ import { mapByRole, renameBy } from '../../moves/server-mapping.ts';
 import { isPresenting } from '../../scene/screen.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
-import { type Change, newVariation } from '../../state/history/history.ts';
+import { type Change, newVariation, nextId } from '../../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
 import { moveNotesOf, stagePanelOf } from '../../state/state.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from '../run/run.ts';
@@ -106,7 +106,11 @@ export class Replays {
     this.#run.adopt(result.session, (text) => {
       if (edit.type === 'continue') recorder.moveMade(text, change, this.#store.state.scene.atUs);
       else if (edit.type === 'startOver')
-        recorder.record(change, (present) => ({ ...present, current: newVariation(0, text), others: [] }));
+        recorder.record(change, (present) => ({
+          ...present,
+          current: newVariation(nextId(present), text),
+          others: [],
+        }));
       else recorder.edited(text, change, notes);
     });
     if (isPresenting(this.#store.state) && change.kind === 'replay') {

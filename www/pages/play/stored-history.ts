@@ -7,7 +7,6 @@ import { Stored } from '../../shell/storage.ts';
 import {
   type HistoryStep,
   MOST_STEPS,
-  MOST_VARIATIONS,
   type Origin,
   type RunHistory,
   type Variation,
@@ -161,7 +160,7 @@ function decoded(version: StoredVersion, texts: readonly string[]): Version {
     storedCounts.set(restored, unplayed.count);
     return { ...NO_MOVE_NOTES, unplayed: restored };
   }
-  const [current, ...others] = version.variations.slice(0, MOST_VARIATIONS).map(
+  const [current, ...others] = version.variations.map(
     (one): Variation => ({
       id: checked(one.id, 'number'),
       text: textOf(one.text),

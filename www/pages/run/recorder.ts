@@ -7,9 +7,10 @@ import { problem } from '../../state/actions.ts';
 import { afterChange, withMove, withOthers, withText } from '../../state/history/changes.ts';
 import {
   type Change,
-  MOST_VARIATIONS,
   newVariation,
+  nextId,
   type RunHistory,
+  surplusOf,
   type Version,
 } from '../../state/history/history.ts';
 import { scenarioOf } from '../../state/history/scenarios.ts';
@@ -49,12 +50,14 @@ export class Recorder {
 
   set history(history: RunHistory) {
     const { present } = history;
-    const others = present.others.slice(0, MOST_VARIATIONS - 1);
+    const surplus = surplusOf(present);
+    const others = present.others.filter((one) => !surplus.includes(one));
     this.#seenUs = present.current.seenUs;
     this.#store.apply({ type: 'historyChanged', history: { ...history, present: { ...present, others } } });
+    const names = surplus.flatMap(({ name }) => name ?? []);
     // Showing the change would dismiss the notice.
-    if (others.length < present.others.length)
-      queueMicrotask(() => this.#store.apply(problem({ type: 'tooManyVariations' })));
+    if (surplus.length > 0)
+      queueMicrotask(() => this.#store.apply(problem({ type: 'tooManyVariations', names })));
   }
 
   saw(atUs: number): void {
@@ -80,9 +83,11 @@ export class Recorder {
 
   /** Another scenario has opened, with these variations. Without a `change`, it takes the place of the present one. */
   opened([text = '', ...others]: readonly string[], change: Change | null, draft: string | null): void {
-    const added = others.map((other) => newVariation(0, other));
+    // A new id keeps its name out of the run that *Undo* returns to.
+    const id = change ? nextId(this.history.present) : 0;
+    const added = others.map((other) => newVariation(id, other));
     const next = (present: Version): Version =>
-      withOthers({ ...present, current: newVariation(0, text), others: [] }, added);
+      withOthers({ ...present, current: newVariation(id, text), others: [] }, added);
     if (change) this.record(change, next, { origin: { ...this.history.present.origin, draft } });
     else this.amend(next);
   }

@@ -121,9 +121,27 @@ export function switchedTo(version: Version, current: Variation): Version {
   return { ...version, current: { ...current, isUndone: false }, others };
 }
 
-export function withVariationChanged(version: Version, id: number, changes: Partial<Variation>): Version {
+function withVariationChanged(version: Version, id: number, changes: Partial<Variation>): Version {
   const changed = (one: Variation): Variation => (one.id === id ? { ...one, ...changes } : one);
   return { ...version, current: changed(version.current), others: version.others.map(changed) };
+}
+
+/** Naming is no step, so the name also enters the versions that *Undo* and *Redo* lead to, as far as they have this variation. */
+export function withName({ present, undo, redo }: RunHistory, id: number, name: string | null): RunHistory {
+  function named(steps: readonly HistoryStep[]): HistoryStep[] {
+    // Beyond a version without the variation, its id can belong to another one.
+    const lacking = steps.findLastIndex(({ version }) => !variationsOf(version).some((one) => one.id === id));
+    return steps.map((step, i) =>
+      i > lacking ? { ...step, version: withVariationChanged(step.version, id, { name }) } : step,
+    );
+  }
+  return { present: withVariationChanged(present, id, { name }), undo: named(undo), redo: named(redo) };
+}
+
+/** The variations beyond the limit: those that were current longest ago, and named ones only if no others are left. */
+export function surplusOf({ others }: Version): Variation[] {
+  const named = others.filter(({ name }) => name !== null);
+  return [...named, ...others.filter(({ name }) => name === null)].slice(MOST_VARIATIONS - 1);
 }
 
 /** The last variation cannot be removed. */
