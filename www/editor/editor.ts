@@ -24,6 +24,7 @@ import { lineResults, showLineResults } from './line-results.ts';
 import { mergeEdits } from './merge-edits.ts';
 import type { EditorModel } from './model.ts';
 import { addWarnings, errorResults } from './problems.ts';
+import { redoKey } from './redo-key.ts';
 import { stepResults, stepsByLine } from './step-results.ts';
 
 const sheet = new CSSStyleSheet();
@@ -144,6 +145,7 @@ class EditorSession {
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': 'Scenario', tabindex: '0' }),
       history(),
+      redoKey,
       completion(context),
       fieldErrors,
       keymap.of([

@@ -46,6 +46,7 @@ import {
 } from '../../editor/line-results.ts';
 import { markNewLines, newLines } from '../../editor/new-lines.ts';
 import { offsetOf } from '../../editor/position.ts';
+import { redoKey } from '../../editor/redo-key.ts';
 import {
   markRow,
   showRows,
@@ -318,6 +319,7 @@ export class TextPane {
         joinToEvent: ({ startState, newDoc }, isAdjacent) =>
           isAdjacent && startState.doc.lines === newDoc.lines,
       }),
+      redoKey,
       completion(listener.context),
       keymap.of([
         { key: 'Mod-Enter', run: goToLine },

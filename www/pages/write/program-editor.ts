@@ -30,6 +30,7 @@ import {
 } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tagHighlighter, tags } from '@lezer/highlight';
+import { redoKey } from '../../editor/redo-key.ts';
 import { completeProgram } from './completion.ts';
 import { type FoldedPart, foldLabel } from './folds.ts';
 import { type CodeMarks, centered, markings, showMarks } from './marks.ts';
@@ -145,6 +146,7 @@ export class ProgramEditor {
 const extensions = (listener: EditorListener): Extension => [
   lineNumbers(),
   history(),
+  redoKey,
   drawSelection(),
   highlightActiveLine(),
   EditorView.lineWrapping,
