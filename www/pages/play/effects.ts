@@ -11,6 +11,7 @@ import {
 } from '../../engine/engine.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { prepare } from '../../engine/prepare.ts';
+import { Refusal } from '../../engine/refusal.ts';
 import { isMoveByMove, NO_SCENARIO, startUsOf } from '../../engine/scenario.ts';
 import { rulesOf, settingsOf } from '../../moves/rule-sets.ts';
 import { PARTS } from '../../panels/on-demand.ts';
@@ -400,10 +401,11 @@ export class Effects {
     const { text } = this.run;
     const isOtherRun = Object.keys(changes).some((part) => part !== 'title');
     const script = changes.script && { script: withoutCaptions(changes.script) };
-    this.run.open(
-      editScenario(isOtherRun ? textWithoutCaptions(text) : text, { ...changes, ...script }),
-      SAME_AUTHOR,
-    );
+    const changed = editScenario(isOtherRun ? textWithoutCaptions(text) : text, { ...changes, ...script });
+    // A step adds the clients that it names.
+    if (changes.clients !== undefined && parseScenario(changed).clients > changes.clients)
+      throw new Refusal(`C${this.run.scenario.clients} cannot be removed, because a step uses it.`);
+    this.run.open(changed, SAME_AUTHOR);
   }
 
   /** A command leaves a single run, so after one the cases come from the text as it was opened. */

@@ -175,6 +175,16 @@ describe('the playground', () => {
     expect([page.session().scenario().clients, stepsOf(page)]).toEqual([2, steps]);
   });
 
+  test('a client that a step uses stays, and the page says why', async () => {
+    const page = await stage('clients 3\nleader S1\nC2 put x=1');
+    page.dispatch({ type: 'startChanged', changes: { clients: 2 } });
+    expect([page.session().scenario().clients, page.notice()]).toEqual([2, null]);
+    const { history } = page.state();
+    page.dispatch({ type: 'startChanged', changes: { clients: 1 } });
+    expect(page.notice()).toBe('C2 cannot be removed, because a step uses it.');
+    expect(page.state().history).toBe(history);
+  });
+
   test('after the story the user takes over, and Undo brings the steps back', async () => {
     const page = await stage('servers A B C\nleader A');
     saidAt(page, endOf(page));
