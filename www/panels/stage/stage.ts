@@ -45,12 +45,14 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
   const hasRow = (hasToolbar || playsAnswer(state)) && !isBoard;
+  // On a small page, a card or a panel needs the room of a link's question.
+  const answer = plan?.isCompact && plan.detail !== null ? nothing : sharedAnswer(props);
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
     look: isWholePage
       ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''}`
       : '',
-    bar: html`${hasRow ? bar(props) : nothing}${sharedAnswer(props)}`,
+    bar: html`${hasRow ? bar(props) : nothing}${answer}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
     main: html`${isBoard ? columnHead(props) : nothing}${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, withoutRepetition(said, plan))}${hasMainControls ? nothing : controls}`,
   });

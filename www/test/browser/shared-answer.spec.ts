@@ -127,3 +127,15 @@ freshTest(
     await expectAnswered(page, 'How long is there no leader after a crash?', /No working leader for \d+\sms/);
   },
 );
+
+freshTest('on a phone, the question makes room for a card, and then returns', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const run = './#raft+1/0ms+timeout+S2/300ms+C1+put+x=2/view=stage/at=303ms';
+  await page.goto(`${run}/asked=Is+it+safe/answers=cluster+writes+leader/answered=303ms`);
+  const question = page.getByRole('heading', { name: 'Is it safe' });
+  await expect(question).toBeVisible();
+  await page.keyboard.press('o');
+  await expect(page.locator('.inspect-card')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Close the inspector').click();
+  await expect(question).toBeInViewport();
+});
