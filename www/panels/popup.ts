@@ -14,6 +14,7 @@ export class Popup<Options extends PopupOptions = PopupOptions> extends AsyncDir
   /** Where the focus returns to, the best first. `null` until the popup is in the document. */
   #returnTo: (Element | null)[] | null = null;
   #element: HTMLElement | null = null;
+  #focusedBefore: Element | null = null;
   protected tookFocus = false;
 
   render(_options: Options): void {}
@@ -21,6 +22,9 @@ export class Popup<Options extends PopupOptions = PopupOptions> extends AsyncDir
   override update(part: ElementPart, [options]: [Options]): void {
     const element = part.element as HTMLElement;
     const hadFocus = element.contains(focusedBeside(element));
+    // The rendering that adds the popup may yet remove what has the focus.
+    if (this.#element === null)
+      this.#focusedBefore = document.activeElement?.shadowRoot?.activeElement ?? null;
     this.#element = element;
     // After one microtask the element is in the document. After two, a popup that it replaces has given the focus back.
     queueMicrotask(() =>
@@ -43,7 +47,9 @@ export class Popup<Options extends PopupOptions = PopupOptions> extends AsyncDir
     const isPreview = (element.getRootNode() as ShadowRoot).host?.hasAttribute('inert');
     this.tookFocus = !isPreview && (!isEmbedded || (opener !== null && document.hasFocus()));
     // An embed hears keys only while it has the focus, so it keeps the focus even if the opener is gone.
-    this.#returnTo = isEmbedded ? [opener, element.closest('.root')] : [opener ?? document.activeElement];
+    this.#returnTo = isEmbedded
+      ? [opener, element.closest('.root')]
+      : [opener ?? document.activeElement, this.#focusedBefore];
     this.rendered(element, options);
     if (!this.tookFocus) return;
     // On a touch screen, the focus in a field would open the keyboard, which covers the popup.
@@ -53,8 +59,10 @@ export class Popup<Options extends PopupOptions = PopupOptions> extends AsyncDir
 
   protected override disconnected(): void {
     if (!this.#element?.contains(focusedBeside(this.#element))) return;
+    const root = this.#element.getRootNode() as ParentNode;
     queueMicrotask(() => {
-      for (const target of this.#returnTo ?? []) if (isFocusLost()) focus(target);
+      for (const target of this.#returnTo ?? [])
+        if (isFocusLost()) focus(target && successorOf(target, root));
     });
   }
 }
@@ -82,6 +90,14 @@ export function keepEscape(event: KeyboardEvent): void {
 /** What has the focus in the same shadow tree. */
 const focusedBeside = (element: Element): Element | null =>
   (element.getRootNode() as ShadowRoot).activeElement ?? null;
+
+/** A card can take the place of the part that had the focus, such as the list of moves, which is then drawn anew. */
+function successorOf(element: Element, root: ParentNode): Element | null {
+  if (element.isConnected) return element;
+  return (
+    [...root.querySelectorAll('[aria-label]')].find((one) => one.ariaLabel === element.ariaLabel) ?? null
+  );
+}
 
 const isFocusLost = (): boolean => document.activeElement === document.body;
 

@@ -39,10 +39,12 @@ interface MenuItem {
   readonly press: () => void;
 }
 
-export const menuItem = ({ id, label, detail, key, isOn, press }: MenuItem): TemplateResult =>
-  html`<button type="button" role=${isOn === undefined ? nothing : 'switch'} aria-checked=${isOn ?? nothing} aria-label=${label}
-    aria-describedby=${detail ? `about-${id}` : nothing} aria-keyshortcuts=${key ?? nothing} @click=${press}>
-    <b>${label}</b>${detail ? html`<span class="soft" id="about-${id}" aria-hidden="true">${detail}</span>` : nothing}</button>`;
+/** The detail lies over the button and is not part of it, because a button's name must contain all its text. */
+export function menuItem({ id, label, detail, key, isOn, press }: MenuItem): TemplateResult {
+  const button = html`<button type="button" role=${isOn === undefined ? nothing : 'switch'} aria-checked=${isOn ?? nothing} aria-label=${label}
+    aria-describedby=${detail ? `about-${id}` : nothing} aria-keyshortcuts=${key ?? nothing} @click=${press}><b>${label}</b></button>`;
+  return html`<div class="menu-item">${button}${detail ? html`<span class="soft" id="about-${id}" aria-hidden="true">${detail}</span>` : nothing}</div>`;
+}
 
 export interface MenuChoice {
   readonly label: string;

@@ -85,7 +85,7 @@ export function rowButton(
   const isFold = isOpen !== undefined;
   return svg`<g role="gridcell" aria-colindex=${cell + 1} transform="translate(${x} 0)">
     <g id=${cellId(row, cell)} class=${classes('move-button', isFold ? 'of-fold' : 'of-menu', hasCursor && 'is-shown')} role="button" aria-label=${label}
-      aria-expanded=${isOpen ?? nothing} aria-haspopup=${isFold ? nothing : 'true'}>
+      aria-expanded=${isOpen ?? false}>
       <title>${hint}</title>
       <rect class="hit" width=${BUTTON_WIDTH} height=${Math.min(BUTTON_HEIGHT, rowHeight)} />
       <rect class=${classes('move-button-back', hasCursor && 'has-cursor')} x="3" y="3" width="22" height="22" rx="6" />

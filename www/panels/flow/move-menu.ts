@@ -47,6 +47,9 @@ export function moveMenu(
 export function openMoveMenu(list: Element, button: Element): void {
   const menu = list.nextElementSibling as HTMLElement;
   menu.showPopover();
+  // The browser reports this only for a `<button>`.
+  button.setAttribute('aria-expanded', 'true');
+  menu.addEventListener('beforetoggle', () => button.setAttribute('aria-expanded', 'false'), { once: true });
   placeMenu(menu, button);
   menu.querySelector('button')?.focus();
 }
