@@ -104,6 +104,7 @@ export type Action =
   | { readonly type: 'messageStepped'; readonly by: 1 | -1 }
   | { readonly type: 'undoRequested' }
   | { readonly type: 'redoRequested' }
+  | { readonly type: 'recentRunChosen'; readonly recent: State['recentRuns'][number] }
   /** The visitor has typed into *Share*. */
   | { readonly type: 'shareEdited'; readonly drafts: Partial<Pick<State, 'questionDraft' | 'commentDraft'>> }
   | { readonly type: 'problemDismissed' }
@@ -256,6 +257,7 @@ export type Report =
   | { readonly type: 'movesLoading'; readonly isLoading: boolean }
   | { readonly type: 'replayProgressed'; readonly progress: State['replayProgress'] }
   | { readonly type: 'historyChanged'; readonly history: State['history'] }
+  | { readonly type: 'recentRunsRead'; readonly runs: State['recentRuns'] }
   | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
   | { readonly type: 'figureTextOpened'; readonly text: string | null }
   | { readonly type: 'replayedWithoutRule'; readonly withoutRule: State['withoutRule'] }

@@ -120,6 +120,8 @@ export interface State extends Host {
   readonly replayProgress: number | null;
   /** The history, with the playhead and origin of the last change. `Recorder.history` has the present ones. */
   readonly history: RunHistory;
+  /** What *Scenarios* lists. They are read when it opens. */
+  readonly recentRuns: readonly RecentRun[];
   /** The question and the sentence that the visitor has typed into *Share*. */
   readonly questionDraft: string | null;
   readonly commentDraft: string | null;
@@ -192,6 +194,16 @@ export const UNDO_SWITCHING_ON: Change = { kind: 'switchOn', label: 'turning Mov
 export const isOwnRun = (undoable: Change | null): boolean =>
   undoable !== null && undoable.kind !== 'scenario';
 
+/** An earlier run of the visitor in this tab. */
+export interface RecentRun {
+  /** The number under which its history is stored. */
+  readonly run: number;
+  readonly history: RunHistory;
+  /** Its current variation, and the scenario that it began as. */
+  readonly scenario: Scenario;
+  readonly opened: Scenario;
+}
+
 /** The longest name of a branch, in characters. */
 export const MAX_BRANCH_NAME = 40;
 
@@ -243,6 +255,7 @@ export const INITIAL_STATE: State = {
     undo: [],
     redo: [],
   },
+  recentRuns: [],
   questionDraft: null,
   commentDraft: null,
   revision: 0,

@@ -107,6 +107,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { replayProgress: action.progress };
     case 'historyChanged':
       return { history: action.history };
+    case 'recentRunsRead':
+      return { recentRuns: action.runs };
     case 'shareEdited':
       return action.drafts;
     case 'shareOpened':

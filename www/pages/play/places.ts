@@ -12,7 +12,7 @@ import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import { type Action, problem, type Report } from '../../state/actions.ts';
 import type { RunHistory } from '../../state/history/history.ts';
-import { hasVariations, isOwnRun, playsAnswer } from '../../state/state.ts';
+import { hasVariations, isOwnRun, playsAnswer, type RecentRun } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 import { HISTORY } from './history-code.ts';
@@ -67,6 +67,7 @@ export class Places {
   #borrowedText: string | null = null;
   /** Until its notes are restored, a run must not be recorded. */
   #opening: Opening | null = null;
+  #showsScenarios = false;
   #isDue = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Entries are written in order, although a long link takes time. */
@@ -152,6 +153,22 @@ export class Places {
     return true;
   }
 
+  async #listRecentRuns(): Promise<void> {
+    const code = await HISTORY.load().catch(() => null); // offline
+    const runs = await code?.recentRuns(this.#run, this.#store.state.history);
+    if (runs) this.#store.apply({ type: 'recentRunsRead', runs });
+  }
+
+  async #openRecent({ run, history }: RecentRun): Promise<void> {
+    const link = (await HISTORY.load()).linkOfHistory(history, this.#store.state.scene.view);
+    this.#keepCurrent();
+    if (!this.#histories.has(run)) this.#histories.set(run, history); // the shown run may have taken its room in storage
+    await this.open({
+      url: this.#uncompressed(link),
+      notes: { run, origin: history.present.origin.written },
+    });
+  }
+
   /** Starts to update the URL. */
   follow(): void {
     if (this.#follows) return;
@@ -175,6 +192,10 @@ export class Places {
     if (change.type === 'figurePasted' || dropsCommands || (isNewRun && !this.#effects.opener.isBusy))
       this.#run = Math.random();
     if (isNewRun && change.preset !== null && !this.#effects.opener.isBusy) this.#presetOpened();
+    if (change.type === 'recentRunChosen') void this.#openRecent(change.recent);
+    const showsScenarios = this.#store.state.scene.overlay === 'scenarios';
+    if (showsScenarios && !this.#showsScenarios) void this.#listRecentRuns();
+    this.#showsScenarios = showsScenarios;
     const isPlayback =
       this.#store.state.scene.playing && (change.type === 'playheadMoved' || change.type === 'ticked');
     if (!this.#follows || isPlayback || this.#isDue) return;
@@ -253,7 +274,7 @@ export class Places {
     this.#remember(snapshot);
   }
 
-  /** The tab stores the history of the visitor's own run, and that of the last other one. */
+  /** The tab stores the history of the visitor's own run, and those of the latest other ones. */
   #remember(snapshot: Snapshot | null): void {
     const run = snapshot?.place.run ?? null;
     if (!snapshot?.history || run === null) return;

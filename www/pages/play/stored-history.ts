@@ -15,11 +15,14 @@ import {
 } from '../../state/history/history.ts';
 import { scenarioOf } from '../../state/history/scenarios.ts';
 import { type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
+import { isOwnRun } from '../../state/state.ts';
 
 const stored = new Stored('raft-playground.histories', 'tab');
 
-/** The limit for one history, in characters. Browsers allow at least 2.5 million for the whole tab. */
+/** The limit for one history, in characters, and for the earlier ones together. Browsers allow at least 2.5 million for the whole tab. */
 export const LONGEST_HISTORY = 600_000;
+/** How many histories are kept besides that of the visitor's own run and the one that was stored last. */
+const MOST_EARLIER = 10;
 
 /** Versions share most of their texts, so each is stored once, and referred to by its position. */
 type TextNumber = number;
@@ -65,16 +68,58 @@ function allStored(): StoredHistory[] {
   return Array.isArray(all) ? all : [];
 }
 
-/** Stores a history, and keeps that of `ownRun` beside it. Without enough room, the steps that are furthest from the present go. */
+/**
+ * Stores a history after those of `ownRun` and of the latest runs with the visitor's work. Without enough room, the earlier runs go first,
+ * and then the steps that are furthest from the present.
+ */
 export function storeHistory(run: number, history: RunHistory, ownRun: number | null): void {
-  const own = allStored().filter((one) => one?.run === ownRun && ownRun !== run);
+  const others = allStored().filter((one) => one?.run !== run);
+  const own = others.filter((one) => one?.run === ownRun);
+  const earlier = latestWithWork(others.filter((one) => !own.includes(one)));
   for (let steps = MOST_STEPS; steps >= 0; steps = Math.ceil(steps / 2) - 1) {
-    const record = JSON.stringify(encoded(run, history, steps));
-    const all = `[${[...own.map((one) => JSON.stringify(one)), record]}]`;
-    if (record.length <= LONGEST_HISTORY && stored.write(all) === null) return;
+    const record = encoded(run, history, steps);
+    if (JSON.stringify(record).length > LONGEST_HISTORY) continue;
+    for (let count = earlier.length; count >= 0; count--) {
+      const kept = [...own, ...earlier.slice(0, count)];
+      const all = [...others.filter((one) => kept.includes(one)), record];
+      if (stored.write(JSON.stringify(all)) === null) return;
+    }
   }
   // An older history would bring back an older run. The link still has the variations.
   if (stored.write(JSON.stringify(own)) !== null) stored.write(null);
+}
+
+/** The latest comes first. */
+function latestWithWork(records: readonly StoredHistory[]): StoredHistory[] {
+  const latest: StoredHistory[] = [];
+  let room = LONGEST_HISTORY;
+  for (const record of records.toReversed()) {
+    const { length } = JSON.stringify(record);
+    if (latest.length === MOST_EARLIER || length > room || !hasWork(historyOf(record))) continue;
+    latest.push(record);
+    room -= length;
+  }
+  return latest;
+}
+
+/** Whether the visitor has done more than open a scenario and watch it. */
+function hasWork(history: RunHistory | null): history is RunHistory {
+  if (history === null) return false;
+  const { present, undo, redo } = history;
+  const isChanged = variationsOf(present).every(
+    ({ text }) => text !== present.origin.written.canonicalAtOpening,
+  );
+  return isChanged || [undo, redo].some((steps) => isOwnRun(steps.at(-1)?.change ?? null));
+}
+
+/** The stored runs with the visitor's work. The latest comes first. */
+export function storedRuns(): { run: number; history: RunHistory }[] {
+  const runs: { run: number; history: RunHistory }[] = [];
+  for (const record of allStored().toReversed()) {
+    const history = historyOf(record);
+    if (hasWork(history)) runs.push({ run: record.run, history });
+  }
+  return runs;
 }
 
 function encoded(run: number, { present, undo, redo }: RunHistory, steps: number): StoredHistory {
@@ -120,18 +165,20 @@ function encoded(run: number, { present, undo, redo }: RunHistory, steps: number
 /** `null` if the tab has none for this run, or a damaged one. */
 export function readHistory(run: number): { history: RunHistory; isShortened: boolean } | null {
   const found = allStored().find((one) => one?.run === run);
-  if (!found) return null;
+  const history = found && historyOf(found);
+  return history ? { history, isShortened: found.isShortened } : null;
+}
+
+/** `null` if the record is damaged. */
+function historyOf(record: StoredHistory): RunHistory | null {
   try {
-    const { texts, present, undo, redo, isShortened } = found;
+    const { texts, present, undo, redo } = record;
     const stackOf = (all: readonly StoredStep[]): HistoryStep[] =>
       all.slice(-MOST_STEPS).map(({ change, version }) => ({
         change: { ...change, label: checked(change.label, 'string') },
         version: decoded(version, texts),
       }));
-    return {
-      history: { present: decoded(present, texts), undo: stackOf(undo), redo: stackOf(redo) },
-      isShortened,
-    };
+    return { present: decoded(present, texts), undo: stackOf(undo), redo: stackOf(redo) };
   } catch (thrown) {
     if (thrown instanceof TypeError || isRefusal(thrown)) return null;
     throw thrown;

@@ -12,6 +12,7 @@ import type { PageProps } from '../card.ts';
 import { websiteOf } from '../share/website.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Results } from './find.ts';
+import { recentRunList } from './recent.ts';
 
 const pictures = new Lazy(async () => (await import('./pictures.ts')).drawPictures());
 /** The search, with its library and the texts of all lessons. */
@@ -22,13 +23,13 @@ const QUERY = 'find scenario';
 const EXAMPLES = ['leader crashes', 'split brain', 'nextIndex', 'stale read', 'snapshot', 'Figure 8'];
 
 export function gallery(props: PageProps): TemplateResult {
-  const { fields, preset, home } = props.state;
+  const { fields, preset, home, recentRuns, layout } = props.state;
   const query = fields[QUERY] ?? '';
   // The pictures load first, because the reader sees them before typing.
   const hasPictures = pictures.request() !== null;
   if (home === '' && (hasPictures || query !== '')) search.request();
   // The run may play on behind the gallery.
-  return html`${guard([query, preset, search.value, search.failures, pictures.value, props.state.scene.playing], () => content(query, props))}`;
+  return html`${guard([query, preset, recentRuns, layout, search.value, search.failures, pictures.value, props.state.scene.playing], () => content(query, props))}`;
 }
 
 function content(query: string, props: PageProps): TemplateResult {
@@ -93,7 +94,7 @@ function overview(props: PageProps): TemplateResult {
     !FEATURED.some((one) => one.name === name && one.question.startsWith(title));
   const section = ({ question, scenarios }: (typeof GROUPS)[number]) =>
     html`<section><h3>${question}</h3><ul>${scenarios.filter(needsLine).map(line)}</ul></section>`;
-  return html`${ownCaseLink(props)}<ul class="featured" aria-label="Begin with one of these">${FEATURED.map(picture)}</ul>
+  return html`${recentRunList(props)}${ownCaseLink(props)}<ul class="featured" aria-label="Begin with one of these">${FEATURED.map(picture)}</ul>
     <div class="questions">${GROUPS.map(section)}</div>`;
 }
 
@@ -128,7 +129,8 @@ function nothingFound(props: PageProps): TemplateResult {
 function moveFocus(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step === undefined || belongsToInputMethod(event)) return;
-  const stops = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('input, button')];
+  const offered = 'input, summary, button:not(details:not([open]) *)';
+  const stops = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(offered)];
   stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
   event.preventDefault();
   event.stopPropagation();

@@ -121,7 +121,7 @@ export function switchedTo(version: Version, current: Variation): Version {
   return { ...version, current: { ...current, isUndone: false }, others };
 }
 
-function withVariationChanged(version: Version, id: number, changes: Partial<Variation>): Version {
+export function withVariationChanged(version: Version, id: number, changes: Partial<Variation>): Version {
   const changed = (one: Variation): Variation => (one.id === id ? { ...one, ...changes } : one);
   return { ...version, current: changed(version.current), others: version.others.map(changed) };
 }

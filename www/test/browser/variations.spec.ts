@@ -64,6 +64,36 @@ test('the keyboard switches between the endings of Figure 8, and deletes one', a
   await expect(cell(page, /^Variation/)).toHaveCount(0);
 });
 
+test('a move’s menu says that it is open, and the list keeps the focus while a card replaces it', async ({
+  page,
+}) => {
+  await page.goto(PREPARED);
+  await press(page, 'Menu of move 2');
+  await expect(button(page, 'Menu of move 2')).toHaveAttribute('aria-expanded', 'true');
+  await expect(button(page, 'Instead…')).toHaveAccessibleDescription(/^Try another move/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await expect(button(page, 'Menu of move 2')).toHaveAttribute('aria-expanded', 'false');
+  await page.keyboard.press('3');
+  await expect(page.locator('#inspector')).toBeFocused();
+  await page.keyboard.press('c');
+  await expect(cell(page, /^2\. Crash a follower, S3/)).toBeVisible();
+  await expect(list(page)).toBeFocused();
+});
+
+test('Scenarios leads back to an earlier run', async ({ page }) => {
+  await page.goto(PREPARED);
+  await press(page, 'Menu of move 2', 'Instead…', 'Crash S2', 'Scenarios', /^Figure 8/);
+  await expect(cell(page, /^Variation, or: \(e\)/)).toBeVisible();
+  await press(page, 'Scenarios');
+  const recent = page.getByRole('region', { name: 'Your recent runs' }).getByRole('button');
+  await expect(recent).toHaveText([/Crash S2\s+2 moves · 2 variations/]);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await recent.click();
+  await expect(button(page, 'Scenarios')).toBeFocused();
+  await expect(cell(page, /^Variation, or: crash S1/)).toBeVisible();
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

@@ -2,6 +2,7 @@
 
 // Variations, *Undo* and *Redo* on the playground's own page, and what a reload and a link keep of them.
 
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { numberAt } from '../../moves/moments.ts';
@@ -10,8 +11,10 @@ import { MOVE_BY_MOVE } from '../../pages/play/move-guard.ts';
 import { LONGEST_HISTORY } from '../../pages/play/stored-history.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { LinkMaker } from '../../scenario/links.ts';
+import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { urlOf } from '../../scene/url.ts';
-import { MOST_VARIATIONS } from '../../state/history/history.ts';
+import type { Action } from '../../state/actions.ts';
+import { MOST_VARIATIONS, variationsOf } from '../../state/history/history.ts';
 import { moveNotesOf } from '../../state/state.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE, given } from '../engine.ts';
@@ -162,6 +165,38 @@ describe('a variation', () => {
     }
     expect(tab.history.present.others).toHaveLength(MOST_VARIATIONS - 1);
     expect(tab.shown.notice()).toMatch(/^A run can have 50 variations/);
+
+    // A named one goes only if all others have names too.
+    const name = (id: number) => tab.act({ type: 'branchNamed', id, name: `no. ${id}` });
+    const oldest = tab.history.present.others.at(-1)?.id ?? -1;
+    await name(oldest);
+    await tab.instead(1);
+    await tab.act(given('C1 put z=1'));
+    expect(tab.history.present.others.at(-1)?.name).toBe(`no. ${oldest}`);
+    for (const { id } of variationsOf(tab.history.present)) await name(id);
+    await tab.instead(1);
+    await tab.act(given('C1 put z=2'));
+    expect(tab.shown.notice()).toBe(`A run can have 50 variations. Removed: “no. ${oldest}”.`);
+  });
+
+  test('keeps its name through Undo and Redo, and gives it to no other run', async () => {
+    const tab = await twoVariations();
+    const names = () => variationsOf(tab.history.present).map(({ name }) => name);
+    await tab.press('write');
+    await tab.act({ type: 'branchNamed', id: tab.alternatives()[0]?.id ?? -1, name: 'plan' });
+    await tab.undo();
+    expect(names()).toEqual([null, 'plan']);
+    await tab.act({ type: 'branchNamed', id: tab.history.present.current.id, name: 'mine' });
+    await tab.redo();
+    expect(names()).toEqual(['mine', 'plan']);
+
+    const startOver: Action = { type: 'runEdited', edit: { type: 'startOver' } };
+    for (const action of [startOver, { type: 'presetChosen', name: 'leader-crash' } as const]) {
+      await tab.act(action);
+      await tab.act({ type: 'branchNamed', id: tab.history.present.current.id, name: 'new' });
+      await tab.undo();
+      expect(names()).toEqual(['mine', 'plan']);
+    }
   });
 });
 
@@ -254,16 +289,23 @@ describe('Undo and Redo', () => {
   });
 });
 
-test('Share keeps a typed question when it closes', async () => {
-  const page = await drawnPage(`#${linkOf(PREPARED, '/at=2s')}`);
-  const field = () => page.root.querySelector('.share-answer input') as HTMLInputElement;
-  await page.press('s');
-  field().value = 'Why?';
-  field().dispatchEvent(new Event('input'));
+test.each([
+  ['the stage', '#raft+1/0ms+timeout+S2/view=stage/at=2s'],
+  ['a story', OWN_CASE_URL],
+])('Share keeps the texts for %s when it closes, also through Undo', async (_, link) => {
+  const page = await drawnPage(link);
+  const fields = () => [...page.root.querySelectorAll<HTMLInputElement>('.share-answer [type=text]')];
+  for (const key of ['a', 'c', 's']) await page.press(key);
+  await page.settle();
+  for (const [i, value] of ['Why?', 'Because.'].entries()) {
+    Object.assign(fields()[i] ?? {}, { value });
+    fields()[i]?.dispatchEvent(new Event('input'));
+    await page.settle();
+  }
   await page.press('Escape');
-  expect(field()).toBeNull();
-  await page.press('s');
-  expect(field().value).toBe('Why?');
+  expect(fields()).toEqual([]);
+  for (const key of ['z', 's']) await page.press(key);
+  expect(fields().map(({ value }) => value)).toEqual(['Why?', 'Because.']);
 });
 
 describe('after a reload', () => {
@@ -365,6 +407,60 @@ describe('after a reload', () => {
   });
 });
 
+describe('an earlier run of the tab', () => {
+  async function recentRuns(tab: HistoryTab) {
+    await tab.act({ type: 'overlayToggled', overlay: 'scenarios' });
+    return tab.shown.state().recentRuns;
+  }
+
+  test('keeps its Redo while another one is made', async () => {
+    const tab = await threeMoves();
+    await tab.undo();
+    await tab.undo();
+    await tab.go('/questions/');
+    await tab.go(`/${OWN_CASE_URL}`);
+    await tab.give('crash S1');
+    await tab.back();
+    await tab.back();
+    await tab.redo();
+    await tab.redo();
+    expect(tab.headings()).toEqual(THREE);
+  });
+
+  test('is listed under Scenarios unless it was only watched, and opens as it was left', async () => {
+    const tab = await twoVariations();
+    await tab.act({ type: 'paused' });
+    const left = [tab.list(), tab.atUs, tab.history.undo.length];
+    for (const name of ['split-vote', 'leader-crash']) await tab.act({ type: 'presetChosen', name });
+    await tab.give('crash S4');
+    await tab.reload();
+    const runs = await recentRuns(tab);
+    expect(runs).toHaveLength(1);
+    for (const recent of runs) await tab.act({ type: 'recentRunChosen', recent });
+    await tab.settle();
+    expect([tab.list(), tab.atUs, tab.history.undo.length]).toEqual(left);
+    expect([tab.shown.scene().overlay, tab.shown.notice()]).toEqual([null, null]);
+    expect((await recentRuns(tab)).map(({ history }) => history.present.current.text)).toEqual([
+      expect.stringContaining('crash S4'),
+    ]);
+    await tab.back();
+    expect(tab.shown.text()).toContain('crash S4');
+  });
+
+  test('is dropped when a dozen later ones are stored', async () => {
+    const tab = await HistoryTab.open();
+    for (let n = 0; n < 14; n++) {
+      await tab.act({ type: 'presetChosen', name: 'first-value' });
+      await tab.give(`C1 put y=${n}`);
+    }
+    const values = (await recentRuns(tab)).map(
+      ({ history }) => /y=(\d+)/.exec(history.present.current.text)?.[1],
+    );
+    expect(values.slice(0, 10).join(' ')).toBe('12 11 10 9 8 7 6 5 4 3');
+    expect(values).not.toContain('0');
+  });
+});
+
 describe('a link', () => {
   async function threeVariations() {
     const tab = await twoVariations();
@@ -431,6 +527,23 @@ describe('a link', () => {
     expect(opened.map(({ text }) => /y=(\d)/.exec(text)?.[1])).toEqual(
       others.slice(0, -(url?.omitted ?? 0)).map((_, i) => String(i + 1)),
     );
+  });
+
+  test('that is too long gets the advice to save a file, which has only one variation', async () => {
+    const noise = (i: number) => createHash('sha256').update(String(i)).digest('hex').slice(0, 32);
+    const writes = Array.from({ length: 260 }, (_, i) => `@${3000 + i}ms C1 put ${noise(i)}=${noise(-i)}\n`);
+    const page = await drawnPage(`#${linkOf(PREPARED, '/at=2s')}`);
+    page.dispatch({ type: 'scenarioApplied', text: PREPARED + writes.join('') });
+    page.dispatch(given('crash S5'));
+    page.dispatch({ type: 'branchChosen', id: page.state().history.present.others[0]?.id ?? -1 });
+    await page.settle();
+    await page.press('s');
+    const status = await vi.waitUntil(
+      () => page.root.querySelector('.share [role=status]')?.textContent,
+      30_000,
+    );
+    expect(status).toMatch(/too long for a link.*A file or an embed has only the current variation/);
+    expect(page.root.querySelector('.share-footer')?.textContent).toContain('Save this variation as a file');
   });
 
   test('from Share has them wherever it opens, and an embed has only the current one', async () => {
