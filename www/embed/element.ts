@@ -17,7 +17,7 @@ import { TIME } from '../scene/formats.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasFigureFields, isFigure, modeOf } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isInArticle, screenOf } from '../scene/screen.ts';
 import { joinUrl, type SceneLink, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
 import { casesOf, timeInCase } from '../state/figure/forms.ts';
@@ -218,18 +218,18 @@ export class EmbeddedPlayground extends RaftPlayground {
 
   #chooseLook(): void {
     const scene = this.#reported.text === '' ? expectedScene(openingOf(this), true) : this.state.scene;
-    const { isInArticle, hasPlayback } = screenOf({ scene, isEmbedded: true });
+    const hosted = { scene, isEmbedded: true };
     this.#isFigure = isFigure(scene);
-    toggleSheet(this, inArticle, isInArticle);
+    toggleSheet(this, inArticle, isInArticle(hosted));
     toggleSheet(this, asFigure, this.#isFigure);
     toggleSheet(this, asStory, scene.story);
-    toggleSheet(this, withoutHeal, !hasPlayback);
+    toggleSheet(this, withoutHeal, screenOf(hosted).bars === 'none');
     this.#look = lookOf(scene);
     this.#caption.textContent = scene.story ? '' : (this.getAttribute('caption') ?? scene.caption);
     const theme = this.getAttribute('theme') ?? scene.theme ?? (this.#isFigure ? 'page' : null);
     const picture = this.querySelector<HTMLElement>(FIRST_PICTURE);
     if (picture) this.#prerenderedSize = Number(picture.dataset.textSize) || undefined;
-    const measured = isInArticle ? this.#pageMeasured : undefined;
+    const measured = isInArticle(hosted) ? this.#pageMeasured : undefined;
     // Measuring the page restyles the picture several times, so a prerendered figure does that only when its turn comes.
     const waits = this.#isFigure && this.#prerenderedSize !== undefined && !this.#isNeeded;
     toggleSheet(this, unmeasured, waits);
@@ -372,7 +372,7 @@ export class EmbeddedPlayground extends RaftPlayground {
       this.#isFigure ? labelOf(viewModel.ui, OPEN) : OPEN,
       (this.#isFigure && state.scene.lang) || 'en',
     );
-    if (isOtherText || state.scene.mode !== this.#linked?.mode || (screenOf(state).isInArticle && !playing))
+    if (isOtherText || state.scene.mode !== this.#linked?.mode || (isInArticle(state) && !playing))
       void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });

@@ -5,7 +5,7 @@ import { frameAttributes } from '../scene/frame-attributes.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { View } from '../scene/scene.ts';
 import { isFigure } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isDefaultFigure, isInArticle, screenOf } from '../scene/screen.ts';
 import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
@@ -33,8 +33,9 @@ export function embed(element: HTMLElement, query: URLSearchParams): void {
   for (const [name, value] of frameAttributes(query, location.hash.slice(1)))
     element.setAttribute(name, value);
   const scene = expectedScene(openingOf(element), true);
-  const { layout, isInArticle, isDefaultFigure } = screenOf({ scene, isEmbedded: true });
-  if (isInArticle) {
+  const hosted = { scene, isEmbedded: true };
+  const { layout } = screenOf(hosted);
+  if (isInArticle(hosted)) {
     // The page around the frame shows through beside the link, if both are light or both are dark.
     document.body.style.background = 'none';
     document.documentElement.style.colorScheme = query.get('theme') ?? '';
@@ -47,7 +48,7 @@ export function embed(element: HTMLElement, query: URLSearchParams): void {
   defineEmbedded();
   const height = (): number => {
     if (element.shadowRoot?.querySelector('.figure:not(.fitted), .story-page')) return contentHeight(element);
-    if (isDefaultFigure) return ARTICLE_HEIGHT;
+    if (isDefaultFigure(hosted)) return ARTICLE_HEIGHT;
     if (layout === 'question') return QUESTION_HEIGHT;
     const view = query.has('view') ? scene.view : 'workbench';
     return view === 'workbench' && innerWidth < 640 ? 700 : VIEW_HEIGHTS[view];

@@ -10,7 +10,7 @@ import { isRoomy } from './stage/parts.ts';
 type Props = Omit<PageProps, 'viewModel'>;
 
 const isCramped = (state: State): boolean =>
-  state.page.width < (playsAnswer(state) || screenOf(state).isOnStage ? 480 : 375);
+  state.page.width < (playsAnswer(state) || screenOf(state).look === 'simple' ? 480 : 375);
 
 /** A page that has set a question offers no other. */
 export const askButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>

@@ -65,15 +65,15 @@ const offersLanes = ({ viewModel, state }: PageProps): boolean =>
 /** Whether the stage needs the lanes without being asked. */
 function needsLanes({ viewModel, state }: PageProps): boolean {
   const { page, scene } = state;
-  const { isOnStage, hasMainControls } = screenOf(state);
+  const { layout, hasMainControls } = screenOf(state);
   const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
-  if (!isOnStage || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
+  if (layout === 'workbench' || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
   return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || offersFlow(viewModel, state)));
 }
 
 function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
-  const { isOnStage, isWholePage } = screenOf(state);
-  let text: TimelineText = isOnStage && isWholePage ? 'large' : 'small';
+  const { look, isWholePage } = screenOf(state);
+  let text: TimelineText = look === 'simple' && isWholePage ? 'large' : 'small';
   if (showsBoard(viewModel, state)) text = 'medium';
   return timelineRows(state.page, hasLanes ? laneCount(viewModel.frame) : 0, text);
 }

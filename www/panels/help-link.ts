@@ -19,7 +19,7 @@ export const helpLink = (
   isCalm = !state.scene.playing,
 ): TemplateResult | typeof nothing =>
   state.home !== '' && state.scene.openLine !== 'cluster' && isCalm && hasTrouble(frame)
-    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: screenOf(state).isOnStage ? 'why' : 'verdict' })}>Why, and what helps</button>`
+    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: screenOf(state).layout === 'workbench' ? 'verdict' : 'why' })}>Why, and what helps</button>`
     : nothing;
 
 /** Whether no leader can last, or nobody leads although somebody did. With a leader: whether it reaches no majority, a server that it reaches asks for votes, or a client waits long, or again after it got no result. */

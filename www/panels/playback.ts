@@ -71,15 +71,15 @@ const stepButton = (
 
 /** Only the stage can choose the speed itself, because it knows the story. */
 export function speedList({ state, dispatch }: PageProps): TemplateResult {
-  const { isOnStage } = screenOf(state);
-  const speed = state.scene.speed ?? (isOnStage ? null : DEFAULT_SPEED);
+  const adapts = screenOf(state).pace !== 'fixed';
+  const speed = state.scene.speed ?? (adapts ? null : DEFAULT_SPEED);
   const choose = (event: Event) => {
     const { value } = event.target as HTMLSelectElement;
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   const automatic = state.layout === 'wide' || state.isEmbedded ? 'Auto speed' : 'Auto';
   return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): how fast simulated time passes" @change=${choose}>
-    ${isOnStage ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
+    ${adapts ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

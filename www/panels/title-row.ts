@@ -78,7 +78,7 @@ function viewSwitch({ state, dispatch }: PageProps): TemplateResult {
       if (view === 'stage') dispatch({ type: 'selectionCleared' }); // its menu would cover the cluster
       dispatch({ type: 'viewChosen', view });
     };
-    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${screenOf(state).isOnStage === (view === 'stage')}
+    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${(screenOf(state).look === 'simple') === (view === 'stage')}
       @click=${choose}>${icon}<span>${label}</span></button>`;
   };
   return html`<div class="view-switch" role="group" aria-label="View">

@@ -17,7 +17,7 @@ export const canRedo = (state: State): boolean => hasVariations(state) && state.
 /** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. `after` is a version with the change. */
 function nameOf(change: Change, after: Version, { viewModel, state }: PageProps): string {
   const isMove = change.kind === 'command' || change.kind === 'preview';
-  if (!isMove || !screenOf(state).isOnStage) return change.label;
+  if (!isMove || screenOf(state).look === 'detailed') return change.label;
   return CHANGE_NAME.request()?.changeName(change, after, viewModel) ?? 'your last move';
 }
 

@@ -1,6 +1,6 @@
 // Decides which screen a scene is in its host: the layout, what the user may do, and the code that it needs.
 
-import { hasFigureFields, isGuided, type Scene, type StatedScene, withDefaults } from './scene.ts';
+import { hasFigureFields, type Scene, type StatedScene, withDefaults } from './scene.ts';
 
 /** A lesson outside the stage, and a single view, use the layout of the workbench. */
 export type ScreenLayout = 'stage' | 'workbench' | 'lesson' | 'question' | 'figure';
@@ -11,23 +11,19 @@ export interface PageScreen {
   readonly layout: ScreenLayout;
   /** Each gets the actions, in this order. Free play needs none until a panel opens. */
   readonly controllers: readonly ControllerName[];
-  /** Whether the diagrams are drawn large and simple, as opposed to the workbench's. */
-  readonly isOnStage: boolean;
+  /** `simple`: the diagrams are large, and use the story's words. `detailed`: they have the fine print of the workbench. */
+  readonly look: 'simple' | 'detailed';
+  /**
+   * How time passes. `fixed`: at one speed, to the scenario's end, and also while a card is open. `story`: so that each sentence can be
+   * read. `live`: like `story`, but the cluster keeps running, even past the scenario's end.
+   */
+  readonly pace: 'fixed' | 'story' | 'live';
+  /** `all` adds the title row, and the buttons that lead to other views. */
+  readonly bars: 'none' | 'playback' | 'all';
   /** Whether it is the page itself. Then its text is large enough for a projector. */
   readonly isWholePage: boolean;
-  /** Whether it is part of an article. Then it has no cards or menus, and takes no key but the space bar. */
-  readonly isInArticle: boolean;
-  /** An embedded stage for which the page has asked nothing more. It has a fixed height, and rests when its story is told. */
-  readonly isDefaultFigure: boolean;
-  /** Whether the run is narrated. Lessons and questions have their own text. */
-  readonly isNarrated: boolean;
   /** Whether the run is the user's to change, and not that of a lesson, a question or a figure's author. */
   readonly isFreePlay: boolean;
-  /** Whether the cluster keeps running, even past the scenario's end. */
-  readonly isLive: boolean;
-  /** The title row, and the buttons that lead to other views. */
-  readonly hasToolbar: boolean;
-  readonly hasPlayback: boolean;
   /** *Write*, *Crash*, *Split*, *Timeouts* and *Compare reads*. */
   readonly hasMainControls: boolean;
 }
@@ -41,24 +37,37 @@ interface HostedScene {
 export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): PageScreen {
   const { mode, view, controls } = scene;
   const layout = layoutOf(scene);
-  const isOnStage = view === 'stage';
   const isFreePlay = mode.type === 'play';
   const isWholePage = !isEmbedded && controls === 'all';
-  const hasMainControls = isFreePlay && (isWholePage || (isOnStage && controls === 'explore'));
+  const hasMainControls = isFreePlay && (isWholePage || (view === 'stage' && controls === 'explore'));
+  let pace: PageScreen['pace'] = hasMainControls && !isEmbedded && !prefersStill ? 'live' : 'story';
+  if (view !== 'stage') pace = 'fixed';
+  let bars: PageScreen['bars'] = controls === 'all' && layout !== 'figure' ? 'all' : 'playback';
+  if (controls === 'none') bars = 'none';
   return {
     layout,
     controllers: controllersOf(scene, layout),
-    isOnStage,
+    look: view === 'stage' ? 'simple' : 'detailed',
+    pace,
+    bars,
     isWholePage,
-    isInArticle: layout === 'figure' || controls === 'play',
-    isDefaultFigure: layout === 'figure' && isFreePlay,
-    isNarrated: isOnStage && !isGuided(mode),
     isFreePlay,
-    isLive: isOnStage && hasMainControls && !isEmbedded && !prefersStill,
-    hasToolbar: controls === 'all' && layout !== 'figure',
-    hasPlayback: controls !== 'none',
     hasMainControls,
   };
+}
+
+/** Whether the screen is part of an article. Then it has no cards or menus, and takes no key but the space bar. */
+export const isInArticle = (hosted: HostedScene): boolean =>
+  screenOf(hosted).layout === 'figure' || hosted.scene.controls === 'play';
+
+/** An embedded stage for which the page has asked nothing more. It has a fixed height, and rests when its story is told. */
+export const isDefaultFigure = (hosted: HostedScene): boolean =>
+  screenOf(hosted).layout === 'figure' && hosted.scene.mode.type === 'play';
+
+/** Whether the narrator tells the run. Lessons and questions have their own text, and the workbench lists its events. */
+export function isNarrated(hosted: HostedScene): boolean {
+  const { layout } = screenOf(hosted);
+  return layout === 'stage' || layout === 'figure';
 }
 
 /** Only the playground's own stage follows the field `present`. */

@@ -1,26 +1,26 @@
 // When the stage runs, and when it rests.
 
-import { isPresenting, screenOf } from '../scene/screen.ts';
+import { isDefaultFigure, isPresenting, screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { hasDialog, isInspecting, playsAnswer, type State, stagePanelOf } from './state.ts';
 
 /** Whether the user is looking at something that is about one moment. */
 function isHeld(state: State): boolean {
-  const { isOnStage, isLive } = screenOf(state);
-  if (!isOnStage) return false;
-  return isInspecting(state) || (isLive && (hasDialog(state) || stagePanelOf(state) === 'reads'));
+  const { pace } = screenOf(state);
+  if (pace === 'fixed') return false;
+  return isInspecting(state) || (pace === 'live' && (hasDialog(state) || stagePanelOf(state) === 'reads'));
 }
 
 /** Whether playback goes on when there is nothing more to tell. An answer about logs stops at the logs that prove it. */
 export const runsOn = (state: State): boolean =>
-  (screenOf(state).isLive && stagePanelOf(state) !== 'reads' && !playsAnswer(state)) ||
-  (state.figure?.plan.toUs === null && !screenOf(state).isDefaultFigure);
+  (screenOf(state).pace === 'live' && stagePanelOf(state) !== 'reads' && !playsAnswer(state)) ||
+  (state.figure?.plan.toUs === null && !isDefaultFigure(state));
 
 /** Whether the run plays after a command. `isWanted` says that the control exists to show what follows. */
 export function playsAfterCommand(state: State, isWanted = false): boolean {
   if (isPresenting(state)) return state.scene.playing;
-  if (screenOf(state).isLive) return state.scene.playing || state.pausedBy !== 'user';
-  const isHeldByUser = !screenOf(state).isOnStage && state.pausedBy === 'user';
+  if (screenOf(state).pace === 'live') return state.scene.playing || state.pausedBy !== 'user';
+  const isHeldByUser = screenOf(state).pace === 'fixed' && state.pausedBy === 'user';
   const hasRunOut = state.stoppedAtRevision === state.revision;
   return state.scene.playing || hasRunOut || (isWanted && !state.prefersStill && !isHeldByUser);
 }
@@ -35,13 +35,14 @@ export function withPauses(before: State, after: State, action: Action | Report)
   });
   // The Share dialog opens a moment after its request, when its code has loaded.
   const opens =
-    (isHeld(after) && !isHeld(before)) || (action.type === 'shareRequested' && screenOf(after).isLive);
+    (isHeld(after) && !isHeld(before)) ||
+    (action.type === 'shareRequested' && screenOf(after).pace === 'live');
   if (opens && (before.scene.playing || scene.playing)) return set(false, 'inspection');
   if (scene.playing) return pausedBy === null ? after : set(true, null);
   if (action.type === 'playToggled') return set(false, 'user');
   // A reader who has gone to a stop wants to stay there when the card closes.
   if (action.type === 'stepChosen' && pausedBy === 'inspection') return set(false, null);
   if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after))
-    return set(screenOf(after).isOnStage && action.type !== 'lessonCommanded', null);
+    return set(screenOf(after).pace !== 'fixed' && action.type !== 'lessonCommanded', null);
   return after;
 }

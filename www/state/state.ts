@@ -351,7 +351,7 @@ export function uiOf(
     site,
     gesture,
     logFollows: scene.logFrom === null,
-    isOnStage: screenOf(state).isOnStage,
+    isOnStage: screenOf(state).look === 'simple',
     appearance: state.figure?.plan.appearance,
     glides: !prefersStill,
   };

@@ -11,7 +11,7 @@ import type { ViewModel } from './view-model.ts';
 /** The window has an election timeout for each so many pixels. Then an election is wide enough for its term's number. */
 const TIMEOUT_WIDTH = 150;
 const TIMEOUTS = [5, 10] as const;
-/** In the workbench, a young run gets a shorter window than its timeouts ask for, but at least this one. */
+/** At a fixed pace, a young run gets a shorter window than its timeouts ask for, but at least this one. */
 const FIRST_WINDOW_US = 2_000_000;
 /** A scenario with an end is shown whole if it is at most this many windows long. */
 const WHOLE_WINDOWS = 3;
@@ -32,9 +32,8 @@ export function windowChoice(viewModel: ViewModel, state: State): WindowChoice {
   const firstTimeoutUs = leaderWait(scenario.settings).maxUs;
   const timeoutUs = Math.max(leaderWait(frame.settings).maxUs, firstTimeoutUs);
   const mostUs = Math.ceil(timeoutUs * clamp(ui.size.timeline.width / TIMEOUT_WIDTH, ...TIMEOUTS));
-  const { isOnStage } = screenOf(state);
 
-  if (!isOnStage || endUs !== null) {
+  if (screenOf(state).pace === 'fixed' || endUs !== null) {
     const windowAt = (atUs: number, reachedUs: number) => {
       const neededUs = Math.ceil(Math.max(1.5 * reachedUs, 1.2 * (endUs ?? 0) || FIRST_WINDOW_US));
       const showsWhole = endUs !== null && neededUs <= WHOLE_WINDOWS * mostUs;

@@ -12,7 +12,7 @@ import {
   NO_FIGURE,
   type Scene,
 } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isNarrated, screenOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
@@ -67,14 +67,15 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     ...(CHANGING_RUN.includes(action.type) && { watchedUs: null }),
     ...(ENDING_ANSWER.includes(action.type) && !isFigure(state.scene) && NO_ANSWER),
   };
-  const movesOn = MOVING_ON.includes(action.type) && screenOf(state).isOnStage && !isFigure(state.scene);
+  const movesOn =
+    MOVING_ON.includes(action.type) && screenOf(state).look === 'simple' && !isFigure(state.scene);
   return movesOn ? { ...changes, logFrom: null } : changes;
 }
 
 // biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 function ownChanges(state: State, action: Action | Report): Changes {
   const { scene } = state;
-  const { isOnStage, isFreePlay, isLive, isNarrated } = screenOf(state);
+  const { layout, pace, isFreePlay } = screenOf(state);
   switch (action.type) {
     case 'sceneChanged':
       return action.changes;
@@ -88,7 +89,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'clientSelected':
       if (state.partitionChoice !== null) return {};
       if (action.type === 'serverSelected') return select(state, { type: 'server', id: action.id });
-      return select(state, { type: 'client', id: action.id }, isNarrated ? action.operationSeq : null);
+      return select(state, { type: 'client', id: action.id }, isNarrated(state) ? action.operationSeq : null);
     case 'messageSelected':
       return select(state, { type: 'message', id: action.id, seq: action.seq });
     case 'flowSelected': {
@@ -175,7 +176,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       // A server may need several timeouts to reach a term, and its card shows that term.
       const keepsCard = !playing && isFreePlay && action.commands[0]?.type === 'timeout';
       // On the stage, the menu of the selection would cover what follows from the command.
-      return { ...(isOnStage && !keepsCard && unselected(state)), playing };
+      return { ...(layout !== 'workbench' && !keepsCard && unselected(state)), playing };
     }
     case 'commandsWritten':
     case 'gestureDone':
@@ -185,11 +186,11 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'redoRequested':
       if (runsOn(state)) return { playing: playsAfterCommand(state) };
       // An embedded stage shows the moment before the command, until the reader goes on.
-      return { messagesOf: null, playing: scene.playing && !isNarrated };
+      return { messagesOf: null, playing: scene.playing && (pace === 'fixed' || !isNarrated(state)) };
     case 'clusterStarted':
     case 'presetChosen':
       if (state.figure) return withoutFigure(scene); // its fields were chosen for another run
-      return isLive ? { playing: playsAfterCommand(state) } : {};
+      return pace === 'live' ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
       if (action.isDraft || action.keepsScene) return withoutStaleSelection(state);
       return inOtherRun(state, action.written !== null);

@@ -214,7 +214,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { errors: action.errors, ...(!action.isDraft && { draft: action.text }) };
 
     case 'lessonCommanded':
-      return screenOf(state).isOnStage || action.command.type === 'open' ? { site: null, problem: null } : {};
+      return screenOf(state).layout !== 'workbench' || action.command.type === 'open'
+        ? { site: null, problem: null }
+        : {};
     case 'lessonProgressChanged':
       return { lessonProgress: action.progress };
     case 'logsAsked':

@@ -31,7 +31,7 @@ import type {
 } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import type { Scene } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isNarrated, screenOf } from '../scene/screen.ts';
 import type { Analyst, ShownAnalysis } from './analyst.ts';
 import type { EventList, EventListBuilder } from './event-list.ts';
 import { isScripted } from './figure/scripted.ts';
@@ -187,9 +187,10 @@ export class ViewModelBuilder {
   build(state: State, undoable: Change | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { isOnStage, isNarrated, layout } = screenOf(state);
+    const { look, layout } = screenOf(state);
+    const isSimple = look === 'simple';
     // A frame ends with empty columns, which the stage does not draw.
-    const logCount = isOnStage ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
+    const logCount = isSimple ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
@@ -198,16 +199,16 @@ export class ViewModelBuilder {
     const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
     const parts = this.#scenarioParts(state);
     // The playing stage fetches only what it draws.
-    const playsOnStage = playing && isOnStage;
+    const playsOnStage = playing && isSimple;
     const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
-    const narration = isNarrated ? this.#narrate(state, frame, parts, undoable) : null;
+    const narration = isNarrated(state) ? this.#narrate(state, frame, parts, undoable) : null;
     this.#still = playsOnStage
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
     const reached = this.#reach(parts.text, Math.max(frame.atUs, watchedUs(state, parts.text)));
     const inspection = this.#inspect(state, frame, parts.text);
-    const said = (isOnStage && inspection?.conclusion) || narration?.steps[narration.at];
+    const said = (isSimple && inspection?.conclusion) || narration?.steps[narration.at];
     const keepsOverwritten = layout === 'stage' || state.scene.isRecap;
     const viewModel: ViewModel = {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
@@ -226,16 +227,16 @@ export class ViewModelBuilder {
         atUs: playing ? state.scene.atUs : frame.atUs,
         motion: this.#still?.motion,
         // The stage plays slowly and names each message, so it draws the messages of the frame.
-        flights: playing && !isOnStage ? this.session.flights() : null,
+        flights: playing && !isSimple ? this.session.flights() : null,
         // The stage chooses its own columns, so only it knows how far they can scroll.
-        logFrom: isOnStage ? (logFrom ?? this.#logFrom) : this.#logFrom,
+        logFrom: isSimple ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
         ...(state.scene.isRecap && { latestKey: latestKeyOf(frame) }),
         overwritten: keepsOverwritten ? this.#overwrittenAt(frame, parts.scenario, reached.revision) : [],
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      reachedUs: isOnStage ? reached.us : Math.max(reached.us, frame.endUs),
+      reachedUs: isSimple ? reached.us : Math.max(reached.us, frame.endUs),
       scenarioRevision: reached.revision,
       inspection,
       branchComparison,
@@ -294,7 +295,7 @@ export class ViewModelBuilder {
   #events(state: State, frame: Frame, violation: ShownViolation | null): EventList {
     const details = VIEW_DETAILS.request();
     // A screen that tells a story lists no events.
-    if (details === null || screenOf(state).isNarrated) {
+    if (details === null || isNarrated(state)) {
       this.#eventList?.reset();
       return NO_EVENTS;
     }

@@ -39,7 +39,7 @@ export function currentLink(
   const { current } = state.history.present;
   const others = keptOthers(state.history.present);
   const comparison = hasVariations(state) ? comparedVariation(state) : comparedBranch(state, session);
-  const drawsTime = !screenOf(state).isOnStage || scene.pictures?.some(hasWindow);
+  const drawsTime = screenOf(state).pace === 'fixed' || scene.pictures?.some(hasWindow);
   const evidenceOf = evidence && revision <= evidence.revision ? evidence.violation.seq : null;
   const needsFuture =
     drawsTime || evidenceOf !== null || (scene.selection !== null && 'seq' in scene.selection);

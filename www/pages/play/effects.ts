@@ -19,7 +19,7 @@ import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { isGuided } from '../../scene/scene.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { endsOpening } from '../../state/opening.ts';
@@ -195,7 +195,7 @@ export class Effects {
     if (!scene.playing) return; // this frame was requested before the pause
     if (this.#store.state.replayProgress !== null) return; // time waits for the edited run
     const controller = this.#modes.controllers.find(({ play }) => play);
-    const rests = figure ? screenOf(this.#store.state).isDefaultFigure : !runsOn(this.#store.state);
+    const rests = figure ? isDefaultFigure(this.#store.state) : !runsOn(this.#store.state);
     const stopUs = recap?.atUs ?? (rests ? restUs : null) ?? Infinity;
     this.run.play(Math.round(Math.min(atUs, stopUs)), atUs >= stopUs, controller);
     if (recap && !this.#store.state.scene.playing) void this.opener.show(recap);

@@ -13,7 +13,7 @@ import { engineFailure, loadingPage, page, unreadableScenario } from '../../pane
 import { hasReads } from '../../scenario/read-modes.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { ALL_FIELDS, isGuided } from '../../scene/scene.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isInArticle, screenOf } from '../../scene/screen.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
@@ -209,7 +209,7 @@ export class RaftPlayground extends HTMLElement {
       if (opening.url.fragment !== '') this.#places?.follow();
       await loadForFirstPicture(screenOf(this.state)); // a damaged link may open another screen
       // Starting these requests would delay the first frame.
-      requestAnimationFrame(() => setTimeout(() => loadForFirstClick(screenOf(this.state))));
+      requestAnimationFrame(() => setTimeout(() => loadForFirstClick(this.state)));
     } catch (thrown) {
       console.error(thrown);
       this.#store.apply({ type: 'engineBroke', message: String(thrown) });
@@ -363,7 +363,7 @@ export class RaftPlayground extends HTMLElement {
   }
 
   #isForgotten(): boolean {
-    return screenOf(this.state).isLive && this.#inactivity.isInactive;
+    return screenOf(this.state).pace === 'live' && this.#inactivity.isInactive;
   }
 
   #announce(): void {
@@ -538,8 +538,7 @@ export class RaftPlayground extends HTMLElement {
   /** After the reader's first action, the page's URL becomes a link to the run. */
   readonly #readerActed = (): void => {
     this.#places?.follow();
-    const screen = screenOf(this.state);
-    if (this.#viewModel && !screen.isInArticle) this.#loadingRest ??= loadRestWhenIdle(screen);
+    if (this.#viewModel && !isInArticle(this.state)) this.#loadingRest ??= loadRestWhenIdle(this.state);
   };
 
   /** The element hears its own keys first, so that those of a guest do not reach the page around it. */
@@ -549,7 +548,7 @@ export class RaftPlayground extends HTMLElement {
     const isOutside = event.target instanceof Element && event.target.matches('body, .site-share');
     const wholePage = isOutside && this.clientHeight >= window.innerHeight * 0.8;
     if (event.currentTarget !== this && !wholePage) return;
-    if (screenOf(this.state).isInArticle && !this.takesKeyInArticle(event)) return;
+    if (isInArticle(this.state) && !this.takesKeyInArticle(event)) return;
     this.#readerActed();
     const isUsed = belongsToFocus(event) || this.#useShortcut(event);
     if (isUsed && this.guest) event.stopPropagation();

@@ -251,7 +251,8 @@ export class Places {
       ...(isBorrowed && { isBorrowed }),
     };
     const isOwn = mode.type === 'play' && !isBorrowed;
-    const plays = scene.playing || (overlay !== null && screenOf(state).isLive && pausedBy !== 'user');
+    const plays =
+      scene.playing || (overlay !== null && screenOf(state).pace === 'live' && pausedBy !== 'user');
     const history = hasVariations(state) ? this.#effects.run.recorder.history : null;
     return (
       link && { place, notes, link, history, isOwn, hasCommands: isOwnRun(this.#effects.run.undoable), plays }
@@ -353,7 +354,7 @@ export class Places {
     this.#follows = true;
     if (isSameRun) {
       if (state.scene.mode.type === 'logs') apply({ type: 'modeLeft' });
-      if (place.isOnStage !== screenOf(state).isOnStage)
+      if (place.isOnStage !== (state.scene.view === 'stage'))
         apply({ type: 'viewChosen', view: place.isOnStage ? 'stage' : 'workbench' });
       apply({ type: 'sceneChanged', changes: { overlay: place.showsLessons ? 'lessons' : null } });
       return;

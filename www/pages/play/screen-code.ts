@@ -13,8 +13,9 @@ import { OPENING, preloadScenario } from '../../scenario/catalog.ts';
 import { prefetchText } from '../../scenario/fetch-text.ts';
 import { likelyNames } from '../../scenario/server-names.ts';
 import { expectedScene } from '../../scene/request.ts';
-import { type PageScreen, screenOf } from '../../scene/screen.ts';
+import { isInArticle, isNarrated, type PageScreen, screenOf } from '../../scene/screen.ts';
 import { hasOtherRuns, looksScripted } from '../../state/figure/scripted.ts';
+import type { State } from '../../state/state.ts';
 import { VIEW_DETAILS } from '../../state/view-details-code.ts';
 import { STOPS } from '../../state/view-model.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
@@ -58,7 +59,7 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
     loadAll(screen.isWholePage && !isOpening ? [HISTORY] : []),
     loadAll(scene.isPresenting && !isEmbedded ? [PRESENT] : []),
     loadAll(screen.layout === 'stage' && scene.asked ? [STAGE_ANSWER] : []),
-    loadAll(screen.isNarrated && !isOpening && !isScripted ? [NARRATOR] : []),
+    loadAll(isNarrated({ scene, isEmbedded }) && !isOpening && !isScripted ? [NARRATOR] : []),
   ]);
   if (!screen.controllers.includes('figure')) return;
   await loadAll([FIGURE_PARTS]);
@@ -72,14 +73,9 @@ export function loadForFirstPicture({ layout, controllers }: PageScreen): Promis
 }
 
 /** Most first clicks open a card, so the rest must not compete with the cards for a slow network. */
-export async function loadForFirstClick({
-  layout,
-  isInArticle,
-  isOnStage,
-  isWholePage,
-  hasMainControls,
-}: PageScreen): Promise<void> {
-  if (isInArticle || layout === 'question') return;
+export async function loadForFirstClick(state: State): Promise<void> {
+  const { layout, isWholePage, hasMainControls } = screenOf(state);
+  if (isInArticle(state) || layout === 'question') return;
   await loadAll([
     NARRATOR,
     FIGURE_TEXT,
@@ -91,14 +87,14 @@ export async function loadForFirstClick({
     PARTS.yourRun,
     CHANGE_NAME,
     ...(layout === 'stage' && isWholePage ? [PARTS.flow, PARTS.analysis, PARTS.stopPicture] : []),
-    ...(isOnStage ? [PARTS.menu] : []),
+    ...(layout === 'workbench' ? [] : [PARTS.menu]),
     ...(hasMainControls ? [CONTROLLERS.panels, PARTS.timeouts, PARTS.fiveReads] : []),
   ]);
 }
 
 /** One part at a time, which leaves the network free for whatever the user asks for meanwhile. */
-export async function loadRestWhenIdle(screen: PageScreen): Promise<void> {
-  await loadForFirstClick(screen);
+export async function loadRestWhenIdle(state: State): Promise<void> {
+  await loadForFirstClick(state);
   for (const part of [LAYOUTS.stage, LAYOUTS.workbench, ...Object.values(PARTS), PRESENT, LAYOUTS.lesson]) {
     await whenIdle();
     await loadAll([part]);

@@ -98,7 +98,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   '0': (_, frame) => showWholeRunAction(frame),
   // On the stage, a write goes to the selected server, as the menu next to it says.
   a: (state, frame) =>
-    act(operationItems(frame, screenOf(state).isOnStage ? selectedServer(state) : undefined)[0]),
+    act(operationItems(frame, screenOf(state).layout === 'workbench' ? undefined : selectedServer(state))[0]),
   r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
   h: () => ({ type: 'commandGiven', commands: [HEAL] }),
   o: () => ({ type: 'messageStepped', by: 1 }),
@@ -135,7 +135,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
-    if (state.problem !== null && screenOf(state).isOnStage) return { type: 'problemDismissed' };
+    if (state.problem !== null && screenOf(state).layout !== 'workbench') return { type: 'problemDismissed' };
     const panel = screenOf(state).hasMainControls ? stagePanelOf(state) : null;
     if (
       panel !== null &&
@@ -199,13 +199,18 @@ export function shortcut(
   violation: ShownViolation | null = null,
   narration: NarrationView | null = null,
 ): Action | null {
-  const { layout, isOnStage, isWholePage, hasMainControls } = screenOf(state);
+  const { layout, pace, isWholePage, hasMainControls } = screenOf(state);
   if (layout === 'figure') return figureKey(key, state);
   if (layout === 'question') return questionKey(key, state);
   // The run behind *Share* is what is being shared.
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
   // A presenter's remote sends these keys. In an article or a dialog, they scroll.
-  if ((key === 'PageDown' || key === 'PageUp') && isOnStage && isWholePage && !hasDialog(state)) {
+  if (
+    (key === 'PageDown' || key === 'PageUp') &&
+    layout !== 'workbench' &&
+    isWholePage &&
+    !hasDialog(state)
+  ) {
     if (key === 'PageDown' && narration && !narration.route && layout !== 'lesson')
       return nextStep(state, narration);
     return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, narration);
@@ -219,7 +224,7 @@ export function shortcut(
   const command = layout === 'lesson' ? lessonKey(key, state) : null;
   if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
-  const isTaken = !isOnStage && Object.hasOwn(KEYS, key);
+  const isTaken = pace === 'fixed' && Object.hasOwn(KEYS, key);
   const isMain = hasMainControls && !isTaken && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
   if (main) return main;

@@ -443,7 +443,7 @@ export class Run {
       const isUnchanged = session.text() === written.canonicalAtOpening;
       pauses = !isUnchanged || !isMainViolationAhead(written.opened, clusterState(session).violations);
       // The result of the step names the violation, and the story goes on.
-      if (screenOf(this.#store.state).isOnStage && hasSteps(session.scenario())) pauses = false;
+      if (screenOf(this.#store.state).pace !== 'fixed' && hasSteps(session.scenario())) pauses = false;
     }
     if (!pauses && recap === null && runsOn(this.#store.state)) session.runPastEnd();
     // If the engine has only used up its time for this frame, playback continues.

@@ -47,12 +47,12 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
       : { ...askWords(answered), text: noticeOf(state.problem), aside: '', tone: 'bad' };
   const named = <Part>(part: Part) => renamed(part, tableNames(answered.asked));
   return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
-    ${screenOf(state).hasToolbar ? head(props) : nothing}
+    ${screenOf(state).bars === 'all' ? head(props) : nothing}
     <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
       ${storyOf(answered) ? nothing : html`<div class="ask-tools">${named(tools(props))}</div>`}
       <p class=${classes('ask-text', words.tone)} role="status"><span>${named(words.text)}</span> <span class="aside">${state.problem?.type === 'runDiffers' ? problemButtons(state.problem, dispatch) : named(words.aside)}</span></p>
-      ${screenOf(state).hasPlayback ? named(footer(props, words)) : nothing}
+      ${screenOf(state).bars !== 'none' ? named(footer(props, words)) : nothing}
     </div>
     ${openDialog(props)}
   </div>`;

@@ -46,15 +46,16 @@ export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const { ui } = props.viewModel;
   const { actions, more = [], footer, ...content } = contentWithFlow(props);
-  const { isOnStage, hasMainControls } = screenOf(state);
+  const { layout, hasMainControls } = screenOf(state);
+  const isDocked = layout === 'workbench';
   const { selection } = state.scene;
   const moves =
-    isOnStage &&
+    !isDocked &&
     hasMainControls &&
     selection?.type === 'server' &&
     moveByMoveViews(props)?.serverMoves(selection.id, props);
-  return html`<section class="inspect-card ${isOnStage ? placeOn(state.page) : ''}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
-      ${isOnStage ? popup({ isEmbedded: state.isEmbedded }) : keepsFocus()}>
+  return html`<section class="inspect-card ${isDocked ? '' : placeOn(state.page)}" id="inspector" aria-label="Inspector" aria-describedby="inspected" tabindex="-1"
+      ${isDocked ? keepsFocus() : popup({ isEmbedded: state.isEmbedded })}>
     ${titleAndBody(content, props)}
     ${renamed(footer, ui)}
     ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${moves ? moreList(moves) : renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}

@@ -78,7 +78,7 @@ function journey(
 ): TemplateResult | typeof nothing {
   const sent = trace.event(seq);
   if (sent === null) return nothing;
-  const hasEvents = !screenOf(state).isOnStage;
+  const hasEvents = screenOf(state).layout === 'workbench';
   const moment = (event: TraceEvent) =>
     hasEvents
       ? html`<button type="button" class="link" title="Go to this event" @click=${() => dispatch({ type: 'eventSelected', seq: event.seq })}>${time(event.atUs)}</button>`

@@ -31,7 +31,7 @@ export function serverCard(server: ServerFrame, props: PageProps): CardContent {
     ${indexes(server)}
     ${state.figure ? nothing : serverLinks(id, props)}
     ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
-    ${server.twoPhase ? nothing : screenOf(state).isOnStage ? folded('Details', details) : details}`;
+    ${server.twoPhase ? nothing : screenOf(state).look === 'simple' ? folded('Details', details) : details}`;
   return {
     title: `${id}, ${standing(server, frame)}`,
     body,

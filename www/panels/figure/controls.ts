@@ -5,7 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { labelOf, type Styled, withNames } from '../../diagrams/appearance.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { arrangeControls } from '../../figure/control-rows.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure, screenOf } from '../../scene/screen.ts';
 import { hasInputs, hasPlayButton, keepsMoment, movesByItself } from '../../state/figure/outline.ts';
 import type { FigureSlider, FigureState, OfferedButton } from '../../state/figure/state.ts';
 import { isTold } from '../../state/narration.ts';
@@ -40,7 +40,7 @@ export function figureControls(
   if (!hasPlayer && !hasReset && !hasStopButtons) return nothing;
   const isAtEnd = frame.atUs >= (toUs ?? Infinity) && (figure.hasPlayed || !scene.isRecap);
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
-  const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).hasPlayback;
+  const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).bars !== 'none';
   const { hasInputsBelow, hasShortLink } = arrangeControls(figure.plan, scene, width);
   const inputs = html`${slider && settingSlider(props, slider)}
     ${buttons.length > 0 ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}`;
@@ -66,8 +66,7 @@ function linkPlace(ui: Styled, isShort: boolean): TemplateResult {
 /** A default figure rests when its story is told, even if its run has no end. */
 function afterNarration({ viewModel: { narration, frame }, state, dispatch }: PageProps) {
   const { playing, speed } = state.scene;
-  if (!screenOf(state).isDefaultFigure || playing || speed !== null || !narration || !isTold(narration))
-    return null;
+  if (!isDefaultFigure(state) || playing || speed !== null || !narration || !isTold(narration)) return null;
   const atUs = state.startUs < frame.atUs ? state.startUs : 0;
   return { isAtEnd: true, press: () => dispatch({ type: 'stepChosen', atUs, playing: true }) };
 }

@@ -11,7 +11,7 @@ import { inWords, withAnnotations } from '../../figure/description.ts';
 import { drawFigure, type FigureDrawing, type PlacedPicture } from '../../figure/draw.ts';
 import { fittedHeight } from '../../figure/height.ts';
 import { sentencesBelow } from '../../figure/panels.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure } from '../../scene/screen.ts';
 import { automaticLines, hasControls, isTimeless, NARROW, PADDING } from '../../state/figure/outline.ts';
 import { type FigureState, openTab } from '../../state/figure/state.ts';
 import { contentWidth, ON_CARD, pictureScale } from '../../state/figure/surroundings.ts';
@@ -42,9 +42,9 @@ export function figureCard(
 ): TemplateResult {
   const { viewModel, state } = props;
   const { scene, surroundings = ON_CARD } = state;
-  const { isDefaultFigure } = screenOf(state);
+  const isFitted = isDefaultFigure(state);
   const { drawnWidth, zoom } = pictureScale(width, surroundings, leastDrawnWidth(figure.plan, width));
-  const fixedHeight = isDefaultFigure
+  const fixedHeight = isFitted
     ? fittedHeight(scene, { width, height: state.page.height }, surroundings, zoom)
     : undefined;
   const tab =
@@ -53,7 +53,7 @@ export function figureCard(
     fixedHeight,
     ...(hasControls(scene) && { tab }),
   });
-  return html`<div class=${classes('figure', isDefaultFigure && 'fitted', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}>
+  return html`<div class=${classes('figure', isFitted && 'fitted', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}>
     ${problemNotice(props)}
     ${drawing.hasTabs ? caseTabs(figure.plan.headings, tab, drawing.isShared, (index) => chooseCase(props, figure.plan, index)) : nothing}
     ${pictures(props, drawing, drawnWidth, zoom)}${drawing.pictureTabs && pictureTabs(props, figure.plan, drawing.pictureTabs)}${table}

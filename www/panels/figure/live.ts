@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import { dirOf } from '../../diagrams/text-direction.ts';
 import { USUAL_WIDTHS } from '../../figure/height.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure, screenOf } from '../../scene/screen.ts';
 import { NARROW } from '../../state/figure/outline.ts';
 import { openDialog } from '../on-demand.ts';
 import { drawChosen } from '../stage/chosen.ts';
@@ -24,9 +24,9 @@ export function liveFigure(props: FigureProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { figure } = state;
   if (!figure) return html`${nothing}`;
-  const { isDefaultFigure, isWholePage } = screenOf(state);
+  const { isWholePage } = screenOf(state);
   // It is scaled like its prerendered picture, so nothing jumps when it takes over.
-  if (isDefaultFigure)
+  if (isDefaultFigure(state))
     return figureCard(props, figure, USUAL_WIDTHS[state.page.width < NARROW ? 'narrow' : 'wide']);
   const { tables } = figure.plan;
   const table =

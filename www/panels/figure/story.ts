@@ -87,7 +87,7 @@ const exploreButton = ({ dispatch }: FigureProps): TemplateResult =>
 function header(props: FigureProps, plan: FigurePlan, deciding: unknown): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { scene } = state;
-  const { isWholePage: isPage, hasPlayback } = screenOf(state);
+  const { isWholePage: isPage, bars } = screenOf(state);
   const title = scene.asked || viewModel.frame.title || (isPage ? UNTITLED : '');
   const isPlayerOpen = plan.form.kind !== 'stills';
   const hasBothForms =
@@ -109,7 +109,7 @@ function header(props: FigureProps, plan: FigurePlan, deciding: unknown): Templa
     deciding,
     paragraph: scene.caption,
     isPlayerOpen,
-    play: hasBothForms && hasPlayback ? play : undefined,
+    play: hasBothForms && bars !== 'none' ? play : undefined,
     extra: isPage && scene.whatIfAfter !== null ? stageButton(props, plan) : undefined,
     ...(hasShare && { share: () => shareStory(props) }),
     ...(isPage && { edit: () => dispatch({ type: 'editorRequested' }) }),

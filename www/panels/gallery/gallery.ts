@@ -78,7 +78,7 @@ function open({ entry: { name = '' }, passage: { position } }: Match, props: Pag
 function play(name: string, { state, dispatch }: PageProps): void {
   dispatch({ type: 'presetChosen', name });
   // The stage begins to tell it.
-  if (screenOf(state).isOnStage && !state.prefersStill)
+  if (screenOf(state).pace !== 'fixed' && !state.prefersStill)
     dispatch({ type: 'sceneChanged', changes: { playing: true } });
 }
 

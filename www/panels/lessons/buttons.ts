@@ -52,7 +52,7 @@ export function taskControls({ phase, progress, act }: LessonView): TemplateResu
 export function backButton({ phase, progress, state, dispatch, act }: LessonView): TemplateResult {
   const undoes = phase === 'own' && progress.isChanged;
   const isFirst = (phase === 'text' || phase === 'question') && progress.step === 0 && progress.screen === 0;
-  const key = screenOf(state).isOnStage ? '←' : 'Shift G';
+  const key = screenOf(state).layout === 'lesson' ? '←' : 'Shift G';
   const press = () => (undoes ? dispatch({ type: 'undoRequested' }) : act({ type: 'back' }));
   return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : `Back (${key})`} aria-disabled=${isFirst}
     @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
@@ -73,11 +73,11 @@ export function helpButton({ phase, step, state, act }: LessonView): TemplateRes
 export function largeButton(view: LessonView): TemplateResult {
   const { state, progress, phase } = view;
   const [label, press, givesHint] = wayOn(view);
-  const { isOnStage } = screenOf(state);
-  const key = phase === 'task' || phase === 'end' ? 'Enter' : isOnStage ? '→' : 'G';
+  const isLarge = screenOf(state).layout === 'lesson';
+  const key = phase === 'task' || phase === 'end' ? 'Enter' : isLarge ? '→' : 'G';
   // Neither a double click nor a held key skips a text.
   return html`<button type="button" class="button primary ${givesHint ? 'gives-hint' : ''}" title="Key: ${key}" data-keys="enter"
-    ${takeFocus(progress.focusRequests, isOnStage && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
+    ${takeFocus(progress.focusRequests, isLarge && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
     @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
 }

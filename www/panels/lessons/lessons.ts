@@ -20,7 +20,7 @@ export function lessonStage(props: PageProps): TemplateResult {
       : html`<div class="lesson-words">${problemText(props.state.problem, props.dispatch)}</div>`;
   return stagePage(props, {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
-    bar: screenOf(props.state).hasToolbar ? bar(props, view) : nothing,
+    bar: screenOf(props.state).bars === 'all' ? bar(props, view) : nothing,
     main: view
       ? html`${lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),

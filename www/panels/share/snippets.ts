@@ -2,7 +2,7 @@
 
 import { expectedScene } from '../../scene/request.ts';
 import { type StatedScene, writeScene } from '../../scene/scene.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure } from '../../scene/screen.ts';
 import { joinUrl, queryOf, splitUrl, type UrlParts } from '../../scene/url.ts';
 import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../../state/layout.ts';
 
@@ -48,7 +48,7 @@ export function isLocalUrl(url: string): boolean {
 /** Whether an embed of this scene is the stage with one button. */
 export const isArticle = (stated: StatedScene): boolean => {
   const scene = expectedScene({ url: splitUrl(''), attributes: writeScene(stated) }, true);
-  return screenOf({ scene, isEmbedded: true }).isDefaultFigure;
+  return isDefaultFigure({ scene, isEmbedded: true });
 };
 
 /** The text to copy; `null` if it needs a URL or a figure, and has none. `page` is the URL of the playground. */

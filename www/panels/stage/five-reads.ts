@@ -68,7 +68,7 @@ function tools(reads: FiveReads, props: PageProps): TemplateResult {
   return html`<div class="read-tools">
     ${experiments(reads, props)}
     ${cases(reads, dispatch)}
-    ${screenOf(state).hasToolbar ? html`<button type="button" class="link" @click=${openTable}>Read statistics</button>` : nothing}
+    ${screenOf(state).bars === 'all' ? html`<button type="button" class="link" @click=${openTable}>Read statistics</button>` : nothing}
   </div>`;
 }
 
@@ -96,11 +96,11 @@ function experiments(
       type: 'firstWriteRequested',
     });
   const effect = `Cuts a server off, and writes a new ${question.key} on the other side`;
-  const { isOnStage, isWholePage } = screenOf(state);
+  const { layout, isWholePage } = screenOf(state);
   const leaseButton = (experiment: LeaseExperiment) =>
     button(...LEASE_BUTTONS[experiment], { type: 'leaseExperimentChosen', experiment });
   return html`${canDiffer ? button('Make a read stale', effect, { type: 'readsMadeToDiffer' }) : nothing}
-    ${isOnStage && isWholePage ? leaseExperiments?.map(leaseButton) : nothing}`;
+    ${layout === 'stage' && isWholePage ? leaseExperiments?.map(leaseButton) : nothing}`;
 }
 
 /** The way to the prepared cases, and back. */

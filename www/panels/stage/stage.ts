@@ -34,17 +34,17 @@ import { stageWords } from './words.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
-  const { isWholePage, hasToolbar, hasPlayback, hasMainControls } = screenOf(state);
+  const { isWholePage, bars, hasMainControls } = screenOf(state);
   const moment = withoutStepLines(viewModel);
   const said = sentenceOf(moment, panelSentence(props) ?? withReadMode(chooseSentence(moment), state));
-  const controls = hasPlayback ? footer(props) : nothing;
+  const controls = bars !== 'none' ? footer(props) : nothing;
   const present = presentViews(state);
   if (present) return present.presentPage(props, picture(props, said, null), sentence(props, said));
   // Until the grid has loaded, free play keeps the layout of the opening.
   const grid = offersFlow(viewModel, state) ? GRID.request() : null;
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
-  const hasRow = (hasToolbar || playsAnswer(state)) && !isBoard;
+  const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
   // On a small page, a card or a panel needs the room of a link's question.
   const answer = plan?.isCompact && plan.detail !== null ? nothing : sharedAnswer(props);
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.

@@ -17,7 +17,7 @@ timelineSheet.replaceSync(lanes + own);
 
 export function runTimeline({ viewModel, state, dispatch }: PageProps, rows: RunRows): TemplateResult {
   const { frame, scenario, ui, query } = viewModel;
-  const { isOnStage, isWholePage, isFreePlay } = screenOf(state);
+  const { look, isWholePage, isFreePlay } = screenOf(state);
   const hasAllTimers = stagePanelOf(state) === 'timeouts';
   return timeline({
     run: query((session) => session),
@@ -28,8 +28,8 @@ export function runTimeline({ viewModel, state, dispatch }: PageProps, rows: Run
     endUs: frame.scenarioEndUs,
     width: ui.size.timeline.width,
     rows,
-    isOnStage,
-    isOwnStage: isOnStage && isWholePage && isFreePlay,
+    isOnStage: look === 'simple',
+    isOwnStage: look === 'simple' && isWholePage && isFreePlay,
     servers: frame.servers.map(({ id }) => id),
     names: ui.names,
     commandsUs: commandTimes(scenario),

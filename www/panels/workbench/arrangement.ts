@@ -33,7 +33,7 @@ import { splitPane } from './split-pane.ts';
 
 /** All views for which there is room. If `controls` is not `all`, only the diagrams. */
 export const allViews = (parts: PageProps): TemplateResult =>
-  !screenOf(parts.state).hasToolbar
+  screenOf(parts.state).bars !== 'all'
     ? diagrams(parts)
     : parts.state.layout === 'wide'
       ? wideLayout(parts)
@@ -109,7 +109,7 @@ function logsAndReads({ viewModel, state, dispatch }: PageProps): TemplateResult
   const ownLogs = diagramCard(
     'logs',
     viewContent('logs', viewModel, state, dispatch, true),
-    screenOf(state).hasToolbar ? askButton({ state, dispatch }) : nothing,
+    screenOf(state).bars === 'all' ? askButton({ state, dispatch }) : nothing,
   );
   if (!comparesReads(viewModel.scenario, state)) return ownLogs;
   if (!readsFitBelowLogs({ ...state, ...state.scene })) {
@@ -253,7 +253,7 @@ export function viewContent(
         renderIfChanged('logs', viewModel, () =>
           logsDiagram(frame, withMinimumHeight('logs', frame, ui), dispatch),
         ),
-      )}${screenOf(state).hasToolbar && !isHeaded ? html`<div class="below-logs">${askButton({ state, dispatch })}</div>` : nothing}`;
+      )}${screenOf(state).bars === 'all' && !isHeaded ? html`<div class="below-logs">${askButton({ state, dispatch })}</div>` : nothing}`;
     case 'cluster':
       return clusterCard({ viewModel, state, dispatch });
     case 'space-time':

@@ -51,7 +51,8 @@ export function workbench(
   const { view } = state.scene;
   const parts = { viewModel: withCardInSpotlight(viewModel), state, dispatch };
   const isNarrow = layout === 'narrow';
-  const { hasToolbar, hasPlayback, isWholePage } = screenOf(state);
+  const { bars, isWholePage } = screenOf(state);
+  const hasToolbar = bars === 'all';
   const showsAllViews = view === 'workbench' && !isNarrow;
   const panel = isInspecting(state) || isEditing(state) ? null : stagePanel(parts);
   const aside = panel && html`<div class="stage-aside ${panel.isWide ? 'broad' : ''}">${panel.content}</div>`;
@@ -64,7 +65,7 @@ export function workbench(
   // There, it moves no view when it appears.
   const hasCaptionInTitle = hasToolbar && layout === 'wide';
   return html`<div class="page ${layout} ${view === 'workbench' ? '' : 'alone'} ${isWholePage ? 'whole' : ''} ${state.page.height < SHORT ? 'short' : ''} ${hasFive(state) ? 'with-controls' : ''}">
-    ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${hasPlayback ? footer(parts) : nothing}
+    ${hasToolbar ? header(parts, hasCaptionInTitle ? caption : nothing) : nothing}${bars !== 'none' ? footer(parts) : nothing}
     ${casesLine(parts)}${rulesOffLine(parts)}${lessonLine}${openWithoutRule(parts)}${notes(parts, hasCaptionInTitle ? nothing : caption)}
     <div class="main" role=${state.isEmbedded ? nothing : 'main'}>${views}</div>
     ${openDialog(parts)}
@@ -103,7 +104,7 @@ function footer(props: PageProps): TemplateResult {
     playback({
       name: 'Playback',
       ...eventSteps(props),
-      undo: screenOf(state).hasToolbar ? undoButton(props) : nothing,
+      undo: screenOf(state).bars === 'all' ? undoButton(props) : nothing,
       speed: speedList(props),
     });
   // While time runs, only the timeline and the clock change in every frame.
@@ -136,7 +137,7 @@ function singleView(parts: PageProps, panel: TemplateResult | null): TemplateRes
   ) => html`<button type="button" class="button sheet-button" aria-expanded=${state.scene.sheet === sheet}
       @click=${() => dispatch({ type: 'sheetToggled', sheet })}>${label}</button>`;
   const controlsButton =
-    view === 'controls' || !screenOf(state).hasToolbar ? nothing : sheetButton('controls', 'Controls');
+    view === 'controls' || screenOf(state).bars !== 'all' ? nothing : sheetButton('controls', 'Controls');
   const heading = hasTabs
     ? html`${tabs('Views', items, activeView, 'view', (id) => dispatch({ type: 'activeViewChosen', view: id }))}${controlsButton}`
     : html`<h2>${VIEW_NAMES[view]}</h2><span class="spring"></span>${levelButtons}${controlsButton}`;

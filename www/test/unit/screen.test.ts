@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { openingOf } from '../../pages/play/opening.ts';
 import { frameAttributes } from '../../scene/frame-attributes.ts';
 import { expectedScene } from '../../scene/request.ts';
-import { type PageScreen, screenOf } from '../../scene/screen.ts';
+import { isDefaultFigure, isInArticle, screenOf } from '../../scene/screen.ts';
 import { splitUrl } from '../../scene/url.ts';
 import { element } from '../drawn-figure.ts';
 import { loadPage } from '../drawn-page.ts';
@@ -17,15 +17,16 @@ beforeAll(loadPage);
 const RUN = '#raft+1/servers+3';
 
 /** The layout, each controller after a `+`, and what the screen has. */
-function summary(screen: PageScreen): string {
+function summary(hosted: Parameters<typeof screenOf>[0]): string {
+  const screen = screenOf(hosted);
   const traits = {
     page: screen.isWholePage,
-    article: screen.isInArticle,
-    default: screen.isDefaultFigure,
-    toolbar: screen.hasToolbar,
-    playback: screen.hasPlayback,
+    article: isInArticle(hosted),
+    default: isDefaultFigure(hosted),
+    toolbar: screen.bars === 'all',
+    playback: screen.bars !== 'none',
     five: screen.hasMainControls,
-    live: screen.isLive,
+    live: screen.pace === 'live',
   };
   const names = Object.entries(traits).flatMap(([name, isOn]) => (isOn ? name : []));
   return [[screen.layout, ...screen.controllers].join('+'), ...names].join(' ');
@@ -33,12 +34,12 @@ function summary(screen: PageScreen): string {
 
 async function expectScreen(tag: Element, isEmbedded: boolean, expected: string) {
   const opening = openingOf(tag);
-  const early = screenOf({ scene: expectedScene(opening, isEmbedded), isEmbedded });
+  const early = { scene: expectedScene(opening, isEmbedded), isEmbedded };
   expect(summary(early)).toBe(expected);
   const page = unrenderedPage();
   page.store.apply({ type: 'hostChanged', host: { isEmbedded } });
   await page.effects.opener.open(opening);
-  expect(screenOf(page.state())).toEqual(early);
+  expect(screenOf(page.state())).toEqual(screenOf(early));
 }
 
 test.each([

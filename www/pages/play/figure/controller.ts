@@ -3,7 +3,7 @@
 import type { Session } from '../../../engine/engine.ts';
 import { FIELDS, type Field } from '../../../scene/fields.ts';
 import { isFigure, type StatedScene } from '../../../scene/scene.ts';
-import { screenOf } from '../../../scene/screen.ts';
+import { isDefaultFigure } from '../../../scene/screen.ts';
 import type { Action } from '../../../state/actions.ts';
 import { withinClip } from '../../../state/figure/plan.ts';
 import type { Controller, PlayResult } from '../../run/controller.ts';
@@ -77,7 +77,7 @@ export class FigureController implements Controller {
   /** Carries out the actions that mean something else in a figure. Returns false for all others. */
   intercept(action: Action): boolean {
     const figure = this.#planner.current;
-    if (!figure || screenOf(this.#store.state).isDefaultFigure) return false;
+    if (!figure || isDefaultFigure(this.#store.state)) return false;
     const { scene } = this.#store.state;
     const { plan } = figure;
     const run = this.#run;
@@ -121,12 +121,12 @@ export class FigureController implements Controller {
 
   /** A command that the run has carried out can move the end, or bring the first client. */
   handle({ type }: Action): void {
-    if (type === 'commandsWritten' && screenOf(this.#store.state).isDefaultFigure) this.#planner.invalidate();
+    if (type === 'commandsWritten' && isDefaultFigure(this.#store.state)) this.#planner.invalidate();
   }
 
   play(_: Session, toUs: number, budgetMs: number, unseenFrom?: number): PlayResult | null {
     const figure = this.#planner.current;
-    if (!figure || screenOf(this.#store.state).isDefaultFigure) return null;
+    if (!figure || isDefaultFigure(this.#store.state)) return null;
     const played = this.#playhead.play(figure, toUs, budgetMs, unseenFrom);
     if (!played.goesOn || !this.#playhead.isLoopDue) return played;
     void this.#run.inSlices(this.#controls.playAgain(figure));
