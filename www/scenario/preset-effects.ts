@@ -1,7 +1,7 @@
 // Besides its settings, a preset of the panel Timeouts starts something that shows their effect: a failover, or a client that keeps
 // writing. The next preset ends it.
 
-import { duration } from '../explain/format.ts';
+import { duration, list } from '../explain/format.ts';
 import type { Command, Frame, Procedure, Scenario } from '../generated/engine.ts';
 import { cameWithPreset, runningLoads } from './script-lines.ts';
 
@@ -47,5 +47,9 @@ export function presetEffectText(scenario: Scenario, nowUs: number): string | nu
   if (client) return `With this preset, ${client} writes every ${duration(WRITE_INTERVAL_US)}.`;
   const last = scenario.script.findLast(({ atUs }) => atUs <= nowUs);
   if (last?.command.type !== 'procedure' || !cameWithPreset(last.atUs, scenario)) return null;
-  return last.command.procedure.kind === 'failover' ? 'This also crashes the leader.' : null;
+  if (last.command.procedure.kind !== 'failover') return null;
+  for (const { atUs, command } of scenario.script)
+    if (atUs === last.atUs && command.type === 'fault' && command.fault === 'restart')
+      return `This also restarts ${list(command.servers)}, and then crashes the leader.`;
+  return 'This also crashes the leader.';
 }

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import first from '../../../scenarios/first-value.raft?raw';
 import type { Session } from '../../engine/engine.ts';
 import { electionsText } from '../../pages/play/timeouts-report.ts';
+import { presetEffectText } from '../../scenario/preset-effects.ts';
 import { runLike, systemLike } from '../../scenario/system-presets.ts';
 import { choiceCommands, isChosen, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ENGINE, presetContext, startEngine } from '../engine.ts';
@@ -58,4 +59,12 @@ test('choices in a row keep a majority running, and replace the settings of a sy
   choose(session, 'Default', 1000);
   expect(systemLike(session.frame(1, 0).settings)).toBeNull();
   expect(session.text()).toContain('set pre-vote off');
+});
+
+test('a choice that restarts a server says so', () => {
+  const session = at(400_000, 'raft 1;servers 3;@0ms timeout S1;@300ms crash S1');
+  choose(session, 'Too similar', 1000);
+  expect(presetEffectText(session.scenario(), session.atUs())).toBe(
+    'This also restarts S1, and then crashes the leader.',
+  );
 });
