@@ -19,10 +19,11 @@ export function axisUs(reads: readonly TriedRead[]): number {
   return longest * (answered.length === 0 ? 1 : answered.length < reads.length ? 3 : 1.1);
 }
 
-/** Who is on the top lane. Empty if no other server takes part. */
-function othersName({ messages }: TriedRead, { client, server }: ReadQuestion): string {
-  const toOthers = messages.filter(({ to }) => to !== client && to !== server);
-  if (toOthers.length === 0) return '';
+/** Who is on the top lane. Empty if the server has answered alone. */
+function othersName(read: TriedRead, { client, server }: ReadQuestion): string {
+  const toOthers = read.messages.filter(({ to }) => to !== client && to !== server);
+  // A leader whose earlier entries are unanswered sends nothing new for a read, although it waits for the others.
+  if (toOthers.length === 0) return answerOf(read, client) ? '' : 'others';
   const isToFollower = ({ from, kind }: ReadMessage) =>
     from === server && (kind === 'Heartbeat' || kind === 'AppendEntries');
   if (toOthers.every(isToFollower)) return 'followers';

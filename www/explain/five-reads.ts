@@ -123,8 +123,15 @@ export function worstAnswer(rows: readonly ReadRow[], { client, key }: ReadQuest
   return { client, server, key, way, value: valueIn(read), current: writtenValue(read.missed), cause };
 }
 
-export function comparisonOf(rows: readonly ReadRow[], question: ReadQuestion): Comparison {
-  const worst = worstAnswer(rows, question);
+/** `newest` is the key's committed value, if the leader knows it. It can be newer than the acknowledged write that a read has missed. */
+export function comparisonOf(
+  rows: readonly ReadRow[],
+  question: ReadQuestion,
+  newest: string | null | undefined,
+): Comparison {
+  let worst = worstAnswer(rows, question);
+  // Without a cause, the sentence says what a client was told.
+  if (worst?.cause && newest !== undefined && newest !== worst.value) worst = { ...worst, current: newest };
   if (worst === null)
     return { text: `${capitalized(tally(rows, question.key))}.`, aside: whyNoneIsStale(rows, question) };
   const { text, aside } = staleSentence(worst);

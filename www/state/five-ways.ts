@@ -3,8 +3,9 @@
 import { clusterState, stateWithMessages } from '../engine/cluster-state.ts';
 import { isRefusal, type SessionView } from '../engine/engine.ts';
 import { comparisonOf, hasStale, type ReadRow, whyNoWays } from '../explain/five-reads.ts';
-import { currentConfiguration } from '../explain/quorum.ts';
-import { type ReadQuestion, reasonOf } from '../explain/read-reasons.ts';
+import { serverNumber } from '../explain/format.ts';
+import { currentConfiguration, leaderOf } from '../explain/quorum.ts';
+import { type ReadQuestion, reasonOf, valueOn } from '../explain/read-reasons.ts';
 import { WAYS, type Way } from '../explain/ways-to-read.ts';
 import { type Frame, ONE_BY_ONE } from '../generated/engine.ts';
 import { askers, keysOf, questionAt, readCommands, wordedQuestion } from '../scenario/read-question.ts';
@@ -34,11 +35,23 @@ export function askFiveWays(
     // The copy finds the moment in the history once for all five.
     const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
     const canDiffer = !hasStale(rows) && suitsASplit(frame);
-    return { ...asked, rows, comparison: comparisonOf(rows, wordedQuestion(frame, question)), canDiffer };
+    const newest = newestValue(session, frame, question.key);
+    const comparison = comparisonOf(rows, wordedQuestion(frame, question), newest);
+    return { ...asked, rows, comparison, canDiffer };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return none(thrown.message);
   }
+}
+
+/** The leader's value. It includes all commits only if nobody has a later term, and the leader has applied an entry of its own term. */
+function newestValue(session: SessionView, frame: Frame, key: string): string | null | undefined {
+  const leader = leaderOf(frame);
+  if (!leader || frame.servers.some(({ term }) => term > leader.term)) return undefined;
+  const [applied] = session.logAt(frame.seq, serverNumber(leader.id), leader.lastApplied, 1);
+  return applied?.index === leader.lastApplied && applied.term === leader.term
+    ? valueOn(leader, key)
+    : undefined;
 }
 
 function ask(moment: SessionView, frame: Frame, question: ReadQuestion, way: Way): ReadRow {

@@ -149,6 +149,8 @@ export class PlayController implements Controller {
     if (!session || !fiveReads || !row) return;
     this.#returnTo(fiveReads, session);
     this.#branchWith(row.commands, 'preview');
+    // Other commands wait while the user has paused the run, but to choose a row is to ask for playback.
+    if (this.#store.state.pausedBy === 'user') this.#store.apply({ type: 'playToggled' });
     this.#played = { session, text: session.text(), beganUs: Math.max(0, session.atUs() - 1), canUndo: true };
     this.#shown = null;
     this.#tell({ fiveReads: { ...fiveReads, played: way } });

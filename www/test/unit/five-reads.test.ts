@@ -354,3 +354,19 @@ test('during a write, different answers are explained, and so is the late start 
     'x is being written, and a read during a write may return the old or the new value.',
   ]);
 });
+
+test('a stale answer is compared with the leader’s value, also before that write is acknowledged', () => {
+  const session = ENGINE.open(`${SPLIT}@1500ms C2 put x=4`);
+  const hasApplied = () => session.frame(1, 0).servers.some(({ state }) => state[0]?.value === '4');
+  for (let atUs = 1_500_000; !hasApplied(); atUs += 1000) session.seek(atUs);
+  const { rows, comparison } = askFiveWays(session, { server: 'S1' });
+  expect(rows[0]?.read.missed).toMatchObject({ value: '2' });
+  expect(comparison.text).toBe('S1 answers 1, but x is already 4.');
+});
+
+test('a row plays although the user has paused the run', async () => {
+  const page = await opened(SPLIT, 1_500_000);
+  while (page.state().pausedBy !== 'user') page.dispatch({ type: 'playToggled' });
+  page.dispatch({ type: 'readPlayed', way: 'log' });
+  expect(page.scene().playing).toBe(true);
+});

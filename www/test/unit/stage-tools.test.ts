@@ -200,3 +200,13 @@ test('a lease that cannot be broken leaves the run as it was, and the stage says
   expect(page.texts('[role=alert]').join()).toContain('do not elect a new one');
   expect(page.scenario()).toBe(text);
 });
+
+test('a leader that waits for its followers is not said to ask nobody', async () => {
+  const script =
+    'set+client-retry+never/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/300ms+isolate+S1/310ms+C1+put+x=2+via+S1';
+  const page = await usedPage(`#raft+1/${script}/view=stage/at=900ms/panel=reads`);
+  page.drawn.dispatch({ type: 'readWished', wish: { client: 'C2', server: 'S1', key: 'x' } });
+  await page.drawn.settle();
+  expect(page.texts('.read-row .reason').at(-1)).toBe('S1 reaches nobody');
+  expect(page.texts('.course')).toEqual(['S1 asks nobody', 'S1 asks nobody', '', '', '']);
+});
