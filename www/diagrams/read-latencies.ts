@@ -30,6 +30,17 @@ export const COLUMNS: readonly (readonly [
   ],
 ];
 
+/** Whether a mode's writes and reads are linearizable. It gets no tick for a lucky run, or for a run in which it answered nothing. */
+export function modeVerdict(way: WayRow): readonly [look: string, mark: string, words: string] {
+  const { reads, stale, linearizable, promises } = way;
+  if (reads.asked === 0) return ['', '', '–'];
+  if (stale > 0) return ['bad', '✗', `${stale} stale`];
+  if (linearizable === 'no') return ['bad', '✗', 'not linearizable'];
+  if (reads.ok === 0) return ['', '', 'no answer'];
+  if (linearizable !== 'yes') return ['', '?', 'unknown'];
+  return promises ? ['good', '✓', 'linearizable'] : ['', '', 'no guarantee'];
+}
+
 /** A logarithmic axis of latencies. Positions run from 0 to 1. */
 export interface Axis {
   readonly from: number;
@@ -84,11 +95,7 @@ export function readComparisonPicture({ ways, atUs, endUs, warning }: ReadTable)
     texts.map(
       (one, n) => svg`<text class=${n === 0 ? look : 'caption start'} x=${columns[n]} y=${y}>${one}</text>`,
     );
-  const verdict = ({ stale, linearizable, promises }: WayRow) =>
-    stale > 0
-      ? `✗ ${stale} stale`
-      : ({ yes: promises ? '✓ linearizable' : 'no guarantee', no: '✗ not linearizable' }[linearizable] ??
-        '? unknown');
+  const verdict = (way: WayRow) => modeVerdict(way).slice(1).join(' ').trim();
   const row = (way: WayRow, i: number) => {
     const y = top + pitch * i;
     return svg`${textRow(y + 20, [wayName(way.mode), ...shown.map(([, , format]) => format(way)), verdict(way)], 'export-text start')}

@@ -14,6 +14,7 @@ import {
   histogram,
   latencyAxis,
   latencySummary,
+  modeVerdict,
   percentage,
 } from '../diagrams/read-latencies.ts';
 import { classes } from '../diagrams/selectable.ts';
@@ -111,24 +112,15 @@ function comparisonTable(
   </div>`;
 }
 
-/** Whether the writes and the reads of this mode are linearizable. A mode that does not promise that gets no tick for a lucky run. If reads were stale, a button lists them. */
+/** If reads were stale, a button lists them. */
 function verdict(
   way: WayRow,
   off: RulesOff,
   { scene: { staleReadsOf: listed } }: State,
   dispatch: Dispatch,
 ): TemplateResult {
-  const { mode, promises, linearizable, because, stale, cutShort, atUs } = way;
-  const [look, mark, words] =
-    way.reads.asked === 0
-      ? ['', '', '–']
-      : linearizable === 'yes'
-        ? promises
-          ? ['good', '✓', 'linearizable']
-          : ['', '', 'no guarantee']
-        : linearizable === 'no'
-          ? ['bad', '✗', stale > 0 ? `${stale} stale` : 'not linearizable']
-          : ['', '?', 'unknown'];
+  const { mode, because, stale, cutShort, atUs } = way;
+  const [look, mark, words] = modeVerdict(way);
   const until = cutShort ? ` This run was stopped at ${time(atUs)} because it has too many events.` : '';
   const marked = html`<span aria-hidden="true">${mark}</span> ${words}${cutShort ? '…' : ''}`;
   return html`<span role="cell" class="verdict ${look}" title="${because ?? modeSummary(mode, off)}${until}">${

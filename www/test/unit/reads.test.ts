@@ -217,3 +217,11 @@ test('a scenario without reads offers to add some', () => {
     'load C1 mixed 80% every 20ms',
   );
 });
+
+test('a mode that has answered no read is not called linearizable', () => {
+  const text = 'raft 1;@0ms timeout S1;@200ms partition S1 C1 | S2..S5;@600ms C1 get x via S1;@1s end';
+  const verdicts = renderReads(text)
+    .rows()
+    .map((row) => row.at(-1));
+  expect(verdicts).toEqual(['no guarantee', 'no guarantee', 'no answer', 'no answer', 'no answer']);
+});
