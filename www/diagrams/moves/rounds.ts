@@ -26,6 +26,7 @@ export function linesByMove(moves: readonly ListedMove[], lines: readonly FlowLi
   const groups = moves.map((): FlowLine[] => []);
   let at = 0;
   for (const line of lines) {
+    if (line.atUs < (moves[0]?.atUs ?? 0)) continue; // the list leaves out the line's move
     while ((moves[at + 1]?.atUs ?? Infinity) <= line.atUs) at += 1;
     const repeatsHeading = line.type === 'band' && line.atUs > 0 && line.atUs === moves[at]?.atUs;
     if (!repeatsHeading) groups[at]?.push(line);

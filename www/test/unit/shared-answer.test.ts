@@ -9,6 +9,7 @@ import { type ShareFormat, type Snippet, snippetText } from '../../panels/share/
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { figure as paintedFigure } from '../painted-figure.ts';
 import { RELEASED_CASE_URL } from '../released-case.mjs';
 
 beforeAll(loadPage);
@@ -143,4 +144,13 @@ test.each([
     expect(texts(figure, part)).not.toEqual([]);
     expect(texts(figure, part).join(' ').includes('A preset only sets values'), part).toBe(isSaid);
   }
+});
+
+test('a brief list leaves out the rounds of the start together with its heading', () => {
+  const text = 'raft 1;servers 3;@0ms timeout S1;@300ms C1 put x=1 via S1;@500ms end';
+  const fields = { show: 'moves messages', replay: '1', clip: '0ms..500ms' };
+  const spoken = (more = {}) => paintedFigure(text, { ...fields, ...more }).draw(500, 680, true).spoken;
+  expect(spoken()).toMatch(/^Start.*vote.*Write x=1/s);
+  expect(spoken({ brief: '1' })).toMatch(/^1\. Write x=1/);
+  expect(spoken({ brief: '1' })).not.toContain('vote');
 });
