@@ -15,6 +15,8 @@ import { isWrite, type Renumbering, renumberingOf } from './renumbering.ts';
 import { withReplacedFaults } from './repairs.ts';
 import { RULE_OPTIONS, type RuleSet, rulesOf, settingsOf } from './rule-sets.ts';
 import { canReplay, movesOf, type RunMove } from './run-moves.ts';
+import { statedMove } from './stated-move.ts';
+import { commandsFor } from './typed/to-commands.ts';
 
 /** The run that the visitor edits. */
 export interface EditedRun {
@@ -37,7 +39,7 @@ export interface ReplayPlan {
   readonly delayUs: number;
   readonly correspondence: Correspondence;
   readonly renumbering: Renumbering;
-  /** Where the playhead lands. With `afterFork`, it is the time of the fork, unless `baseText` has one. */
+  /** Where the playhead lands. With `afterFork`, it is the time of the fork before `delayUs`, unless `baseText` has one. */
   readonly untilUs: number;
   /** Only with *Move by move* on: the moves that follow `moves` and the fork. */
   readonly afterFork?: readonly RunMove[];
@@ -174,7 +176,7 @@ function playingAgain(unplayed: UnplayedMoves, run: EditedRun): ReplayPlan | nul
   let { faults } = known;
   if (unplayed.reason === 'replaced')
     faults = withReplacedFaults(faults, sharedUntil(Infinity, run.scenario).faults);
-  return {
+  const plan: ReplayPlan = {
     label: unplayed.reason === 'replaced' ? 'playing the rest' : 'playing the moves again',
     baseText: isMoveByMove(run.scenario) ? run.text : edited(run, { script }),
     earlierText: withFixedTimes(unplayed.text, earlier),
@@ -185,6 +187,18 @@ function playingAgain(unplayed: UnplayedMoves, run: EditedRun): ReplayPlan | nul
     correspondence: { ...known, faults, heldMessages: new Set() },
     untilUs: last.atUs + delayUs + waitUs,
   };
+  if (isMoveByMove(run.scenario) || !moves.some(needsSteps)) return plan;
+  // *Move by move* goes on where it was on in the earlier run.
+  const afterFork = moves.filter(({ typed }) => typed);
+  const untilUs = (afterFork[0] ?? first).atUs - 1;
+  return { ...plan, moves: moves.filter(({ typed }) => !typed), afterFork, untilUs };
+}
+
+/** Whether a move decides who gets a message, which its commands alone do not. */
+function needsSteps({ typed }: RunMove): boolean {
+  if (!typed || typed.steps.every(({ kind }) => kind === 'wait')) return false;
+  const move = statedMove(typed);
+  return move === null || commandsFor(move) === null;
 }
 
 export function defaultsFor({ text, scenario, seenUs }: EditedRun): Omit<ReplayPlan, 'label' | 'baseText'> {

@@ -129,7 +129,7 @@ function* playMoves(plan: ReplayPlan, earlier: Session, partial: PartialReplay):
 
 /** Like a move, the fork waits for an election that was over in the earlier run. A replay that has stopped forks where it is. */
 function* fork(
-  { untilUs }: ReplayPlan,
+  { untilUs, delayUs }: ReplayPlan,
   earlier: Session,
   partial: PartialReplay,
   hasStopped: boolean,
@@ -137,7 +137,7 @@ function* fork(
   const { session, correspondence } = partial;
   if (!hasStopped) {
     // The start of a new cluster can take longer than a fixed one.
-    const atUs = Math.max(untilUs + waitedIn(partial), session.scenario().script.at(-1)?.atUs ?? 0);
+    const atUs = Math.max(untilUs + delayUs + waitedIn(partial), session.scenario().script.at(-1)?.atUs ?? 0);
     yield* playTo(session, atUs, untilUs);
     yield* withProgress(1, simulate(earlier, untilUs));
     const position = positionBefore(earlier, Math.max(1, untilUs));

@@ -107,6 +107,8 @@ export const MOVE_LABELS = {
   '# rejoin': '# 重新加入',
   '# catches up': '# 追上了日志',
   '# catch up': '# 追上了日志',
+  '# learns of the commit': '# 得知已提交',
+  '# learn of the commit': '# 得知已提交',
   '# is unanswered, and in no log': '# 没有得到答复，也不在任何日志中',
   '# is on # of # servers, not committed yet': '# 已在 #/# 个节点上，尚未提交',
   '# is only on #, uncommitted': '# 只在 # 上，未提交',

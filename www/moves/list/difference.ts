@@ -54,6 +54,8 @@ function essenceOf(fact: OutcomeFact): string | null {
     case 'leaders-change':
       // One extra election is bad luck.
       return fact.count > 2 ? fact.kind : null;
+    case 'has-won':
+    case 'learns-commit':
     case 'outage':
     case 'rejoins':
     case 'catches-up':

@@ -23,10 +23,13 @@ export function outcomeSentences(outcome: MoveOutcome, isAboutOperations: boolea
   // The reason of a failure says all that the move's own request or candidate has met with.
   if (first?.kind === 'fails')
     told = told.filter(({ kind }) => kind === 'steps-down' || kind === 'violation');
-  if (first?.kind === 'wins') told = told.filter(({ kind }) => kind !== 'no-leader');
+  if (first?.kind === 'wins' || first?.kind === 'has-won')
+    told = told.filter(
+      (fact) => fact.kind !== 'no-leader' && !(fact.kind === 'stale-leader' && fact.server === first.server),
+    );
   // Nobody expects such a move to change the leader.
   if (told.some(({ kind }) => kind === 'no-effect' || (isAboutOperations && kind === 'operation')))
-    told = told.filter(({ kind }) => kind !== 'stays');
+    told = told.filter(({ kind }) => kind !== 'stays' && kind !== 'has-won');
   if (isAboutOperations)
     told = told.toSorted((a, b) => Number(b.kind === 'operation') - Number(a.kind === 'operation'));
   const sentences: ListSentence[] = [];
@@ -97,6 +100,7 @@ export function rulesPhrase(rules: RuleSet, other: RuleSet): Phrase {
 
 const OF_SERVER = {
   wins: '# is elected',
+  'has-won': '# stays the leader',
   refuses: '# refuses the request',
   crashes: '# crashes',
   'steps-down': '# steps down',
@@ -113,6 +117,7 @@ const OF_SERVERS = {
   'pre-votes': ['# only asks for pre-votes', '# only ask for pre-votes'],
   rejoins: ['# rejoins', '# rejoin'],
   'catches-up': ['# catches up', '# catch up'],
+  'learns-commit': ['# learns of the commit', '# learn of the commit'],
 } as const;
 
 const NO_LEADER = {

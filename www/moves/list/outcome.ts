@@ -1,14 +1,17 @@
 // The outcome of a move: typed facts about the time from the move until the next one. They say what followed, and claim no cause.
 
 import type { Name } from '../../diagrams/types.ts';
+import { clusterState } from '../../engine/cluster-state.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { serverName } from '../../explain/format.ts';
+import { hasMajority, leaderOf } from '../../explain/quorum.ts';
 import type { Command, Phrase, Property, WordedOperation } from '../../generated/engine.ts';
 import type { Journal } from '../../trace-queries/journal/journal.ts';
 import type { FollowedOperation, OperationStatus } from '../../trace-queries/journal/operations.ts';
 import type { TimeSpan } from '../../trace-queries/journal/series.ts';
 import type { RunMove } from '../run-moves.ts';
+import type { MoveKind } from '../typed/kinds.ts';
 import { type ListLabel, phrase } from './phrases.ts';
 
 export interface MoveOutcome {
@@ -24,8 +27,10 @@ export type OutcomeFact =
   | { readonly kind: 'no-effect' }
   /** A step of a typed move has not done what it says. */
   | { readonly kind: 'fails'; readonly why: readonly Phrase[] }
-  /** A typed move ends after this server has won an election, and before a majority has heard of that. */
-  | { readonly kind: 'wins'; readonly server: Name }
+  /** A typed move ends before a majority has heard from the winner of an election. With `has-won`, an earlier move had the election. */
+  | { readonly kind: 'wins' | 'has-won'; readonly server: Name }
+  /** A move that sends a write to chosen followers has also told them that it is committed. */
+  | { readonly kind: 'learns-commit'; readonly servers: readonly Name[] }
   | { readonly kind: 'refuses' | 'crashes' | 'steps-down' | 'stale-leader'; readonly server: Name }
   // Each outcome has exactly one of the next two. With `leads-again`, a leader has regained its majority without an election.
   | { readonly kind: LeaderKind; readonly server: Name }
@@ -82,6 +87,8 @@ export function outcomeOf(journal: Journal, move: RunMove, toUs: number): MoveOu
     ...followers(journal, span),
     ...operations(journal, move, span),
   ];
+  if (facts.some((fact) => fact.kind === 'operation' && fact.status.is === 'committed'))
+    facts.push(...commitNews(journal, move, span));
   const members = journal.members.within(span).at(-1)?.value;
   if (members) {
     const { voters, learners } = members;
@@ -99,7 +106,8 @@ const SHORT = 3;
 
 /** The facts that are worth the room in the list. */
 export function mainFacts({ facts }: MoveOutcome): readonly OutcomeFact[] {
-  if (facts.some(({ kind }) => kind === 'operation')) return facts.filter((fact) => !('servers' in fact));
+  if (facts.some(({ kind }) => kind === 'operation'))
+    return facts.filter((fact) => !('servers' in fact) || fact.kind === 'learns-commit');
   // A campaign stays, because its rising term explains why a leader steps down after the next heal.
   return facts.filter(({ kind }) => facts.length <= SHORT || (kind !== 'rejoins' && kind !== 'catches-up'));
 }
@@ -110,11 +118,8 @@ const WHY_UNNEEDED: Partial<Record<Command['type'], ListLabel>> = {
   mend: 'that link has not failed',
 };
 
-function stepFacts(
-  { servers, reigns }: Journal,
-  { typed, commands }: RunMove,
-  span: TimeSpan,
-): OutcomeFact[] {
+function stepFacts(journal: Journal, { typed, commands }: RunMove, span: TimeSpan): OutcomeFact[] {
+  const { servers, reigns } = journal;
   const result = typed?.steps.at(-1)?.result;
   if (result?.failed) {
     const [command] = commands;
@@ -125,7 +130,46 @@ function stepFacts(
   for (const [server, { roles }] of servers)
     if (roles.within(span).at(-1)?.value === 'leader' && reigns.at(span.toUs)?.value.leader !== server)
       facts.push({ kind: 'wins', server });
-  return facts;
+  if (facts.length > 0) return facts;
+  const winner = unfollowedWinner(journal, span.toUs);
+  return winner ? [{ kind: 'has-won', server: winner }] : [];
+}
+
+/** The winner of the latest election, if it can commit as soon as its messages arrive. */
+function unfollowedWinner({ servers, reigns, source }: Journal, atUs: number): Name | null {
+  const hasLeader = [...servers.values()].some(({ roles }) => roles.at(atUs)?.value === 'leader');
+  if (!hasLeader || reigns.at(atUs)?.value.leader) return null;
+  // Only a frame knows whom a server reaches despite cut links and pauses.
+  const copy = source.copy();
+  try {
+    copy.seek(atUs);
+    const frame = clusterState(copy);
+    const leader = leaderOf(frame);
+    if (!leader || leader.paused || frame.servers.some(({ term }) => term > leader.term)) return null;
+    return hasMajority(frame, leader.id) ? leader.id : null;
+  } finally {
+    copy.free();
+  }
+}
+
+/** The headings of these moves name the followers that get entries, but do not say that they get the commit index too. */
+const TO_CHOSEN_FOLLOWERS: ReadonlySet<string> = new Set<MoveKind>([
+  'writeReaching',
+  'writeReachingOne',
+  'sendEntry',
+  'sendLog',
+]);
+
+function commitNews(journal: Journal, { typed }: RunMove, span: TimeSpan): OutcomeFact[] {
+  if (!TO_CHOSEN_FOLLOWERS.has(typed?.words[0] ?? '')) return [];
+  const learned = new Map<Name, number>();
+  for (const [name, { commits }] of journal.servers)
+    learned.set(name, commits.within(span).at(-1)?.value ?? 0);
+  const newest = Math.max(...learned.values());
+  const servers: Name[] = [];
+  for (const [name, { roles }] of journal.servers)
+    if (learned.get(name) === newest && roles.at(span.toUs)?.value !== 'leader') servers.push(name);
+  return servers.length > 0 ? [{ kind: 'learns-commit', servers }] : [];
 }
 
 function commandFacts(journal: Journal, { atUs, commands }: RunMove, span: TimeSpan): OutcomeFact[] {

@@ -177,6 +177,7 @@ class Period {
       case 'fails':
         return fact.why.length > 0;
       case 'wins':
+      case 'has-won':
       case 'stale-leader':
         return server?.role === 'leader' && server.id !== leader;
       case 'crashes':
@@ -201,6 +202,7 @@ class Period {
           this.#has(id, (event) => event.type === 'Noted' && event.note.type === 'LeaderKnown'),
         );
       case 'catches-up':
+      case 'learns-commit':
         return fact.servers.every((id) =>
           this.#has(id, ({ type }) => type === 'Committed' || type === 'Restored'),
         );

@@ -39,6 +39,31 @@ const words = (page: EditedPage) => page.moves().map((move) => move.typed?.words
 const leader = (page: EditedPage) => leaderOf(page.frame())?.id;
 
 describe('the list', () => {
+  test.each([
+    [['writeReaching C1 x=1 S1 S2.S3'], 'x=1 is committed. S2 and S3 learn of the commit.'],
+    [['writeReachingOne C1 x=1 S1 S2', 'sendEntry x=1 S3 S1'], 'x=1 is committed. S3 learns of the commit.'],
+    [['writeReaching C1 x=1 S1 S2'], 'x=1 is only on S1 and S2, uncommitted.'],
+  ])('%s says which followers learn of a commit', (moves, outcome) => {
+    expect(
+      list(pageWith(OWN_CASE, ...moves))
+        .at(-1)
+        ?.slice(-outcome.length),
+    ).toBe(outcome);
+  });
+
+  test('a winner whose first messages are on their way is the leader while it reaches a majority', () => {
+    const moves = ['crash S1', 'timeout S5', 'restart S1', 'split S5', 'heal', 'pause S5', 'resume S5'];
+    expect(list(pageWith(OWN_CASE, ...moves)).slice(2)).toEqual([
+      '3. Restart S1. S5 stays the leader.',
+      '4. Split off the leader, S5. No working leader yet.',
+      '5. Heal the network. S5 stays the leader.',
+      '6. Pause the leader, S5. No working leader yet.',
+      '7. Resume the leader, S5. S5 stays the leader.',
+    ]);
+    const replaced = pageWith(OWN_CASE, 'split S1', 'timeout S5', 'crash S5', 'heal');
+    expect(list(replaced).at(-1)).not.toContain('stays');
+  });
+
   test('typed moves have the labels of their buttons, and say why they fail', () => {
     // biome-ignore format: a list of moves
     const page = pageWith(
@@ -220,4 +245,22 @@ test('after switching off, the past is a fixed start', async () => {
   page.dispatch({ type: 'moveByMoveToggled' });
   await page.edit({ type: 'rules', rules: ['pre-vote'] });
   expect([page.moves(), page.notes().unplayed, past()]).toEqual([[], null, before]);
+});
+
+test.each([
+  ['writeReachingOne C1 x=4 S3 S2', true, 'x=4 is only on S2 and S3'],
+  ['write C1 x=4', false, 'x=4 is committed'],
+])('with time running, Play the rest of %s turns the switch on: %s', async (move, isOn, outcome) => {
+  const start = `${FRESH_RUN}@300ms crash S5\n@400ms restart S5\n@500ms move-by-move`;
+  const page = pageWith(start, move, 'crash S1');
+  page.effects.run.seek(299_999);
+  page.give('set heartbeat 40ms', 0);
+  page.dispatch({ type: 'timeReleased' });
+  await page.idle();
+  expect(page.session().scenario().fork).toBeNull();
+  await page.edit({ type: 'playAgain' });
+  expect(page.notes().unplayed).toBeNull();
+  expect(words(page).slice(-2)).toEqual(isOn ? [move, 'crash S1'] : [undefined, undefined]);
+  page.wait();
+  expect(listOf(page.text(), { seenUs: page.session().atUs() }).at(-2)).toContain(outcome);
 });

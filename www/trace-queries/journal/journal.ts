@@ -32,6 +32,8 @@ export class ServerJournal {
   readonly campaigns = new Series<'votes' | 'pre-votes' | null>();
   /** When the server was back after a fault, and whether it had missed committed entries. */
   readonly returns = new Series<'rejoins' | 'catches-up'>();
+  /** Each commit index that the server has learned. */
+  readonly commits = new Series<number>();
   lastIndex = 0;
   /** After a repair: the committed index that the server lacks, or 0 if it only has to hear from a leader. */
   awaitedIndex: number | null = null;
@@ -181,6 +183,7 @@ export class Journal {
       case 'Committed':
       case 'Restored':
         this.#commitIndex = Math.max(this.#commitIndex, event.through);
+        server.commits.add(atUs, event.through);
         this.#commitMembers(name, event.through, atUs);
         if (server.awaitedIndex && event.through >= server.awaitedIndex) {
           server.returns.add(atUs, 'catches-up');
