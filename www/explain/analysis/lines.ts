@@ -54,6 +54,7 @@ export function retoldLines(
       label: textOf([phrase(line.label ?? LINES[id].label)]),
       text: plainText(parts),
       parts,
+      sentences: sentencesOf(line, vocabulary),
       note: line.note ? textOf([line.note]) : '',
       tone: line.tone,
       reasons: reasons.filter((reason) => reason !== ''),
@@ -78,6 +79,14 @@ export function mainLine(lines: readonly AnalysisLine[]): AnalysisLine {
 }
 
 const gistOf = ({ sentences, lastClause }: LinePhrases): string => JSON.stringify([sentences, lastClause]);
+
+function sentencesOf(
+  { sentences, lastClause }: LinePhrases,
+  vocabulary: Vocabulary,
+): AnalysisLine['sentences'] {
+  const all = sentences.map((sentence) => partsOf({ sentences: [sentence] }, vocabulary));
+  return lastClause ? [...all, partsOf({ sentences: [], lastClause }, vocabulary)] : all;
+}
 
 /** Renders sentences, and splits them at the asterisks of their labels. An asterisk in a name or value is text. */
 function partsOf(

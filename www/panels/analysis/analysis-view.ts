@@ -23,6 +23,7 @@ import { keepsFocus } from '../popup.ts';
 import type { GridPlan } from '../stage/grid-plan.ts';
 import { stageWords } from '../stage/words.ts';
 import { endingButtons, undecidedWrite } from './endings.ts';
+import { fitsSentences } from './fit-sentences.ts';
 
 analysisSheet.replaceSync(styles);
 
@@ -54,7 +55,7 @@ export function table(props: PageProps, plan: GridPlan): unknown {
       if (open && event.key === 'Escape') closeLine(event, dispatch);
     };
     return html`<section class="analysis ${main ? 'summary' : ''}" data-tone=${main?.tone ?? nothing} aria-label="Analysis" tabindex="-1"
-      aria-describedby="analysis-lines" ${ref(state.focusesAnalysis ? takeFocus(dispatch) : undefined)} ${keepsFocus()} @keydown=${closeOnEscape}>
+      aria-describedby="analysis-lines" ${ref(state.focusesAnalysis ? takeFocus(dispatch) : undefined)} ${keepsFocus()} ${fitsSentences()} @keydown=${closeOnEscape}>
       <div id="analysis-lines">
         ${lines.map((line) => (only && line !== only ? nothing : row(line)))}
         ${open ? reasons(open, analysis, props) : nothing}
@@ -75,8 +76,8 @@ export function headline(props: PageProps): unknown {
   const main = leadingLine(lines, verdict);
   const write = main === verdict?.line ? verdict.write : null;
   return guard([lines, write, stageWords(state)], () => {
-    const line = write ? { ...main, parts: main.parts.slice(0, 1) } : main;
-    return html`<div class="analysis-headline ${write ? 'with-endings' : ''}" data-tone=${main.tone} tabindex="-1" ${keepsFocus()}>${lineButton(line, false, showAll, dispatch)}${write && endingButtons(write, props)}</div>`;
+    const line = write ? { ...main, sentences: [main.parts.slice(0, 1)] } : main;
+    return html`<div class="analysis-headline ${write ? 'with-endings' : ''}" data-tone=${main.tone} tabindex="-1" ${keepsFocus()} ${fitsSentences()}>${lineButton(line, false, showAll, dispatch)}${write && endingButtons(write, props)}</div>`;
   });
 }
 
@@ -137,8 +138,13 @@ function lineButton(
   const focus = ({ target }: Event) => (target as Element).matches(':focus-visible') && point();
   return html`<button type="button" class="analysis-line" data-line=${line.id} data-tone=${line.tone} ?data-quiet=${line.isQuiet} aria-expanded=${isOpen}
     @click=${click} @pointerenter=${point} @pointerleave=${leave} @focus=${focus} @blur=${leave}>
-    <span class="analysis-text ${line.text.length > LONG ? 'long' : ''}"><span class="analysis-label">${line.label}</span> ${line.parts.map(({ text, isStrong }) => (isStrong ? html`<b>${text}</b>` : text))}</span>
+    <span class="analysis-text ${line.text.length > LONG ? 'long' : ''}"><span class="analysis-label">${line.label}</span> ${line.sentences.map(sentence)}</span>
   </button>`;
+}
+
+function sentence(parts: AnalysisLine['parts'], i: number, all: AnalysisLine['sentences']): TemplateResult {
+  const space = i === 0 || all[i - 1]?.at(-1)?.text.endsWith('。') ? '' : ' ';
+  return html`<span class="analysis-sentence">${space}${parts.map(({ text, isStrong }) => (isStrong ? html`<b>${text}</b>` : text))}</span>`;
 }
 
 /** Names the hidden lines and shows them, or hides them again. */

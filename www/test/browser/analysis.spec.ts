@@ -59,3 +59,28 @@ test('with etcd’s storage, a stalled leader is not said to commit, until anoth
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(line).toContainText(/S[2-5] can commit writes/);
 });
+
+test('a line that is too long for its box ends with a whole sentence', async ({ page }) => {
+  const tooShort = '0ms timeout S3/200ms set election-timeout 20ms..40ms/view=stage/at=1500ms';
+  const longKey =
+    '0ms timeout S1/100ms C1 put replicas=10/300ms isolate S4 S5/310ms C1 put replicas=20/view=stage/at=600ms';
+  const texts = page.locator('.analysis-text');
+  for (const link of [`${tooShort}/panel=timeouts`, `${longKey}/panel=timeouts`, `${longKey}/analysis=all`]) {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(`./#raft+1/${link.replaceAll(' ', '+')}`);
+    await expect(texts.last()).toContainText(link.startsWith(tooShort) ? 'A round trip' : 'stale');
+    for (const [width, height] of [
+      [1280, 720],
+      [844, 390],
+      [390, 844],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await rendered(page);
+      const cut = () =>
+        texts.evaluateAll((all) =>
+          all.filter((one) => one.scrollHeight > one.clientHeight + 4).map((one) => one.textContent),
+        );
+      await expect.poll(cut, { message: `${width} px` }).toEqual([]);
+    }
+  }
+});
