@@ -338,3 +338,13 @@ describe('the Chinese article', () => {
     expect(facts(CHINESE)).toEqual(facts(ENGLISH.replace('move/view=stage)', 'move/view=stage/lang=zh)')));
   });
 });
+
+test('the first figure calls a write dashed only until the leader has committed it', async () => {
+  const page = await figure('A cluster at work');
+  for (const ms of [1030, 1038, 1039, 1500]) {
+    await page.seek(ms);
+    const isCommitted = (page.frame().servers[0]?.commitIndex ?? 0) >= 3;
+    expect(page.words().includes('is dashed'), `${ms} ms`).toBe(!isCommitted);
+    expect(page.words().includes('is filled'), `${ms} ms`).toBe(isCommitted);
+  }
+});
