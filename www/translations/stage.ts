@@ -12,6 +12,7 @@ export const STAGE_LABELS = {
 
   // Stops, and *Present*.
   'That was the last move.': '这是最后一步操作。',
+  'This run has no moves.': '本次运行没有任何操作。',
   Present: '演示',
   'Fill the screen, for a talk': '全屏显示，用于讲课',
   'Instead…': '换一步…',

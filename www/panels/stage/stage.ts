@@ -6,6 +6,7 @@ import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Mark } from '../../diagrams/spotlight.ts';
 import { hasSteps, isMoveByMove } from '../../engine/scenario.ts';
+import { movesOf } from '../../moves/run-moves.ts';
 import { isPresenting, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { offersFlow } from '../../state/flow.ts';
@@ -119,11 +120,11 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const isAskedInBar = state.problem?.type === 'timeWillRun' && offersMoves(props);
   if (state.problem !== null && !isAskedInBar) return problemText(state.problem, dispatch);
   if (state.isLoadingMoves) return stageText(LOADING_MOVES);
-  if (state.lastStopAtRevision === state.revision && !state.scene.playing)
-    return stageText(
-      { ...said, aside: null },
-      html` <b class="last-stop" role="status">${stageWords(state)('That was the last move.')}</b>`,
-    );
+  if (state.lastStopAtRevision === state.revision && !state.scene.playing) {
+    const hasMoves = movesOf(viewModel.scenario).moves.length > 0;
+    const words = stageWords(state)(hasMoves ? 'That was the last move.' : 'This run has no moves.');
+    return stageText({ ...said, aside: null }, html` <b class="last-stop" role="status">${words}</b>`);
+  }
   // Links are of no use to an audience, and the help for an outage would tell what comes next.
   if (isPresenting(state)) return stageText(said);
   // On a phone, a third line would touch the logs.

@@ -185,3 +185,9 @@ test('Figure 8 has a stop for each part, and one key switches between its ending
   }
   expect(parts).toEqual(['(a)', '(b)', '(c)', '(d)', '(e)', '(d)']);
 });
+
+test('a run without moves has no last move', async () => {
+  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=200ms');
+  await walk(page, 'PageDown');
+  expect(sentence(page)).toContain('This run has no moves.');
+});
