@@ -7,7 +7,7 @@ import { settingValue } from '../../engine/settings.ts';
 import { serverName } from '../../explain/format.ts';
 import { hasMajority, leaderOf } from '../../explain/quorum.ts';
 import type { Command, Phrase, Property, WordedOperation } from '../../generated/engine.ts';
-import type { Journal } from '../../trace-queries/journal/journal.ts';
+import type { Journal, Reign } from '../../trace-queries/journal/journal.ts';
 import type { FollowedOperation, OperationStatus } from '../../trace-queries/journal/operations.ts';
 import type { TimeSpan } from '../../trace-queries/journal/series.ts';
 import type { RunMove } from '../run-moves.ts';
@@ -223,7 +223,7 @@ function leadership(journal: Journal, span: TimeSpan): OutcomeFact[] {
   const outage = { us: 0, isTotal: false };
   let [current, term, elections] = [before, lastLed?.value.term, 0];
   for (const change of changes) {
-    if (current?.value.isOutage) {
+    if (current?.value.isOutage && !isHandMade(journal, current.atUs, change.value)) {
       outage.isTotal = outage.us > 0 || current === before;
       outage.us += change.atUs - current.atUs;
     }
@@ -252,6 +252,12 @@ function leadership(journal: Journal, span: TimeSpan): OutcomeFact[] {
   facts.push({ kind, server });
   if (outage.us > 0) facts.push({ kind: 'outage', ...outage });
   return facts;
+}
+
+/** Whether the election that ends an outage began while the timers were held. The outage is then only the rest of a hand-made election. */
+function isHandMade({ reigns, servers }: Journal, fromUs: number, { leader, term }: Reign): boolean {
+  const wasHeld = reigns.at(fromUs - 1)?.value.leader === null;
+  return wasHeld && servers.get(leader ?? '')?.candidacies.at(fromUs)?.value === term;
 }
 
 function prospectOf({ majorities, source }: Journal, { fromUs, toUs }: TimeSpan): Prospect {

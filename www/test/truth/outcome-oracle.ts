@@ -293,7 +293,15 @@ class Period {
     let us = 0;
     for (const [i, { leader, isSteered, atUs }] of reigns.entries()) {
       const next = reigns[i + 1];
-      if (leader === null && !isSteered && next && this.#contains(next)) us += next.atUs - atUs;
+      if (leader !== null || isSteered || !next || !this.#contains(next)) continue;
+      // An election that was started by hand has no duration.
+      const isCandidacy = ({ event }: TraceEvent) =>
+        event.type === 'Noted' &&
+        `S${event.server}` === next.leader &&
+        event.note.type === 'Became' &&
+        event.note.term === next.term;
+      const beganUs = this.#run.events.find(isCandidacy)?.atUs ?? Infinity;
+      if (!(reigns[i - 1]?.isSteered && beganUs <= atUs)) us += next.atUs - atUs;
     }
     return us;
   }

@@ -39,6 +39,11 @@ const words = (page: EditedPage) => page.moves().map((move) => move.typed?.words
 const leader = (page: EditedPage) => leaderOf(page.frame())?.id;
 
 describe('the list', () => {
+  test('gives no duration for an election that was started by hand', () => {
+    expect(list(pageWith(OWN_CASE, 'crash S1', 'elect S2', RUN)).at(-1)).toMatch(/S2 takes over\.$/);
+    expect(list(pageWith(OWN_CASE, 'crash S1', RUN)).at(-1)).toMatch(/No working leader for \d+/);
+  });
+
   test.each([
     [['writeReaching C1 x=1 S1 S2.S3'], 'x=1 is committed. S2 and S3 learn of the commit.'],
     [['writeReachingOne C1 x=1 S1 S2', 'sendEntry x=1 S3 S1'], 'x=1 is committed. S3 learns of the commit.'],
