@@ -6,6 +6,8 @@ export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
   '*# can commit writes,* with no voter to spare.': '*# can commit writes,* with no server to spare.',
   '*# can commit writes,* with 1 voter to spare.': '*# can commit writes,* with 1 server to spare.',
   '*# can commit writes,* with # voters to spare.': '*# can commit writes,* with # servers to spare.',
+  '#, and # could then survive': '#, and # would then survive',
+  '#, and # could then be lost': '#, and # would then be lost',
   'The leader, #, lost power.': 'The leader, #, crashed.',
   'After #, there is no leader yet': 'After #, there is no leader',
   '# is on # of # # and is committed': '# is on # of #, committed',

@@ -468,9 +468,8 @@ const PARTS = {
   '#, but in a test it was replaced before it committed a write':
     '#，但在试运行中，它在提交写入之前就被取代了',
   '#, but may be deposed': '#，但可能被迫退位',
-  '#, and # would then survive': '#，那样 # 就会保留',
+  '#, and # could then survive': '#，那样 # 就可能保留',
   '#, and # could then be lost': '#，那样 # 就可能丢失',
-  '#, and # would then be lost': '#，那样 # 就会丢失',
   'the membership change': '成员变更',
   'the voters are #': '投票者是 #',
   'the only voter is #': '唯一的投票者是 #',

@@ -148,7 +148,7 @@ pub enum Aside {
     AwaitsOwnTerm(NodeId, EntryRange),
     /// With other timeouts, one of these servers would have won during the `wait`.
     CouldHaveWon(Vec<NodeId>),
-    /// The same, and this entry would then have had this other fate.
+    /// The same, and this entry could then have had this other fate.
     OtherFate(Vec<NodeId>, EntryRange, Fate),
     /// These servers could not have won, because of their logs.
     TooFarBehind(Vec<NodeId>),

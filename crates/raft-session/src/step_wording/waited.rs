@@ -83,9 +83,8 @@ pub(super) fn other_fate(rivals: &[NodeId], entry: &EntryRange, fate: Fate) -> P
         _ => content_or_index(entry),
     };
     let label = match fate {
-        Fate::Safe => "#, and # would then survive",
-        Fate::CanBeLost => "#, and # could then be lost",
-        Fate::WillBeLost => "#, and # would then be lost",
+        Fate::Safe => "#, and # could then survive",
+        Fate::CanBeLost | Fate::WillBeLost => "#, and # could then be lost",
     };
     say!(label, say!("# could also have won", any_of(rivals)), name)
 }

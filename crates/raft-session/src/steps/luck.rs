@@ -48,7 +48,7 @@ impl Luck<'_> {
         let prospects = player.prospects(self.at_election);
         let (mut able, mut behind) = prospects.contenders();
         let (able_before, behind_before) = player.prospects(self.before).contenders();
-        able.retain(|id| able_before.contains(id) && *id != self.last.id);
+        able.retain(|id| able_before.contains(id) && !self.winners.contains(id));
         behind.retain(|id| behind_before.contains(id) && *id != winner);
         // Neither a leader nor those that hear it time out.
         if let Some(leader) = prospects.working_leader()
@@ -75,7 +75,8 @@ impl Luck<'_> {
         asides
     }
 
-    /// The possible winners that would have given an entry another fate, and that fate.
+    /// The possible winners that could have given an entry another fate, and that fate. It is never certain, because a winner can be
+    /// replaced before it has replicated its log.
     fn other_fate(&self, entry: &Created, able: &[NodeId]) -> Option<(Vec<NodeId>, Fate)> {
         let player = self.player;
         let had = |id| {
@@ -88,13 +89,7 @@ impl Luck<'_> {
         if rivals.is_empty() || self.winners.iter().all(|id| had(*id) != survives) {
             return None;
         }
-        // Without a no-op, a leader replaces nothing until its first write.
-        let fate = match (survives, player.world().settings().noop) {
-            (false, _) => Fate::Safe,
-            (true, true) => Fate::WillBeLost,
-            (true, false) => Fate::CanBeLost,
-        };
-        Some((rivals, fate))
+        Some((rivals, if survives { Fate::CanBeLost } else { Fate::Safe }))
     }
 
     fn hears(&self, id: NodeId, leader: NodeId) -> bool {
