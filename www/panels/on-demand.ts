@@ -42,10 +42,8 @@ export const PARTS = {
   analysis: ANALYSIS,
   /** The menu of a group of servers. */
   site: styled(() => import('./stage/site.ts')),
-  /** The cards of servers, messages and entries. */
+  /** The card of the selection. */
   cards: styled(async () => (await Promise.all([import('./cards/cards.ts'), INSPECTOR.load()]))[0]),
-  /** The menu of a client or link on the stage. */
-  menu: new Lazy(() => import('./stage/menu.ts')),
 };
 
 /** Draws a part. Until it has loaded, this says so, or why it could not be loaded. */

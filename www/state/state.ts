@@ -333,11 +333,23 @@ export const hasDialog = ({ scene, sharing }: State): boolean => scene.overlay !
 export const isInspecting = ({ scene: { selection } }: State): boolean =>
   selection !== null && selection.type !== 'event';
 
-export const hasCard = ({ scene: { selection, messagesOf } }: State): boolean =>
-  selection?.type === 'server' ||
-  selection?.type === 'message' ||
-  selection?.type === 'entry' ||
-  (selection?.type === 'round' && messagesOf === null);
+/** Elsewhere the list of events shows the causes of the selected one. */
+function hasEventCards(state: State): boolean {
+  const { layout, isWholePage } = screenOf(state);
+  return layout === 'stage' && isWholePage;
+}
+
+/** Whether the user can see a selected event, on a card or in a list. */
+export const showsEvents = (state: State): boolean =>
+  hasEventCards(state) || screenOf(state).layout === 'workbench';
+
+export function hasCard(state: State): boolean {
+  const { selection, messagesOf } = state.scene;
+  if (selection?.type === 'event') return hasEventCards(state);
+  // The panel with the messages of a round or of a client takes the place of the card.
+  if (selection?.type === 'round' || selection?.type === 'client') return messagesOf === null;
+  return selection !== null;
+}
 
 /** The part of the state that diagrams use. */
 export function uiOf(

@@ -175,7 +175,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       const playing = playsAfterCommand(state, action.plays);
       // A server may need several timeouts to reach a term, and its card shows that term.
       const keepsCard = !playing && isFreePlay && action.commands[0]?.type === 'timeout';
-      // On the stage, the menu of the selection would cover what follows from the command.
+      // On the stage, the card of the selection would cover what follows from the command.
       return { ...(layout !== 'workbench' && !keepsCard && unselected(state)), playing };
     }
     case 'commandsWritten':

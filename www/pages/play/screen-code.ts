@@ -87,7 +87,6 @@ export async function loadForFirstClick(state: State): Promise<void> {
     PARTS.yourRun,
     CHANGE_NAME,
     ...(layout === 'stage' && isWholePage ? [PARTS.flow, PARTS.analysis, PARTS.stopPicture] : []),
-    ...(layout === 'workbench' ? [] : [PARTS.menu]),
     ...(hasMainControls ? [CONTROLLERS.panels, PARTS.timeouts, PARTS.fiveReads] : []),
   ]);
 }

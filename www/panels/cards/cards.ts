@@ -1,4 +1,4 @@
-// The card of the selected server, message or entry: Figure 2 with this moment's values. The stage, the workbench and the editor share it.
+// The card of the selection. For a server, message or entry, that is Figure 2 with this moment's values. All layouts and the editor share it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
@@ -18,7 +18,10 @@ import { keepsFocus, popup } from '../popup.ts';
 import { renamed } from '../renamed.ts';
 import { moveByMoveViews } from '../stage/load-move-bar.ts';
 import { holdsStill, isLow, isStacked } from '../stage/shapes.ts';
+import { clientCard } from './client.ts';
 import { entryCard } from './entry.ts';
+import { eventCard } from './event.ts';
+import { linkCard } from './link.ts';
 import { messageCard } from './message.ts';
 import { moreList, moreMenu } from './more.ts';
 import type { CardContent } from './parts.ts';
@@ -111,6 +114,32 @@ export function contentOf(props: PageProps): CardContent {
     case 'entry':
       return entryCard(inspection, concluded(inspection.conclusion), props);
     case undefined:
-      return { title: capitalized(props.state.scene.selection?.type ?? ''), body: notAvailable, actions: [] };
+      return (
+        contentWithoutInspection(props) ?? {
+          title: capitalized(props.state.scene.selection?.type ?? ''),
+          body: notAvailable,
+          actions: [],
+        }
+      );
+  }
+}
+
+/** These cards need only the frame and the trace. `null` if the selection does not exist at this moment. */
+function contentWithoutInspection(props: PageProps): CardContent | null {
+  const { frame, trace } = props.viewModel;
+  const { selection } = props.state.scene;
+  switch (selection?.type) {
+    case 'link':
+      return linkCard(selection.from, selection.to, props);
+    case 'client': {
+      const client = frame.clients.find(({ id }) => id === selection.id);
+      return client ? clientCard(client, props) : null;
+    }
+    case 'event': {
+      const event = trace.event(selection.seq);
+      return event && eventCard(event, props);
+    }
+    default:
+      return null;
   }
 }

@@ -16,8 +16,8 @@ import type {
   Reply,
   TraceEvent,
 } from '../../generated/engine.ts';
-import { screenOf } from '../../scene/screen.ts';
 import type { InspectedMessage } from '../../state/inspection.ts';
+import { showsEvents } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { answer, type Fact, facts } from '../facts.ts';
 import { messageItems } from '../network-actions.ts';
@@ -78,7 +78,7 @@ function journey(
 ): TemplateResult | typeof nothing {
   const sent = trace.event(seq);
   if (sent === null) return nothing;
-  const hasEvents = screenOf(state).layout === 'workbench';
+  const hasEvents = showsEvents(state);
   const moment = (event: TraceEvent) =>
     hasEvents
       ? html`<button type="button" class="link" title="Go to this event" @click=${() => dispatch({ type: 'eventSelected', seq: event.seq })}>${time(event.atUs)}</button>`

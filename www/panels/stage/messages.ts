@@ -7,20 +7,24 @@ import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { followedSequence, sequenceArea } from '../../pictures/on-demand/sequence.ts';
 import { shownRead } from '../../state/sequences.ts';
 import type { PageProps } from '../card.ts';
+import { clientActions, foldedClient } from '../cards/client.ts';
 import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
 import { itemButtons } from '../item-buttons.ts';
 import { popup } from '../popup.ts';
-import { clientItems } from '../selection-actions.ts';
+import { renamed } from '../renamed.ts';
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);
   const { selection } = props.state.scene;
+  const client = props.viewModel.frame.clients.find(
+    ({ id }) => selection?.type === 'client' && id === selection.id,
+  );
   return html`<section class="stage-panel messages-panel" aria-label=${title} tabindex="-1" ${popup({ isEmbedded: props.state.isEmbedded })}>
     <div class="read-head"><h2>${title}</h2>
       <button type="button" class="tool small" aria-label="Close the messages" title="Close (Esc)" @click=${() => props.dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${sequencePicture(props)}
-    ${selection?.type === 'client' ? html`<div class="buttons">${itemButtons(clientItems(selection.id, props.viewModel.frame), props.dispatch)}</div>` : nothing}
+    ${client ? html`${renamed(foldedClient(client, props), props.viewModel.ui)}<div class="buttons">${itemButtons(clientActions(client, props), props.dispatch)}</div>` : nothing}
   </section>`;
 }
 

@@ -1,4 +1,4 @@
-// The picture of a stage: the cluster, its logs or a panel, and the card or menu of what the reader has selected.
+// The picture of a stage: the cluster, its logs or a panel, and the card of what the reader has selected.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { diagramArea } from '../../diagrams/area.ts';
@@ -14,7 +14,7 @@ import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import { latestKeyOf } from '../../state/view-model.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
-import { openCard, PARTS, withPart } from '../on-demand.ts';
+import { openCard } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { handOver } from './hand-over.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
@@ -80,15 +80,11 @@ export function aroundCluster(
   { look, parts, below, isGrid }: Surroundings,
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const { selection, messagesOf } = state.scene;
-  // The panel with a client's messages has its actions too.
-  const hasMenu = (selection?.type === 'client' && messagesOf === null) || selection?.type === 'link';
   const glides = ui.glides && screenOf(state).isWholePage;
   const place = isGrid ? 'grid' : 'opening';
   return html`<div class=${look}>
       <div class="stage-cluster" .handsOver=${handOver(glides ? place : null)}>
         ${diagramArea('cluster', ui, () => moveByMoveViews(props)?.waitingCluster(props, ui) ?? clusterDiagram(viewModel.frame, ui, dispatch))}
-        ${viewModel.ui.size.cluster.width > 0 && hasMenu ? withPart(PARTS.menu, ({ stageMenu }) => stageMenu(props, selection, ui)) : nothing}
       </div>
       ${parts}
     </div>

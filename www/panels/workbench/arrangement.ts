@@ -23,11 +23,10 @@ import { askButton } from '../ask-buttons.ts';
 import { type PageProps, renderIfChanged, toolButton } from '../card.ts';
 import { controlsPanel } from '../controls/controls.ts';
 import { icons } from '../icons.ts';
-import { PARTS, withPart } from '../on-demand.ts';
+import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { tabs } from '../tabs.ts';
 import { clusterCard } from './cluster-card.ts';
 import { events, levelList, levels } from './events.ts';
-import { inspector } from './inspector.ts';
 import { scenarioText } from './scenario-text.ts';
 import { splitPane } from './split-pane.ts';
 
@@ -235,7 +234,7 @@ export function dock({ viewModel, state, dispatch }: PageProps, view: View): Tem
 
 const inspectorDock = ({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing =>
   state.scene.sheet === 'inspector' && isInspecting(state)
-    ? html`<section class="card dock" aria-label="Selection">${inspectorContent({ viewModel, state, dispatch })}</section>`
+    ? html`<section class="card dock" aria-label="Selection">${html`${openCard({ viewModel, state, dispatch })}`}</section>`
     : nothing;
 
 export function viewContent(
@@ -271,14 +270,11 @@ export function viewContent(
     case 'reads':
       return html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`;
     case 'inspector':
-      return renderIfChanged('inspector', viewModel, () => inspectorContent({ viewModel, state, dispatch }));
+      return renderIfChanged('inspector', viewModel, () => html`${openCard({ viewModel, state, dispatch })}`);
     case 'scenario':
       return scenarioCard({ viewModel, state, dispatch });
   }
 }
-
-const inspectorContent = ({ viewModel, state, dispatch }: PageProps): TemplateResult =>
-  inspector(viewModel, state, dispatch);
 
 const diagramCard = (
   name: 'logs' | 'space-time',

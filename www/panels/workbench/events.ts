@@ -8,11 +8,11 @@ import { describeEvent } from '../../explain/events.ts';
 import { time } from '../../explain/format.ts';
 import type { TraceEvent } from '../../generated/engine.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import type { State } from '../../state/state.ts';
+import { hasCard, type State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { eventCauses } from '../event-causes.ts';
 import { icons } from '../icons.ts';
 import { withServerNames } from '../renamed.ts';
-import { eventCauses } from './event-causes.ts';
 
 const LEVELS: readonly { id: EventLevel; label: string; title: string }[] = [
   { id: 'story', label: 'Story', title: 'Elections, faults, commits and client operations' },
@@ -82,7 +82,7 @@ function row(
       <span class="when">${repeatsTime ? nothing : time(event.atUs)}</span>
       <span class="what">${isEvidence ? html`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : nothing}${what}${why === null || repeatsReason ? nothing : html` <span class="why">${why}</span>`}</span>
     </button>
-    ${isSelected ? eventCauses(event, viewModel, dispatch) : nothing}
+    ${isSelected && !hasCard(state) ? eventCauses(event, viewModel, dispatch) : nothing}
   </li>`;
 }
 

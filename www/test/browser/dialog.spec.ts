@@ -57,18 +57,6 @@ test('the focus returns through a dialog that replaced another, and through a ca
   await expect(server).toBeFocused();
 });
 
-test('a menu stays within the picture when its text grows', async ({ page }) => {
-  await page.goto('./?scenario=first-value&view=stage&at=500ms&select=C1');
-  const menu = page.locator('.stage-menu');
-  await menu.evaluate((element) => element.style.setProperty('font-size', '28px'));
-  const isInside = (element: Element) => {
-    const inner = element.getBoundingClientRect();
-    const outer = (element.parentElement as Element).getBoundingClientRect();
-    return inner.top >= outer.top && inner.bottom <= outer.bottom && inner.right <= outer.right;
-  };
-  await expect.poll(() => menu.evaluate(isInside)).toBe(true);
-});
-
 test.describe('within another page', () => {
   let host: Awaited<ReturnType<typeof hosts>>;
   test.beforeAll(async () => {

@@ -1,7 +1,7 @@
-// How a visitor finds the links between servers, and where their menu opens.
+// How a visitor finds the links between servers, and where their card opens.
 
 import { overlap } from '../../diagrams/geometry.ts';
-import { expect, rendered, server, test } from './page.ts';
+import { expect, server, test } from './page.ts';
 
 const IDLE = './#raft+1/0ms+timeout+S3/view=stage/at=220ms';
 
@@ -22,10 +22,10 @@ for (const [width, height] of [
   [390, 844],
   [844, 390],
 ] as const)
-  test(`at ${width}×${height}, the menu of a link covers neither of its servers`, async ({ page }) => {
+  test(`at ${width}×${height}, the card of a link covers neither of its servers`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto(IDLE);
-    const menu = page.locator('.stage-menu');
+    const card = page.locator('.inspect-card');
     const named = (id: string) => server(page, new RegExp(`^${id}, `));
     for (const [from, to] of [
       ['S1', 'S3'],
@@ -34,12 +34,11 @@ for (const [width, height] of [
     ] as const) {
       await named(from).press('Enter');
       await page.getByRole('group', { name: 'Links' }).getByRole('button', { name: to }).click();
-      await expect(menu).toBeFocused();
-      await rendered(page); // the cluster takes back the card's room
-      await expect(menu).toBeInViewport({ ratio: 0.99 });
+      await expect(card).toBeFocused();
+      await expect(card).toBeInViewport({ ratio: 0.99 });
       for (const id of [from, to])
         await expect(async () => {
-          const [a, b] = [await menu.boundingBox(), await named(id).locator('> .focus').boundingBox()];
+          const [a, b] = [await card.boundingBox(), await named(id).locator('> .focus').boundingBox()];
           expect(a && b && overlap(a, b), id).toBe(false);
         }).toPass();
       await page.keyboard.press('Escape');

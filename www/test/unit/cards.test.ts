@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// The cards of messages, servers and entries, as a user opens and uses them.
+// The cards of the selection, as a user opens and uses them.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -21,6 +21,8 @@ const marked = ({ root }: DrawnPage, kind: string) =>
   [...root.querySelectorAll(`.${kind}.marked`)].map(
     (one) => one.getAttribute('aria-label')?.split(/[:,]/)[0],
   );
+
+const PENDING = '#raft+1/servers+3/0ms+timeout+S1/100ms+crash+S2+S3/110ms+C1+put+x=1+via+S1';
 
 async function skipFailedCheck(page: DrawnPage): Promise<void> {
   page.root.querySelector<HTMLElement>('.stops .link')?.click();
@@ -55,7 +57,7 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     const page = await drawnPage(
       `#raft+1/0ms+timeout+S1/110ms+${command}/view=${view}/at=100ms/select=${selection}`,
     );
-    const buttons = () => [...page.root.querySelectorAll('#inspector button, .stage-menu button')];
+    const buttons = () => [...page.root.querySelectorAll('#inspector button')];
     const [count, button] = [buttons().length, buttons().find((one) => one.textContent.startsWith(label))];
     page.dispatch({ type: 'scrubbed', atUs: 111_000 });
     await page.settle();
@@ -131,6 +133,32 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     await page.click('Restore both ways');
     expect(page.frame().cuts).toEqual([]);
   });
+
+  test.each(['Drop', 'Hold', 'Duplicate'])('a link’s card can %s its next message', async (verb) => {
+    const page = await at(100, '/select=S1-S2');
+    await page.click(`${verb} the next message from S2 to S1`);
+    expect(page.text()).toMatch(new RegExp(`${verb} .*S2 ?-> ?S1`, 'i'));
+  });
+
+  test('a client says why its write is pending', async () => {
+    const page = await drawnPage(`${PENDING}/view=${view}/at=150ms`);
+    await page.click('Client C1');
+    expect(text(page, '.inspect-facts')).toContain('put x=1 since 110');
+    expect(text(page, '.inspect-answer')).toMatch(/^Why is it pending\? .*S1/);
+  });
+});
+
+test('on the stage, an event has a card, which leads to its causes', async () => {
+  const page = await drawnPage(`${PENDING}/view=stage/at=150ms/select=C1`);
+  await page.click('Show the event');
+  expect(text(page, '.inspect-title')).toMatch(/^Event at 123.8/);
+  const cause = page.root.querySelector<HTMLElement>('.inspect-card .because button');
+  const what = cause?.textContent;
+  cause?.click();
+  await page.settle();
+  expect(text(page, '.conclusion b')).toBe(what);
+  await page.press('Escape');
+  expect(texts(page, '.inspect-card')).toEqual([]);
 });
 
 test.each(['S2', 'S2.3'])('the card of %s leaves the sentence to the run', async (selection) => {

@@ -1,11 +1,11 @@
-// Lists the causes of the selected event, below it in the event list.
+// Lists the causes of the selected event, on its card or below it in the list of events.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { describeEvent } from '../../explain/events.ts';
-import { time } from '../../explain/format.ts';
-import type { TraceEvent } from '../../generated/engine.ts';
-import type { Dispatch } from '../../state/actions.ts';
-import type { ViewModel } from '../../state/view-model.ts';
+import { describeEvent } from '../explain/events.ts';
+import { time } from '../explain/format.ts';
+import type { TraceEvent } from '../generated/engine.ts';
+import type { Dispatch } from '../state/actions.ts';
+import type { ViewModel } from '../state/view-model.ts';
 
 /** Up to five causes: the event that caused this one, the event that caused that one, and so on. */
 export function eventCauses(

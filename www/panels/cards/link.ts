@@ -1,0 +1,36 @@
+// The card of a link: whether it is cut, and what is to happen to its next message in each direction.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { areSplit, isCut } from '../../diagrams/cluster/partition-sides.ts';
+import type { Name } from '../../diagrams/types.ts';
+import type { Handling } from '../../generated/engine.ts';
+import { buttonLabel } from '../../moves/verbs.ts';
+import type { Dispatch } from '../../state/actions.ts';
+import type { PageProps } from '../card.ts';
+import { linesOf } from '../command-lines.ts';
+import type { Fact } from '../facts.ts';
+import { linkItems } from '../network-actions.ts';
+import { type CardContent, tiles } from './parts.ts';
+
+const HANDLINGS: readonly Handling[] = ['drop', 'hold', 'deliver', 'duplicate'];
+
+export function linkCard(a: Name, b: Name, { viewModel: { frame }, dispatch }: PageProps): CardContent {
+  const direction = (from: Name, to: Name): Fact => [
+    `${from} → ${to}`,
+    isCut({ from, to }, frame) ? 'cut' : 'open',
+  ];
+  const body = html`${tiles([direction(a, b), direction(b, a)])}
+    ${areSplit(a, b, frame) ? html`<p class="notice">A partition separates these two servers.</p>` : nothing}
+    ${nextMessage(a, b, dispatch)}${nextMessage(b, a, dispatch)}`;
+  return { title: `Link ${a} – ${b}`, body, actions: linkItems(a, b, frame) };
+}
+
+function nextMessage(from: Name, to: Name, dispatch: Dispatch): TemplateResult {
+  const button = (handling: Handling) => {
+    const commands = [{ type: 'plan', handling, kind: null, from, to }] as const;
+    const label = buttonLabel(handling);
+    return html`<button type="button" class="button" title=${linesOf(commands)} aria-label="${label} the next message from ${from} to ${to}"
+      @click=${() => dispatch({ type: 'commandGiven', commands })}>${label}</button>`;
+  };
+  return html`<h3>The next message from ${from} to ${to}</h3><div class="inspect-buttons">${HANDLINGS.map(button)}</div>`;
+}
