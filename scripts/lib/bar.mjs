@@ -42,8 +42,8 @@ export function bar(up, current, skipTo) {
   return `<header lang="en" class="site-bar">${skipTo ? `<a class="skip-link" href="#${skipTo}">Skip to the content</a>` : ''}
       <a class="site-name" href="${up}start/">${LOGO}<span>Raft Playground</span></a>
       <nav id="site-pages" aria-label="Pages" popover>${PLAYGROUND.map((page) => link(page)).join('')}${tools}${link(DOCS)}</nav>
-      <button type="button" class="site-share" aria-haspopup="dialog" hidden><span>Share<span class="site-long"> or embed</span></span></button>
       <form class="site-search" role="search" aria-label="Website" action="${up}questions/">${SEARCH_FIELD}</form>
+      <button type="button" class="site-share" aria-haspopup="dialog" hidden>Share</button>
       <button type="button" class="site-menu" popovertarget="site-pages">Menu</button>
     </header>`;
 }

@@ -10,6 +10,7 @@ import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
 import { icons, lines } from './icons.ts';
 import { PARTS } from './on-demand.ts';
+import { shareButton } from './share-button.ts';
 import { stageWords } from './stage/words.ts';
 
 type Content = TemplateResult | typeof nothing;
@@ -64,12 +65,12 @@ export function scenarioTitle(props: PageProps): TemplateResult {
 }
 
 /** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */
-function withoutBar({ state, dispatch }: PageProps): Content {
+function withoutBar(props: PageProps): Content {
+  const { state, dispatch } = props;
   if (state.home !== '') return nothing;
   return html`<button type="button" class="tool" aria-label="Lessons" title="Lessons (L)" aria-haspopup="dialog"
       @click=${() => dispatch(SHOW_LESSONS)}>${icons.lessons}</button>
-    <button type="button" class="tool" aria-label="Share or embed" title="Share or embed (S)" aria-haspopup="dialog"
-      @click=${() => dispatch({ type: 'shareRequested' })}>${icons.share}</button>`;
+    ${shareButton(props)}`;
 }
 
 function viewSwitch({ state, dispatch }: PageProps): TemplateResult {

@@ -42,7 +42,7 @@ export function lendBarEnd(element: Element, isLent: boolean): void {
   element.classList.toggle('has-bar-end', bar !== null && isLent);
 }
 
-/** Shows *Share or embed* in the bar, with what it does. `null` hides it. */
+/** Shows *Share* in the bar, with what it does. `null` hides it. */
 export function offerShare(share: (() => void) | null): void {
   const button = inBar('.site-share');
   if (button === null) return;

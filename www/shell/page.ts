@@ -34,7 +34,7 @@ export abstract class Page extends HTMLElement {
   /** What the reader can pass on. A page without this method has nothing to share. */
   protected shared?(): Promise<Shared>;
 
-  /** Opens the dialog *Share or embed*. */
+  /** Opens the dialog *Share*. */
   protected readonly share = async (): Promise<void> => {
     try {
       const [{ showShareDialog }, shared] = await Promise.all([SHARE_DIALOG.load(), this.shared?.()]);

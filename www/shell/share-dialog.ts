@@ -1,4 +1,4 @@
-// The dialog *Share or embed* of the pages beside the playground: a link to what the page shows, and a frame with its run.
+// The dialog *Share* of the pages beside the playground: a link to what the page shows, and a frame with its run.
 
 import type { TemplateResult } from 'lit-html';
 import { openShare } from '../panels/share/window.ts';

@@ -108,7 +108,7 @@ export async function loseWriteMoveByMove(app, until) {
   await app.find('button', /^S1, .*crashed/);
   await app.click('button', /^Show how it is lost$/);
   await app.find('button', /x=1 (is|will be) lost/);
-  await app.click('button', /^Share or embed$/);
+  await app.click('button', /^Share$/);
   const link = await until(sharedLink);
   assert.match(link, /move\+crash\+S1.*story=1/);
   const { fingerprint } = JSON.parse(execFileSync(cargoTarget('debug/raft'), ['run', '--json', link]));

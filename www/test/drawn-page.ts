@@ -102,8 +102,10 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     await settle();
     if (!root.querySelector('.share-text')) await settle(); // a figure's form loads when it is first drawn
     const label = [...root.querySelectorAll('.share label')].find((one) => one.textContent.trim() === option);
-    if (label) {
-      label.querySelector('input')?.dispatchEvent(new Event('change'));
+    const input = label?.querySelector('input');
+    if (input) {
+      input.checked = true;
+      input.dispatchEvent(new Event('change'));
       await settle();
     }
     const text = await vi.waitUntil(() => root.querySelector<HTMLTextAreaElement>('.share-text')?.value, {

@@ -6,7 +6,6 @@ export const STAGE_LABELS = {
   'Move by move': '逐步操作',
   'Time waits for your next move': '时间会等待你的下一步操作',
   Share: '分享',
-  'Share or embed': '分享或嵌入',
   Replaying: '正在重放',
   Cancel: '取消',
 

@@ -1,7 +1,6 @@
 // The playground as the pages *Play* and *Lessons* of its own website: it answers the bar, and remembers its run when a link leads away.
 
 import { PRESENT } from '../../panels/stage/present-code.ts';
-import { hasStageTools } from '../../panels/stage/toolbar.ts';
 import { isFigure, isGuided } from '../../scene/scene.ts';
 import { isPresenting } from '../../scene/screen.ts';
 import { type BarLink, closeMenu, lendBarEnd, linkTo, markPage, offerShare } from '../../shell/bar.ts';
@@ -71,8 +70,8 @@ export class PlayPage extends RaftPlayground {
     const page = isLearning ? 'lessons' : scene.mode.type === 'logs' ? 'logs' : 'play';
     const title = scene.story && isFigure(scene) ? viewModel.frame.title : null;
     if (this.#isPage && title !== this.#storyTitle) this.#followStory(title);
-    // A story and the stage's toolbar have their own *Share*.
-    const needsShare = title === null && !hasStageTools(viewModel, state);
+    // A story has its own *Share*, for the panel or variation that it shows.
+    const needsShare = title === null;
     if (this.#isPage && needsShare !== this.#isShareInBar) this.#offerShare(needsShare);
     if (this.#isPage) this.#placeTools(showsBoard(viewModel, state));
     if (this.#isPage) PRESENT.value?.fillScreen(this, isPresenting(state));

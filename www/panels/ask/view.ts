@@ -20,9 +20,9 @@ import askStyle from '../../style/ask.css?inline';
 import tableStyle from '../../style/log-table.css?inline';
 import { askSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
-import { icons } from '../icons.ts';
 import { problemButtons } from '../notice.ts';
 import { openDialog } from '../on-demand.ts';
+import { shareButton } from '../share-button.ts';
 import { choiceButton } from '../stage/choice.ts';
 import { isLow } from '../stage/shapes.ts';
 import { textField, tools } from './editing.ts';
@@ -63,12 +63,11 @@ const takeFocus = (main?: Element): void =>
   queueMicrotask(() => (main as HTMLElement | undefined)?.focus({ preventScroll: true }));
 
 function head(props: AskProps): TemplateResult {
-  const { state, dispatch } = props;
-  const share = () => dispatch({ type: 'shareRequested' });
+  const { state } = props;
   return html`<div class="ask-head" role=${state.isEmbedded ? nothing : 'region'} aria-label=${state.isEmbedded ? nothing : 'Tools'}>
     ${state.isEmbedded ? html`<b class="ask-title">Ask the logs</b>` : html`<h1 class="ask-title">Ask the logs</h1>`}
     ${state.isQuestionSet ? nothing : sources(props)}
-    ${state.home === '' && !state.isQuestionSet ? html`<button type="button" class="tool" aria-label="Share or embed" title="Share or embed (S)" aria-haspopup="dialog" @click=${share}>${icons.share}</button>` : nothing}
+    ${state.isQuestionSet ? nothing : shareButton(props)}
   </div>`;
 }
 

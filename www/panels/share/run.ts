@@ -120,9 +120,13 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
     moreOptions: (chosen, choose) =>
       chosen.tab === 'image' ? nothing : looks(withDefaultOptions(chosen, props), choose, props),
     preview: ({ tab }, snippet) => preview(snippet, tab),
-    footer: html`<div class="share-footer">${editorButton(props, shown)}${asFile(title, shown, props)}</div>`,
+    footer: html`<div class="share-footer">${exportButton(props)}${editorButton(props, shown)}${asFile(title, shown, props)}</div>`,
   };
 }
+
+const exportButton = ({ dispatch }: PageProps): TemplateResult =>
+  html`<button type="button" class="link" aria-haspopup="dialog" title="Single diagrams as SVG, PNG or Mermaid, an animation, the trace and the history (X)"
+    @click=${() => dispatch({ type: 'overlayToggled', overlay: 'export' })}>Pictures and data</button>`;
 
 /** An embed has no editor, so it links to that of its playground. */
 function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): TemplateResult | typeof nothing {
@@ -232,8 +236,10 @@ function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): Scen
     const fromUs = start === 'story' ? storyUs : startUsOf(scenario);
     const untilUs = Math.max(atUs, watchedUs ?? 0);
     const hasOffer = start === 'story' && !embeds && !plays && fromUs < untilUs;
+    const branchName = embeds ? null : moment.history?.branchName;
     const scene = {
       ...look,
+      ...(branchName && { history: { branchName } }),
       mode: modeOf('play', { panel }),
       ...(statesTime && { atUs: fromUs }),
       ...(hasOffer && { sinceUs: fromUs, watchedUs: untilUs }),

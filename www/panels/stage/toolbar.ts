@@ -12,8 +12,7 @@ import { placeholder } from '../placeholder.ts';
 import { plainTitleRow, runTitle, scenariosButton, scenarioTitle, titleRow } from '../title-row.ts';
 import { undoButton } from '../undo-button.ts';
 
-/** Whether the stage has *Share* and *More*. The website's bar then needs no *Share* of its own. */
-export function hasStageTools(viewModel: ViewModel, state: State): boolean {
+function hasStageTools(viewModel: ViewModel, state: State): boolean {
   const { layout, isWholePage } = screenOf(state);
   return layout === 'stage' && isWholePage && !showsOnlyOpening(viewModel, state);
 }

@@ -15,6 +15,7 @@ import type { ViewModel } from '../../state/view-model.ts';
 import type { StageLabel } from '../../translations/stage.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
+import { shareButton } from '../share-button.ts';
 import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 import { fitsStartOver } from './shapes.ts';
@@ -36,7 +37,7 @@ export function rowTools(props: PageProps): TemplateResult {
     ${moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${moreMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
 }
 
-/** The head of the board's column. The website shows *Present*, *Share* and *More* in its bar, so they come first for the Tab key. */
+/** The head of the board's column. The website shows *Present* and *More* in its bar, so they come first for the Tab key. */
 export function columnTools(
   props: PageProps,
   title: TemplateResult,
@@ -47,12 +48,6 @@ export function columnTools(
     <div class="run-row">${title}${moveSwitch(props)}</div>
     <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}</div>
   </div>`;
-}
-
-function shareButton({ state, dispatch }: PageProps): TemplateResult {
-  const words = stageWords(state);
-  return html`<button type="button" class="button opens-share" aria-label=${words('Share or embed')} title="${words('Share or embed')} (S)" aria-haspopup="dialog"
-    @click=${() => dispatch({ type: 'shareRequested' })}>${words('Share')}</button>`;
 }
 
 const hasPresentButton = ({ state }: PageProps): boolean => state.page.width >= RULE_NAMES_FROM;

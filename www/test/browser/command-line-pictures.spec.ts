@@ -54,6 +54,7 @@ for (const [title, name] of sample(
     await page.goto(`./?scenario=${name}&view=workbench`);
     await expect(scenarioTitle(page)).toHaveText(title);
     await page.keyboard.press('End');
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByRole('button', { name: 'Pictures and data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Pictures and data' });
     let range: string[] = [];

@@ -9,6 +9,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Pictures and data' });
 
 async function openDialog(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Pictures and data' }).click();
   await expect(dialog(page).getByText('Trace', { exact: true })).toBeVisible();
 }

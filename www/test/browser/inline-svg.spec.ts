@@ -33,6 +33,7 @@ async function workbenchFiles(page: Page, scenario: string): Promise<string[]> {
   const files: string[] = [];
   await open(page, scenario);
   await page.keyboard.press('End');
+  await press(page, 'Share');
   await press(page, 'Pictures and data');
   for (const name of ['Cluster: Animated SVG', 'Space-time diagram: SVG']) {
     const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);

@@ -129,7 +129,7 @@ for (const { name, size, rules = [], buttons, panels } of sample(CASES, 2))
     const clicks = await pressMoves(page, buttons);
     // One click opens the case, and a menu takes two.
     expect(1 + (size ? 2 : 0) + 2 * rules.length + clicks).toBeLessThanOrEqual(14);
-    await button(page, 'Share or embed').click();
+    await button(page, 'Share').click();
     await openSharedLink(page);
     await expect(captions(page)).toHaveText(panels.map(([caption]) => caption));
     for (const [i, [, servers]] of panels.entries())
@@ -171,7 +171,7 @@ test('a reload, Back, the editor and Play keep the switch and the moves', async 
   await pressMoves(page, ['Write x=1', 'Crash S1']);
   await page.reload();
   await expectKept();
-  await button(page, 'Share or embed').click();
+  await button(page, 'Share').click();
   await button(page, 'Edit this run').click();
   await expect(page.locator('.cm-content')).toContainText('move crash S1');
   await button(page, 'Play from here').click();
@@ -269,7 +269,7 @@ freshTest.describe('on a phone', () => {
     await expect(button(page, 'Show how it is lost')).toBeInViewport();
     expect(await accessibilityProblems(page)).toEqual([]);
 
-    await button(page, 'Share or embed').tap();
+    await button(page, 'Share').tap();
     await page.getByRole('dialog').getByText('Image', { exact: true }).tap();
     const [download] = await Promise.all([
       page.waitForEvent('download'),

@@ -121,7 +121,7 @@ test('a broken rule leads to the code, to the whole run, and to a link', async (
   await page.getByRole('button', { name: 'Built-in Raft' }).click();
   await expect(page.locator('.own-note')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Share or embed' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
   const toCopy = page.getByRole('textbox', { name: 'Text to copy' });
   await expect(toCopy).toHaveValue(/\?own&show=built-in(&at=[\d.]+ms)?#raft\+1\//);
   const link = await toCopy.inputValue();

@@ -85,7 +85,7 @@ async function step(page: Page): Promise<void> {
 }
 
 const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
-  ['the stage', './#raft+1/0ms+timeout+S1/view=stage/at=100ms', command, '.opens-share'],
+  ['the stage', './#raft+1/0ms+timeout+S1/view=stage/at=100ms', command, '.site-share'],
   ['an answer', './questions/majority-down.html', move, '[data-story=share]:visible'],
   ['an answer’s player', PARTITION, step, '[data-story=share]:visible'],
   ['a story', STORY, move, '[data-story=share]'],
@@ -193,7 +193,7 @@ test('the stage’s image has the sequence diagram that is open', async ({ page 
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms');
   for (const clicks of [['.client'], ['.flow-cell[aria-label*="append x=1"]', 'text=Show each message']]) {
     for (const selector of clicks) await page.locator(selector).dispatchEvent('click');
-    await page.locator('.opens-share').click();
+    await page.locator('.site-share').click();
     await choose(page, 'Image');
     expect(String(await saved(page, 'Save SVG'))).toContain('commits entry 2');
     await choose(page, 'Close');
@@ -204,7 +204,7 @@ test('the stage’s image has the sequence diagram that is open', async ({ page 
 test('the stage’s image has the open sequence diagram of a read mode', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/view=stage/at=200ms/panel=reads');
   await button(page, 'Show the messages: ReadIndex').click();
-  await page.locator('.opens-share').click();
+  await page.locator('.site-share').click();
   await choose(page, 'Image');
   const svg = String(await saved(page, 'Save SVG'));
   expect(svg).toContain(encodeURIComponent('show: sequence'));
@@ -235,7 +235,7 @@ freshTest(
       await page.locator('[data-control]', { hasText: name }).click();
       await page.evaluate((ms) => document.querySelector('raft-playground')?.seek(ms), ms);
     }
-    await page.locator('.opens-share').click();
+    await page.locator('.site-share').click();
     await choose(page, 'Embed');
     await expect(toCopy(page)).toHaveValue(/^<div>.*\/is=/s);
     const body = `<!doctype html><meta charset="utf-8"><body style="margin:20px">${await toCopy(page).inputValue()}`;
@@ -290,7 +290,7 @@ test('a story with too many stops for one image offers its current stop', async 
 
 freshTest('the preview and the main button are in sight on a laptop and on a phone', async ({ page }) => {
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
-  await page.locator('.opens-share').click();
+  await page.locator('.site-share').click();
   for (const [width, height] of [
     [1366, 768],
     [844, 390],

@@ -103,7 +103,7 @@ for (const { question, servers = 3, rules, clicks, line, answer } of sample(CASE
     if (servers !== 5) await chooseSize(page, servers);
     if (rules) await choosePreset(page, rules);
     await pressMoves(page, clicks);
-    await button(page, 'Share or embed').click();
+    await button(page, 'Share').click();
     // Nobody has read in that case, so the line on reads is not ticked.
     if (line) await page.getByRole('checkbox', { name: line }).check();
     await expectAnswered(page, question, answer);
@@ -116,7 +116,7 @@ freshTest(
     await page.goto('./#raft+1/servers+3/0ms+timeout+S1/view=stage/at=200ms');
     await page.locator('[data-control]', { hasText: 'Crash' }).click();
     await page.evaluate(() => document.querySelector('raft-playground')?.seek(900));
-    await button(page, 'Share or embed').click();
+    await button(page, 'Share').click();
     const field = page.getByRole('textbox', { name: 'Question' });
     await field.pressSequentially('s w/?1');
     const browser = await context.newCDPSession(page);

@@ -40,7 +40,7 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
       'Docs',
     ]);
     const shares = !['Intro', 'Questions', 'Editor', 'Judge a trace', 'Docs'].includes(name);
-    await expect(bar(page).getByRole('button', { name: 'Share or embed' })).toHaveCount(shares ? 1 : 0);
+    await expect(bar(page).getByRole('button', { name: 'Share' })).toHaveCount(shares ? 1 : 0);
   }
   await page.goBack();
   await expect(current(page)).toHaveText('Judge a trace');
@@ -111,7 +111,7 @@ test('Play returns to the run after each of the other pages', async ({ page }) =
     await expect(server(page, /^S3, .*crashed/), pages.join()).toBeVisible();
     await expect(scenarioTitle(page)).toHaveText('Your run');
   }
-  await page.getByRole('button', { name: 'Share or embed' }).click();
+  await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('radio', { name: 'From your first command' }).check();
   await expect(page.getByRole('textbox', { name: 'Text to copy' })).toHaveValue(/at=199ms/);
 });

@@ -11,7 +11,7 @@ const pressed = (page: Page, name: string) =>
 /** Checks the page after a reload, and its link in a browser that has stored nothing. */
 async function expectRestored(page: Page, check: (page: Page) => Promise<void>): Promise<void> {
   await check(page);
-  await button(page, 'Share or embed').click();
+  await button(page, 'Share').click();
   const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
   await page.reload();
   await check(page);
@@ -106,7 +106,7 @@ test('an edited program from a link survives a reload, and so does the reader’
   };
   await page.goto('./?own');
   await write('function Heartbeat( // linked, with a syntax error');
-  await button(page, 'Share or embed').click();
+  await button(page, 'Share').click();
   const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
   await page.keyboard.press('Escape');
   await write('// mine');

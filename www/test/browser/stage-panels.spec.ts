@@ -29,7 +29,7 @@ test('a case of Compare reads is played, shared and left again @main', async ({ 
   await button(page, stale).press('Enter');
   await expect(button(page, stale)).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/C1\+get\+x\+leader-local\+via\+S1\/.*panel=reads\/ask=C1\.S1\.x/);
-  await button(page, 'Share or embed').click();
+  await button(page, 'Share').click();
   for (const name of [/^Embed$/, /^Copy iframe/]) await button(page, name).click();
   const frame = page.getByRole('textbox', { name: 'Text to copy' });
   await expect(frame).toHaveValue(/controls=explore&amp;theme=light#/);

@@ -60,7 +60,7 @@ for (const viewport of [
         'Leave out',
       );
       await expect(move(page, /x=2 and x=3 are committed/)).toBeInViewport();
-      for (const name of ['Share or embed', 'Embed']) await button(page, name).click();
+      for (const name of ['Share', 'Embed']) await button(page, name).click();
       await expect(page.getByRole('textbox', { name: 'Text to copy' })).toHaveValue(
         /show="cluster logs moves"/,
       );

@@ -34,7 +34,7 @@ test('four clicks crash another server, one returns, and a reload and a link kee
   await expect(cell(page, /^Later: 5\. Write x=4\. x=4 is committed/)).toBeVisible();
   await expect(cell(page, /^Variation, or: crash S3$/)).toBeVisible();
 
-  await press(page, 'Share or embed');
+  await press(page, 'Share');
   const link = page.getByRole('textbox', { name: 'Text to copy' });
   await expect(link).toHaveValue(/others=/);
   const recipient = await context.newPage();

@@ -210,3 +210,20 @@ test('a leader that waits for its followers is not said to ask nobody', async ()
   expect(page.texts('.read-row .reason').at(-1)).toBe('S1 reaches nobody');
   expect(page.texts('.course')).toEqual(['S1 asks nobody', 'S1 asks nobody', '', '', '']);
 });
+
+test('a link that opens in Present keeps the name of the current variation', async () => {
+  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=300ms');
+  await page.click('Crash S1');
+  page.dispatch({ type: 'scrubbed', atUs: 250_000 });
+  await page.click('Split');
+  page.dispatch({ type: 'branchNamed', id: page.state().history.present.current.id, name: 'plan' });
+  const link = await page.share('Open in Present');
+  for (const field of ['present=1', 'branch=plan']) expect(link).toContain(field);
+});
+
+test('Share leads to the pictures and data', async () => {
+  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=300ms');
+  await page.click('Share');
+  await page.click('Pictures and data');
+  expect(page.root.querySelector('[aria-label="Trace: JSON Lines"]')).not.toBeNull();
+});
