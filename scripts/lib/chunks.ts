@@ -48,6 +48,7 @@ const PANELS = [
   'panels/stage/five-reads.ts',
   'panels/stage/timeouts.ts',
   'panels/workbench/workbench.ts',
+  'panels/drawer/drawer.ts',
 ];
 
 /** Whether one of these files in `www/` needs the module, through static imports. */

@@ -5,17 +5,17 @@ import { type Styled, withNames } from '../diagrams/appearance.ts';
 import { diagramArea } from '../diagrams/area.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../generated/engine.ts';
-import { screenOf } from '../scene/screen.ts';
-import { offersFlow, showsBoard } from '../state/flow.ts';
+import { drawerOf, screenOf } from '../scene/screen.ts';
+import { hasGrid, showsBoard } from '../state/flow.ts';
 import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
-import { icons, lines } from './icons.ts';
+import { drawerButton } from './drawer/opener.ts';
+import { lines } from './icons.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
-import { holdsStill, isLow } from './stage/shapes.ts';
+import { holdsStill, isSmall } from './stage/shapes.ts';
 import { hasRoomForLanes, type TimelineText, timelineRows } from './stage/timeline-rows.ts';
-import { stageWords } from './stage/words.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -39,7 +39,7 @@ export function bottomBar(
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
   return html`<div class="stage-footer">${controls}${playback}
-    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}${hasTimeline && offersLanes(props) ? lanesButton(props, rows) : nothing}</div>
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}${hasTimeline && !(hasGrid(props.viewModel, props.state) && isSmall(props.state.page)) ? drawerButton(props) : nothing}</div>
   </div>`;
 }
 
@@ -52,23 +52,15 @@ const TIMERS_FROM = 560;
 export const laneCount = ({ servers, protocol }: Frame): number =>
   servers.length <= MOST_LANES && protocol === 'raft' ? servers.length : 0;
 
-/** A phone has no room to spare for the lanes. */
-const LANES_BUTTON_FROM = 640;
-
-/** Whether the timeline is one band, which the visitor can open into lanes. */
-const offersLanes = ({ viewModel, state }: PageProps): boolean =>
-  offersFlow(viewModel, state) &&
-  laneCount(viewModel.frame) > 0 &&
-  state.page.width >= LANES_BUTTON_FROM &&
-  !isLow(state.page);
-
 /** Whether the stage needs the lanes without being asked. */
 function needsLanes({ viewModel, state }: PageProps): boolean {
   const { page, scene } = state;
   const { layout, hasMainControls } = screenOf(state);
+  // An open drawer has taken their room.
+  if (drawerOf(state) !== 'none') return false;
   const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
   if (layout === 'workbench' || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
-  return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || offersFlow(viewModel, state)));
+  return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || hasGrid(viewModel, state)));
 }
 
 function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
@@ -78,24 +70,14 @@ function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
   return timelineRows(state.page, hasLanes ? laneCount(viewModel.frame) : 0, text);
 }
 
-export const rowsBelow = (props: PageProps): RunRows =>
-  rowsWith(props, needsLanes(props) || (props.state.scene.hasLanes && offersLanes(props)));
+export const rowsBelow = (props: PageProps): RunRows => rowsWith(props, needsLanes(props));
 
 export const fitsLanes = ({ viewModel, state }: PageProps): boolean =>
-  hasRoomForLanes(state.page) && laneCount(viewModel.frame) > 0;
+  hasRoomForLanes(state.page) && laneCount(viewModel.frame) > 0 && drawerOf(state) === 'none';
 
 /** The height that the lanes would add. The sentence has it until they open, so that they move no server. */
 export const roomForLanes = (props: PageProps): number =>
   fitsLanes(props) ? rowsWith(props, true).height - rowsBelow(props).height : 0;
-
-function lanesButton(props: PageProps, { hasServerLanes }: RunRows): TemplateResult {
-  const label = stageWords(props.state)('A lane for each server');
-  const isNeeded = needsLanes(props);
-  const toggle = () =>
-    isNeeded || props.dispatch({ type: 'sceneChanged', changes: { hasLanes: !hasServerLanes } });
-  return html`<button type="button" class="opens-lanes" aria-label=${label} title=${label} aria-expanded=${hasServerLanes}
-    aria-disabled=${isNeeded || nothing} @click=${toggle}>${icons.down}</button>`;
-}
 
 const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   write: lines('M8 3v10M3 8h10'),

@@ -30,7 +30,7 @@ export function branchComparison(
     <p class="says">${waiting ? `Simulating “${names[1]}” up to ${time(here.atUs)}…` : summarizeDifference(here, there)}${
       !waiting && there.atUs < here.atUs ? ` “${names[1]}” ended at ${time(there.atUs)}.` : nothing
     }</p>
-    ${playback({ name: 'Playback', ...eventSteps(props), rest: clock(here.atUs) })}
+    ${playback({ name: 'Playback', ...eventSteps(props), rest: clock({ atUs: here.atUs }) })}
     <div class="pair">${[here, there].map((frame, i) => smallCluster(frame, `${i === 0 ? 'Current' : 'Other'}: ${names[i]}`, viewModel, state))}</div>
     ${
       rows.length === 0

@@ -9,8 +9,10 @@ import type { ViewModel } from '../state/view-model.ts';
 /** Each row has the label of a key, its effect, and the `KeyboardEvent.key` values that have this effect. */
 export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...keys: string[]])[] = [
   ['Space', 'Play or pause', ' ', 'k'],
-  ['→', 'Step forward. On the stage: the next stop, also with Page Down', 'ArrowRight', '.'],
-  ['←', 'Step back. On the stage: the previous stop, also with Page Up', 'ArrowLeft', ','],
+  ['→', 'The next stop, also with Page Down. In a workbench: the next event', 'ArrowRight'],
+  ['←', 'The previous stop, also with Page Up. In a workbench: the previous event', 'ArrowLeft'],
+  ['.', 'The next event', '.'],
+  [',', 'The previous event', ','],
   ['↓', 'On the stage: the next move', 'ArrowDown'],
   ['↑', 'On the stage: the previous move', 'ArrowUp'],
   ['Shift P', 'On the stage: Present', 'P'],
@@ -41,9 +43,9 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
   ['Z', 'Undo the last command or change', 'z'],
   ['Shift Z', 'Redo it', 'Z'],
   ['Backspace', 'Return to the prepared moves, or switch to the last variation', 'Backspace'],
-  ['E', 'Open or close the scenario’s text. Esc leaves the editor', 'e'],
+  ['E', 'Open or close Script, the scenario’s text. Esc leaves the editor', 'e'],
   ['L', 'List the lessons', 'l'],
-  ['G', 'Continue the lesson, also on the workbench', 'g'],
+  ['G', 'Continue the lesson', 'g'],
   ['Shift G', 'Go back in the lesson', 'G'],
   ['F', 'Turn pausing at violations on or off', 'f'],
   [
@@ -52,7 +54,7 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
     'w',
   ],
   ['Shift W', 'Show the previous evidence', 'W'],
-  ['V', 'Show only the next view. After the last one, show all', 'v'],
+  ['V', 'Open or close the drawer. In a workbench: show only the next view', 'v'],
   ['B', 'Variations: name, compare, delete', 'b'],
   ['X', 'Save pictures and data', 'x'],
   ['Esc', 'Clear the selection, or close the panel', 'Escape'],
@@ -69,7 +71,7 @@ const GESTURES: readonly (readonly [where: string, effect: string])[] = [
   ['Draw a loop around servers', 'to split them off, or to move them far away.'],
   ['Drag the ring around a server until it is empty', 'to make the server time out.'],
   ['Drag the space-time diagram', 'to move it. Zoom with Ctrl and the wheel, two fingers or a double click.'],
-  ['Drag the lines between panes', 'to resize them, or use the arrow keys.'],
+  ['Drag the drawer’s upper edge, or a line between panes,', 'to move it. The arrow keys move it too.'],
 ];
 
 export function help({ frame }: ViewModel, dispatch: Dispatch): TemplateResult {

@@ -24,7 +24,7 @@ import { SHARE_TITLE, shareForm } from './share/form.ts';
 import { shareableQuestion } from './share/question.ts';
 import { shareableRun } from './share/run.ts';
 import { whyAndWhatHelps } from './stage/why.ts';
-import { propertyList } from './violations.ts';
+import { pauseSetting, propertyList } from './violations.ts';
 
 const FIGURE_SHARE = new Lazy(() => import('./share/figure.ts'));
 const CASE_SHARE = new Lazy(() => import('./share/case.ts'));
@@ -67,7 +67,7 @@ export function overlay(
     case 'verdict':
       return showOfRun(
         viewModel.frame.protocol === 'raft' ? 'Properties of Raft' : 'Properties of two-phase commit',
-        html`${diagnosisOf(viewModel, state, dispatch)}${runFigures(viewModel)}${propertyList(viewModel, state, dispatch)}`,
+        html`${diagnosisOf(viewModel, state, dispatch)}${runFigures(viewModel)}${propertyList(viewModel, dispatch)}<p>${pauseSetting(state, dispatch)}</p>`,
       );
     case 'why':
       return showOfRun('Why, and what helps', whyAndWhatHelps(props));

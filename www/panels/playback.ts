@@ -45,7 +45,7 @@ export function playback({ name, play, back, forward, undo, speed, rest }: Playb
   </div>`;
 }
 
-/** The stage steps through its story. The workbench steps through events. */
+/** A story has stops. At a fixed pace, the buttons step through events. */
 export function eventSteps(props: PageProps): Omit<Playback, 'name'> {
   const { viewModel, dispatch } = props;
   const { frame } = viewModel;
@@ -69,17 +69,17 @@ const stepButton = (
   html`<button type="button" class=${isMain ? 'button primary' : 'tool'} aria-label=${label} title=${key ? `${label} (${key})` : nothing}
     aria-disabled=${isDisabled ?? nothing} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
 
-/** Only the stage can choose the speed itself, because it knows the story. */
+/** Only the stage can choose the speed itself, because it knows the story. That ends a fixed pace. */
 export function speedList({ state, dispatch }: PageProps): TemplateResult {
-  const adapts = screenOf(state).pace !== 'fixed';
-  const speed = state.scene.speed ?? (adapts ? null : DEFAULT_SPEED);
+  const { layout, pace } = screenOf(state);
+  const speed = state.scene.speed ?? (pace === 'fixed' ? DEFAULT_SPEED : null);
   const choose = (event: Event) => {
     const { value } = event.target as HTMLSelectElement;
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
   const automatic = state.layout === 'wide' || state.isEmbedded ? 'Auto speed' : 'Auto';
   return html`<select class="speed-list stage-speed" aria-label="Speed" title="Speed (+ and −): how fast simulated time passes" @change=${choose}>
-    ${adapts ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
+    ${layout !== 'workbench' ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

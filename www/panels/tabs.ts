@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 
 export interface TabItem<T extends string> {
   readonly id: T;
-  readonly label: string;
+  readonly label: string | TemplateResult;
   /** Whether the tab shows a warning sign. */
   readonly mark?: boolean;
 }
@@ -29,6 +29,7 @@ export function tabs<T extends string>(
     // The new tab can take the focus only after the next render.
     requestAnimationFrame(() => row.querySelector<HTMLElement>('[aria-selected=true]')?.focus());
   };
+  const tabStop = items.some(({ id }) => id === chosen) ? chosen : items[0]?.id;
   return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${onKey}>
     ${items.map(
       ({ id, label: text, mark }) => html`<button
@@ -37,7 +38,7 @@ export function tabs<T extends string>(
         id="${panel}-${id}"
         aria-selected=${id === chosen}
         aria-controls=${panel}
-        tabindex=${id === chosen ? 0 : -1}
+        tabindex=${id === tabStop ? 0 : -1}
         @click=${() => choose(id)}
       >${text}${mark ? html`<span class="mark" title="This tab has a warning">!</span>` : nothing}</button>`,
     )}

@@ -20,10 +20,14 @@ const WORKBENCH = lines('M2 2.5h12v11H2zM8 2.5v7M2 9.5h12');
 
 export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
   if (props.state.isQuestionSet) return plainTitleRow(props, title, tools);
-  return plainTitleRow(props, title, html`${tools}${withoutBar(props)}${viewSwitch(props)}`);
+  return plainTitleRow(
+    props,
+    title,
+    html`${tools}${withoutBar(props)}${screenOf(props.state).isWholePage ? nothing : viewSwitch(props)}`,
+  );
 }
 
-/** The row without the switch between the stage and the workbench. */
+/** The row without an embed's switch between the stage and the workbench. */
 export function plainTitleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
   const { isEmbedded } = props.state;
   return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : 'Tools'}>

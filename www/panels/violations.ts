@@ -17,6 +17,7 @@ export function violationNote(
   { violation, trace, frame }: ViewModel,
   state: State,
   dispatch: Dispatch,
+  hasSetting = true,
 ): TemplateResult {
   if (violation === null) return html``;
   const { names, text, events, at, seq } = violation;
@@ -40,7 +41,7 @@ export function violationNote(
           @click=${() => dispatch(stepEvidence(violation, 1))}>${icons.later}</button>`
       }
       ${state.scene.playing || hasEnded ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'playToggled' })}>Continue</button>`}
-      ${pauseSetting(state, dispatch)}
+      ${hasSetting ? pauseSetting(state, dispatch) : nothing}
       <button type="button" class="tool small" aria-label="Close and remove the highlight" title="Close and remove the highlight"
         @click=${() => dispatch({ type: 'violationDismissed', seq })}>${icons.close}</button>
     </div>
@@ -48,16 +49,12 @@ export function violationNote(
 }
 
 /** The setting that pauses playback at violations. */
-const pauseSetting = ({ pausesAtViolation }: State, dispatch: Dispatch): TemplateResult =>
+export const pauseSetting = ({ pausesAtViolation }: State, dispatch: Dispatch): TemplateResult =>
   html`<label class="check" title="F"><input type="checkbox" .checked=${pausesAtViolation}
     @change=${() => dispatch({ type: 'pauseAtViolationToggled' })} /> Pause at violations</label>`;
 
 /** All properties of the protocol and whether they hold. */
-export function propertyList(
-  { frame, fingerprint }: ViewModel,
-  state: State,
-  dispatch: Dispatch,
-): TemplateResult {
+export function propertyList({ frame, fingerprint }: ViewModel, dispatch: Dispatch): TemplateResult {
   const show = (at: { seq: number; atUs: number }) => {
     const violation = violationAt(frame, at.seq);
     return html`<button type="button" class="link" title="Go to the violation and highlight its evidence"
@@ -71,8 +68,7 @@ export function propertyList(
         ${violation ? html`<br />${violation.text} ${show(violation)}` : nothing}</span></li>`;
     })}</ul>
     ${clientHistory(frame.linearizable, show)}
-    <p>${pauseSetting(state, dispatch)}</p>
-    <p class="soft">${frame.seq} events with the fingerprint <span class="mono">${fingerprint}</span>. The command <span class="mono">raft run</span> gives the same fingerprint for the same scenario.</p>`;
+    ${fingerprint === null ? nothing : html`<p class="soft">${frame.seq} events with the fingerprint <span class="mono">${fingerprint}</span>. The command <span class="mono">raft run</span> gives the same fingerprint for the same scenario.</p>`}`;
 }
 
 /** Whether the client history is linearizable. All read modes count, including those that do not guarantee it. */

@@ -61,6 +61,7 @@ function optional<Value extends {}>(
 /** The views that the workbench shows side by side. Each of them can be shown alone. */
 export const PANES = ['cluster', 'logs', 'space-time', 'events', 'reads', 'controls', 'scenario'] as const;
 export const VIEWS = ['workbench', ...PANES, 'stage'] as const;
+const DRAWERS = ['none', 'timers', 'space-time', 'events', 'logs', 'reads', 'checks', 'script'] as const;
 const WAYS = ['log', 'read-index', 'lease', 'leader-local', 'stale'] as const;
 const OPERATION: Format<number | (typeof WAYS)[number]> = {
   expected: 'an event number or a read mode',
@@ -73,7 +74,7 @@ const EMBED = { only: 'embed' } as const;
 export const FIELDS = {
   /** In every mode */
   common: {
-    /** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+    /** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
     view: field('view', oneOf(VIEWS), 'workbench'),
     /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
     pictures: optional('show', PICTURES),
@@ -115,7 +116,9 @@ export const FIELDS = {
     hasFlow: optional('flow', FLAG),
     /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
-    /** Opens the timeline of the playground's own stage into a lane for each server. */
+    /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+    drawer: field('drawer', oneOf(DRAWERS), 'none'),
+    /** The same as `drawer=timers`. */
     hasLanes: field('lanes', FLAG, false),
     /** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
     isPresenting: field('present', FLAG, false),
@@ -136,7 +139,7 @@ export const FIELDS = {
       'dialog',
       oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios', 'why']),
     ),
-    /** Opens the scenario editor of the workbench. */
+    /** Opens the scenario editor of the workbench, or *Script* in the drawer. */
     editing: field('edit', FLAG, false, WORKBENCH),
     /** The selected tab, in a panel of the workbench that holds several views. */
     tab: field('tab', oneOf([...PANES, 'inspector']), 'logs', WORKBENCH),

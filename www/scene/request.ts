@@ -2,6 +2,7 @@
 
 import { unescaped } from '../scenario/link-escapes.ts';
 import type { ServerNames } from '../scenario/server-names.ts';
+import { withDrawer } from './drawer.ts';
 import {
   isGuided,
   playsByDefault,
@@ -50,7 +51,7 @@ export function requestedScene(
   if (isEmbedded && !attributes.has('controls')) controls = stated.controls ?? controls;
   const isFreePlay = !isGuided(stated.mode);
   const mayPlay = own.playing ?? (kept?.playing === true && own.atUs === undefined);
-  return {
+  const scene: StatedScene = {
     ...(isFreePlay && kept),
     ...(stated.mode?.type === 'figure' && { view: 'stage' }),
     ...stated,
@@ -64,6 +65,7 @@ export function requestedScene(
       mayPlay &&
       (linked.playing ?? playsByDefault(withDefaults(linked))),
   };
+  return isEmbedded || controls !== 'all' ? scene : withDrawer(scene);
 }
 
 /** The scene as far as it is known before the engine has loaded. Only the engine can read a damaged link. */

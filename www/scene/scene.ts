@@ -33,6 +33,7 @@ export interface StatedScene extends Partial<Scene> {
 export type View = Scene['view'];
 export type Pane = (typeof PANES)[number];
 export type Tab = Scene['tab'];
+export type DrawerTab = Exclude<Scene['drawer'], 'none'>;
 export type Sheet = Scene['sheet'];
 export type Overlay = NonNullable<Scene['overlay']>;
 export type StagePanel = NonNullable<ModeOf<'play'>['panel']>;

@@ -2,7 +2,7 @@
 
 import { hasFigureFields, type Scene, type StatedScene, withDefaults } from './scene.ts';
 
-/** A lesson outside the stage, and a single view, use the layout of the workbench. */
+/** Only embeds and single views have the layout of the workbench. */
 export type ScreenLayout = 'stage' | 'workbench' | 'lesson' | 'question' | 'figure';
 export type ControllerName = 'panels' | 'figure' | 'lesson' | 'logs';
 
@@ -36,9 +36,9 @@ interface HostedScene {
 
 export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): PageScreen {
   const { mode, view, controls } = scene;
-  const layout = layoutOf(scene);
   const isFreePlay = mode.type === 'play';
   const isWholePage = !isEmbedded && controls === 'all';
+  const layout = layoutOf(scene, isWholePage);
   const hasMainControls = isFreePlay && (isWholePage || (view === 'stage' && controls === 'explore'));
   let pace: PageScreen['pace'] = hasMainControls && !isEmbedded && !prefersStill ? 'live' : 'story';
   if (view !== 'stage') pace = 'fixed';
@@ -47,7 +47,7 @@ export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): Page
   return {
     layout,
     controllers: controllersOf(scene, layout),
-    look: view === 'stage' ? 'simple' : 'detailed',
+    look: layout === 'workbench' || (layout === 'question' && view !== 'stage') ? 'detailed' : 'simple',
     pace,
     bars,
     isWholePage,
@@ -76,9 +76,23 @@ export function isPresenting(hosted: HostedScene): boolean {
   return hosted.scene.isPresenting && layout === 'stage' && isWholePage;
 }
 
-export function layoutOf({ mode, view, controls }: Scene): ScreenLayout {
+/** Whether the arrow keys and their buttons go from event to event, and not from stop to stop. */
+export const stepsByEvent = (hosted: HostedScene): boolean =>
+  screenOf(hosted).pace === 'fixed' && !isPresenting(hosted);
+
+/** The playground's own stage has the drawer, also in a lesson. */
+export function hasDrawer(hosted: HostedScene): boolean {
+  const { layout, isWholePage } = screenOf(hosted);
+  return isWholePage && (layout === 'lesson' || (layout === 'stage' && !hosted.scene.isPresenting));
+}
+
+/** The tab that is open. */
+export const drawerOf = (hosted: HostedScene): Scene['drawer'] =>
+  hosted.scene.drawer !== 'none' && hasDrawer(hosted) ? hosted.scene.drawer : 'none';
+
+export function layoutOf({ mode, view, controls }: Scene, isWholePage = false): ScreenLayout {
   if (mode.type === 'logs') return 'question';
-  if (view !== 'stage') return 'workbench';
+  if (view !== 'stage' && !(isWholePage && view === 'workbench')) return 'workbench';
   if (mode.type !== 'play') return mode.type;
   // The answer to a question needs the stage's way back to it.
   return controls === 'play' && mode.question === null ? 'figure' : 'stage';

@@ -151,10 +151,13 @@ export type Action =
       readonly type: 'resized';
       readonly layout: Layout;
       readonly page: Size;
-      readonly size: Partial<Record<keyof Ui['size'] | 'flow', Size>>;
+      readonly size: Partial<Record<keyof Ui['size'] | 'flow' | 'drawer', Size>>;
     }
   /** The reader has moved a divider. `null` restores its default position. */
-  | { readonly type: 'dividerMoved'; readonly divider: Divider; readonly share: number | null }
+  | { readonly type: 'dividerMoved'; readonly divider: Divider | 'drawer'; readonly share: number | null }
+  | { readonly type: 'drawerChosen'; readonly drawer: Scene['drawer'] }
+  /** Starts the diagnosis of the run until the playhead. */
+  | { readonly type: 'diagnosisRequested' }
   | { readonly type: 'viewChosen'; readonly view: View }
   | { readonly type: 'activeViewChosen'; readonly view: Pane }
   | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
@@ -294,4 +297,9 @@ export const backToQuestion = ({ asking, scene: { mode } }: State): Action => ({
   logs: (mode.type === 'play' && mode.question) || '',
   ...asking?.address,
   returns: true,
+});
+
+export const toggleDrawer = ({ scene, lastDrawer }: State): Action => ({
+  type: 'drawerChosen',
+  drawer: scene.drawer === 'none' ? lastDrawer : 'none',
 });

@@ -62,7 +62,12 @@ export function optionWithNumber(state: State, number: number): string | undefin
 /** The pace of a lesson on the stage, if a part of it is played slowly. */
 export function lessonPace(state: State): Pace | undefined {
   const { atUs = 0, slowUntilUs = null } = state.lessonProgress ?? {};
-  if (screenOf(state).layout !== 'lesson' || slowUntilUs === null || lessonPhase(state) === 'own')
+  if (
+    screenOf(state).pace === 'fixed' ||
+    screenOf(state).layout !== 'lesson' ||
+    slowUntilUs === null ||
+    lessonPhase(state) === 'own'
+  )
     return undefined;
   const slowFromUs = Math.max(atUs, slowUntilUs - SLOW_PART_US);
   return [

@@ -11,7 +11,8 @@ type UndoableRun = Pick<ViewModel, 'undoable'>;
 /** A link to a moment after the opening's end keeps its run, and so does an embed. */
 function isInOpening(state: State, run: UndoableRun): boolean {
   if (state.preset !== OPENING || isOwnRun(run.undoable)) return false;
-  const { layout, isWholePage } = screenOf(state);
+  const { layout, pace, isWholePage } = screenOf(state);
+  if (pace === 'fixed' || state.scene.drawer !== 'none') return false;
   return layout === 'stage' && isWholePage && state.scene.atUs < state.written.opened.endUs;
 }
 

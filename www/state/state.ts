@@ -8,7 +8,7 @@ import type { ViolatingEvent } from '../explain/violations.ts';
 import type { DiagnosisFrame } from '../generated/diagnosis.ts';
 import type { ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
-import type { Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
+import type { DrawerTab, Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
@@ -137,10 +137,12 @@ export interface State extends Host {
   readonly layout: Layout;
   /** The size of the whole element. */
   readonly page: Size;
-  /** The measured areas of the diagrams, and of the stage's message flow. */
-  readonly size: Ui['size'] & { readonly flow: Size };
+  /** The measured areas of the diagrams, and of the stage's message flow and drawer. */
+  readonly size: Ui['size'] & { readonly flow: Size; readonly drawer: Size };
   /** The dividers that the reader has moved, each with the share of the place that belongs to its first pane. */
-  readonly paneSizes: Readonly<Partial<Record<Divider, number>>>;
+  readonly paneSizes: Readonly<Partial<Record<Divider | 'drawer', number>>>;
+  /** The tab at which the drawer opens again. */
+  readonly lastDrawer: DrawerTab;
   readonly stagePanels: StagePanels;
   /** What *Ask the logs* shows; `null` while it loads. */
   readonly asking: Answered | null;
@@ -265,9 +267,17 @@ export const INITIAL_STATE: State = {
   layout: 'wide',
   page: NO_SIZE,
   paneSizes: {},
+  lastDrawer: 'space-time',
   stagePanels: { draft: null, fiveReads: null, report: '' },
   asking: null,
-  size: { cluster: NO_SIZE, logs: NO_SIZE, 'space-time': NO_SIZE, timeline: NO_SIZE, flow: NO_SIZE },
+  size: {
+    cluster: NO_SIZE,
+    logs: NO_SIZE,
+    'space-time': NO_SIZE,
+    timeline: NO_SIZE,
+    flow: NO_SIZE,
+    drawer: NO_SIZE,
+  },
   hasSelected: false,
   partitionChoice: null,
   site: null,

@@ -3,6 +3,7 @@
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Selection } from '../diagrams/types.ts';
 import type { LessonCommand } from '../lessons/progress.ts';
+import { isSmall } from '../panels/stage/shapes.ts';
 import {
   INITIAL_SCENE,
   isFigure,
@@ -12,7 +13,7 @@ import {
   NO_FIGURE,
   type Scene,
 } from '../scene/scene.ts';
-import { isNarrated, screenOf } from '../scene/screen.ts';
+import { hasDrawer, isNarrated, screenOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
@@ -169,7 +170,9 @@ function ownChanges(state: State, action: Action | Report): Changes {
       };
     }
     case 'speedChanged':
-      return { speed: action.speed && Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
+      // Only the pace of `view=stage` adapts to the story.
+      if (action.speed === null) return { speed: null, ...(layout !== 'workbench' && { view: 'stage' }) };
+      return { speed: Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
 
     case 'commandGiven': {
       const playing = playsAfterCommand(state, action.plays);
@@ -195,18 +198,24 @@ function ownChanges(state: State, action: Action | Report): Changes {
       if (action.isDraft || action.keepsScene) return withoutStaleSelection(state);
       return inOtherRun(state, action.written !== null);
     case 'scenarioRefused':
-      return action.isDraft ? {} : { ...withEditor(scene, true), playing: false };
+      return action.isDraft ? {} : { ...withEditor(state, true), playing: false };
 
     case 'editorToggled':
       return scene.view === 'scenario'
         ? { view: 'workbench', editing: false }
-        : withEditor(scene, !scene.editing);
+        : withEditor(state, hasDrawer(state) ? scene.drawer !== 'script' : !scene.editing);
     case 'viewChosen':
       // A single view needs the whole width.
       return {
         ...(action.view !== 'stage' && action.view !== 'workbench' && inPlay(scene, { panel: null })),
         view: action.view,
         editing: false,
+      };
+    case 'drawerChosen':
+      // On a small page, a card or a panel would keep the drawer's place.
+      return {
+        drawer: action.drawer,
+        ...(isSmall(state.page) && { ...unselected(state), ...inPlay(scene, { panel: null }) }),
       };
     case 'activeViewChosen':
       return { activeView: action.view, editing: false };
@@ -273,11 +282,14 @@ const withoutFigure = (scene: Scene): Changes => ({
   ...(isFigure(scene) && { mode: INITIAL_SCENE.mode }),
 });
 
-/** The editor belongs to the workbench. */
-const withEditor = ({ view }: Scene, editing: boolean): Changes => ({
-  editing,
-  view: view === 'stage' ? 'workbench' : view,
-});
+/** The page has the editor in its drawer. A figure has none, and an embed has it in its workbench. */
+function withEditor(state: State, editing: boolean): Changes {
+  const { scene } = state;
+  const view = isFigure(scene) ? 'workbench' : scene.view;
+  const { layout, isWholePage } = screenOf({ ...state, scene: { ...scene, view } });
+  if (layout === 'workbench' || !isWholePage) return { view: view === 'stage' ? 'workbench' : view, editing };
+  return { view, drawer: editing ? 'script' : 'none', isPresenting: false };
+}
 
 /** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
 function select(state: State, selection: Selection, messagesOf: number | null = null): Changes {
@@ -325,7 +337,7 @@ function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean)
 /** A lesson opens on the stage, unless an embedding page has chosen a view. There, moving on closes menus, because they cover the picture. */
 function afterLessonCommand(state: State, command: LessonCommand): Changes {
   const { view } = state.scene;
-  if (command.type !== 'open') return view === 'stage' ? unselected(state) : {};
+  if (command.type !== 'open') return screenOf(state).layout === 'workbench' ? {} : unselected(state);
   return {
     ...unselected(state),
     mode: modeOf('lesson', { name: command.name }),
@@ -333,5 +345,6 @@ function afterLessonCommand(state: State, command: LessonCommand): Changes {
     ...NO_FIGURE,
     overlay: null,
     editing: false,
+    drawer: 'none',
   };
 }

@@ -7,6 +7,7 @@
 //
 // The stage skips the frames between two events (still-until.ts), so each of its renders must be complete.
 
+import { screenOf } from '../scene/screen.ts';
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
@@ -61,8 +62,9 @@ const STAGE: Schedule = {
 /** The time between two updates of the space-time diagram: 4 frames at 60 frames per second, in µs. */
 const UPDATE_INTERVAL_US = 66_667;
 
-function scheduleFor({ scene: { view, speed, window } }: State, serverCount: number): Schedule {
-  if (view === 'stage') return STAGE;
+function scheduleFor(state: State, serverCount: number): Schedule {
+  const { speed, window } = state.scene;
+  if (screenOf(state).look === 'simple') return STAGE;
   const simulatedUs = UPDATE_INTERVAL_US * speedAt(speed);
   if (simulatedUs < UPDATE_INTERVAL_US) return SLOW;
   if (simulatedUs >= window.toUs - window.fromUs) return FASTEST;

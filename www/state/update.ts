@@ -4,7 +4,6 @@ import type { Name } from '../diagrams/types.ts';
 import { modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
-import type { Divider } from './layout.ts';
 import { withPauses } from './running.ts';
 import {
   type BranchesState,
@@ -55,6 +54,7 @@ export function update(state: State, action: Action | Report): State {
   const isAsking = state.problem?.type === 'timeWillRun' && action.type === 'stepChosen';
   const isDismissed = NEED_SENTENCE.has(action.type) && !isAsking && screenOf(state).layout === 'stage';
   const next = { ...state, ...(isDismissed && { problem: null }), ...otherChanges(state, action), scene };
+  if (scene.drawer !== 'none') next.lastDrawer = scene.drawer;
   if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
   return withPauses(state, next, action);
 }
@@ -288,7 +288,7 @@ function renameBranch(
 
 function withPaneSize(
   shares: State['paneSizes'],
-  divider: Divider,
+  divider: keyof State['paneSizes'],
   share: number | null,
 ): State['paneSizes'] {
   const { [divider]: _, ...others } = shares;

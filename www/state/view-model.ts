@@ -31,8 +31,9 @@ import type {
 } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import type { Scene } from '../scene/scene.ts';
-import { isNarrated, screenOf } from '../scene/screen.ts';
+import { drawerOf, isNarrated, screenOf } from '../scene/screen.ts';
 import type { Analyst, ShownAnalysis } from './analyst.ts';
+import { hasEventColumn } from './column.ts';
 import type { EventList, EventListBuilder } from './event-list.ts';
 import { isScripted } from './figure/scripted.ts';
 import type { Change } from './history/history.ts';
@@ -60,7 +61,7 @@ export interface ViewModel extends EventList {
   readonly spaceTime: SpaceTimeData;
   /** What the card of the selection shows; `null` without one, and until the cards have loaded. */
   readonly inspection: Inspection | null;
-  /** How far the timeline shows the run. The stage hides what it has simulated but not yet played. */
+  /** How far the timeline shows the run. At the pace of a story, it hides what has been simulated but not yet played. */
   readonly reachedUs: number;
   /** Changes whenever `scenario` does. */
   readonly scenarioRevision: number;
@@ -73,9 +74,9 @@ export interface ViewModel extends EventList {
   readonly narration: NarrationView | null;
   /** At a stop, what has changed in the logs. The stage adds it when it draws. */
   readonly logMarks?: LogsLook['backdrop'];
-  /** The fingerprint of the trace up to the playhead. Only computed while the dialog with the properties is open. */
+  /** The fingerprint of the trace up to the playhead. Only computed while the checks are shown. */
   readonly fingerprint: string | null;
-  /** The figures of the run up to the playhead. Only computed while the same dialog is open. */
+  /** The figures of the run up to the playhead. Only computed while the checks are shown. */
   readonly figures: Figures | null;
   readonly undoable: Change | null;
   /** The commands that undo would remove. Empty if undo would return to another scenario. */
@@ -187,12 +188,12 @@ export class ViewModelBuilder {
   build(state: State, undoable: Change | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { look, layout } = screenOf(state);
+    const { look, layout, pace } = screenOf(state);
     const isSimple = look === 'simple';
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isSimple ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
-      this.#frame = this.#fetchFrame(state.scene, logCount);
+      this.#frame = this.#fetchFrame(state.scene, logCount, isSimple);
     const frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
@@ -200,7 +201,9 @@ export class ViewModelBuilder {
     const parts = this.#scenarioParts(state);
     // The playing stage fetches only what it draws.
     const playsOnStage = playing && isSimple;
-    const unusedSpaceTime = playsOnStage && !mayShow(hasWindow, state) ? this.#spaceTime : null;
+    const drawer = drawerOf(state);
+    const drawsTime = drawer === 'space-time' || mayShow(hasWindow, state);
+    const unusedSpaceTime = playsOnStage && !drawsTime ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const narration = isNarrated(state) ? this.#narrate(state, frame, parts, undoable) : null;
     this.#still = playsOnStage
@@ -210,12 +213,13 @@ export class ViewModelBuilder {
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isSimple && inspection?.conclusion) || narration?.steps[narration.at];
     const keepsOverwritten = layout === 'stage' || state.scene.isRecap;
+    const showsChecks = state.scene.overlay === 'verdict' || (drawer === 'checks' && !playing);
     const viewModel: ViewModel = {
       frame: logFrom === null ? this.#withClaimedEntries(frame, said, state) : frame,
       violation,
       narration,
-      fingerprint: state.scene.overlay === 'verdict' ? this.session.fingerprint() : null,
-      figures: state.scene.overlay === 'verdict' ? this.session.figures() : null,
+      fingerprint: showsChecks ? this.session.fingerprint() : null,
+      figures: showsChecks ? this.session.figures() : null,
       revisions: this.#schedule.revisions,
       undoable,
       ui: {
@@ -236,7 +240,7 @@ export class ViewModelBuilder {
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      reachedUs: isSimple ? reached.us : Math.max(reached.us, frame.endUs),
+      reachedUs: pace !== 'fixed' ? reached.us : Math.max(reached.us, frame.endUs),
       scenarioRevision: reached.revision,
       inspection,
       branchComparison,
@@ -246,7 +250,7 @@ export class ViewModelBuilder {
       forkable: this.session,
       procedures: () => this.session.procedures(),
       analysis: () => this.#analyse(viewModel, state.scene),
-      ...this.#events(state, frame, violation),
+      ...this.#events(state, frame, violation, parts.scenario),
     };
     return viewModel;
   }
@@ -292,10 +296,10 @@ export class ViewModelBuilder {
     return STOPS.request()?.withStops(shown, moment) ?? shown;
   }
 
-  #events(state: State, frame: Frame, violation: ShownViolation | null): EventList {
+  #events(state: State, frame: Frame, violation: ShownViolation | null, scenario: Scenario): EventList {
     const details = VIEW_DETAILS.request();
-    // A screen that tells a story lists no events.
-    if (details === null || isNarrated(state)) {
+    const listsEvents = !isNarrated(state) || drawerOf(state) === 'events' || hasEventColumn(scenario, state);
+    if (details === null || !listsEvents) {
       this.#eventList?.reset();
       return NO_EVENTS;
     }
@@ -324,11 +328,11 @@ export class ViewModelBuilder {
     this.#scenario = null;
   }
 
-  #fetchFrame({ view, logFrom, playing, selection }: Scene, logCount: number): Frame {
+  #fetchFrame({ logFrom, playing, selection }: Scene, logCount: number, isSimple: boolean): Frame {
     // While time runs, the diagrams draw messages from `session.flights()`, which is much faster. The frame contains the messages only
     // if the reader looks at one, or at the evidence of a violation.
     const withoutMessages =
-      playing && view !== 'stage' && selection?.type !== 'message' && this.#violation.events.length === 0;
+      playing && !isSimple && selection?.type !== 'message' && this.#violation.events.length === 0;
     const frame = this.session.frame(Math.floor(logFrom ?? 0), logCount + 1, withoutMessages);
     const end = firstIndexAtEnd(frame, logCount);
     this.#logFrom = Math.min(logFrom ?? end, end);

@@ -51,6 +51,7 @@ export const analysisSheet = new CSSStyleSheet();
 /** The same for the title row and the footer (`bar-sheet.ts`). */
 export const barSheet = new CSSStyleSheet();
 export const gridSheet = new CSSStyleSheet();
+export const drawerSheet = new CSSStyleSheet();
 export const toolsSheet = new CSSStyleSheet();
 export const moveBarSheet = new CSSStyleSheet();
 export const stopSheet = new CSSStyleSheet();
@@ -95,6 +96,7 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.cards,
   flowSheet,
   analysisSheet,
+  drawerSheet,
   askSheet,
   figureSheet,
   storySheet,

@@ -5,6 +5,7 @@ import { render } from 'lit-html';
 import { vi } from 'vitest';
 import { modules } from '../engine/compiled.ts';
 import { shortcut } from '../pages/play/shortcuts.ts';
+import { DRAWER } from '../panels/drawer/load.ts';
 import { PARTS } from '../panels/on-demand.ts';
 import { LAYOUTS, page } from '../panels/page.ts';
 import { GRID } from '../panels/stage/grid-code.ts';
@@ -25,6 +26,7 @@ export async function loadPage() {
     new Response(readFileSync(`www/pkg/${/\w+\.wasm/.exec(String(address))?.[0]}`));
   const parts = [
     GRID,
+    DRAWER,
     STOPS,
     PRESENT,
     ...Object.values(LAYOUTS),
@@ -44,6 +46,7 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     logs: area,
     'space-time': area,
     flow: area,
+    drawer: area,
     timeline: { ...area, height: 30 },
   };
   app.dispatch({ type: 'resized', layout: layoutFor(window), page: window, size });

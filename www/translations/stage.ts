@@ -48,8 +48,6 @@ export const STAGE_LABELS = {
   // More.
   More: '更多',
   'More tools': '更多工具',
-  Workbench: '工作台',
-  'Every event, fault and setting': '所有事件、故障和设置',
   'Edit this run': '编辑本次运行',
   'Open it in the editor, as steps': '在编辑器中以步骤形式打开',
   'Ask the logs': '询问日志',
@@ -73,7 +71,9 @@ export const STAGE_LABELS = {
   'Show how it survives': '演示它如何保留',
 
   // The bottom bar.
-  'A lane for each server': '每个节点一条泳道',
+  Details: '详情',
+  'Space-time, events…': '时空图、事件…',
+  'Open or close the drawer': '打开或关闭抽屉',
   Undo: '撤销',
   'Start over': '重新开始',
   'Remove all moves, and keep the size and the rules': '移除所有操作，保留节点数和规则',

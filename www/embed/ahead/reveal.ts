@@ -2,7 +2,7 @@
 
 import type { Size } from '../../diagrams/types.ts';
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
-import { keptRun, prefersWorkbench } from '../../pages/play/memory.ts';
+import { keptRun } from '../../pages/play/memory.ts';
 import { isLow, isStacked } from '../../panels/stage/shapes.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
@@ -19,7 +19,7 @@ const picture = document.querySelector(FIRST_PICTURE);
 const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
-if (isPlain && !prefersWorkbench() && keptRun.read() === null) {
+if (isPlain && keptRun.read() === null) {
   const measure = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
   const arrange = (size: Size) =>
     picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));

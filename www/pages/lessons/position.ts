@@ -47,6 +47,7 @@ export function impliedBy({ lesson, step, verdict, atUs }: LessonProgress, scene
   const toldUs = verdict?.endUs ?? atUs;
   const drawsTime =
     scene.view !== 'stage' ||
+    scene.drawer === 'space-time' ||
     lesson?.steps[step]?.screens.some(({ pictures }) => pictures.includes('space-time'));
   return {
     atUs: toldUs,

@@ -8,8 +8,9 @@ import { isMoveByMove, startUsOf } from '../../engine/scenario.ts';
 import type { BranchFrame } from '../../generated/engine.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { differenceOf } from '../../scenario/difference.ts';
-import { INITIAL_SCENE, playsByDefault, withoutDefaults } from '../../scene/scene.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { impliedDrawer } from '../../scene/drawer.ts';
+import { INITIAL_SCENE, playsByDefault, type StatedScene, withoutDefaults } from '../../scene/scene.ts';
+import { drawerOf, hasDrawer, screenOf } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { keptOthers } from '../../state/history/history.ts';
 import { hasVariations, type State } from '../../state/state.ts';
@@ -39,7 +40,8 @@ export function currentLink(
   const { current } = state.history.present;
   const others = keptOthers(state.history.present);
   const comparison = hasVariations(state) ? comparedVariation(state) : comparedBranch(state, session);
-  const drawsTime = screenOf(state).pace === 'fixed' || scene.pictures?.some(hasWindow);
+  const drawsTime =
+    screenOf(state).pace === 'fixed' || drawerOf(state) === 'space-time' || scene.pictures?.some(hasWindow);
   const evidenceOf = evidence && revision <= evidence.revision ? evidence.violation.seq : null;
   const needsFuture =
     drawsTime || evidenceOf !== null || (scene.selection !== null && 'seq' in scene.selection);
@@ -53,6 +55,8 @@ export function currentLink(
       playing: playsByDefault(scene),
       window:
         drawsTime && !scene.clip ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
+      // `drawer` says what these say in the workbench.
+      ...(hasDrawer(state) && { tab: scene.tab, activeView: scene.activeView, sheet: scene.sheet }),
       ...ofMode.implied,
     });
     const canCheck = frame.live && run.session === session && store.state.revision === revision;
@@ -76,8 +80,16 @@ export function currentLink(
       builtIn,
       ...(hasVariations(state) && others.length > 0 && { others: ordered }),
     };
-    return { run: ofMode.needsRun ? linked : null, scene: { ...stated, history } };
+    return { run: ofMode.needsRun ? linked : null, scene: withStatedDrawer({ ...stated, history }, state) };
   };
+}
+
+/** States the drawer's tab unless the other fields imply it. */
+function withStatedDrawer({ drawer: _, ...stated }: StatedScene, state: State): StatedScene {
+  if (!hasDrawer(state)) return stated;
+  const { drawer, level } = state.scene;
+  const fields = { ...stated, ...(drawer === 'events' && level !== INITIAL_SCENE.level && { level }) };
+  return drawer === impliedDrawer(fields) ? fields : { ...fields, drawer };
 }
 
 /** The variation that the visitor compares with the current one. */

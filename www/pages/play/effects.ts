@@ -235,6 +235,9 @@ export class Effects {
       case 'shareRequested':
         void this.#share();
         break;
+      case 'diagnosisRequested':
+        void this.#diagnose();
+        break;
       case 'recapRequested':
         this.#startRecap();
         break;

@@ -37,7 +37,6 @@ import { FIGURE_TEXT } from './figure-text-code.ts';
 import { openPasted } from './files.ts';
 import { belongsToFocus, figureKey, STOP_KEYS } from './keys.ts';
 import { invalidAttributes, type Opening } from './link-opener.ts';
-import { rememberWorkbench } from './memory.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
 import type { Places } from './places.ts';
 import { QuestionFocus } from './question-focus.ts';
@@ -127,7 +126,7 @@ export class RaftPlayground extends HTMLElement {
       tick: (atUs) => {
         this.#requestedFrame ??= 0; // renders in this frame, because a new request would wait for the next one
         // A reader who has chosen a speed wants to see time pass.
-        const restUs = this.state.scene.speed === null ? (this.#viewModel?.narration?.restUs ?? null) : null;
+        const restUs = this.#followsStory() ? (this.#viewModel?.narration?.restUs ?? null) : null;
         this.act({ type: 'ticked', atUs, restUs });
         if (this.state.scene.atUs !== atUs || !this.#moveOnly()) this.#render();
       },
@@ -234,8 +233,6 @@ export class RaftPlayground extends HTMLElement {
   }
 
   #changed(change: Action | Report): void {
-    if (change.type === 'viewChosen' && this.hasAttribute('linked'))
-      rememberWorkbench(change.view !== 'stage');
     if (change.type === 'editorRequested' && this.#viewModel) {
       const shown = { viewModel: this.#viewModel, state: this.state, dispatch: this.act };
       void helpers.openEditor?.(shown, () => this.leave());
@@ -362,6 +359,10 @@ export class RaftPlayground extends HTMLElement {
     return true;
   }
 
+  #followsStory(): boolean {
+    return this.state.scene.speed === null && screenOf(this.state).pace !== 'fixed';
+  }
+
   #isForgotten(): boolean {
     return screenOf(this.state).pace === 'live' && this.#inactivity.isInactive;
   }
@@ -439,7 +440,8 @@ export class RaftPlayground extends HTMLElement {
     const isSeen = this.#isVisible && document.visibilityState === 'visible';
     const running = playing && !this.#isForgotten() && isSeen;
     const told = this.#viewModel?.narration;
-    const pace = speed === null || told?.isPaceFixed ? (told?.pace ?? lessonPace(this.state)) : undefined;
+    const isToldPace = this.#followsStory() || (told?.isPaceFixed && screenOf(this.state).pace !== 'fixed');
+    const pace = isToldPace ? (told?.pace ?? lessonPace(this.state)) : undefined;
     const { figure, scene } = this.state;
     this.#player.follow(
       atUs,

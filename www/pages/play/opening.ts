@@ -9,7 +9,6 @@ import { ownText } from './element-content.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import { type KeptRun, keptRunAt, type RunNotes } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
-import { prefersWorkbench } from './memory.ts';
 
 /** The fields that an element states. Its attributes win over its content. */
 export function sceneAttributes(element: Element): Map<string, string> {
@@ -39,8 +38,7 @@ export function openingOf(
     url.fragment !== '' ||
     query.get('lesson') ||
     ['scenario', 'edit', 'view'].some((name) => query.has(name));
-  // A visitor who did not use the workbench last time gets the opening story.
-  if (isPage && !namesRun && !prefersWorkbench()) {
+  if (isPage && !namesRun) {
     attributes.set('view', 'stage');
     if (!query.has('at')) attributes.set('at', TIME.write(FIRST_PICTURE_US));
     return { url, attributes, source: { name: OPENING } };

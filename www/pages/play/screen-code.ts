@@ -2,6 +2,7 @@
 
 import { Lazy, whenIdle } from '../../engine/lazy.ts';
 import { NARRATOR } from '../../explain/narrator.ts';
+import { DRAWER } from '../../panels/drawer/load.ts';
 import { STORY } from '../../panels/figure/story-code.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { LAYOUTS } from '../../panels/page.ts';
@@ -13,7 +14,7 @@ import { OPENING, preloadScenario } from '../../scenario/catalog.ts';
 import { prefetchText } from '../../scenario/fetch-text.ts';
 import { likelyNames } from '../../scenario/server-names.ts';
 import { expectedScene } from '../../scene/request.ts';
-import { isInArticle, isNarrated, type PageScreen, screenOf } from '../../scene/screen.ts';
+import { drawerOf, isInArticle, isNarrated, type PageScreen, screenOf } from '../../scene/screen.ts';
 import { hasOtherRuns, looksScripted } from '../../state/figure/scripted.ts';
 import type { State } from '../../state/state.ts';
 import { VIEW_DETAILS } from '../../state/view-details-code.ts';
@@ -57,6 +58,7 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
     loadAll(isOpening ? [] : [VIEW_DETAILS, FIGURE_TEXT]),
     loadAll(screen.layout === 'stage' && screen.isWholePage && !isOpening ? [GRID, PARTS.tools, STOPS] : []),
     loadAll(screen.isWholePage && !isOpening ? [HISTORY] : []),
+    loadAll(drawerOf({ scene, isEmbedded }) === 'none' ? [] : [DRAWER]),
     loadAll(scene.isPresenting && !isEmbedded ? [PRESENT] : []),
     loadAll(screen.layout === 'stage' && scene.asked ? [STAGE_ANSWER] : []),
     loadAll(isNarrated({ scene, isEmbedded }) && !isOpening && !isScripted ? [NARRATOR] : []),
@@ -94,7 +96,14 @@ export async function loadForFirstClick(state: State): Promise<void> {
 /** One part at a time, which leaves the network free for whatever the user asks for meanwhile. */
 export async function loadRestWhenIdle(state: State): Promise<void> {
   await loadForFirstClick(state);
-  for (const part of [LAYOUTS.stage, LAYOUTS.workbench, ...Object.values(PARTS), PRESENT, LAYOUTS.lesson]) {
+  const { isEmbedded } = state;
+  for (const part of [
+    LAYOUTS.stage,
+    ...Object.values(PARTS),
+    isEmbedded ? LAYOUTS.workbench : DRAWER,
+    PRESENT,
+    LAYOUTS.lesson,
+  ]) {
     await whenIdle();
     await loadAll([part]);
   }

@@ -14,13 +14,14 @@ import {
 } from '../../panels/selection-actions.ts';
 import { HEAL } from '../../scenario/commands.ts';
 import { VIEWS } from '../../scene/fields.ts';
-import { isPresenting, screenOf } from '../../scene/screen.ts';
+import { hasDrawer, isPresenting, screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import {
   type Action,
   ASK_THE_LOGS,
   backToQuestion,
   SHOW_LESSONS,
+  toggleDrawer,
   togglePresent,
 } from '../../state/actions.ts';
 import { stepEvidence } from '../../state/evidence.ts';
@@ -75,12 +76,14 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   ' ': 'playToggled',
   k: 'playToggled',
   ArrowRight: (state, _, __, narration) =>
-    narration
+    narration && !stepsByEvent(state)
       ? (narration.route?.toStop(1) ?? continueNarration(state, narration))
       : { type: 'steppedForward' },
   '.': 'steppedForward',
   ArrowLeft: (state, _, __, narration) =>
-    narration ? (narration.route?.toStop(-1) ?? rewindNarration(state, narration)) : { type: 'steppedBack' },
+    narration && !stepsByEvent(state)
+      ? (narration.route?.toStop(-1) ?? rewindNarration(state, narration))
+      : { type: 'steppedBack' },
   ',': 'steppedBack',
   ArrowDown: byMove(1),
   ArrowUp: byMove(-1),
@@ -127,10 +130,11 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   f: 'pauseAtViolationToggled',
   w: (state, frame, violation) => (violation ? stepEvidence(violation, 1) : withSelected('w', state, frame)),
   W: (_, __, violation) => violation && stepEvidence(violation, -1),
-  v: ({ scene }) => ({
-    type: 'viewChosen',
-    view: VIEWS[VIEWS.indexOf(scene.view) + 1] ?? 'workbench',
-  }),
+  v: (state) => {
+    if (hasDrawer(state)) return toggleDrawer(state);
+    const view = VIEWS[VIEWS.indexOf(state.scene.view) + 1] ?? 'workbench';
+    return isPresenting(state) ? null : { type: 'viewChosen', view };
+  },
   b: () => ({ type: 'overlayToggled', overlay: 'branches' }),
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
@@ -199,7 +203,7 @@ export function shortcut(
   violation: ShownViolation | null = null,
   narration: NarrationView | null = null,
 ): Action | null {
-  const { layout, pace, isWholePage, hasMainControls } = screenOf(state);
+  const { layout, isWholePage, hasMainControls } = screenOf(state);
   if (layout === 'figure') return figureKey(key, state);
   if (layout === 'question') return questionKey(key, state);
   // The run behind *Share* is what is being shared.
@@ -224,7 +228,7 @@ export function shortcut(
   const command = layout === 'lesson' ? lessonKey(key, state) : null;
   if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
-  const isTaken = pace === 'fixed' && Object.hasOwn(KEYS, key);
+  const isTaken = layout === 'workbench' && Object.hasOwn(KEYS, key);
   const isMain = hasMainControls && !isTaken && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
   if (main) return main;

@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { screenOf } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
+import { openDrawer } from '../drawer/load.ts';
+import { drawerButton } from '../drawer/opener.ts';
 import { editRunButton } from '../edit-run.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
@@ -22,7 +24,7 @@ export function lessonStage(props: PageProps): TemplateResult {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
     bar: screenOf(props.state).bars === 'all' ? bar(props, view) : nothing,
     main: view
-      ? html`${lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}`
+      ? html`${lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}${openDrawer(props)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }
@@ -39,7 +41,7 @@ function bar(props: PageProps, view: LessonView | null): TemplateResult {
   return titleRow(
     props,
     title,
-    html`<span class="spring"></span>${editRunButton(props)}${isRoomy(state) ? leave : nothing}`,
+    html`<span class="spring"></span>${drawerButton(props)}${editRunButton(props)}${isRoomy(state) ? leave : nothing}`,
   );
 }
 

@@ -1,5 +1,6 @@
 // The pictures that a lesson's screen or a scene chooses: the cluster, another picture, or both side by side.
 
+import { drawerOf } from '../../scene/screen.ts';
 import '../../diagrams/appearance/all-layers.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
@@ -140,7 +141,11 @@ export function chosenPictures(
       addPictureStyles(picture);
       return picture.onStage({ ...request, layers: layersAfter(name, pictures) });
     });
-  const other = PICTURE_NAMES.findLast((name) => name !== 'cluster' && pictures.includes(name));
+  // The space-time diagram has one window and one size, so it is either here or in the drawer.
+  const inDrawer = drawerOf(state) === 'space-time' ? 'space-time' : null;
+  const other = PICTURE_NAMES.findLast(
+    (name) => name !== 'cluster' && name !== inDrawer && pictures.includes(name),
+  );
   const hasMenu = scene.selection !== null || state.site !== null; // menus open in the cluster
   const hasCluster = request.hasCluster || needsCluster || hasMenu || !other;
   const isCompared = isBesideRaft && !other;

@@ -9,7 +9,7 @@ import { answerText, isProven, type ReadRow, verdictOf } from '../../explain/fiv
 import { type ReadQuestion, reasonText } from '../../explain/read-reasons.ts';
 import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { isNewClient, READ_CASES, wordedQuestion } from '../../scenario/read-question.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { hasDrawer, screenOf } from '../../scene/screen.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
 import type { FiveReads, LeaseExperiment } from '../../state/stage-panels.ts';
 import { answerLink } from '../answer-link.ts';
@@ -64,7 +64,10 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
 
 function tools(reads: FiveReads, props: PageProps): TemplateResult {
   const { state, dispatch } = props;
-  const openTable = () => dispatch({ type: 'viewChosen', view: 'reads' });
+  const openTable = () =>
+    dispatch(
+      hasDrawer(state) ? { type: 'drawerChosen', drawer: 'reads' } : { type: 'viewChosen', view: 'reads' },
+    );
   return html`<div class="read-tools">
     ${experiments(reads, props)}
     ${cases(reads, dispatch)}

@@ -6,7 +6,7 @@ import { isMoveByMove, startUsOf } from '../../engine/scenario.ts';
 import { disabledRules } from '../../explain/disabled-rules.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import {
   continueNarration,
@@ -27,7 +27,7 @@ import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { playOf } from '../play-button.ts';
-import { playback, type StepButton, speedList } from '../playback.ts';
+import { eventSteps, playback, type StepButton, speedList } from '../playback.ts';
 import { canRedo, undoButton } from '../undo-button.ts';
 import { progressDots } from './parts.ts';
 import { fitsStartOver } from './shapes.ts';
@@ -53,6 +53,7 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
   const waits = offersMoves(props);
   const isFreePlay =
     waits ||
+    stepsByEvent(state) ||
     (isWholePage &&
       !showsOnlyOpening(viewModel, state) &&
       (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, narration)));
@@ -80,7 +81,7 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
   // The reader's own run has no last step, so it has no dots either.
   const isOwn = screenOf(state).hasMainControls && isOwnRun(undoable);
   const invites = isInvitation(props, narration);
-  const goesOn = offersMoves(props) || (isFreePlay && (invites || !hasEnded(frame)));
+  const goesOn = offersMoves(props) || stepsByEvent(state) || (isFreePlay && (invites || !hasEnded(frame)));
   const pauseAt = (atUs: number) => dispatch({ type: 'stepChosen', atUs, playing: false });
   const startUs = startUsOf(viewModel.scenario);
   const restart =
@@ -108,6 +109,7 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
           press: () => dispatch(narration.route?.toStop(1) ?? nextStep(state, narration)),
         }
       : mainButton(props, narration),
+    ...(stepsByEvent(state) && eventSteps(props)),
     undo: hasUndo ? html`${undoButton(props)}${isOwn || goesOn ? startOverButton(props) : nothing}` : nothing,
     speed: hasSpeed && !offersMoves(props) ? speedList(props) : nothing,
     rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(atStops(narration, frame), startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
@@ -170,6 +172,7 @@ function isInvitation({ state, viewModel }: PageProps, narration: NarrationView)
   if (
     isMoveByMove(viewModel.scenario) ||
     !screenOf(state).hasMainControls ||
+    stepsByEvent(state) ||
     !isAtRest(narration, viewModel.frame)
   )
     return false;

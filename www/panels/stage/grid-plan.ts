@@ -1,57 +1,55 @@
 // Decides which parts the stage's grid shows, and in which arrangement. style/stage-grid.css gives them their sizes.
 
-import type { Size } from '../../diagrams/types.ts';
 import { isMoveByMove } from '../../engine/scenario.ts';
+import { drawerOf } from '../../scene/screen.ts';
 import { showsAnalysis } from '../../state/analysis.ts';
-import { hasRoomForFlow, isFlowOpen, selectedRound, showsBoard } from '../../state/flow.ts';
+import { hasRoomForFlow, isFlowOpen, offersFlow, selectedRound, showsBoard } from '../../state/flow.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { isLow, isStacked } from './shapes.ts';
+import { isLow, isSmall, isStacked } from './shapes.ts';
 
 /** `upright` has everything below the cluster. `sideways` is for a low window, and has the controls in a third column. */
 type Arrangement = 'board' | 'two-columns' | 'upright' | 'sideways';
 
-export type StageTab = 'logs' | 'moves' | 'analysis';
+export type StageTab = 'logs' | 'moves' | 'analysis' | 'drawer';
 
 /** What the user has opened. The menu of a group of servers counts as a card. */
 type Detail = 'card' | 'timeouts' | 'reads' | 'messages';
 
 export interface GridPlan {
   readonly arrangement: Arrangement;
-  /** Whether the page is too small for the logs and the whole analysis together. */
+  /** Whether the page is too small for the logs and the whole analysis together. The drawer is then a tab. */
   readonly isCompact: boolean;
   /** Empty if the moves can have a column of their own. */
   readonly tabs: readonly StageTab[];
   readonly tab: StageTab;
   readonly detail: Detail | null;
   /** The picture next to the cluster. */
-  readonly view: 'logs' | 'moves' | null;
+  readonly view: 'logs' | 'moves' | 'drawer' | null;
   /** `summary` and `headline` both have only the main line, but `summary` has room to offer the others. */
   readonly analysis: 'table' | 'summary' | 'headline' | null;
-  /** Whether the board's column has the moves. A card that is about one of their rows leaves that row in view. */
+  /** Whether the board's column has the moves, or the events of a run without moves. A card that is about one of their rows leaves that row in view. */
   readonly hasList: boolean;
 }
 
 type Outline = Omit<GridPlan, 'view' | 'analysis' | 'hasList'>;
 
-/** The smallest pages that are not compact. */
-const TABLET: Record<'upright' | 'wide', Size> = {
-  upright: { width: 700, height: 860 },
-  wide: { width: 960, height: 560 },
-};
-
 export function planGrid(props: PageProps): GridPlan {
   const { viewModel, state } = props;
   const arrangement = arrangementOf(props);
   const hasTabs = !hasRoomForFlow(state);
-  const least = arrangement === 'upright' ? TABLET.upright : TABLET.wide;
-  const isCompact = hasTabs && (state.page.width < least.width || state.page.height < least.height);
+  const isCompact = isSmall(state.page);
+  const isDrawerOpen = drawerOf(state) !== 'none';
   const hasAnalysis = showsAnalysis(viewModel, state);
 
-  const tabs: StageTab[] = hasTabs ? ['logs', 'moves'] : [];
+  const tabs: StageTab[] = [];
+  if (hasTabs && offersFlow(viewModel, state)) tabs.push('logs', 'moves');
+  else if (isCompact) tabs.push('logs');
   if (isCompact && hasAnalysis) tabs.push('analysis');
+  if (isCompact) tabs.push('drawer');
   let tab: StageTab = 'logs';
-  if (hasTabs && isFlowOpen(viewModel, state)) tab = 'moves';
+  if (isCompact && isDrawerOpen) tab = 'drawer';
+  else if (hasTabs && isFlowOpen(viewModel, state)) tab = 'moves';
   else if (isCompact && hasAnalysis && wantsTable(state.scene)) tab = 'analysis';
 
   const plan = { arrangement, isCompact, tabs, tab, detail: detailOf(state) };
@@ -67,10 +65,13 @@ export function planGrid(props: PageProps): GridPlan {
 const wantsTable = ({ analysis, openLine }: State['scene']): boolean =>
   analysis === 'all' || openLine !== null;
 
-function analysisOf(plan: Outline, { viewModel, state: { scene } }: PageProps): GridPlan['analysis'] {
+function analysisOf(plan: Outline, { viewModel, state }: PageProps): GridPlan['analysis'] {
+  const { scene } = state;
+  if (plan.tab === 'drawer' && plan.detail === null) return null;
   if (plan.detail !== null || plan.tab === 'moves') return 'headline';
   if (wantsTable(scene)) return 'table';
-  if (!plan.isCompact) return 'summary';
+  if (!plan.isCompact)
+    return plan.arrangement === 'board' || drawerOf(state) === 'none' ? 'summary' : 'headline';
   // The lines of a shared link stand above the grid, and have taken this room.
   if (scene.answers?.length) return null;
   // An upright phone gives the room to its pictures, unless time waits and the next move depends on the analysis.

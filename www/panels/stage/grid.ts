@@ -7,6 +7,8 @@ import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { type LogsLook, minStageLogsHeight, ON_STAGE } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { drawerOf } from '../../scene/screen.ts';
+import { offersFlow } from '../../state/flow.ts';
 import { hasCard } from '../../state/state.ts';
 import { gridSheet } from '../../style/sheets.ts';
 import boardStyles from '../../style/stage-board.css?inline';
@@ -14,6 +16,7 @@ import gridStyles from '../../style/stage-grid.css?inline';
 import { analysisView } from '../analysis/load.ts';
 import { fitsLanes, roomForLanes } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
+import { DRAWER } from '../drawer/load.ts';
 import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import type { GridPlan } from './grid-plan.ts';
@@ -56,7 +59,7 @@ const UNSCALED_WIDTH = { board: 345, 'two-columns': 880, upright: 600, sideways:
 export function gridAttributes(props: PageProps, plan: GridPlan): GridAttributes {
   const { arrangement, isCompact, tab, detail, view, analysis, hasList } = plan;
   return {
-    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''} ${fitsLanes(props) ? 'fits-lanes' : ''}`,
+    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''} ${fitsLanes(props) ? 'fits-lanes' : ''} ${drawerOf(props.state) === 'none' ? '' : 'with-drawer'}`,
     style: `--least-logs:${leastLogsHeight(props.viewModel.frame)}px;--for-lanes:${roomForLanes(props)}px`,
   };
 }
@@ -73,9 +76,14 @@ export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | n
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
     ${view === 'logs' ? logsArea(props, ui, panel, logsLook(props, plan)) : nothing}
     ${plan.analysis ? html`<div class="stage-analysis">${analysisView(props, plan)}</div>` : nothing}
-    ${hasFlow ? html`<div class="stage-flow">${withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))}</div>` : nothing}`;
+    ${hasFlow ? html`<div class="stage-flow">${list(props)}</div>` : nothing}`;
   return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
 }
+
+const list = (props: PageProps): unknown =>
+  offersFlow(props.viewModel, props.state)
+    ? withPart(PARTS.flow, ({ flowColumn }) => flowColumn(props))
+    : withPart(DRAWER, ({ eventColumn }) => eventColumn(props));
 
 /** Without a tab above them, the logs need a title. */
 function logsLook({ state }: PageProps, { tabs }: GridPlan): LogsLook {

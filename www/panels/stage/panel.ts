@@ -7,7 +7,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/claims.ts';
 import { wayName } from '../../explain/ways-to-read.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { drawerOf, screenOf } from '../../scene/screen.ts';
 import { showsBoard } from '../../state/flow.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
@@ -41,6 +41,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
     !isWide &&
     screenOf(state).isWholePage &&
     laneCount(props.viewModel.frame) > 0 &&
+    drawerOf(state) !== 'timers' &&
     !rowsBelow(props).hasServerLanes;
   return { content, isWide, ...(lacksTimers && { drawBeside: () => timerLanes(props) }) };
 }
@@ -56,7 +57,7 @@ function timerLanes(props: PageProps): TemplateResult {
 }
 
 /** The largest lanes that fit. They lose their padding before their text shrinks. */
-function lanesWithin(height: number, count: number, largestFont: number): RunRows {
+export function lanesWithin(height: number, count: number, largestFont: number): RunRows {
   let fontSize = largestFont;
   while (fontSize > SMALLEST_FONT && runRows(count, fontSize).height > height) fontSize -= 1;
   const spare = height - runRows(count, fontSize, 0).height;

@@ -46,6 +46,12 @@ const LOW = 480;
 /** Whether the sentence and the controls are next to the cluster. */
 export const isLow = ({ width, height }: Size): boolean => height < LOW && width > height;
 
+/** Whether the page is too small for the logs and the whole analysis together, or for a drawer below them. */
+export function isSmall(page: Size): boolean {
+  if (isStacked(page)) return page.width < 700 || page.height < 860;
+  return page.width < 960 || page.height < (page.width < 1200 ? 560 : LOW);
+}
+
 /** Whether the bottom bar has room for *Start over*. Otherwise it is under *More*. */
 export const fitsStartOver = (page: Size): boolean => page.width >= 1200 && !isLow(page);
 

@@ -1,5 +1,6 @@
 // The stage: one large cluster, one sentence, and a way forward. It tells the story of a run, one step at a time.
 
+import { openDrawer } from '../drawer/load.ts';
 import { sharedAnswer } from '../share/answer-slot.ts';
 import { GRID } from './grid-code.ts';
 import '../../style/bar-sheet.ts';
@@ -9,7 +10,7 @@ import { hasSteps, isMoveByMove } from '../../engine/scenario.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { isPresenting, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { offersFlow } from '../../state/flow.ts';
+import { hasGrid } from '../../state/flow.ts';
 import { isAtRest, isStop } from '../../state/narration.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import { chooseSentence, type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
@@ -42,7 +43,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const present = presentViews(state);
   if (present) return present.presentPage(props, picture(props, said, null), sentence(props, said));
   // Until the grid has loaded, free play keeps the layout of the opening.
-  const grid = offersFlow(viewModel, state) ? GRID.request() : null;
+  const grid = hasGrid(viewModel, state) ? GRID.request() : null;
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
   const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
@@ -55,7 +56,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
       : '',
     bar: html`${hasRow ? bar(props) : nothing}${answer}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
-    main: html`${isBoard ? columnHead(props) : nothing}${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, withoutRepetition(said, plan))}${hasMainControls ? nothing : controls}`,
+    main: html`${isBoard ? columnHead(props) : nothing}${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, withoutRepetition(said, plan))}${plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props)}${hasMainControls ? nothing : controls}`,
   });
 }
 

@@ -3,8 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { movesOf } from '../../moves/run-moves.ts';
 import type { Scene } from '../../scene/scene.ts';
+import type { State } from '../../state/state.ts';
 import { ANALYSIS } from '../analysis/load.ts';
 import type { PageProps } from '../card.ts';
+import { failsCheck } from '../drawer/opener.ts';
 import type { GridPlan, StageTab } from './grid-plan.ts';
 import { stageWords } from './words.ts';
 
@@ -16,20 +18,26 @@ export function stageTabs(props: PageProps, plan: GridPlan): TemplateResult {
     logs: words('Logs'),
     moves: words(count > 0 ? 'Moves (#)' : 'Moves', count),
     analysis: words('Analysis'),
+    drawer: words('Details'),
   };
   // Without the main line on the page, its tab shows whether there is trouble.
   const tone =
     plan.analysis === null && plan.tabs.includes('analysis') && ANALYSIS.request()?.mainTone(props);
+  const tones: Partial<Record<StageTab, unknown>> = {
+    analysis: tone,
+    drawer: failsCheck(viewModel.frame) && 'bad',
+  };
   const button = (tab: StageTab) =>
-    html`<button type="button" aria-pressed=${tab === plan.tab} data-tone=${(tab === 'analysis' && tone) || nothing}
-      @click=${() => dispatch({ type: 'sceneChanged', changes: fieldsOf(tab, plan, state.scene) })}>${labels[tab]}</button>`;
+    html`<button type="button" aria-pressed=${tab === plan.tab} data-tone=${tones[tab] || nothing}
+      @click=${() => dispatch({ type: 'sceneChanged', changes: fieldsOf(tab, plan, state) })}>${labels[tab]}</button>`;
   return html`<div class="stage-tabs" role="group" aria-label="Second picture">${plan.tabs.map(button)}</div>`;
 }
 
 /** Leaving a tab restores its field's default, so that a link from a phone hides nothing on a laptop. */
-function fieldsOf(tab: StageTab, { tabs }: GridPlan, scene: Scene): Partial<Scene> {
-  if (tab === 'analysis') return { hasFlow: null, analysis: 'all' };
+function fieldsOf(tab: StageTab, { tabs }: GridPlan, { scene, lastDrawer }: State): Partial<Scene> {
+  if (tab === 'analysis') return { hasFlow: null, analysis: 'all', drawer: 'none' };
   return {
+    ...(tabs.includes('drawer') && { drawer: tab === 'drawer' ? lastDrawer : 'none' }),
     hasFlow: tab === 'moves' ? true : null,
     analysis: tabs.includes('analysis') ? 'auto' : scene.analysis,
     openLine: null,

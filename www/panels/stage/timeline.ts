@@ -15,10 +15,13 @@ import { timeline } from '../timeline.ts';
 
 timelineSheet.replaceSync(lanes + own);
 
-export function runTimeline({ viewModel, state, dispatch }: PageProps, rows: RunRows): TemplateResult {
+export function runTimeline(
+  { viewModel, state, dispatch }: PageProps,
+  rows: RunRows,
+  hasAllTimers = stagePanelOf(state) === 'timeouts',
+): TemplateResult {
   const { frame, scenario, ui, query } = viewModel;
   const { look, isWholePage, isFreePlay } = screenOf(state);
-  const hasAllTimers = stagePanelOf(state) === 'timeouts';
   return timeline({
     run: query((session) => session),
     revision: [frame.branch, viewModel.scenarioRevision, rows.hasServerLanes, hasAllTimers].join(),

@@ -185,12 +185,6 @@ function moreMenu(props: PageProps, size: Content): TemplateResult {
       }),
     );
   const [hasAnalysis, hasMoves] = [showsAnalysis(viewModel, state), isFlowOpen(viewModel, state)];
-  const workbench = item(
-    'workbench',
-    'Workbench',
-    { type: 'viewChosen', view: 'workbench' },
-    { key: 'V', detail: 'Every event, fault and setting' },
-  );
   const edit = item(
     'edit',
     EDIT_RUN,
@@ -219,7 +213,7 @@ function moreMenu(props: PageProps, size: Content): TemplateResult {
   // A server's card has a *More* too, so this one needs a longer accessible name.
   return toolsMenu(
     { id: 'tools', label: words('More'), name: words('More tools') },
-    html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${workbench}${playsAnswer(state) ? nothing : edit}${ask}
+    html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${playsAnswer(state) ? nothing : edit}${ask}
       ${hasPresentButton(props) ? nothing : item('present', 'Present', togglePresent(state))}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />

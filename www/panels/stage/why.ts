@@ -9,6 +9,7 @@ import { outcome, problemOf } from '../../explain/outcome.ts';
 import type { DiagnosisFrame, TroubleFrame } from '../../generated/diagnosis.ts';
 import type { Command, TimedCommand } from '../../generated/engine.ts';
 import { HEAL } from '../../scenario/commands.ts';
+import { hasDrawer } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
 import { runAgain } from '../diagnosis.ts';
 import { withCode } from '../with-code.ts';
@@ -39,10 +40,16 @@ export function whyAndWhatHelps(props: PageProps): TemplateResult {
   const way = ({ label, risk, take }: Way) =>
     html`<li><button type="button" class="button" @click=${take}>${words(label)}</button>
       ${risk ? html`<span class="soft"><b>Risk:</b> ${words(risk)}</span>` : nothing}</li>`;
+  const openReport = () => {
+    const changes = hasDrawer(state)
+      ? ({ overlay: null, drawer: 'checks' } as const)
+      : ({ overlay: 'verdict' } as const);
+    dispatch({ type: 'sceneChanged', changes });
+  };
   return html`${heading}
     <p>${words(`${yourMoves(causes)} ${trouble?.mechanism ?? problem.aside ?? ''}`)}</p>
     ${ways.length === 0 ? nothing : html`<h3>What helps</h3><ul class="remedies">${ways.map(way)}</ul>`}
-    <p><button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'verdict' })}>Full report</button></p>`;
+    <p><button type="button" class="link" @click=${openReport}>Full report</button></p>`;
 }
 
 function waysOut(

@@ -1,6 +1,8 @@
 // What only the workbench has in its bars: the results of the checks, the branches, the views, the clock and help.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { moving } from '../../diagrams/motion.ts';
+import type { Ui } from '../../diagrams/types.ts';
 import { time } from '../../explain/format.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
@@ -27,13 +29,10 @@ export const PROPERTY_COUNTS = { raft: 15, twoPhaseCommit: 3 };
  * for one badge only, the worse result is shown, so that the toolbar does not move when a property is violated.
  */
 export function checkResults({ frame }: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const { violations, protocol, linearizable } = frame;
+  const { violations, linearizable } = frame;
   const violated = [...new Set(violations.map(({ property }) => withSpaces(property)))];
   const n = violated.length;
-  const label =
-    n > 0
-      ? `${n} ${n > 1 ? 'properties' : 'property'} violated`
-      : `${PROPERTY_COUNTS[protocol]} properties hold`;
+  const label = propertiesText(frame);
   const look = { yes: 'good', no: 'bad', unknown: 'open' }[linearizable.verdict];
   const why =
     linearizable.verdict === 'no' ? linearizable.text : 'the client history, checked after every reply';
@@ -51,6 +50,12 @@ export function checkResults({ frame }: ViewModel, state: State, dispatch: Dispa
           violated.join(', ') || 'checked after every event',
         )
   } ${isCompact && (n > 0 || look === 'good') ? nothing : badge(`clients ${look}`, icons.clients, linearizabilityText(linearizable.verdict), why)}`;
+}
+
+export function propertiesText({ violations, protocol }: Frame): string {
+  const n = new Set(violations.map(({ property }) => property)).size;
+  if (n === 0) return `${PROPERTY_COUNTS[protocol]} properties hold`;
+  return `${n} ${n > 1 ? 'properties' : 'property'} violated`;
 }
 
 export const linearizabilityText = (verdict: Frame['linearizable']['verdict']): string =>
@@ -74,23 +79,24 @@ export function branchButton(
 
 /** A list that chooses between all views and a single one. On a small page it appears only while a single view is shown. */
 export function viewList(
-  { scene, layout, page }: State,
+  { scene, layout, page, isEmbedded }: State,
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
   if (scene.view === 'workbench' && (layout === 'narrow' || page.width < 700)) return nothing;
+  const all = layout === 'wide' ? 'All views' : 'All';
   const choose = (event: Event) =>
     dispatch({
       type: 'viewChosen',
       view: VIEWS[(event.target as HTMLSelectElement).selectedIndex] ?? 'workbench',
     });
   return html`<select class="speed-list views" aria-label="Views shown" title="Show a single view (V)" @change=${choose}>
-    <option value="" .selected=${scene.view === 'workbench'}>${layout === 'wide' ? 'All views' : 'All'}</option>
+    <option value="" .selected=${scene.view === 'workbench'}>${isEmbedded ? all : 'Stage'}</option>
     ${PANES.map((view) => html`<option .selected=${view === scene.view}>${VIEW_NAMES[view]}</option>`)}
   </select>`;
 }
 
-export const clock = (atUs: number): TemplateResult =>
-  html`<output class="clock" aria-label="Simulated time" title="Simulated time"><span>${time(atUs)}</span></output>`;
+export const clock = (ui: Pick<Ui, 'atUs' | 'motion'>): TemplateResult =>
+  html`<output class="clock" aria-label="Simulated time" title="Simulated time"><span>${moving(ui, time)}</span></output>`;
 
 export const helpButton = ({ scene: { overlay } }: State, dispatch: Dispatch): TemplateResult =>
   html`<button type="button" class="tool" aria-label="Help" title="Keys and colours (?)" aria-haspopup="dialog"

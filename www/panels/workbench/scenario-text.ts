@@ -7,6 +7,7 @@ import { Lazy } from '../../engine/lazy.ts';
 import { outlineOf } from '../../engine/outline.ts';
 import { identityOf } from '../../engine/scenario.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
+import { drawerOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -14,35 +15,42 @@ import { icons } from '../icons.ts';
 
 const editor = new Lazy(() => import('../../editor/editor.ts'));
 
-export function scenarioText(
+export const scenarioText = (viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult =>
+  html`<div class="card-head"><h2>Scenario</h2>${scenarioStatus(state, dispatch)}
+      ${state.scene.view === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
+    ${scenarioEditor(viewModel, state, dispatch)}`;
+
+export function scenarioStatus(state: State, dispatch: Dispatch): TemplateResult {
+  const { draft, errors } = state;
+  return html`<span class="standing ${errors.length > 0 ? 'bad' : 'soft'} ${draft !== null && errors.length === 0 ? 'pending' : ''}" role="status">${statusText(state)}</span>
+    ${errors.length > 0 ? html`<button type="button" class="button small" title="Discard the changes and show the running scenario" @click=${() => dispatch({ type: 'draftDiscarded' })}>Discard changes</button>` : nothing}`;
+}
+
+export function scenarioEditor(
   { text, scenario, frame }: ViewModel,
   state: State,
   dispatch: Dispatch,
 ): TemplateResult {
-  const { written, draft, errors, scene } = state;
+  const { written, draft, errors } = state;
   const model: EditorModel = {
     written,
     currentText: text,
     scenario,
     draft,
     errors,
-    isEditing: state.scene.editing,
+    isEditing: state.scene.editing || drawerOf(state) === 'script',
     atUs: frame.atUs,
     servers: frame.servers.length,
     clients: frame.clients.length,
     dispatch,
   };
-  return html`<div class="card-head"><h2>Scenario</h2>
-      <span class="standing ${errors.length > 0 ? 'bad' : 'soft'} ${draft !== null && errors.length === 0 ? 'pending' : ''}" role="status">${statusText(state)}</span>
-      ${errors.length > 0 ? html`<button type="button" class="button small" title="Discard the changes and show the running scenario" @click=${() => dispatch({ type: 'draftDiscarded' })}>Discard changes</button>` : nothing}
-      ${scene.view === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
-    ${
-      editor.request() !== null
-        ? html`<raft-scenario class="editor" .model=${model}></raft-scenario>`
-        : editor.failures > 0
-          ? plainField(model)
-          : html`<p class="soft panel">Loading the editor…</p>`
-    }
+  return html`${
+    editor.request() !== null
+      ? html`<raft-scenario class="editor" .model=${model}></raft-scenario>`
+      : editor.failures > 0
+        ? plainField(model)
+        : html`<p class="soft panel">Loading the editor…</p>`
+  }
     ${errors.length > 0 ? html`<ul class="mistakes scroll" tabindex="0" aria-label="Errors">${errors.map((one, n) => errorItem(one, n, editor.value ? null : draft, dispatch))}</ul>` : nothing}`;
 }
 

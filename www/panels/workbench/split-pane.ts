@@ -45,7 +45,7 @@ export function splitPane(
     ${second}</div>`;
 }
 
-const startDrag = (event: PointerEvent): void => {
+export const startDrag = (event: PointerEvent): void => {
   (event.currentTarget as Element).setPointerCapture(event.pointerId);
   event.preventDefault(); // otherwise dragging would select text
   (event.currentTarget as HTMLElement).focus({ preventScroll: true });

@@ -112,7 +112,7 @@ function footer(props: PageProps): TemplateResult {
     playback: renderIfChanged('cluster', viewModel, buttons),
     controls: hasFive(state) ? renderIfChanged('cluster', viewModel, () => mainControls(props)) : nothing,
     hasTimeline: true,
-    clock: clock(viewModel.ui.atUs),
+    clock: clock(viewModel.ui),
   });
   return html`<div class="foot" role=${state.isEmbedded ? nothing : 'contentinfo'}>${bar}</div>`;
 }

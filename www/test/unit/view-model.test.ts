@@ -35,6 +35,7 @@ const size = {
   cluster: { width: 600, height: 420 },
   logs: { width: 560, height: 330 },
   'space-time': { width: 920, height: 400 },
+  drawer: { width: 0, height: 0 },
   flow: { width: 0, height: 0 },
   timeline: { width: 1000, height: 28 },
 };

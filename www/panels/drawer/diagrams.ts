@@ -1,0 +1,74 @@
+// The diagrams of the drawer. They are enlarged with the page, so that their fine print stays readable.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { diagramArea } from '../../diagrams/area.ts';
+import { clamp } from '../../diagrams/geometry.ts';
+import { drawnCount } from '../../diagrams/large-clusters.ts';
+import { firstIndexAtEnd, minLogsHeight, workbenchColumns } from '../../diagrams/logs/layout.ts';
+import { logsDiagram } from '../../diagrams/logs/logs.ts';
+import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
+import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
+import type { Size } from '../../diagrams/types.ts';
+import type { State } from '../../state/state.ts';
+import { laneCount } from '../bottom-bar.ts';
+import { type PageProps, renderIfChanged } from '../card.ts';
+import { PARTS, withPart } from '../on-demand.ts';
+import { lanesWithin } from '../stage/panel.ts';
+import { reduced } from '../stage/picture.ts';
+
+/** The smallest text of a diagram has 11 px, and needs 12. */
+const LEAST_ZOOM = 1.1;
+
+const zoomOn = ({ page }: State): number =>
+  clamp(Math.min(page.width / 1400, page.height / 740), LEAST_ZOOM, 2);
+
+/** The size at which a diagram is drawn. One that needs more height than its area has scrolls. */
+function sizeIn(area: Size, leastHeight: number, state: State): Size {
+  const { width, height } = reduced(area, zoomOn(state));
+  return { width, height: Math.max(height, leastHeight) };
+}
+
+export function spaceTime({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const { ui, spaceTime: data } = viewModel;
+  const least = minSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
+  const size = { ...ui.size, 'space-time': sizeIn(ui.size['space-time'], least, state) };
+  return diagramArea('space-time', ui, () =>
+    spaceTimeDiagram(data, { ...ui, size, isOnStage: false }, dispatch),
+  );
+}
+
+/** The stage has the areas `logs` and `timeline`, so these diagrams are measured under another name. */
+function ownArea({ size: { drawer } }: State, draw: (area: Size) => unknown): TemplateResult {
+  return html`<div class="drawing" data-picture="drawer">${drawer.width > 0 && drawer.height > 0 ? draw(drawer) : nothing}</div>`;
+}
+
+export function logDetails({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const draw = (area: Size) => {
+    const servers = drawnCount(viewModel.frame);
+    const logs = sizeIn(area, minLogsHeight(servers), state);
+    const logCount = workbenchColumns(logs, servers);
+    const end = firstIndexAtEnd(viewModel.frame, logCount);
+    const logFrom = Math.min(state.scene.logFrom ?? end, end);
+    // The stage's frame has fewer entries.
+    const frame = viewModel.query((session) => session.frame(Math.floor(logFrom), logCount + 1, true));
+    const { ui } = viewModel;
+    return logsDiagram(
+      frame,
+      { ...ui, size: { ...ui.size, logs }, logFrom, logCount, isOnStage: false },
+      dispatch,
+    );
+  };
+  return ownArea(state, (area) => renderIfChanged('logs', viewModel, () => draw(area)));
+}
+
+export function timers(props: PageProps): TemplateResult {
+  const { viewModel, state } = props;
+  const { ui, frame } = viewModel;
+  return ownArea(state, (timeline) => {
+    const rows = lanesWithin(timeline.height, laneCount(frame), Math.round(13 * zoomOn(state)));
+    const inDrawer = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline } } };
+    return withPart(PARTS.timeline, ({ runTimeline }) =>
+      runTimeline({ ...props, viewModel: inDrawer }, rows, true),
+    );
+  });
+}

@@ -1,0 +1,61 @@
+// The height of the drawer, and the handle that changes it. `paneSizes.drawer` is its share of the page's height, and 1 fills the stage.
+
+import { html, type TemplateResult } from 'lit-html';
+import { clamp } from '../../diagrams/geometry.ts';
+import type { Action } from '../../state/actions.ts';
+import type { State } from '../../state/state.ts';
+import type { PageProps } from '../card.ts';
+import { startDrag } from '../workbench/split-pane.ts';
+
+/** The drawer's head and a few lines, in px. */
+const LEAST = 140;
+/** What the cluster, the sentence and the bottom bar need. A higher drawer fills the stage. */
+const REST = 380;
+/** At 1366×768, this leaves the cluster's smallest text 12 px. */
+const USUAL_SHARE = 0.34;
+/** How far an arrow key moves the handle, in px. */
+const STEP = 24;
+
+export const isFull = ({ paneSizes }: State): boolean => paneSizes.drawer === 1;
+
+const resize = (share: number | null): Action => ({ type: 'dividerMoved', divider: 'drawer', share });
+
+export const toggleFull = (state: State): Action => resize(isFull(state) ? null : 1);
+
+const mostOf = ({ page }: State): number => Math.max(LEAST, page.height - REST);
+
+export const heightOf = ({ state }: PageProps): number =>
+  Math.round(clamp((state.paneSizes.drawer ?? USUAL_SHARE) * state.page.height, LEAST, mostOf(state)));
+
+export function heightHandle(props: PageProps): TemplateResult {
+  const { state, dispatch } = props;
+  const [height, most] = [heightOf(props), mostOf(state)];
+  const now = isFull(state) ? most + STEP : height;
+  const moveTo = (px: number) =>
+    dispatch(resize(px >= most + STEP ? 1 : clamp(px, LEAST, most) / state.page.height));
+  const drag = ({ currentTarget, pointerId, clientY }: PointerEvent) => {
+    const handle = currentTarget as HTMLElement;
+    if (!handle.hasPointerCapture(pointerId)) return;
+    // A drawer that fills the stage stands above the sentence, so its own lower edge would not hold still.
+    const main = handle.closest('.stage-main');
+    const footer = main?.querySelector('.stage-footer')?.getBoundingClientRect();
+    moveTo((footer?.top ?? main?.getBoundingClientRect().bottom ?? 0) - clientY);
+  };
+  const moveByKey = (event: KeyboardEvent) => {
+    const targets: Record<string, number> = {
+      ArrowUp: now + STEP,
+      ArrowDown: now - STEP,
+      Home: LEAST,
+      End: most + STEP,
+    };
+    const target = targets[event.key];
+    if (target === undefined) return;
+    event.preventDefault();
+    event.stopPropagation(); // otherwise the key would also move through the run
+    moveTo(target);
+  };
+  return html`<div class="drawer-handle" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the drawer"
+    title="Drag, or use the arrow keys. Double-click to reset" aria-valuemin=${LEAST} aria-valuemax=${most + STEP} aria-valuenow=${now}
+    aria-valuetext=${isFull(state) ? 'Fills the stage' : `${height} pixels`} @pointerdown=${startDrag} @pointermove=${drag}
+    @dblclick=${() => dispatch(resize(null))} @keydown=${moveByKey}></div>`;
+}

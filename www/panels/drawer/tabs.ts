@@ -1,0 +1,77 @@
+// The tabs of the drawer: their names, their tools and their content.
+
+import { html, type TemplateResult } from 'lit-html';
+import { legend } from '../../diagrams/space-time/markers.ts';
+import type { DrawerTab } from '../../scene/scene.ts';
+import { screenOf } from '../../scene/screen.ts';
+import { hasEventColumn } from '../../state/column.ts';
+import { showWholeRunAction } from '../../state/time-window.ts';
+import { askButton } from '../ask-buttons.ts';
+import { laneCount } from '../bottom-bar.ts';
+import { type PageProps, renderIfChanged, toolButton } from '../card.ts';
+import { icons } from '../icons.ts';
+import { PARTS, withPart } from '../on-demand.ts';
+import { isSmall } from '../stage/shapes.ts';
+import { pauseSetting } from '../violations.ts';
+import { events, levelList, levels } from '../workbench/events.ts';
+import { scenarioEditor, scenarioStatus } from '../workbench/scenario-text.ts';
+import { checks } from './checks.ts';
+import { logDetails, spaceTime, timers } from './diagrams.ts';
+
+interface Tab {
+  readonly label: string;
+  /** They stand in the drawer's head. */
+  readonly tools?: (props: PageProps) => unknown;
+  readonly content: (props: PageProps) => unknown;
+}
+
+export const TABS: Readonly<Record<DrawerTab, Tab>> = {
+  timers: { label: 'Timers', content: timers },
+  'space-time': { label: 'Space-time', tools: spaceTimeTools, content: spaceTime },
+  events: { label: 'Events', tools: eventTools, content: eventList },
+  logs: { label: 'Log details', tools: askButton, content: logDetails },
+  reads: {
+    label: 'Read statistics',
+    content: ({ viewModel, state, dispatch }) =>
+      html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`,
+  },
+  checks: { label: 'Checks', tools: ({ state, dispatch }) => pauseSetting(state, dispatch), content: checks },
+  script: {
+    label: 'Script',
+    tools: ({ state, dispatch }) => scenarioStatus(state, dispatch),
+    content: ({ viewModel, state, dispatch }) => scenarioEditor(viewModel, state, dispatch),
+  },
+};
+
+export function offeredTabs({ viewModel, state }: PageProps): DrawerTab[] {
+  return (Object.keys(TABS) as DrawerTab[]).filter((tab) => {
+    if (tab === 'timers') return laneCount(viewModel.frame) > 0 && screenOf(state).isFreePlay;
+    return tab !== 'events' || !hasEventColumn(viewModel.scenario, state);
+  });
+}
+
+function spaceTimeTools({ viewModel, dispatch }: PageProps): TemplateResult {
+  const { frame, ui } = viewModel;
+  return renderIfChanged(
+    'events',
+    viewModel,
+    () => html`${legend(viewModel.spaceTime, frame, ui)}
+      ${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
+      ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}
+      ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(frame), dispatch)}`,
+  );
+}
+
+function eventTools({ state, dispatch }: PageProps): TemplateResult {
+  return isSmall(state.page) ? levelList(state, dispatch) : levels(state, dispatch);
+}
+
+function eventList({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  return renderIfChanged('events', viewModel, () => events(viewModel, state, dispatch));
+}
+
+/** What the stage's column has in place of the moves. */
+export const eventColumn = (props: PageProps): TemplateResult =>
+  html`<section class="event-column" aria-label="Events">
+    <div class="card-head"><h2>Events</h2>${levels(props.state, props.dispatch)}</div>${eventList(props)}
+  </section>`;
