@@ -113,13 +113,13 @@ export const ANALYSIS_LABELS = {
   'A write is safe once no crash, lost message or election can remove it.':
     '当宕机、丢包和选举都不可能再抹去一次写入时，它就是安全的。',
   '# can go either way too.': '# 的结局同样未定。',
-  '# are safe.': '# 是安全的。',
   'All # writes are safe.': '全部 # 次写入都是安全的。',
   '# other writes': '另外 # 次写入',
   '*# will be lost,* unless #’s retry succeeds.': '*# 将会丢失，*除非 # 重试成功。',
   '*# is lost,* unless #’s retry succeeds.': '*# 已经丢失，*除非 # 重试成功。',
   '*# is not written yet,* and # is still trying.': '*# 还没有写入，*# 仍在重试。',
-  'Not written yet: #.': '还没有写入：#。',
+  '# is not written yet.': '# 还没有写入。',
+  '# are not written yet.': '# 都还没有写入。',
   'This includes what can happen after the faults end.': '这也包括故障结束之后可能发生的情况。',
   '“Cluster” and “Next leader” assume that the faults last. A write’s fate also covers restarts and a healed network.':
     '“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。',

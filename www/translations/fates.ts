@@ -54,11 +54,11 @@ export const FATE_LABELS = {
   'These servers do not run the built-in Raft.': '这些节点运行的不是内置的 Raft。',
 
   // The summary of the other writes.
-  'Safe: #.': '安全：#。',
-  'Can go either way: #.': '可能保留也可能丢失：#。',
-  'Lost, unless sent again: #.': '不重发就会丢失：#。',
-  'Acknowledged, then lost: #.': '确认后又丢失：#。',
-  'No verdict: #.': '无法判定：#。',
+  '# are safe.': '# 是安全的。',
+  '# will be lost unless it is sent again.': '# 将会丢失，除非重新发送。',
+  '# will be lost unless they are sent again.': '# 都将丢失，除非重新发送。',
+  '# were acknowledged, then lost.': '# 都已得到确认，随后却丢失了。',
+  'There is no verdict on #.': '无法判定 # 的结局。',
   '# earlier writes': '更早的 # 次写入',
   'This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.':
     '前提：节点可能宕机，消息可能丢失，但磁盘不丢数据，成员也不再变更。',

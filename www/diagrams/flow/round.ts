@@ -57,7 +57,7 @@ export function drawRound(row: FlowRound, view: FlowView): TemplateResult {
   return svg`<path class="flow-arcs" d=${arcs.join('')} />
     <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT / 2}l-3 -5h6z`).join('')} />
     <g class="flow-sender" transform="translate(${from} ${y})">${sender}</g>
-    ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === 'counted' ? 'has it' : 'not sent'), x, y, layout))}
+    ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === 'counted' ? 'has it' : 'must wait'), x, y, layout))}
     ${marks.map((placed) => drawMark(row, placed, y, view))}
     ${layout.isStacked ? textsAbove(row, labelOf(ui, '# (#)', roundLabels(ui, row)[0] ?? '', senderText(ui, row)), view) : textsBeside(row, view)}`;
 }

@@ -259,7 +259,7 @@ const WHY_UNSENT: Record<ProgressState, Label> = {
 };
 
 const unsentText = (ui: Styled, state: ProgressState): string =>
-  labelOf(ui, '# (#)', labelOf(ui, 'not sent'), labelOf(ui, WHY_UNSENT[state]));
+  labelOf(ui, '# (#)', labelOf(ui, 'must wait'), labelOf(ui, WHY_UNSENT[state]));
 
 export const countsItself = (round: FlowRound, seq: number): boolean =>
   tallyAt(round, seq).some(({ counted }) => counted.includes(round.first.from));
@@ -344,7 +344,7 @@ function foldText(ui: Styled, { counts, rows }: FlowFold): string {
     const count = counts[`${noun}s`];
     if (count > 0) parts.push(labelOf(ui, count === 1 ? `1 more ${noun}` : `# more ${noun}s`, count));
   }
-  return parts.length > 0 ? joined(ui, parts) : labelOf(ui, '# more rounds', rows.length);
+  return parts.length > 0 ? joined(ui, parts) : labelOf(ui, '# more requests', rows.length);
 }
 
 /** All that a line says. For a round, this is the sentence for screen readers. */

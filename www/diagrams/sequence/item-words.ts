@@ -16,7 +16,7 @@ export const lifelineName = (ui: Styled, id: Name): string =>
 
 export function arrowText(ui: Styled, arrow: SequenceArrow): string {
   const { message, isOvertaken, isEarlier, count, rounds, reply } = arrow;
-  if (rounds) return labelOf(ui, 'catches up: # rounds', rounds);
+  if (rounds) return labelOf(ui, 'catches up: # round trips', rounds);
   let text = messageText(ui, message);
   if (reply) text = `${text} → ${messageText(ui, reply)}`;
   if (message.isHeld) text = labelOf(ui, '# (held)', text);

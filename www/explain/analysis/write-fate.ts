@@ -9,13 +9,13 @@ import { phrase, server, serverList, writeName } from './phrases.ts';
 
 export type WriteGroup = Fate | 'AlreadyLost' | null;
 
-/** In the order in which they are shown. */
-export const SUMMARIES = new Map<WriteGroup, FateLabel>([
-  ['AlreadyLost', 'Acknowledged, then lost: #.'],
-  ['CanBeLost', 'Can go either way: #.'],
-  [null, 'No verdict: #.'],
-  ['WillBeLost', 'Lost, unless sent again: #.'],
-  ['Safe', 'Safe: #.'],
+/** The sentences about one write and about several, in the order in which the groups are shown. */
+export const SUMMARIES = new Map<WriteGroup, readonly [one: FateLabel, several: FateLabel]>([
+  ['AlreadyLost', ['# was acknowledged, then lost.', '# were acknowledged, then lost.']],
+  ['CanBeLost', ['# can still go either way.', '# can still go either way.']],
+  [null, ['There is no verdict on #.', 'There is no verdict on #.']],
+  ['WillBeLost', ['# will be lost unless it is sent again.', '# will be lost unless they are sent again.']],
+  ['Safe', ['# is safe.', '# are safe.']],
 ]);
 
 export const ASSUMPTION = phrase(

@@ -155,21 +155,20 @@ function summariesAfter(
   { unlisted }: WritesLine,
 ): Phrase[] {
   const sentences: Phrase[] = [];
-  for (const [group, label] of SUMMARIES) {
+  for (const [group, [ofOne, ofSeveral]] of SUMMARIES) {
     const members = all.filter((one) => one !== first && !isOnItsWay(one) && groupOf(one.write) === group);
     if (members.length === 0) continue;
     const count = members.length + unlisted[group === null ? 'noVerdict' : UNLISTED[group]];
     const names = count > MOST_NAMED ? phrase('# other writes', count) : namesOf(members);
-    if (group === 'Safe') sentences.push(phrase(count === 1 ? '# is safe.' : '# are safe.', names));
-    else if (group === 'CanBeLost' && group === groupOf(first.write))
+    if (group === 'CanBeLost' && group === groupOf(first.write))
       sentences.push(phrase('# can go either way too.', names));
-    else if (group === 'CanBeLost') sentences.push(phrase('# can still go either way.', names));
-    else sentences.push(phrase(label, names));
+    else sentences.push(phrase(count === 1 ? ofOne : ofSeveral, names));
   }
   const waiting = all.filter((one) => one !== first && isOnItsWay(one));
-  if (waiting.length > MOST_NAMED)
-    sentences.push(phrase('Not written yet: #.', phrase('# other writes', waiting.length)));
-  else if (waiting.length > 0) sentences.push(phrase('Not written yet: #.', namesOf(waiting)));
+  if (waiting.length > 0) {
+    const names = waiting.length > MOST_NAMED ? phrase('# other writes', waiting.length) : namesOf(waiting);
+    sentences.push(phrase(waiting.length === 1 ? '# is not written yet.' : '# are not written yet.', names));
+  }
   return sentences;
 }
 

@@ -145,7 +145,7 @@ function raftMessageFacts({ term, body }: Message, entries: readonly LogCell[]):
         ['prevLogTerm', body.prevLogTerm],
         ['leaderCommit', body.leaderCommit],
         ['entries', entryList(entries, body.entries.length)],
-        ['round', body.round],
+        ['heartbeat no.', body.round],
       ];
     case 'AppendEntriesReply':
       if (!body.success && body.index === 0) return [...head, ['success', 'false']]; // a refusal of an old term names no entry

@@ -33,7 +33,7 @@ export function answerOptionsOf(
 export function answerOfferOf({ question }: AnswerOptions, { viewModel }: PageProps): AnswerOffer {
   const { frame, ui, query } = viewModel;
   const lines = question.trim() === '' ? [] : query((session) => briefLinesAt(session, frame, ui));
-  return { lines: offeredLines(lines), inChinese: 'In Chinese (中文), as a figure' };
+  return { lines: offeredLines(lines), inChinese: 'In Chinese (中文), with playback controls only' };
 }
 
 /** The narrator speaks only English, so a Chinese figure leaves the telling to its moves and its analysis. */

@@ -288,7 +288,7 @@ function looks(options: RunOptions, choose: Choose, props: PageProps): TemplateR
   const embeds = tab === 'embed';
   const isFreePlay = !isGuided(state.scene.mode);
   const fixed = SPEEDS.map((_, at) => [at, speedLabel(at)] as const);
-  const speeds = view === 'stage' ? [[null, 'Adapted to the story'] as const, ...fixed] : fixed;
+  const speeds = view === 'stage' ? [[null, 'Auto speed'] as const, ...fixed] : fixed;
   return html`<div class="share-choices">
     ${selectOption('View', view, VIEW_OPTIONS, (view) => choose({ view }))}
     ${embeds ? selectOption<string>('Colours', theme, THEMES, (theme) => choose({ theme })) : nothing}

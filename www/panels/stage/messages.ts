@@ -31,7 +31,7 @@ export function messagesPanel(props: PageProps): TemplateResult {
 function titleOf({ state: { scene }, viewModel }: PageProps): string {
   if (typeof scene.messagesOf === 'string')
     return `Messages of the read: ${WAYS_TO_READ[scene.messagesOf].name}`;
-  if (scene.selection?.type === 'round') return 'Each message during this round';
+  if (scene.selection?.type === 'round') return 'Each request and reply';
   const event = viewModel.trace.event(scene.messagesOf ?? -1)?.event;
   return event?.type === 'Invoked'
     ? `Messages of ${clientName(event.client)}’s ${operation(viewModel.trace.operation(event.op) ?? event.operation)}`

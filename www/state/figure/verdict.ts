@@ -53,7 +53,7 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
   const summaries: Phrase[] = [];
   const textOf = (...sentences: Phrase[]) =>
     sentences.map((one) => plainText(rendered([one], vocabularyOf(ui), true))).join(' ');
-  for (const [group, summary] of SUMMARIES) {
+  for (const [group, [ofOne, ofSeveral]] of SUMMARIES) {
     const fate = group === 'AlreadyLost' ? 'WillBeLost' : group;
     const others: Phrase[] = [];
     for (const write of writes.filter((one) => groupOf(one) === group).reverse()) {
@@ -72,7 +72,7 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
     }
     if (others.length > MOST_LISTED + 1)
       others.splice(MOST_LISTED, Infinity, phrase('# earlier writes', others.length - MOST_LISTED));
-    if (others.length > 0) summaries.push(phrase(summary, listOf(others.reverse())));
+    if (others.length > 0) summaries.push(phrase(others.length === 1 ? ofOne : ofSeveral, listOf(others.reverse())));
   }
   const hasFate = writes.some(({ verdict }) => verdict.fate !== null);
   return { rows, summary: textOf(...summaries), assumption: hasFate ? textOf(ASSUMPTION) : '' };

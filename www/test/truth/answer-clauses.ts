@@ -287,20 +287,20 @@ const WRITES: Record<string, Check> = {
     reader.writes(names).every(reader.isUndecided),
   '= was acknowledged, but can still be lost.': (reader, name) =>
     reader.isAcknowledged(reader.write(name)) && reader.isUndecided(reader.write()),
-  '(?:= was acknowledged, (?:then|but will be) lost|Acknowledged, then lost: ==).': (reader, name, names) =>
-    reader.writes(name ?? names).every((one) => reader.isAcknowledged(one) && reader.isDoomed(one)),
+  '== (?:was|were) acknowledged, (?:then|but will be) lost.': (reader, names) =>
+    reader.writes(names).every((one) => reader.isAcknowledged(one) && reader.isDoomed(one)),
   '= (is|will be) lost, unless @(?: sends it again|’s retry succeeds).': (reader, name, when, client) =>
     reader.isDoomed(reader.write(name)) &&
     isFromClient(reader, client) &&
     !reader.isAcknowledged(reader.write()) &&
     (when === 'is') === (reader.holders(reader.write()).length === 0),
-  'Lost, unless sent again: ==.': (reader, names) =>
+  '== will be lost unless (?:it is|they are) sent again.': (reader, names) =>
     reader.writes(names).every((one) => reader.isDoomed(one) && !reader.isAcknowledged(one)),
   '= has no effect.': (reader, name) =>
     reader.isDoomed(reader.write(name)) && reader.past.appended.has(reader.write().op),
   '= was not written.': (reader, name) =>
     reader.isDoomed(reader.write(name)) && !reader.past.appended.has(reader.write().op),
-  '(?:= is not written yet, and @ is still trying|Not written yet: ==).': (reader, name, _, names) =>
+  '(?:= is not written yet, and @ is still trying|== (?:is|are) not written yet).': (reader, name, _, names) =>
     reader.writes(name ?? names).every(({ op, end }) => !end && !reader.past.appended.has(op)),
   '= was acknowledged, and is still on @@.': (reader, name, names) =>
     reader.isAcknowledged(reader.write(name)) &&
@@ -308,7 +308,7 @@ const WRITES: Record<string, Check> = {
   'There is no guarantee that it stays.': (reader) => !reader.isCommitted(reader.write()),
   'It was never acknowledged.': (reader) => !reader.isAcknowledged(reader.write()),
   'The outage stops new writes, but cannot undo a safe one.': isStuck,
-  '(?:No verdict on =|No verdict: ==).': (reader, name, names) => reader.writes(name ?? names).length > 0,
+  '(?:No|There is no) verdict on ==.': (reader, names) => reader.writes(names).length > 0,
   'The request is still on its way.': (reader) => {
     const { events } = reader.past;
     const ended = new Set(

@@ -58,9 +58,9 @@ describe('rows', () => {
     );
   });
 
-  test('a follower that has not answered the probe is “not sent”, with the reason', () => {
+  test('a follower that has not answered the probe “must wait”, with the reason', () => {
     expect(told('@100ms crash S1; @101ms timeout S2; @300ms end').at(-1)).toContain(
-      'S1: not sent (the leader does not know yet where their logs match)',
+      'S1: must wait (the leader does not know yet where their logs match)',
     );
   });
 

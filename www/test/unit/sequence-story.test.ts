@@ -42,7 +42,7 @@ test('a learner joins and is promoted', () => {
       "1. B joins as a learner",
       "A: adds the learner B",
       "A: 1 of 1: commits entry 2",
-      "A to B: catches up: 2 rounds",
+      "A to B: catches up: 2 round trips",
       "B: learner",
       "B to A: ok",
       "Note on B: cannot vote yet",

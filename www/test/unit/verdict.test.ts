@@ -101,7 +101,7 @@ test.each([
   ],
   [
     'own 3 paper 0 write C1 x=1 write C1 x=2 append C1 x=3 S1',
-    [expect.stringMatching(/^x=3 can still go either way/), 'Safe: x=1 and x=2.'],
+    [expect.stringMatching(/^x=3 can still go either way/), 'x=1 and x=2 are safe.'],
   ],
   [
     'own 5 paper 0 writeReaching C1 x=1 S1 S2 crashAll S1.S5',
@@ -140,7 +140,7 @@ test.each([
   ],
   [
     'put x=1 as "Bob pays";isolate A;put y=1 as "Ann takes the lock"',
-    /^“Ann takes the lock” can still go either way\. .* Safe: “Bob pays”\.$/,
+    /^“Ann takes the lock” can still go either way\. .* “Bob pays” is safe\.$/,
   ],
 ])('the verdict after the steps “%s”', (steps, expected) => {
   const start = SHARED.replace('set no-op off\n', '');
@@ -151,7 +151,7 @@ test('many writes are summarised', () => {
   const writes = Array.from({ length: 20 }, (_, i) => `put x=${i + 1}\n`).join('');
   expect(verdictOf(`${SHARED}${writes}say`)).toEqual([
     'x=20 is safe. It has reached a majority, and is committed.',
-    'Safe: 15 earlier writes, x=16, x=17, x=18 and x=19.',
+    '15 earlier writes, x=16, x=17, x=18 and x=19 are safe.',
   ]);
 });
 
