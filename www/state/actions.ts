@@ -85,6 +85,7 @@ export type Action =
   /** The flow has read a slice of a long run, and needs another rendering to go on. */
   | { readonly type: 'flowRead' }
   | { readonly type: 'roundPointed'; readonly round: State['pointedRound'] }
+  | { readonly type: 'insteadChosen'; readonly replacing: NonNullable<State['replacing']> }
   | { readonly type: 'analysisChosen'; readonly extent: Scene['analysis']; readonly takesFocus?: boolean }
   | { readonly type: 'analysisFocused' }
   | { readonly type: 'linePointed'; readonly line: State['pointedLine'] }

@@ -12,6 +12,7 @@ import type { DrawerTab, Mode, Scene, StagePanel, StatedScene } from '../scene/s
 import { INITIAL_SCENE } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
+import type { Phrase } from '../translations/phrase.ts';
 import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
 import type { Surroundings } from './figure/surroundings.ts';
@@ -153,6 +154,8 @@ export interface State extends Host {
   readonly site: readonly Name[] | null;
   readonly gesture: Gesture | null;
   readonly pointedRound: PointedRound | null;
+  /** The move that *Instead…* has paused before, until the playhead leaves `atUs`. It counts only while the scenario is `text`. */
+  readonly replacing: { readonly heading: Phrase; readonly atUs: number; readonly text: string } | null;
   /** The line of the analysis that has the pointer or the focus. */
   readonly pointedLine: LineId | null;
   /** Whether the next rendering moves the focus to the analysis. */
@@ -283,6 +286,7 @@ export const INITIAL_STATE: State = {
   site: null,
   gesture: null,
   pointedRound: null,
+  replacing: null,
   pointedLine: null,
   focusesAnalysis: false,
   fields: {},

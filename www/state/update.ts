@@ -137,6 +137,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { site: null, fields: { ...fields, from: action.from, to: action.to } };
     case 'roundPointed':
       return { pointedRound: action.round };
+    case 'insteadChosen':
+      return { replacing: action.replacing };
     case 'linePointed':
       return { pointedLine: action.line };
     case 'analysisFocused':
@@ -325,7 +327,7 @@ function afterOpening(
 }
 
 function afterMove(
-  { scene, revision, recap }: State,
+  { scene, revision, recap, replacing }: State,
   { atUs, over }: Report & { type: 'playheadMoved' },
 ): Changes {
   return {
@@ -333,5 +335,6 @@ function afterMove(
     ...(scene.playing &&
       (over ? { stoppedAtRevision: revision + 1 } : { extraEvents: INITIAL_STATE.extraEvents })),
     ...(recap && atUs > recap.atUs && { recap: null }),
+    ...(atUs !== replacing?.atUs && { replacing: null }),
   };
 }

@@ -28,6 +28,9 @@ export interface RowKey {
 
 export const keyOf = ({ type, id }: RowKey): string => `${type}-${id}`;
 
+export const isSameRow = (a: RowKey | null | undefined, b: RowKey | null | undefined): boolean =>
+  a?.id === b?.id && a?.type === b?.type;
+
 export const cellId = (row: RowKey, cell: number): string => `flow-${keyOf(row)}-${cell}`;
 
 export function cellsOf(

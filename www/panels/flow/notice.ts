@@ -1,7 +1,6 @@
 // The bar below the list of moves: a replay's progress, its result, and the moves that it has not played. Screen readers hear it too.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Styled } from '../../diagrams/appearance.ts';
 import { moveText, sentencesText, titleText } from '../../diagrams/moves/heading.ts';
 import { isStruckOut, type ListedMove } from '../../diagrams/moves/types.ts';
 import { verbatim } from '../../explain/phrases.ts';
@@ -15,6 +14,7 @@ import type { MoveNotes } from '../../state/move-notes.ts';
 import { moveNotesOf } from '../../state/state.ts';
 import type { Phrase } from '../../translations/phrase.ts';
 import type { PageProps } from '../card.ts';
+import { insteadPrompt } from './instead.ts';
 
 const STOPS = {
   noLeader: 'that move needs a leader, and there is none',
@@ -28,11 +28,10 @@ const STOPS = {
 /** A listener can ask the list for more. */
 const MOST_SPOKEN = 3;
 
-/** A button disappears when it is pressed, so `act` must also move the focus. `replacing` is the move that *Instead…* has paused before. */
+/** A button disappears when it is pressed, so `act` must also move the focus. */
 export function notice(
   props: PageProps,
   moves: readonly ListedMove[],
-  replacing: ListedMove | null,
   act: (action: Action) => void,
 ): TemplateResult | typeof nothing {
   const { replayProgress } = props.state;
@@ -41,8 +40,8 @@ export function notice(
       <label>Replaying… <progress value=${replayProgress}></progress></label>
       <button type="button" class="button" @click=${() => act({ type: 'replayCancelled' })}>Cancel</button>
     </div>`;
-  if (replacing)
-    return html`<div class="moves-notice"><p>${promptText(replacing, props.viewModel.ui)}</p></div>`;
+  const prompt = insteadPrompt(props);
+  if (prompt) return html`<div class="moves-notice"><p>${prompt}</p></div>`;
   const words = resultText(props, moves);
   if (words === '') return nothing;
   const { unplayed } = moveNotesOf(props.state);
@@ -54,9 +53,6 @@ export function notice(
     <p>${words}</p>${count > 0 ? again : nothing}
   </div>`;
 }
-
-export const promptText = ({ heading }: ListedMove, ui: Styled): string =>
-  sentencesText(ui, [phrase('make a move instead of “#”', titleText(ui, heading))]);
 
 /** The result with the moves that it is about. */
 export function spokenResult(props: PageProps, moves: readonly ListedMove[]): string {

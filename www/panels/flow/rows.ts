@@ -5,6 +5,7 @@ import type { FlowLine } from '../../diagrams/flow/types.ts';
 import type { PlacedHeading } from '../../diagrams/moves/heading.ts';
 import { LANES_HEIGHT, linesHeight, type MoveContent, PADDING } from '../../diagrams/moves/rounds.ts';
 import type { ListedMove } from '../../diagrams/moves/types.ts';
+import { isSameRow, type RowKey } from './cells.ts';
 
 export interface AlternativeRow {
   readonly type: 'alternative';
@@ -47,6 +48,15 @@ export interface Arrangement {
   /** The top of each row. */
   readonly tops: readonly number[];
   readonly height: number;
+}
+
+export const indexOf = (row: RowKey | undefined, { rows }: Arrangement): number =>
+  row ? rows.findLastIndex((one) => isSameRow(one, row)) : -1;
+
+/** The last line of the move `current` before the event `seq`, or else its heading. */
+export function newestRow({ moves }: Arrangement, current: number, seq: number): ColumnRow | undefined {
+  const move = moves[current];
+  return move?.lines.findLast((line) => line.seq < seq) ?? move;
 }
 
 /** Whether the lines of one move fit into the column together with all headings. */

@@ -3,12 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { titleText } from '../../diagrams/moves/heading.ts';
 import type { ListedMove } from '../../diagrams/moves/types.ts';
-import type { Scenario } from '../../generated/engine.ts';
-import { momentBefore } from '../../moves/moments.ts';
 import { alternativesOf } from '../../state/history/alternatives.ts';
 import { keptOthers, wayBack } from '../../state/history/history.ts';
 import type { PageProps } from '../card.ts';
-import { promptText } from '../flow/notice.ts';
+import { replacing } from '../flow/instead.ts';
 import { stageWords } from './words.ts';
 
 /** The row has room for no more. The list of moves has them all. */
@@ -35,25 +33,16 @@ export function variationButtons(
   return buttons;
 }
 
-/** The move that *Instead…* has last paused before, and that moment. */
-const replacing = new WeakMap<Scenario, { readonly move: ListedMove; readonly atUs: number }>();
-
-/** What to do after *Instead…*. Empty at any other moment. */
-export function insteadPrompt({ viewModel: { scenario, frame, ui } }: PageProps): string {
-  const { move, atUs } = replacing.get(scenario) ?? {};
-  return move && atUs === frame.atUs ? promptText(move, ui) : '';
-}
-
 /** Pauses just before the current move, so that the next click makes another one in its place. */
 export function insteadButton(
   move: ListedMove,
   { viewModel, state, dispatch }: PageProps,
 ): TemplateResult | typeof nothing {
   if (move.number === 0) return nothing;
-  const atUs = momentBefore(move.number, viewModel.scenario);
   function press(): void {
-    replacing.set(viewModel.scenario, { move, atUs });
-    dispatch({ type: 'stepChosen', atUs, playing: false });
+    const action = replacing(move, viewModel);
+    dispatch({ type: 'stepChosen', atUs: action.replacing.atUs, playing: false });
+    dispatch(action);
   }
   return html`<button type="button" class="button" @click=${press}>${stageWords(state)('Instead…')}</button>`;
 }
