@@ -11,11 +11,12 @@
 // `--what-if`           compares a move of What if…? with the same edit in the editor instead
 // `--size 390x844`      sets the size of the page
 // `--stage`             measures the load of the playing stage instead, for 10 s, also after a simulated hour
+// `--drawer`            measures the load of the stage with the space-time diagram instead, for 5 and 101 servers at 1/10× and 1×
 // `--flow`              compares a new row of the message flow after one and after ten simulated minutes instead
 // `--variations`        measures switching between variations, their memory, and actions after ten minutes of load instead
-// `--against DIR`       with `--stage` or `--editor`: compares with the site of another build
-// `--rounds N`          with `--stage`, `--flow`, `--editor` or `--what-if`: takes the median of N runs (3)
-// `--cpu-time`          with `--stage`: counts CPU time instead of elapsed time, for a busy machine
+// `--against DIR`       with `--stage`, `--drawer` or `--editor`: compares with the site of another build
+// `--rounds N`          with `--stage`, `--drawer`, `--flow`, `--editor` or `--what-if`: takes the median of N runs (3)
+// `--cpu-time`          with `--stage` or `--drawer`: counts CPU time instead of elapsed time, for a busy machine
 //
 // The tables show CPU time of the main thread, so other programs hardly change the result. `wall` is the elapsed time.
 
@@ -26,7 +27,7 @@ import { measureEditor, measureMoves, measureVerdicts } from './lib/editor-load.
 import { measureFlow } from './lib/flow-load.mjs';
 import { measureReruns } from './lib/rerun-load.mjs';
 import { serve } from './lib/server.mjs';
-import { measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
+import { measureDrawerLoad, measureStageLoad, useSteadyFrames } from './lib/stage-load.mjs';
 import { measureVariations } from './lib/variation-load.mjs';
 
 const { values: options } = parseArgs({
@@ -38,6 +39,7 @@ const { values: options } = parseArgs({
     editor: { type: 'boolean' },
     'what-if': { type: 'boolean' },
     stage: { type: 'boolean' },
+    drawer: { type: 'boolean' },
     flow: { type: 'boolean' },
     variations: { type: 'boolean' },
     against: { type: 'string' },
@@ -46,7 +48,7 @@ const { values: options } = parseArgs({
     size: { type: 'string', default: '1440x900' },
   },
 });
-const SECONDS = Number(options.seconds ?? (options.stage ? 10 : 20));
+const SECONDS = Number(options.seconds ?? (options.stage || options.drawer ? 10 : 20));
 /** Values of the attribute `speed`. */
 const SPEEDS = (options.speeds ?? '1/1000,1/500,1/200,1/100,1/50,1/20,1/10,1/5,1/2,1,2,5,10').split(',');
 const [width, height] = options.size.split('x').map(Number);
@@ -89,7 +91,7 @@ const COUNTED = {
   Layout: 'layout',
 };
 
-const { address, close } = await serve('dist', '0');
+const { address, close } = await serve(process.env.SITE ?? 'dist', '0');
 const browser = await chromium.launch({
   executablePath: await requireBrowser(),
   chromiumSandbox: process.getuid?.() !== 0,
@@ -111,18 +113,16 @@ if (options.rerun || options.editor || options['what-if'] || options.flow || opt
   await browser.close();
   process.exit();
 }
-if (options.stage) {
+if (options.stage || options.drawer) {
   const { against, rounds, 'cpu-time': cpuTime } = options;
-  await measureStageLoad(browser, address, { seconds: SECONDS, rounds: Number(rounds), against, cpuTime });
+  const measure = options.stage ? measureStageLoad : measureDrawerLoad;
+  await measure(browser, address, { seconds: SECONDS, rounds: Number(rounds), against, cpuTime });
   await browser.close();
   process.exit();
 }
 const page = await browser.newPage({ viewport: { width, height } });
 await page.addInitScript(useSteadyFrames);
-await page.addInitScript(() => {
-  localStorage.setItem('raft-playground.workbench', '1'); // opens the workbench
-});
-await page.goto(address);
+await page.goto(`${address}?view=workbench`);
 const tools = await page.context().newCDPSession(page);
 
 if (!options.controls) await measureFrames();
@@ -215,13 +215,12 @@ async function measureIdleAndZoom() {
 }
 
 async function apply(text) {
-  const toggle = page.getByRole('button', { name: 'Edit the scenario' });
   const editor = page.getByRole('textbox', { name: 'Scenario' });
-  await toggle.click();
+  await page.getByRole('tab', { name: 'Script' }).click();
   await editor.fill(text);
   await editor.press('ControlOrMeta+Home');
   await editor.press('ControlOrMeta+Enter');
-  await toggle.click();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
 }
 
 /** Waits for a number of frames. */
@@ -244,13 +243,13 @@ async function seek(seconds) {
 
 /** Zooms from an hour to a millisecond and back, at changing places, once per frame. */
 async function zooming() {
-  const box = await page.locator('[data-picture=space-time]').boundingBox();
+  const box = await page.locator('[data-picture=drawer]').boundingBox();
   await page.evaluate(
     ({ x, y, width, height, seconds }) =>
       new Promise((done) => {
         const picture = document
           .querySelector('raft-playground')
-          .shadowRoot.querySelector('[data-picture=space-time] svg.space-time');
+          .shadowRoot.querySelector('[data-picture=drawer] svg.space-time');
         let frame = 0;
         const turn = () => {
           const now = (frame++ * 1000) / 60;

@@ -46,6 +46,24 @@ export async function measureStageLoad(browser, address, options) {
 }
 
 /**
+ * Compares the stage and its space-time diagram with the workbench of an older build. Links without `view` open both.
+ * @param {import('@playwright/test').Browser} browser @param {string} address @param {LoadOptions} options
+ */
+export async function measureDrawerLoad(browser, address, options) {
+  const other = options.against ? await serve(options.against, '0') : null;
+  printRow('', ['task', 'script', 'style', 'layout', 'frames/s', 'ms/frame']);
+  for (const servers of [5, 101])
+    for (const speed of [0.1, 1]) {
+      const link = `#raft+1/servers+${servers}/0ms+timeout+S1/100ms+load+C1+put+every+200ms/speed=${speed}/at=300ms/play=1`;
+      await compare(browser, options, {
+        ...(other && { 'other build': other.address + link }),
+        [`${servers} at ${speed}×`]: address + link,
+      });
+    }
+  other?.close();
+}
+
+/**
  * The pages take turns, so that a change in the machine's load affects both.
  * @param {import('@playwright/test').Browser} browser @param {LoadOptions} options @param {Record<string, string>} urls
  */
@@ -85,7 +103,7 @@ async function measure(browser, url, { seconds, cpuTime }) {
   await page.goto(url);
   await page.getByRole('button', { name: 'Pause', exact: true }).waitFor({ timeout: 100_000 });
   // The list of moves loads later, and then has to read the run so far.
-  await page.locator('.flow-rows[aria-busy=false]').waitFor({ timeout: 600_000 });
+  await page.locator('.flow-rows[aria-busy=false], .card.space-time').waitFor({ timeout: 600_000 });
   await page.evaluate(() => delete performance.now);
   await page.evaluate(countFrames, 2); // the page loads its other parts, and the story reads ahead
   const tools = await page.context().newCDPSession(page);

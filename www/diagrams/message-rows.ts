@@ -26,6 +26,8 @@ export const ROW_LENGTH = 10;
  * The column with the fate of the message. In the rows of `Session.flights` it has the time at which the message was held.
  */
 export const FATE_COLUMN = 8;
+/** The fate of a message that has not arrived yet. */
+export const FLYING_FATE = 0;
 /** The fate of a held message. */
 export const HELD_FATE = 4;
 /** The fate of a message that arrived, if a trace does not say which of several equal ones it was. */

@@ -90,6 +90,12 @@ export function hasDrawer(hosted: HostedScene): boolean {
 export const drawerOf = (hosted: HostedScene): Scene['drawer'] =>
   hosted.scene.drawer !== 'none' && hasDrawer(hosted) ? hosted.scene.drawer : 'none';
 
+/** Whether a link's `known` is what its sender had watched. Elsewhere on the stage, it includes what the narrator has read ahead. */
+export const showsKnownFuture = (hosted: HostedScene): boolean =>
+  hasDrawer(hosted) &&
+  isNarrated(hosted) &&
+  (hosted.scene.drawer !== 'none' || screenOf(hosted).pace === 'fixed');
+
 export function layoutOf({ mode, view, controls }: Scene, isWholePage = false): ScreenLayout {
   if (mode.type === 'logs') return 'question';
   if (view !== 'stage' && !(isWholePage && view === 'workbench')) return 'workbench';

@@ -90,11 +90,12 @@ export class EventListBuilder {
     { seq, version }: Frame,
     evidence: readonly number[],
     trace: TraceReader,
+    reachedUs: number,
   ): EventList {
     this.reset();
     const futureCount = FUTURE_COUNT + extraEvents.after;
     const past = trace.before(seq, level, PAST_COUNT + extraEvents.before);
-    const future = trace.from(seq, level, futureCount);
+    const future = trace.from(seq, level, futureCount).filter(({ atUs }) => atUs <= reachedUs);
     const first = past[0]?.seq ?? seq;
     for (const always of [...(selection?.type === 'event' ? [selection.seq] : []), ...evidence]) {
       const event = always >= first ? trace.event(always) : null;

@@ -5,7 +5,6 @@ import { hasWindow, type Picture } from '../diagrams/show.ts';
 import { settingValue } from '../engine/settings.ts';
 import { driftOf } from '../explain/server-health.ts';
 import type { Frame, Scenario, ServerFrame } from '../generated/engine.ts';
-import { drawerOf } from '../scene/screen.ts';
 import type { NarrationView } from './narration.ts';
 import { type State, stagePanelOf } from './state.ts';
 
@@ -28,7 +27,6 @@ export function stillUntilUs(
     Boolean(state.figure?.plan.headings.length) || // cases have events of their own
     stagePanelOf(state) !== null ||
     mayShow(hasWindow, state) ||
-    drawerOf(state) !== 'none' ||
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
     frame.servers.some((server) => hasTimedLabel(server, frame));
   // At time 0, *Back* is disabled.

@@ -1,7 +1,6 @@
 // Actions that change which part of the run the space-time diagram shows.
 
 import { zoomWindow } from '../diagrams/geometry.ts';
-import type { Frame } from '../generated/engine.ts';
 import type { Action } from './actions.ts';
 import type { State } from './state.ts';
 
@@ -13,7 +12,7 @@ export function zoomWindowAction({ scene: { window, atUs } }: State, factor: num
 }
 
 /** Shows the whole run, with a little space after its end. */
-export const showWholeRunAction = ({ endUs }: Frame): Action => ({
+export const showWholeRunAction = (endUs: number): Action => ({
   type: 'windowMoved',
   fromUs: 0,
   toUs: Math.max(1000, endUs * 1.02),

@@ -5,9 +5,10 @@
 // space-time diagram are updated every 4th frame, the others less often, and no two parts share a frame. Messages and playheads are not
 // part of the schedule: they move in every frame.
 //
-// The stage skips the frames between two events (still-until.ts), so each of its renders must be complete.
+// The stage skips the frames between two events (still-until.ts), so each of its renders must be complete. With the drawer
+// open or at a fixed pace, it renders at most every 4th or 8th frame.
 
-import { screenOf } from '../scene/screen.ts';
+import { hasDrawer, screenOf } from '../scene/screen.ts';
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
@@ -48,7 +49,7 @@ const FAST_AND_LARGE: Schedule = { ...FAST, logs: [16, 2] };
 /** For speeds at which each update of the space-time diagram shows a different part of the run. */
 const FASTEST: Schedule = { ...FAST_AND_LARGE, 'space-time': [8, 0] };
 
-/** A stage with a space-time diagram skips no frames. It needs the events only for screen readers. */
+/** A stage that has a space-time diagram among its pictures skips no frames. It needs the events only for screen readers. */
 const STAGE: Schedule = {
   ...SLOW,
   cluster: [1, 0],
@@ -59,13 +60,23 @@ const STAGE: Schedule = {
   'event search step': [1, 0],
 };
 
+/** A stage that shows the events or the space-time diagram in its drawer or its column. It skips frames, so nothing can wait. */
+const COMPLETE: Schedule = { ...STAGE, 'space-time': [1, 0], events: [1, 0], 'event search': [1, 0] };
+
 /** The time between two updates of the space-time diagram: 4 frames at 60 frames per second, in µs. */
 const UPDATE_INTERVAL_US = 66_667;
 
+/** From 1× on, a message arrives within one frame, and nobody can follow the texts. */
+const framesPerRender = ({ scene }: State): number => (speedAt(scene.speed) < 1 ? 4 : 8);
+
+const isThrottled = (state: State): boolean =>
+  hasDrawer(state) && (state.scene.drawer !== 'none' || screenOf(state).pace === 'fixed');
+
 function scheduleFor(state: State, serverCount: number): Schedule {
   const { speed, window } = state.scene;
-  if (screenOf(state).look === 'simple') return STAGE;
   const simulatedUs = UPDATE_INTERVAL_US * speedAt(speed);
+  if (isThrottled(state)) return COMPLETE;
+  if (screenOf(state).look === 'simple') return STAGE;
   if (simulatedUs < UPDATE_INTERVAL_US) return SLOW;
   if (simulatedUs >= window.toUs - window.fromUs) return FASTEST;
   return serverCount > 5 ? FAST_AND_LARGE : FAST;
@@ -78,6 +89,7 @@ export class UpdateSchedule {
   #updatesAll = true;
   #updatesAllNext = false;
   #followsAction = true;
+  #skipped = 0;
   readonly #revisions: Record<UpdatedPart, number> = {
     cluster: 0,
     logs: 0,
@@ -113,9 +125,20 @@ export class UpdateSchedule {
     this.#updatesAllNext = true;
   }
 
+  /** Whether the playing stage only moves its messages and playheads in this frame. `hasChanged` says that more has changed. */
+  skipsFrame(state: State, hasChanged: boolean): boolean {
+    if (!isThrottled(state)) return !hasChanged;
+    this.#skipped += 1;
+    // The window of the space-time diagram moves without events.
+    if (this.#skipped >= framesPerRender(state)) return !hasChanged && state.scene.drawer !== 'space-time';
+    // The pace of a story changes with its sentences, so these cannot wait.
+    return !hasChanged || state.scene.speed !== null || screenOf(state).pace === 'fixed';
+  }
+
   /** Begins the next frame. `force` updates all parts in it. */
   startFrame(state: State, serverCount: number, force: boolean): void {
     this.#frame += 1;
+    this.#skipped = 0;
     this.#schedule = scheduleFor(state, serverCount);
     this.#updatesAll = !state.scene.playing || this.#updatesAllNext || force;
     this.#followsAction = this.#updatesAllNext;

@@ -61,7 +61,7 @@ export interface ViewModel extends EventList {
   readonly spaceTime: SpaceTimeData;
   /** What the card of the selection shows; `null` without one, and until the cards have loaded. */
   readonly inspection: Inspection | null;
-  /** How far the timeline shows the run. At the pace of a story, it hides what has been simulated but not yet played. */
+  /** How far the timeline shows the run. The stage hides what it has simulated but not yet played. */
   readonly reachedUs: number;
   /** Changes whenever `scenario` does. */
   readonly scenarioRevision: number;
@@ -174,11 +174,13 @@ export class ViewModelBuilder {
     this.#schedule.invalidateAll();
   }
 
-  /** Brings the last render to the playhead if only positions have changed. Returns false if the page needs a full render. */
-  move({ scene: { playing, atUs } }: State): boolean {
+  /** Brings the last render to the playhead if the schedule skips this frame. Returns false if the page needs a full render. */
+  move(state: State): boolean {
+    const { playing, atUs } = state.scene;
     const still = this.#still;
-    if (!playing || still === null || this.session.seq() !== this.#frame?.seq) return false;
-    if (atUs < still.motion.renderedUs || atUs >= still.untilUs) return false;
+    if (!playing || still === null || atUs < still.motion.renderedUs) return false;
+    const hasChanged = this.session.seq() !== this.#frame?.seq || atUs >= still.untilUs;
+    if (!this.#schedule.skipsFrame(state, hasChanged)) return false;
     this.#reached.us = Math.max(this.#reached.us, atUs);
     still.motion.moveTo(atUs);
     return true;
@@ -188,7 +190,7 @@ export class ViewModelBuilder {
   build(state: State, undoable: Change | null): ViewModel {
     const { playing, logFrom } = state.scene;
     this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { look, layout, pace } = screenOf(state);
+    const { look, layout } = screenOf(state);
     const isSimple = look === 'simple';
     // A frame ends with empty columns, which the stage does not draw.
     const logCount = isSimple ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
@@ -210,6 +212,7 @@ export class ViewModelBuilder {
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
     const reached = this.#reach(parts.text, Math.max(frame.atUs, watchedUs(state, parts.text)));
+    const reachedUs = isSimple ? reached.us : Math.max(reached.us, frame.endUs);
     const inspection = this.#inspect(state, frame, parts.text);
     const said = (isSimple && inspection?.conclusion) || narration?.steps[narration.at];
     const keepsOverwritten = layout === 'stage' || state.scene.isRecap;
@@ -240,7 +243,7 @@ export class ViewModelBuilder {
         highlight: violation === null ? NO_HIGHLIGHT : this.#violation.highlight,
       },
       spaceTime: { ...spaceTime, chain: this.#causingMessages(state) },
-      reachedUs: pace !== 'fixed' ? reached.us : Math.max(reached.us, frame.endUs),
+      reachedUs,
       scenarioRevision: reached.revision,
       inspection,
       branchComparison,
@@ -250,7 +253,7 @@ export class ViewModelBuilder {
       forkable: this.session,
       procedures: () => this.session.procedures(),
       analysis: () => this.#analyse(viewModel, state.scene),
-      ...this.#events(state, frame, violation, parts.scenario),
+      ...this.#events(state, frame, violation, parts.scenario, reachedUs),
     };
     return viewModel;
   }
@@ -296,7 +299,13 @@ export class ViewModelBuilder {
     return STOPS.request()?.withStops(shown, moment) ?? shown;
   }
 
-  #events(state: State, frame: Frame, violation: ShownViolation | null, scenario: Scenario): EventList {
+  #events(
+    state: State,
+    frame: Frame,
+    violation: ShownViolation | null,
+    scenario: Scenario,
+    reachedUs: number,
+  ): EventList {
     const details = VIEW_DETAILS.request();
     const listsEvents = !isNarrated(state) || drawerOf(state) === 'events' || hasEventColumn(scenario, state);
     if (details === null || !listsEvents) {
@@ -306,7 +315,7 @@ export class ViewModelBuilder {
     this.#eventList ??= new details.EventListBuilder(this.session);
     if (state.scene.playing)
       return this.#eventList.whilePlaying(state.scene.level, frame.seq, this.#schedule);
-    return this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace);
+    return this.#eventList.whilePaused(state, frame, violation?.events ?? [], this.#trace, reachedUs);
   }
 
   #overwrittenAt(frame: Frame, scenario: Scenario, revision: number): ReturnType<OverwrittenEntries['at']> {
@@ -369,9 +378,11 @@ export class ViewModelBuilder {
   }
 
   /** The messages and lanes in the window of the space-time diagram. Includes messages that were sent before the window and arrive in it. */
-  #fetchWindow({ size, scene: { window } }: State, { branch, version, settings }: Frame) {
+  #fetchWindow(state: State, { branch, version, settings }: Frame) {
+    const { window } = state.scene;
+    const { width } = state.size[drawerOf(state) === 'space-time' ? 'drawer' : 'space-time'];
     const { fromUs, toUs } = window;
-    const hasArrows = areArrowsVisible(window, size['space-time'].width, settings);
+    const hasArrows = areArrowsVisible(window, width, settings);
     const key = `${branch} ${version} ${fromUs} ${toUs} ${hasArrows}`;
     if (key !== this.#windowData.key) {
       this.#windowData = {

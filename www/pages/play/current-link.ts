@@ -10,7 +10,7 @@ import { PARTS } from '../../panels/on-demand.ts';
 import { differenceOf } from '../../scenario/difference.ts';
 import { impliedDrawer } from '../../scene/drawer.ts';
 import { INITIAL_SCENE, playsByDefault, type StatedScene, withoutDefaults } from '../../scene/scene.ts';
-import { drawerOf, hasDrawer, screenOf } from '../../scene/screen.ts';
+import { drawerOf, hasDrawer, screenOf, showsKnownFuture } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { keptOthers } from '../../state/history/history.ts';
 import { hasVariations, type State } from '../../state/state.ts';
@@ -44,7 +44,13 @@ export function currentLink(
     screenOf(state).pace === 'fixed' || drawerOf(state) === 'space-time' || scene.pictures?.some(hasWindow);
   const evidenceOf = evidence && revision <= evidence.revision ? evidence.violation.seq : null;
   const needsFuture =
-    drawsTime || evidenceOf !== null || (scene.selection !== null && 'seq' in scene.selection);
+    drawsTime ||
+    showsKnownFuture(state) ||
+    evidenceOf !== null ||
+    (scene.selection !== null && 'seq' in scene.selection);
+  const isWatched = showsKnownFuture(state);
+  const knownUs = isWatched ? run.recorder.history.present.current.seenUs : frame.endUs;
+  const hasFuture = knownUs > frame.atUs || (!isWatched && !frame.live);
 
   return () => {
     const scenario = parseScenario(text);
@@ -62,7 +68,7 @@ export function currentLink(
     const canCheck = frame.live && run.session === session && store.state.revision === revision;
     const history = {
       seq: mayBeBetween && (!canCheck || hasEventsDue(session)) ? frame.seq : null,
-      knownUs: needsFuture && (frame.endUs > frame.atUs || !frame.live) ? frame.endUs : null,
+      knownUs: needsFuture && hasFuture ? knownUs : null,
       isPastEnd: frame.atUs > (frame.scenarioEndUs ?? Infinity) || null,
       evidenceOf,
       branchName: hasVariations(state) ? current.name : (state.branches.names[frame.branch] ?? null),

@@ -566,9 +566,9 @@ export class RaftPlayground extends HTMLElement {
   #useShortcut(event: KeyboardEvent): boolean {
     this.#renderActions();
     if (this.#viewModel === null) return false;
-    const { frame, violation, narration } = this.#viewModel;
+    const { frame, violation, narration, reachedUs } = this.#viewModel;
     const shortcut = SHORTCUTS.value?.shortcut ?? figureKey;
-    const action = shortcut(shortcutKey(event), this.state, frame, violation, narration);
+    const action = shortcut(shortcutKey(event), this.state, frame, violation, narration, reachedUs);
     if (!action) return false;
     event.preventDefault();
     const skipsText = event.repeat && action.type === 'lessonCommanded'; // the reader holds the key

@@ -26,7 +26,7 @@ import {
   withDefaults,
   withEndOf,
 } from '../../scene/scene.ts';
-import { asFigureOfCases } from '../../scene/screen.ts';
+import { asFigureOfCases, showsKnownFuture } from '../../scene/screen.ts';
 import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
 import { WORDING } from '../../state/figure/wording-code.ts';
@@ -336,6 +336,10 @@ export class LinkOpener {
     if (journey === 'gave up') this.#store.apply(problem({ type: 'momentTooFar' }));
     if (journey !== 'arrived') return false;
     if (isCurrent() && knownUs) await restoreFuture(knownUs, run);
+    if (isCurrent() && knownUs && showsKnownFuture(this.#store.state)) {
+      run.recorder.saw(knownUs);
+      run.recorder.save();
+    }
     const { history = {} } = stated;
     const code = history.branchName || history.otherBranch ? await this.#historyCode() : null;
     if (isCurrent() && code?.restoreComparison(history, this.#store, run) === false)

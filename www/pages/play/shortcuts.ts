@@ -44,6 +44,7 @@ type Shortcut =
       frame: Frame,
       violation: ShownViolation | null,
       narration: NarrationView | null,
+      reachedUs: number,
     ) => Action | null);
 
 const selectedServer = ({ scene: { selection } }: State): string | undefined =>
@@ -98,7 +99,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   _: slower,
   ']': (state) => zoomWindowAction(state, 0.5),
   '[': (state) => zoomWindowAction(state, 2),
-  '0': (_, frame) => showWholeRunAction(frame),
+  '0': (_, __, ___, ____, reachedUs) => showWholeRunAction(reachedUs),
   // On the stage, a write goes to the selected server, as the menu next to it says.
   a: (state, frame) =>
     act(operationItems(frame, screenOf(state).layout === 'workbench' ? undefined : selectedServer(state))[0]),
@@ -202,6 +203,7 @@ export function shortcut(
   frame: Frame,
   violation: ShownViolation | null = null,
   narration: NarrationView | null = null,
+  reachedUs = frame.endUs,
 ): Action | null {
   const { layout, isWholePage, hasMainControls } = screenOf(state);
   if (layout === 'figure') return figureKey(key, state);
@@ -238,5 +240,5 @@ export function shortcut(
   // TypeScript can check this only for up to 25 plain actions.
   return typeof meaning === 'string'
     ? ({ type: meaning } as Action)
-    : meaning(state, frame, violation, narration);
+    : meaning(state, frame, violation, narration, reachedUs);
 }

@@ -1,7 +1,6 @@
 // The diagrams of the drawer. They are enlarged with the page, so that their fine print stays readable.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { diagramArea } from '../../diagrams/area.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { firstIndexAtEnd, minLogsHeight, workbenchColumns } from '../../diagrams/logs/layout.ts';
@@ -15,6 +14,7 @@ import { type PageProps, renderIfChanged } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { lanesWithin } from '../stage/panel.ts';
 import { reduced } from '../stage/picture.ts';
+import { seenPart } from './seen.ts';
 
 /** The smallest text of a diagram has 11 px, and needs 12. */
 const LEAST_ZOOM = 1.1;
@@ -28,18 +28,20 @@ function sizeIn(area: Size, leastHeight: number, state: State): Size {
   return { width, height: Math.max(height, leastHeight) };
 }
 
-export function spaceTime({ viewModel, state, dispatch }: PageProps): TemplateResult {
-  const { ui, spaceTime: data } = viewModel;
-  const least = minSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
-  const size = { ...ui.size, 'space-time': sizeIn(ui.size['space-time'], least, state) };
-  return diagramArea('space-time', ui, () =>
-    spaceTimeDiagram(data, { ...ui, size, isOnStage: false }, dispatch),
-  );
-}
-
-/** The stage has the areas `logs` and `timeline`, so these diagrams are measured under another name. */
+/** The stage's own pictures have the areas `logs`, `space-time` and `timeline`, so the drawer's is measured under another name. */
 function ownArea({ size: { drawer } }: State, draw: (area: Size) => unknown): TemplateResult {
   return html`<div class="drawing" data-picture="drawer">${drawer.width > 0 && drawer.height > 0 ? draw(drawer) : nothing}</div>`;
+}
+
+export function spaceTime(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const { ui } = viewModel;
+  const data = seenPart(viewModel.spaceTime, viewModel.reachedUs);
+  const least = minSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
+  return ownArea(state, (area) => {
+    const size = { ...ui.size, 'space-time': sizeIn(area, least, state) };
+    return spaceTimeDiagram(data, { ...ui, size, isOnStage: false }, dispatch);
+  });
 }
 
 export function logDetails({ viewModel, state, dispatch }: PageProps): TemplateResult {

@@ -12,7 +12,7 @@ const LEAST = 140;
 /** What the cluster, the sentence and the bottom bar need. A higher drawer fills the stage. */
 const REST = 380;
 /** At 1366×768, this leaves the cluster's smallest text 12 px. */
-const USUAL_SHARE = 0.34;
+const USUAL_SHARE = 0.325;
 /** How far an arrow key moves the handle, in px. */
 const STEP = 24;
 

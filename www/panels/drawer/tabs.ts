@@ -17,6 +17,7 @@ import { events, levelList, levels } from '../workbench/events.ts';
 import { scenarioEditor, scenarioStatus } from '../workbench/scenario-text.ts';
 import { checks } from './checks.ts';
 import { logDetails, spaceTime, timers } from './diagrams.ts';
+import { seenPart } from './seen.ts';
 
 interface Tab {
   readonly label: string;
@@ -50,15 +51,16 @@ export function offeredTabs({ viewModel, state }: PageProps): DrawerTab[] {
   });
 }
 
-function spaceTimeTools({ viewModel, dispatch }: PageProps): TemplateResult {
-  const { frame, ui } = viewModel;
+function spaceTimeTools({ viewModel, state, dispatch }: PageProps): TemplateResult {
+  const { frame, ui, reachedUs } = viewModel;
+  const size = { ...ui.size, 'space-time': state.size.drawer };
   return renderIfChanged(
     'events',
     viewModel,
-    () => html`${legend(viewModel.spaceTime, frame, ui)}
+    () => html`${legend(seenPart(viewModel.spaceTime, reachedUs), frame, { ...ui, size })}
       ${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
       ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}
-      ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(frame), dispatch)}`,
+      ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(reachedUs), dispatch)}`,
   );
 }
 

@@ -141,7 +141,7 @@ export function chosenPictures(
       addPictureStyles(picture);
       return picture.onStage({ ...request, layers: layersAfter(name, pictures) });
     });
-  // The space-time diagram has one window and one size, so it is either here or in the drawer.
+  // The space-time diagram has ids that a page can have only once, so it is either here or in the drawer.
   const inDrawer = drawerOf(state) === 'space-time' ? 'space-time' : null;
   const other = PICTURE_NAMES.findLast(
     (name) => name !== 'cluster' && name !== inDrawer && pictures.includes(name),

@@ -292,7 +292,7 @@ function spaceTimeTools(viewModel: ViewModel, dispatch: Dispatch): TemplateResul
   return html`${renderIfChanged('space-time', viewModel, () => legend(spaceTime, frame, ui))}<div class="row">
     ${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
     ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}
-    ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(frame), dispatch)}
+    ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(frame.endUs), dispatch)}
   </div>`;
 }
 
