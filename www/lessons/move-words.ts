@@ -5,52 +5,54 @@ import { scopeText } from '../engine/settings.ts';
 import { duration, list } from '../explain/format.ts';
 import { isRead } from '../explain/operation.ts';
 import type { Command, Setting } from '../generated/engine.ts';
+import { type Verb, verbText } from '../moves/verbs.ts';
 
-const FAULT_VERBS: Partial<Record<Extract<Command, { type: 'fault' }>['fault'], string>> = {
-  crash: 'crashed',
-  restart: 'restarted',
-  pause: 'paused',
-  resume: 'resumed',
-  'power-off': 'powered off',
-  'power-on': 'powered on',
+/** The other verbs that a command begins with add "ed". */
+const IRREGULAR: Readonly<Record<string, string>> = {
+  cut: 'cut',
+  freeze: 'froze',
+  let: 'let',
+  set: 'set',
+  split: 'split',
 };
 
-/** The words after "You". A command that only the workbench offers is quoted. */
+const did = (verb: Verb, ...objects: string[]): string =>
+  verbText(verb, ...objects).replace(/^\w+/, (word) => IRREGULAR[word] ?? word.replace(/e?$/, 'ed'));
+
+/** The words after "You". A command without words of its own is quoted. */
 export const moveInWords = (command: Command): string =>
   inWords(command) ?? `ran \`${commandText(command)}\``;
 
 function inWords(command: Command): string | undefined {
   switch (command.type) {
-    case 'fault': {
-      const did = FAULT_VERBS[command.fault];
-      return did && `${did} ${list(command.servers)}`;
-    }
+    case 'fault':
+      return did(command.fault, list(command.servers));
     case 'timeout':
-      return `let ${command.server} time out`;
+      return did('timeout', command.server);
     case 'cut':
-      return `cut the link from ${command.from} to ${command.to}`;
     case 'mend':
-      return `repaired the link from ${command.from} to ${command.to}`;
+      return did(command.type, `from ${command.from} to ${command.to}`);
     case 'operation':
       return `let ${command.client} ${isRead(command.operation) ? 'read' : 'write'}`;
     case 'partition':
       return 'split the network';
     case 'isolate':
-      return `isolated ${list(command.servers)}`;
+      return did('splitOff', list(command.servers));
     case 'heal':
-      return 'healed the network';
+      return did('heal');
     case 'clockJump':
-      return `set ${command.server}'s clock ${command.us < 0 ? 'back' : 'ahead'} by ${duration(Math.abs(command.us))}`;
+      return did(
+        command.us < 0 ? 'clockBack' : 'clockForward',
+        command.server,
+        duration(Math.abs(command.us)),
+      );
+    // A server can refuse the next three.
     case 'transfer':
-      return `told ${command.from} to hand over to ${command.to}`;
+      return `told ${command.from} to ${verbText('transfer', command.to)}`;
     case 'snapshot':
       return `told ${command.server} to take a snapshot`;
-    case 'change': {
-      const servers = list(command.servers);
-      if (command.change === 'remove') return `asked to remove ${servers}`;
-      const role = { add: 'a voter', learner: 'a learner', voters: 'the voters' }[command.change];
-      return `asked to make ${servers} ${role}`;
-    }
+    case 'change':
+      return `asked to ${verbText(command.change, list(command.servers))}`;
     case 'set':
       return settingInWords(command.setting);
     default:

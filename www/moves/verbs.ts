@@ -1,4 +1,4 @@
-// The verbs of the moves. The stage's buttons, the list of moves, *Undo* and a run's title all take their words from here.
+// The verbs of the moves. The stage's buttons, the list of moves, *Undo*, a run's title, lessons and storyboards take their words from here.
 
 import { capitalized } from '../explain/format.ts';
 import type { ListLabel } from './list/phrases.ts';
@@ -15,12 +15,15 @@ export const VERBS = {
   resume: ['resume #'],
   backup: ['back up #'],
   'restore-backup': ['restore the backup of #'],
+  clockBack: ['set #’s clock back by #'],
+  clockForward: ['set #’s clock forward by #'],
   timeout: ['let # time out', 'time out'],
   transfer: ['transfer leadership to #', 'transfer leadership here'],
   add: ['add # as a voter'],
   learner: ['add # as a learner'],
   remove: ['remove #'],
   voters: ['change the voters to #'],
+  recover: ['force a new cluster of #'],
   split: ['split into #', 'split'],
   splitOff: ['split off #'],
   moveTo: ['move # to #', 'move to #'],
@@ -39,6 +42,10 @@ export const VERBS = {
 } as const satisfies Record<string, readonly [name: ListLabel, button?: string]>;
 
 export type Verb = keyof typeof VERBS;
+
+/** The name of a move as plain English, in the imperative: “restore the link from S1 to S2”. */
+export const verbText = (verb: Verb, ...objects: string[]): string =>
+  VERBS[verb][0].replaceAll('#', () => objects.shift() ?? '');
 
 /** A button on a card needs no `object`, because the card is about it: “Crash”. */
 export function buttonLabel(verb: Verb, object = ''): string {

@@ -2,9 +2,10 @@
 
 import { commandText, type Engine, editScenario, type Session } from '../engine/engine.ts';
 import { hasSteps, isWithoutEffect } from '../engine/scenario.ts';
-import { capitalized, duration, isServer, list, verb } from '../explain/format.ts';
+import { capitalized, duration, isServer, list } from '../explain/format.ts';
 import { isRead, operationLabel, wanted, writtenValue } from '../explain/operation.ts';
 import type { Command, Frame } from '../generated/engine.ts';
+import { type Verb, verbText } from '../moves/verbs.ts';
 
 /** A shrunk run has at most ten commands. A longer one is told by its turning points alone. */
 const MOST_COMMANDS = 12;
@@ -44,29 +45,28 @@ export function tellCommands(
   });
 }
 
-const PLAIN_FAULTS: readonly string[] = ['crash', 'restart', 'pause', 'resume', 'power-off', 'power-on'];
+const order = (verb: Verb, object = ''): string => capitalized(verbText(verb, object));
 
 function instruction(command: Command, isPartitioned: boolean): string {
   const quoted = `Run “${commandText(command)}”`;
   switch (command.type) {
     case 'fault':
-      if (!PLAIN_FAULTS.includes(command.fault)) return quoted;
-      return `${capitalized(command.fault.replace('-', ' '))} ${list(command.servers)}`;
+      return order(command.fault, list(command.servers));
     case 'timeout':
-      return `Let ${command.server} time out`;
+      return order('timeout', command.server);
     case 'partition':
       return partitioning(command.groups, isPartitioned);
     case 'isolate':
-      return `Isolate ${list(command.servers)}`;
+      return order('splitOff', list(command.servers));
     case 'heal':
-      return 'Heal the network';
+      return order('heal');
     case 'cut':
     case 'mend':
-      return `${command.type === 'cut' ? 'Cut' : 'Repair'} the link from ${command.from} to ${command.to}`;
+      return order(command.type, `from ${command.from} to ${command.to}`);
     case 'plan': {
       const { handling, kind, from, to } = command;
       const which = handling === 'deliver' ? 'the' : 'the next';
-      return `${capitalized(handling)} ${which} ${kind ?? 'message'} from ${from} to ${to}`;
+      return order(handling, `${which} ${kind ?? 'message'} from ${from} to ${to}`);
     }
     case 'operation': {
       const { client, operation, via } = command;
@@ -82,20 +82,11 @@ function instruction(command: Command, isPartitioned: boolean): string {
         : quoted;
     }
     case 'transfer':
-      return `Tell ${command.from} to hand over to ${command.to}`;
+      return `Tell ${command.from} to ${verbText('transfer', command.to)}`;
     case 'snapshot':
       return `Tell ${command.server} to take a snapshot`;
-    case 'change': {
-      const { change, servers, via } = command;
-      const tell = `Tell ${via ?? 'the leader'} to`;
-      if (change === 'remove') return `${tell} remove ${list(servers)}`;
-      const roles = {
-        add: 'a voter',
-        learner: 'a learner',
-        voters: verb(servers, 'the only voter', 'the voters'),
-      };
-      return `${tell} make ${list(servers)} ${roles[change]}`;
-    }
+    case 'change':
+      return `Tell ${command.via ?? 'the leader'} to ${verbText(command.change, list(command.servers))}`;
     default:
       return quoted;
   }

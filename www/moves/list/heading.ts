@@ -184,10 +184,12 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
       return say(command.fault, targets(command.servers, situation));
     case 'stall':
       return ['stall #’s disk for #', named(command.server), length(command.us)];
-    case 'clockJump': {
-      const verb = command.us < 0 ? 'set #’s clock back by #' : 'set #’s clock forward by #';
-      return [verb, named(command.server), length(Math.abs(command.us))];
-    }
+    case 'clockJump':
+      return say(
+        command.us < 0 ? 'clockBack' : 'clockForward',
+        named(command.server),
+        length(Math.abs(command.us)),
+      );
     case 'timeout':
       return say('timeout', named(command.server));
     case 'transfer':
@@ -200,7 +202,7 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
     case 'cancel':
       return ['cancel “#”', phrase(...procedurePart(command.procedure))];
     case 'recover':
-      return ['force a new cluster of #', listed(command.servers.map(named))];
+      return say('recover', listed(command.servers.map(named)));
     case 'snapshot':
       return ['take a snapshot on #', named(command.server)];
     case 'partition':

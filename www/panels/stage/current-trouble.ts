@@ -7,6 +7,7 @@ import { badTiming } from '../../explain/timing.ts';
 import type { DiagnosisFrame, TroubleFrame } from '../../generated/diagnosis.ts';
 import type { Command, Frame, Scenario, TimedCommand } from '../../generated/engine.ts';
 import { moveInWords } from '../../lessons/move-words.ts';
+import { verbText } from '../../moves/verbs.ts';
 import { isWriteSetting } from '../../scenario/direct-write.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
 
@@ -63,13 +64,13 @@ export const labelOfRemedy = (commands: readonly Command[]): string =>
 function orderOf(command: Command): string {
   switch (command.type) {
     case 'fault':
-      return `${command.fault} ${list(command.servers)}`;
+      return verbText(command.fault, list(command.servers));
     case 'heal':
-      return 'heal the network';
+      return verbText('heal');
     case 'transfer':
-      return `hand over to ${command.to}`;
+      return verbText('transfer', command.to);
     case 'recover':
-      return `force a new cluster of ${list(command.servers)}`;
+      return verbText('recover', list(command.servers));
     default:
       return `run \`${commandText(command)}\``;
   }

@@ -7,6 +7,7 @@ import { parseCommands, parseScenario } from '../../engine/engine.ts';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { FAULTS } from '../../generated/faults.ts';
+import { moveInWords } from '../../lessons/move-words.ts';
 import { MoveList } from '../../moves/list/move-list.ts';
 import { nameOfMove, nameOfUnseenMove } from '../../moves/move-name.ts';
 import { movesOf } from '../../moves/run-moves.ts';
@@ -230,4 +231,28 @@ test('a move’s first caption is its name, as the author wrote it', () => {
 test('several messages of a run that was not seen are counted', () => {
   const commands = parseCommands('raft 1', 'drop m4\ndrop m5');
   expect(titleText(UI, nameOfUnseenMove({ atUs: 1, commands }, 5))).toBe('Drop 2 messages');
+});
+
+test('a lesson tells a move with the same verb, in the past', () => {
+  const faults = FAULTS.map(([name]) => `${name} S1`);
+  const lines = [...faults, 'mend S1->S2', 'cut S1->S2', 'isolate S1', 'timeout S1', 'heal'];
+  expect(lines.flatMap((line) => parseCommands('raft 1', line).map(moveInWords))).toMatchInlineSnapshot(`
+    [
+      "crashed S1",
+      "restarted S1",
+      "powered off S1",
+      "powered on S1",
+      "wiped S1",
+      "paused S1",
+      "froze S1",
+      "resumed S1",
+      "backed up S1",
+      "restored the backup of S1",
+      "restored the link from S1 to S2",
+      "cut the link from S1 to S2",
+      "split off S1",
+      "let S1 time out",
+      "healed the network",
+    ]
+  `);
 });
