@@ -1,4 +1,4 @@
-// The menus of the stage. They are popovers, so the browser opens and closes them. Unlike a `<select>`, a menu does nothing on an arrow key.
+// The menus of the stage and of its cards. They are popovers, so the browser opens and closes them. Unlike a `<select>`, a menu does nothing on an arrow key.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { toolsSheet } from '../style/sheets.ts';
@@ -20,9 +20,10 @@ interface MenuButton {
 export const toolsMenu = (
   { id, label, name, look = 'button' }: MenuButton,
   items: TemplateResult,
+  menuName = name ?? label,
 ): TemplateResult =>
   html`<button type="button" class="${look} opens-menu opens-${id}" popovertarget="${id}-menu" aria-label=${name ?? nothing} @keydown=${onKey}><span>${label}</span>${icons.down}</button>
-    ${menuPopover(id, name ?? label, items)}`;
+    ${menuPopover(id, menuName, items)}`;
 
 /** A menu belongs to the element before it, which gets the focus back. */
 export const menuPopover = (id: string, name: string, items: TemplateResult): TemplateResult =>
@@ -101,13 +102,18 @@ function beforeToggle({ target, newState }: ToggleEvent): void {
   else if (menu.matches(':focus-within')) button.focus(); // Chromium does not restore the focus inside a shadow tree
 }
 
-/** A menu of a few items needs this much room. */
+/** A menu of a few items needs this much room, and a longer one this much for each item. */
 const ROOM_BELOW = 220;
+const ITEM_HEIGHT = 48;
 
 /** Puts a menu below an element, or above it if that is near the bottom of the window. */
 export function placeMenu(menu: HTMLElement, anchor: Element): void {
   const { left, top, bottom } = anchor.getBoundingClientRect();
-  const opensUp = innerHeight - bottom < Math.min(top, ROOM_BELOW);
+  const needed = Math.max(
+    ROOM_BELOW,
+    ITEM_HEIGHT * menu.querySelectorAll(':scope > :is(.menu-item, button)').length,
+  );
+  const opensUp = innerHeight - bottom < Math.min(top, needed);
   menu.classList.toggle('opens-up', opensUp);
   menu.style.setProperty('--left', `${left}px`);
   menu.style.setProperty('--from-edge', `${4 + (opensUp ? innerHeight - top : bottom)}px`);

@@ -12,6 +12,7 @@ import type { PageProps } from '../../panels/card.ts';
 import { caseSwitch } from '../../panels/case-switch.ts';
 import { copyText } from '../../panels/copy-text.ts';
 import { dialog } from '../../panels/dialog.ts';
+import { fillScreen } from '../../panels/full-screen.ts';
 import { icons } from '../../panels/icons.ts';
 import { scenarioIn } from '../../panels/scenario-file.ts';
 import { isLocalUrl, snippetText } from '../../panels/share/snippets.ts';
@@ -123,6 +124,7 @@ class EditorPage extends Page {
       signal,
     });
     signal.addEventListener('abort', () => {
+      fillScreen(false);
       this.#keeper.close();
       this.#dialog?.close();
       this.#forms.cancel();
@@ -261,8 +263,7 @@ class EditorPage extends Page {
     this.classList.toggle('presenting', isPresenting);
     this.render();
     this.root.querySelector<HTMLElement>(isPresenting ? '.picture-card' : '.present')?.focus();
-    if (isPresenting) this.requestFullscreen?.().catch(() => {});
-    else if (document.fullscreenElement) void document.exitFullscreen();
+    fillScreen(isPresenting);
   }
 
   #showDialog(create: (host: DialogHost) => EditorDialog): void {

@@ -20,6 +20,7 @@ import type { Journal } from '../../trace-queries/journal/journal.ts';
 import { analysisView } from '../analysis/load.ts';
 import type { PageProps } from '../card.ts';
 import { insteadPrompt } from '../flow/instead.ts';
+import { fillScreen } from '../full-screen.ts';
 import { icons } from '../icons.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
@@ -33,7 +34,13 @@ import { isStacked } from './shapes.ts';
 import { rulesButton } from './tools.ts';
 import { stageWords } from './words.ts';
 
-export { fillScreen } from './full-screen.ts';
+/** Call this after each rendering of the page's playground. */
+export function presentOnScreen({ shadowRoot }: HTMLElement, isOn: boolean): void {
+  if (!fillScreen(isOn)) return;
+  // The button that was pressed has gone. From the root, Space plays and Tab reaches the first control.
+  const button = isOn ? null : shadowRoot?.querySelector<HTMLElement>('.presents');
+  (button ?? shadowRoot?.querySelector<HTMLElement>('.root'))?.focus({ preventScroll: true });
+}
 
 presentSheet.replaceSync(styles);
 

@@ -88,7 +88,7 @@ test('a menu next to the selected server offers what can be done there, each wit
   const menu = page.locator('.inspect-card');
   await expect(menu).toBeFocused();
   await expect(menu.locator('.inspect-actions > button')).toHaveText(['Crash', 'Pause', 'Split off', 'More']);
-  await expect(menu.locator('.more-actions b')).toHaveText([
+  await expect(menu.locator('#card-menu b')).toHaveText([
     'Power off',
     'Freeze',
     'Move far away…',
