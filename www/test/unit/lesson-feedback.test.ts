@@ -158,7 +158,7 @@ const EXPECTED: readonly (readonly [lesson: string, step: number, said: Record<s
       Lease: /C1 read x=1\. S2 is the only leader/,
       ReadIndex: /C1 read x=1\..*ignores the clock/,
       Write: /x=2 succeeded.*sees every write/,
-      '+10': /ahead by 10 s\..*ends its lease sooner/,
+      '+10': /forward by 10 s\..*ends its lease sooner/,
       '−10': /back by 10 s\..*not cut off/,
       'Cut off': /still have the same x/,
       'Cut off, Write, Lease': /timed out\. S2 has an old value.*expired/,
