@@ -143,6 +143,7 @@ const OFFLINE_STAGE = [
   'pages/play/move-by-move.ts',
   'state/move-narration.ts',
   'panels/controls/groups.ts',
+  'panels/more/more.ts',
   'panels/lessons/lessons.ts',
   'translations/stage.ts',
   'state/your-run.ts',

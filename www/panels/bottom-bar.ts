@@ -5,17 +5,19 @@ import { type Styled, withNames } from '../diagrams/appearance.ts';
 import { diagramArea } from '../diagrams/area.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../generated/engine.ts';
-import { drawerOf, screenOf } from '../scene/screen.ts';
+import { drawerOf, hasMore, screenOf } from '../scene/screen.ts';
 import { hasGrid, showsBoard } from '../state/flow.ts';
 import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { drawerButton } from './drawer/opener.ts';
 import { lines } from './icons.ts';
+import { MORE } from './more/load.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
 import { holdsStill, isSmall } from './stage/shapes.ts';
 import { hasRoomForLanes, type TimelineText, timelineRows } from './stage/timeline-rows.ts';
+import { stageWords } from './stage/words.ts';
 
 type Content = TemplateResult | typeof nothing;
 
@@ -88,6 +90,8 @@ const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),
 };
 
+const SEARCH = lines('M7 2.5a4.5 4.5 0 1 0 .01 0M10.4 10.4 14 14');
+
 /** `invited` is the control that the story asks the user to press. */
 export function mainControls(
   { viewModel, state, dispatch }: PageProps,
@@ -106,7 +110,19 @@ export function mainControls(
     return html`<button type="button" class="control ${name === invited ? 'invited' : (item.kind ?? '')}" data-control=${name} aria-label=${withNames(ui, item.label)} title="${withNames(ui, item.label)} (${item.key})"
       aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item, ui)}</button>`;
   };
-  return html`<div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}</div>`;
+  const more = moreButton({ viewModel, state, dispatch }, 'control', SEARCH);
+  return html`<div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}${more}</div>`;
+}
+
+/** The last button of the bar, whether time runs or waits. Embeds have none. */
+export function moreButton(
+  { state, dispatch }: PageProps,
+  look: string,
+  icon?: TemplateResult,
+): TemplateResult | null {
+  if (!hasMore(state)) return null;
+  return html`<button type="button" class=${look} data-control="more" aria-expanded=${stagePanelOf(state) === 'more'}
+    @pointerenter=${() => MORE.request()} @click=${() => dispatch({ type: 'stagePanelToggled', panel: 'more' })}>${icon}<span>${stageWords(state)('More…')}</span></button>`;
 }
 
 /** A label with the parts for which a small page has no room. */

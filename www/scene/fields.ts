@@ -147,8 +147,8 @@ export const FIELDS = {
     activeView: field('pane', oneOf(PANES), 'cluster', WORKBENCH),
     /** The panel beside a single view. */
     sheet: field('dock', oneOf(['none', 'controls', 'inspector']), 'none', WORKBENCH),
-    /** The open group of controls. */
-    group: field('group', oneOf(Object.keys(GROUPS) as Group[]), 'faults', WORKBENCH),
+    /** The open group of *More…*, or of an embed's controls. */
+    group: optional('group', oneOf(Object.keys(GROUPS) as Group[]), WORKBENCH),
     /** The level of detail of the event list. */
     level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
     /** Lists the stale reads of this read mode in the view `reads`. */
@@ -209,8 +209,8 @@ export const FIELDS = {
 
   /** In free play, the default mode */
   play: {
-    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
-    panel: optional('panel', oneOf(['timeouts', 'reads'])),
+    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+    panel: optional('panel', oneOf(['timeouts', 'reads', 'more'])),
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
     /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */

@@ -150,6 +150,7 @@ export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedSc
     const isUnused = only === 'embed' || (only === 'workbench' && view === 'stage');
     if (isUnused || isSame(stated[key], defaults[key])) delete stated[key];
   }
+  if (mode.type === 'play' && mode.panel === 'more' && scene.group) stated.group = scene.group;
   return stated;
 }
 

@@ -70,6 +70,12 @@ export function isNarrated(hosted: HostedScene): boolean {
   return layout === 'stage' || layout === 'figure';
 }
 
+/** Whether the bottom bar ends with *More…*. */
+export function hasMore(hosted: HostedScene): boolean {
+  const { layout, isWholePage } = screenOf(hosted);
+  return layout === 'stage' && isWholePage;
+}
+
 /** Only the playground's own stage follows the field `present`. */
 export function isPresenting(hosted: HostedScene): boolean {
   const { layout, isWholePage } = screenOf(hosted);
@@ -114,7 +120,7 @@ export function asFigureOfCases(stated: StatedScene, hasCases: () => boolean): S
 function controllersOf(scene: Scene, layout: ScreenLayout): ControllerName[] {
   const { mode } = scene;
   if (mode.type !== 'play') return [mode.type];
-  const controllers: ControllerName[] = mode.panel === null ? [] : ['panels'];
+  const controllers: ControllerName[] = mode.panel === null || mode.panel === 'more' ? [] : ['panels'];
   // An author's names, clip and loop apply in every view.
   if (layout === 'figure' || hasFigureFields(scene)) controllers.push('figure');
   return controllers;

@@ -61,9 +61,11 @@ export class Collection {
     searchOptions: { boost: WEIGHTS, bm25: BM25 },
   });
   readonly #prefersVerbatim: boolean;
+  readonly #leastShare: number;
 
   /** `prefersVerbatim` suits a reference, where people look up flags and fields. Some of those are stop words, such as `show`. */
-  constructor({ prefersVerbatim = false } = {}) {
+  constructor({ prefersVerbatim = false, leastShare = LEAST_SHARE } = {}) {
+    this.#leastShare = leastShare;
     this.#prefersVerbatim = prefersVerbatim;
   }
 
@@ -125,7 +127,7 @@ export class Collection {
       if (isChinese(title)) found.score *= isChinese(query.text) ? 2 : 0;
     }
     all.sort((a, b) => b.tier - a.tier || b.score - a.score);
-    const least = LEAST_SHARE * (all[0]?.score ?? 0);
+    const least = this.#leastShare * (all[0]?.score ?? 0);
     return all
       .slice(0, MOST_RESULTS)
       .filter(({ score, tier }) => score > least || tier > 0)

@@ -184,7 +184,7 @@ export type Action =
     }
   | { readonly type: 'askCommanded'; readonly command: AskCommand }
   | { readonly type: 'tabChosen'; readonly tab: Tab }
-  | { readonly type: 'groupChosen'; readonly group: Group }
+  | { readonly type: 'groupChosen'; readonly group: Group | null }
   /** The reader has changed a field of a form that is not sent yet. */
   | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
   | { readonly type: 'targetsChosen'; readonly servers: readonly Name[] }

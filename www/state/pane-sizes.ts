@@ -38,7 +38,7 @@ export interface PaneContext {
   /** The tab below the scenario's text. The controls need more room than the events. */
   readonly tab?: string;
   /** The open tab of the controls. */
-  readonly group?: string;
+  readonly group?: string | null;
 }
 
 /** The position of a divider: where the reader has moved it, or its default. */
@@ -56,7 +56,10 @@ export function paneSizeOf(divider: Divider, context: PaneContext): PaneSize {
     editor: 1 - (wide ? clamp(page.width * 0.44, 400, 680) : page.width * 0.54) / length, // 80 characters, where there is room
     'space-time': wide ? 0.54 : clamp(1 - 238 / length, 0.4, 0.58),
     lower: wide
-      ? Math.max(0.54, CONTROLS_HEIGHT[context.group === 'faults' ? 'faults' : 'others'] / length)
+      ? Math.max(
+          0.54,
+          CONTROLS_HEIGHT[(context.group ?? 'faults') === 'faults' ? 'faults' : 'others'] / length,
+        )
       : 0.5,
     reads: 1 - READS_HEIGHT / length,
     text: context.tab === 'controls' ? 0.36 : wide ? 0.68 : 0.6,

@@ -10,7 +10,7 @@ import type { ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../ge
 import type { LessonProgress } from '../lessons/progress.ts';
 import type { DrawerTab, Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { hasMore, screenOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Phrase } from '../translations/phrase.ts';
 import type { Answered } from './ask/asking.ts';
@@ -334,8 +334,10 @@ export function readersChanges({ scene, figure }: State): StatedScene['history']
   return isElsewhere ? { seenUs: scene.atUs } : undefined;
 }
 
-export const stagePanelOf = ({ scene: { mode } }: State): StagePanel | null =>
-  mode.type === 'play' ? mode.panel : null;
+export function stagePanelOf(state: State): StagePanel | null {
+  const { mode } = state.scene;
+  return mode.type === 'play' && (mode.panel !== 'more' || hasMore(state)) ? mode.panel : null;
+}
 
 /** Whether the run plays an answer of *Ask the logs*. */
 export const playsAnswer = ({ scene: { mode } }: State): boolean =>

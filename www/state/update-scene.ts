@@ -13,7 +13,7 @@ import {
   NO_FIGURE,
   type Scene,
 } from '../scene/scene.ts';
-import { hasDrawer, isNarrated, screenOf } from '../scene/screen.ts';
+import { hasDrawer, hasMore, isNarrated, screenOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
@@ -82,7 +82,14 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return action.changes;
     case 'sceneEntered':
       // The rest follows when the run has reached its moment.
-      return { ...action.scene, atUs: scene.atUs, playing: false, selection: null, overlay: null };
+      return {
+        ...action.scene,
+        ...controlsAsMore({ ...state, scene: action.scene }),
+        atUs: scene.atUs,
+        playing: false,
+        selection: null,
+        overlay: null,
+      };
     case 'recapStarted':
       return { ...unselected(state), ...inPlay(scene, { panel: null }), playing: true };
 
@@ -249,6 +256,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
         ...inPlay(scene, { panel, read: {} }),
         // A card or the editor would have the panel's place.
         ...(panel !== null && { ...unselected(state), editing: false }),
+        ...(hasMore(state) && { group: null }),
         messagesOf: null,
         playing: scene.playing && panel !== 'reads',
       };
@@ -276,6 +284,20 @@ function ownChanges(state: State, action: Action | Report): Changes {
 
 const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
   mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
+
+/** Released links ask for the controls with the fields of the workbench. */
+function controlsAsMore(state: State): Changes {
+  const { scene } = state;
+  const { tab, activeView, sheet, group } = scene;
+  if (!hasMore(state) || (group === null && ![tab, activeView, sheet].includes('controls'))) return {};
+  return {
+    ...inPlay(scene, { panel: stagePanelOf(state) ?? 'more' }),
+    group: group ?? 'faults',
+    ...(tab === 'controls' && { tab: INITIAL_SCENE.tab }),
+    ...(activeView === 'controls' && { activeView: INITIAL_SCENE.activeView }),
+    ...(sheet === 'controls' && { sheet: INITIAL_SCENE.sheet }),
+  };
+}
 
 const withoutFigure = (scene: Scene): Changes => ({
   ...NO_FIGURE,

@@ -55,7 +55,6 @@ const STAGE: Schedule = {
   cluster: [1, 0],
   logs: [1, 0],
   inspector: [1, 0],
-  controls: [1, 0],
   'event search': [8, 0],
   'event search step': [1, 0],
 };

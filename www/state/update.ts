@@ -227,7 +227,12 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { asking: action.asking };
     case 'stagePanelToggled':
       // The menu of a group of servers would cover the panel.
-      return { stagePanels: INITIAL_STATE.stagePanels, site: null };
+      return {
+        stagePanels: INITIAL_STATE.stagePanels,
+        site: null,
+        partitionChoice: null,
+        fields: { ...fields, find: '' },
+      };
     case 'stagePanelUpdated':
       return { stagePanels: { ...stagePanels, ...action.results } };
     case 'timeDragged':

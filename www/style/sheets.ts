@@ -54,6 +54,7 @@ export const gridSheet = new CSSStyleSheet();
 export const drawerSheet = new CSSStyleSheet();
 export const toolsSheet = new CSSStyleSheet();
 export const moveBarSheet = new CSSStyleSheet();
+export const moreSheet = new CSSStyleSheet();
 export const stopSheet = new CSSStyleSheet();
 export const presentSheet = new CSSStyleSheet();
 
@@ -103,6 +104,7 @@ export const sheets: CSSStyleSheet[] = [
   answerSheet,
   whatIfSheet,
   moveBarSheet,
+  moreSheet,
   stopSheet,
   presentSheet,
   laterSheets.overlays,

@@ -6,6 +6,7 @@ import { vi } from 'vitest';
 import { modules } from '../engine/compiled.ts';
 import { shortcut } from '../pages/play/shortcuts.ts';
 import { DRAWER } from '../panels/drawer/load.ts';
+import { MORE } from '../panels/more/load.ts';
 import { PARTS } from '../panels/on-demand.ts';
 import { LAYOUTS, page } from '../panels/page.ts';
 import { GRID } from '../panels/stage/grid-code.ts';
@@ -29,6 +30,7 @@ export async function loadPage() {
     DRAWER,
     STOPS,
     PRESENT,
+    MORE,
     ...Object.values(LAYOUTS),
     ...Object.values(PARTS),
     ...Object.values(LOADERS),

@@ -45,9 +45,9 @@ export const STAGE_LABELS = {
   'Presets of real systems': '真实系统的预设',
   none: '无',
 
-  // More.
-  More: '更多',
-  'More tools': '更多工具',
+  // Options.
+  Options: '选项',
+  'Stage options': '舞台选项',
   'Edit this run': '编辑本次运行',
   'Open it in the editor, as steps': '在编辑器中以步骤形式打开',
   'Ask the logs': '询问日志',
@@ -60,6 +60,7 @@ export const STAGE_LABELS = {
   'Keys and colours': '按键和颜色',
 
   // The tabs and the analysis.
+  More: '更多',
   Logs: '日志',
   Moves: '操作',
   'Moves (#)': '操作（#）',
@@ -81,6 +82,7 @@ export const STAGE_LABELS = {
   'This run is too long for another move.': '本次运行过长，无法再添加操作。',
   'Compare reads': '比较读取方式',
   Reads: '读取',
+  'More…': '更多…',
   Timing: '时间',
   Timeouts: '超时',
   'Close the menu': '关闭菜单',

@@ -98,8 +98,8 @@ export class PlayController implements Controller {
     const [{ session }, { state }] = [this.#run, this.#store];
     const stagePanel = screenOf(state).hasMainControls ? stagePanelOf(state) : null;
     const { playing } = state.scene;
-    if (session === null || stagePanel === null || (stagePanel === 'reads' && this.#isPlaying(session)))
-      return;
+    if (session === null || stagePanel === null || stagePanel === 'more') return;
+    if (stagePanel === 'reads' && this.#isPlaying(session)) return;
     const subject = `${session.branch()} ${session.undoable()}`;
     const moment = `${session.seq()} ${session.atUs()}`;
     const [shown, realMs] = [this.#shown, performance.now()];

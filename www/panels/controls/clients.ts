@@ -18,23 +18,29 @@ const LOAD_KINDS: readonly Load['kind'][] = ['put', 'get', 'del', 'mixed'];
 export function clients(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const count = frame.clients.length;
-  const add = commandControl('clients', [{ type: 'clients', count: count + 1 }], panel, {
-    text: `Add C${count + 1}`,
-  });
-  if (count === 0) return html`<p class="soft">This scenario has no clients.</p>${add}`;
-  const names = frame.clients.map(({ id }) => id);
+  if (count === 0) return noClients(panel);
   return html`
-    ${singleOperation(names, panel)}
+    ${singleOperation(panel)}
     <h3>Load</h3>
-    ${load(names, panel)}
+    ${load(panel)}
     <h3>All clients</h3>
-    ${count < MOST_CLIENTS ? add : nothing}
+    ${count < MOST_CLIENTS ? addClient(panel) : nothing}
     ${settings('clients', panel)}`;
 }
 
+export function addClient(panel: ControlsProps): TemplateResult {
+  const count = panel.viewModel.frame.clients.length + 1;
+  const look = { text: `Add C${count}`, disabled: count > MOST_CLIENTS };
+  return commandControl('clients', [{ type: 'clients', count }], panel, look);
+}
+
+export const noClients = (panel: ControlsProps): TemplateResult =>
+  html`<p class="soft">This scenario has no clients.</p>${addClient(panel)}`;
+
 /** `C1 put x=1 via S3 within 500ms` */
-function singleOperation(names: readonly string[], panel: ControlsProps): TemplateResult {
+export function singleOperation(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
+  const names = frame.clients.map(({ id }) => id);
   const client = chosenClient(panel, 'client', names);
   const verb = field(panel, 'verb', 'put');
   const isPut = verb === 'put';
@@ -66,7 +72,8 @@ function operationOf(verb: string, panel: ControlsProps): Operation {
 }
 
 /** `load C1 mixed 90% every 50ms queue 10 of 10 keys via S3 within 500ms` */
-function load(names: readonly string[], panel: ControlsProps): TemplateResult {
+export function load(panel: ControlsProps): TemplateResult {
+  const names = panel.viewModel.frame.clients.map(({ id }) => id);
   const client = chosenClient(panel, 'load-client', names);
   const kind = LOAD_KINDS.find((one) => one === field(panel, 'load-kind', '')) ?? 'put';
   const pace = field(panel, 'pace', '') === 'after' ? 'after' : 'every';
@@ -104,7 +111,7 @@ function load(names: readonly string[], panel: ControlsProps): TemplateResult {
 
 const IN_TURN = 'x, y, z in turn';
 
-const CONFIRMATIONS = ['a majority', 'the leader'];
+export const CONFIRMATIONS = ['a majority', 'the leader'];
 
 /** Whether a client can choose who must have its write before it gets an answer. */
 const canChoose = (operation: string, { viewModel }: ControlsProps): boolean =>
@@ -141,4 +148,4 @@ function chosenClient(panel: ControlsProps, name: string, names: readonly string
 /** The command that a form gives, and the button for it. */
 const commandPreview = (words: string, commands: Entered, panel: ControlsProps): TemplateResult =>
   html`<div class="composed">${preview(commands, panel)}
-    <button type="button" class="button primary" @click=${() => panel.dispatch(giving(commands))}>${words}</button></div>`;
+    <button type="button" class="button primary" @click=${() => panel.dispatch(giving(commands))}>${words}</button></div>${panel.remarkOn?.(commands)}`;

@@ -1,4 +1,4 @@
-// The panel with all controls, in groups. Together they cover the whole scenario language, and each control adds its command to the scenario.
+// The panel *Controls* of an embed or a single view. Together they cover the whole scenario language, and each control adds its command to the scenario.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
@@ -7,30 +7,25 @@ import { GROUPS, type Group } from '../../scenario/control-groups.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { MORE } from '../more/load.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { withServerNames } from '../renamed.ts';
 import { type TabItem, tabs } from '../tabs.ts';
 import { faults } from './faults.ts';
-import { type Content, type ControlsProps, field, timeTag } from './panel.ts';
-
-/** The groups that do not apply to two-phase commit. */
-const RAFT_ONLY: readonly Group[] = ['log', 'reads', 'members', 'rules'];
+import { type Content, type ControlsProps, field, hasGroup, timeTag, withKnownTargets } from './panel.ts';
 
 export function controlsPanel(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  // A link can select a server that the run lacks, and an edit of the scenario can remove a chosen one.
-  const targets = state.targets.filter((name) => viewModel.frame.servers.some(({ id }) => id === name));
-  const panel: ControlsProps = { viewModel, state: { ...state, targets }, dispatch };
-  const isRaft = viewModel.frame.protocol === 'raft';
-  const items = (Object.keys(GROUPS) as Group[]).filter((id) => isRaft || !RAFT_ONLY.includes(id));
-  const group = items.includes(state.scene.group) ? state.scene.group : 'faults';
-  const find = field(panel, 'find', '').trim().toLowerCase();
+  const panel = withKnownTargets({ viewModel, state, dispatch });
+  const items = (Object.keys(GROUPS) as Group[]).filter((id) => hasGroup(panel, id));
+  const group = items.find((id) => id === state.scene.group) ?? 'faults';
+  const find = field(panel, 'find', '').trim();
   const marked = PARTS.settings.value?.groupsWithWarnings(panel) ?? [];
   const groups = items.map((id) => ({ id, label: GROUPS[id], mark: marked.includes(id) }));
   const wide = state.layout === 'wide';
   const content =
     find === ''
       ? groupContent(group, panel)
-      : withPart(PARTS.settings, ({ searchResults }) => searchResults(find, panel));
+      : withPart(MORE, ({ foundControls }) => foundControls(find, panel));
   const named = withServerNames(content, viewModel.ui);
   return html`<div class="controls-view">
     <div class="find"><h2 class=${wide ? '' : 'visually-hidden'}>Controls</h2>${wide ? nothing : groupList(groups, group, panel)}${searchField(panel)}</div>

@@ -1,6 +1,7 @@
 // The controls for faults of servers (crash, power loss, pause) and for elections.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { namesOrCount } from '../../diagrams/large-clusters.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
@@ -40,24 +41,32 @@ export const idsOf = (servers: readonly ServerFrame[]): readonly string[] => ser
 
 const BUTTONS = ['crash', 'power-off', 'pause', 'restart', 'power-on', 'resume', 'freeze'] as const;
 
+export type ServerFault = (typeof BUTTONS)[number];
+
+/** A button that gives one command for all chosen servers for which it has an effect. With `showsServers`, its text names them. */
+export function faultControl(name: ServerFault, panel: ControlsProps, showsServers = false): TemplateResult {
+  const { frame } = panel.viewModel;
+  const ids = idsOf(
+    targetServers(panel, 'leader').filter((server) => serverActions(server, frame)[name].can),
+  );
+  const label = `${findCommand(name, FAULTS).label} ${namesOrCount(ids) || 'no server'}`;
+  return faultButton(name, [fault(name, ids)], panel, {
+    kind: name === 'crash' || name === 'power-off' ? 'danger' : '',
+    disabled: ids.length === 0,
+    label,
+    ...(showsServers && ids.length > 0 && { text: label }),
+  });
+}
+
 export function faults(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const isRaft = frame.protocol === 'raft';
   const chosen = targetServers(panel, 'leader');
-  /** A button that gives one command for all chosen servers for which it has an effect. */
-  const buttonFor = (name: (typeof BUTTONS)[number]) => {
-    const ids = idsOf(chosen.filter((server) => serverActions(server, frame)[name].can));
-    return faultButton(name, [fault(name, ids)], panel, {
-      kind: name === 'crash' || name === 'power-off' ? 'danger' : '',
-      disabled: ids.length === 0,
-      label: `${findCommand(name, FAULTS).label} ${ids.join(' ') || 'no server'}`,
-    });
-  };
   return html`${targetRow(panel, isRaft ? 'Leader' : 'Coordinator')}
     <p class="soft">${chosen.length === 0 ? 'There is no leader. Select servers.' : chosen.map((server) => `${server.id}: ${stateText(server, frame)}`).join('; ')}</p>
-    <div class="buttons three">${BUTTONS.map(buttonFor)}</div>
+    <div class="buttons three">${BUTTONS.map((name) => faultControl(name, panel))}</div>
     ${allUp(frame) ? nothing : faultButton('restart', [fault('restart', idsOf(frame.servers.filter((server) => !server.up)))], panel, { id: 'restart-all', text: 'Restart all' })}
-    ${isRaft ? leadership(panel, chosen) : nothing}`;
+    ${isRaft ? html`<h3>Leadership</h3>${transferForm(panel)}${timeoutControl(panel)}` : nothing}`;
 }
 
 const allUp = (frame: Frame): boolean => frame.servers.every(({ up }) => up);
@@ -70,24 +79,27 @@ function stateText(server: ServerFrame, frame: Frame): string {
   return server.paused ? `${state}, paused` : (state ?? '');
 }
 
-/** Buttons that transfer the leadership and start elections. Only for Raft. */
-function leadership(panel: ControlsProps, chosen: readonly ServerFrame[]): TemplateResult {
-  const { frame } = panel.viewModel;
-  const { servers } = frame;
+export function transferForm(panel: ControlsProps): TemplateResult {
+  const { servers } = panel.viewModel.frame;
   const leader = servers.find(isLeading)?.id;
   const others = servers.map(({ id }) => id).filter((id) => id !== leader);
   const to = field(panel, 'successor', '');
   const successor = others.includes(to) ? to : (others[0] ?? '');
-  const candidates = chosen.filter((server) => serverActions(server, frame).timeout.can).map(({ id }) => id);
-  return html`<h3>Leadership</h3>
-    <div class="form two">
-      ${selectField(panel, 'successor', 'New leader', others)}
-      ${faultButton('transfer', [{ type: 'transfer', from: leader ?? '', to: successor }], panel, { disabled: leader === undefined || successor === '' })}
-    </div>
-    ${faultButton(
-      'timeout',
-      candidates.map((server) => ({ type: 'timeout', server })),
-      panel,
-      { disabled: candidates.length === 0, label: `Time out ${candidates.join(' ')}` },
-    )}`;
+  return html`<div class="form two">
+    ${selectField(panel, 'successor', 'New leader', others)}
+    ${faultButton('transfer', [{ type: 'transfer', from: leader ?? '', to: successor }], panel, { disabled: leader === undefined || successor === '' })}
+  </div>`;
+}
+
+export function timeoutControl(panel: ControlsProps): TemplateResult {
+  const { frame } = panel.viewModel;
+  const candidates = idsOf(
+    targetServers(panel, 'leader').filter((server) => serverActions(server, frame).timeout.can),
+  );
+  return faultButton(
+    'timeout',
+    candidates.map((server) => ({ type: 'timeout', server })),
+    panel,
+    { disabled: candidates.length === 0, label: `Time out ${candidates.join(' ')}` },
+  );
 }

@@ -1,14 +1,12 @@
-// The groups of controls beyond faults: settings, rules, the start of a scenario, and the search through all of them.
+// The groups of controls beyond faults: settings, rules and the start of a scenario.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import type { Group } from '../../scenario/control-groups.ts';
-import { COMMANDS, SETTINGS } from '../../scenario/language.ts';
-import { isAvailable } from '../../scenario/vocabulary.ts';
+import { SETTINGS } from '../../scenario/language.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
-import { type ControlsProps, withExplanation } from './panel.ts';
+import type { ControlsProps } from './panel.ts';
 import { rules } from './rules.ts';
-import { matchesSearch } from './search.ts';
 import { clocks, disk, log, members } from './servers.ts';
 import { settingRow, settings } from './setting.ts';
 import { start } from './start.ts';
@@ -37,31 +35,3 @@ export const groupControls = (id: Group, panel: ControlsProps): TemplateResult =
 /** The groups with warnings about their settings. */
 export const groupsWithWarnings = (panel: ControlsProps): readonly Group[] =>
   warningsOf(panel).map((warning) => warning.group);
-
-/** The controls of all groups whose name, label or explanation contains a text. */
-export function searchResults(find: string, panel: ControlsProps): TemplateResult {
-  const { protocol } = panel.viewModel.frame;
-  const fits = (...words: string[]) => matchesSearch(find, words);
-  const known = SETTINGS.filter(
-    (one) => isAvailable(one, protocol) && fits(one.name, one.label, one.description),
-  );
-  const does = COMMANDS.filter(
-    (one) => one.label !== '' && isAvailable(one, protocol) && fits(one.name, one.label, one.description),
-  );
-  const rows = protocol === 'raft' ? rules(panel, find) : [];
-  return html`${known.map((one) => settingRow(one, panel))}
-    ${does.map(({ name, label, description, group }) => {
-      const go = () => group !== '' && panel.dispatch({ type: 'groupChosen', group });
-      const button = html`<button type="button" class="link" aria-describedby="says-found-${name}" @click=${go}>${label}</button>`;
-      return withExplanation(
-        `found-${name}`,
-        html`${button}<span class="soft">${group}</span>`,
-        description,
-        [],
-        panel,
-        'setting',
-      );
-    })}
-    ${rows}
-    ${known.length + does.length + rows.length === 0 ? html`<p class="soft">No control matches.</p>` : nothing}`;
-}

@@ -6,11 +6,19 @@ import type { Link } from '../../engine/settings.ts';
 import { isPartitioned } from '../../explain/quorum.ts';
 import type { Command, Frame, Handling } from '../../generated/engine.ts';
 import { HEAL, partition } from '../../scenario/commands.ts';
+import { COMMANDS } from '../../scenario/language.ts';
 import { moveCommand } from '../../scenario/partition.ts';
-import { kindsOf } from '../../scenario/vocabulary.ts';
+import { findCommand, kindsOf } from '../../scenario/vocabulary.ts';
 import { linesOf } from '../command-lines.ts';
 import { linkRow, linksOf } from './links.ts';
-import { type Content, type ControlsProps, field, selectField, withExplanation } from './panel.ts';
+import {
+  type Content,
+  type ControlsProps,
+  commandWithHelp,
+  field,
+  selectField,
+  withExplanation,
+} from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 
 export function network(panel: ControlsProps): TemplateResult {
@@ -90,31 +98,38 @@ export function partitions(
 /** In large clusters, some partitions would need thousands of cuts. */
 const MOST_CUTS = 330;
 
-function partitionButtons(panel: ControlsProps): TemplateResult {
+/** A button for each common partition that this cluster can have, by the partition's position in `partitions`. */
+export function presetButtons(panel: ControlsProps): readonly Content[] {
   const { viewModel, dispatch } = panel;
   const { frame } = viewModel;
   const names = frame.servers.map(({ id }) => id);
-  if (names.length < 2) return html``;
   const leads = frame.servers.find((one) => one.up && (one.role === 'leader' || one.twoPhase?.coordinates));
   const all = partitions(
     names,
     leads?.id ?? names[0] ?? '',
     frame.protocol === 'raft' ? 'Leader' : 'Coordinator',
   );
-  const presets = all.filter(({ commands }) => commands.length <= MOST_CUTS);
+  return all.map(({ name, description, commands }, i) => {
+    if (names.length < 2 || commands.length > MOST_CUTS) return nothing;
+    const button = html`<button type="button" class="button" ?disabled=${commands.length === 0} aria-describedby="says-partition-${i}"
+      @click=${() => dispatch({ type: 'commandGiven', commands })}>${name}</button>`;
+    return withExplanation(`partition-${i}`, button, description, commands, panel);
+  });
+}
+
+export function healControl(panel: ControlsProps): TemplateResult {
+  const isSplit = isPartitioned(panel.viewModel.frame);
+  return commandControl('heal', [HEAL], panel, { kind: isSplit ? 'primary' : '', disabled: !isSplit });
+}
+
+function partitionButtons(panel: ControlsProps): TemplateResult {
+  const { viewModel, dispatch } = panel;
+  const { frame } = viewModel;
+  if (frame.servers.length < 2) return html``;
   return html`<div class="buttons">
-    ${presets.map(({ name, description, commands }, i) =>
-      withExplanation(
-        `partition-${i}`,
-        html`<button type="button" class="button" ?disabled=${commands.length === 0} aria-describedby="says-partition-${i}"
-        @click=${() => dispatch({ type: 'commandGiven', commands })}>${name}</button>`,
-        description,
-        commands,
-        panel,
-      ),
-    )}
+    ${presetButtons(panel)}
     <button type="button" class="button" title="partition … | …" @click=${() => dispatch({ type: 'partitionStarted' })}>Other…</button>
-    ${commandControl('heal', [HEAL], panel, { kind: isPartitioned(frame) ? 'primary' : '', disabled: !isPartitioned(frame) })}
+    ${healControl(panel)}
   </div>
   ${frame.groups ? html`<p class="soft">Current split: ${frame.groups.map(namesOrCount).join(' | ')}</p>` : nothing}`;
 }
@@ -136,7 +151,7 @@ function partitionForm(frame: Frame, { state, dispatch }: ControlsProps): Templa
   </div>`;
 }
 
-function cutButtons(panel: ControlsProps): TemplateResult {
+export function cutButtons(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const isCut = (link: Link) => frame.cuts.some(({ from, to }) => link.from === from && link.to === to);
   const button = (type: 'cut' | 'mend') => {
@@ -159,19 +174,23 @@ function cutButtons(panel: ControlsProps): TemplateResult {
   }`;
 }
 
-function messageButtons(panel: ControlsProps): TemplateResult {
+const HANDLINGS: readonly Handling[] = ['drop', 'hold', 'deliver', 'duplicate'];
+
+export function messageButtons(panel: ControlsProps, handlings = HANDLINGS): TemplateResult {
   const { frame } = panel.viewModel;
   const kind = kindsOf(frame.protocol).find((one) => one === field(panel, 'kind', '')) ?? null;
   const links = linksOf(panel) ?? [];
-  const button = (handling: Handling) =>
-    commandControl(
-      handling,
+  const button = (handling: Handling) => {
+    const word = findCommand(handling, COMMANDS);
+    return commandWithHelp(
+      { ...word, description: word.description.replace(/ With “all”.*/, '') }, // only a script can say “all”
       links.map((link) => ({ type: 'plan', handling, kind, ...link })),
       panel,
       { disabled: links.length === 0 },
     );
+  };
   return html`<div class="form">${selectField(panel, 'kind', 'Kind', ['message', ...kindsOf(frame.protocol)], { message: 'any kind' })}</div>
-    <div class="buttons">${(['drop', 'hold', 'deliver', 'duplicate'] as const).map(button)}</div>
+    <div class="buttons">${handlings.map(button)}</div>
     ${links.length === 0 ? html`<p class="soft">Select a link, above or in the cluster.</p>` : nothing}
     ${pendingPlans(frame)}`;
 }

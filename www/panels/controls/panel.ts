@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { alikeOf, shownName, summarize } from '../../diagrams/large-clusters.ts';
 import { commandText, valueText } from '../../engine/engine.ts';
 import type { Command } from '../../generated/engine.ts';
+import type { Group } from '../../scenario/control-groups.ts';
 import type { Entered } from '../../scenario/entered.ts';
 import type { CommandWord } from '../../scenario/vocabulary.ts';
 import { type Dispatch, giving } from '../../state/actions.ts';
@@ -18,6 +19,8 @@ export interface ControlsProps {
   readonly viewModel: ViewModel;
   readonly state: State;
   readonly dispatch: Dispatch;
+  /** What to add to the explanation of a control that gives these commands. */
+  readonly remarkOn?: (commands: Entered) => Content;
 }
 
 export interface ButtonOptions {
@@ -66,9 +69,22 @@ export function withExplanation(
   className = '',
 ): TemplateResult {
   return html`<div class="told ${className}">${content}
-    <div class="says" id="says-${id}"><p>${description}</p>${preview(commands, panel)}</div>
+    <div class="says" id="says-${id}"><p>${description}${panel.remarkOn?.(commands)}</p>${preview(commands, panel)}</div>
   </div>`;
 }
+
+/** A link can select a server that the run lacks, and an edit of the scenario can remove a chosen one. */
+export function withKnownTargets(panel: ControlsProps): ControlsProps {
+  const { viewModel, state } = panel;
+  const targets = state.targets.filter((name) => viewModel.frame.servers.some(({ id }) => id === name));
+  return { ...panel, state: { ...state, targets } };
+}
+
+/** The groups that do not apply to two-phase commit. */
+const RAFT_ONLY: readonly Group[] = ['log', 'reads', 'members', 'rules'];
+
+export const hasGroup = ({ viewModel }: ControlsProps, group: Group): boolean =>
+  viewModel.frame.protocol === 'raft' || !RAFT_ONLY.includes(group);
 
 /** A button for a command of the scenario language, with its explanation. */
 export function commandWithHelp(

@@ -6,29 +6,25 @@ import { set } from '../../scenario/commands.ts';
 import { RULE_CHAPTERS, type Rule } from '../../scenario/rules.ts';
 import { breakLink } from '../break-link.ts';
 import { type ControlsProps, withExplanation } from './panel.ts';
-import { matchesSearch } from './search.ts';
 import { toggle } from './setting.ts';
 
-/** All rules by chapter, or those that contain the text `find`. */
-export function rules(panel: ControlsProps, find = ''): readonly TemplateResult[] {
-  return RULE_CHAPTERS.flatMap(({ title, rules }) => {
-    const found = rules.filter(({ name, label, description }) =>
-      matchesSearch(find, [name, label, description]),
-    );
-    return found.length === 0 ? [] : [html`<h3>${title}</h3>`, ...found.map((rule) => row(rule, panel))];
-  });
-}
+/** All rules by chapter. */
+export const rules = (panel: ControlsProps): readonly TemplateResult[] =>
+  RULE_CHAPTERS.flatMap(({ title, rules }) => [
+    html`<h3>${title}</h3>`,
+    ...rules.map((rule) => ruleRow(rule, panel)),
+  ]);
 
-function row({ name, label, description }: Rule, panel: ControlsProps): TemplateResult {
+export function ruleRow({ name, label, description }: Rule, panel: ControlsProps): TemplateResult {
   const holds = isOn(panel.viewModel.frame.settings, name);
   const commands = [set('rule', holds ? 'off' : 'on', name)];
   const content = html`<span class="setting-name">${label}${holds ? nothing : html` <b class="off-word">off</b>`}</span>
     <button type="button" class="link" aria-label="why? ${label}" title="Open a scenario that shows a violation without this rule"
       @click=${() => panel.dispatch({ type: 'presetChosen', name: `broken/${name}` })}>why?</button>
     ${breakLink(panel.state, 'break it', { rule: name, name: `break it: ${label}` })}
-    ${toggle(label, name, holds, () => panel.dispatch({ type: 'commandGiven', commands }))}`;
+    ${toggle(label, `rule-${name}`, holds, () => panel.dispatch({ type: 'commandGiven', commands }))}`;
   return withExplanation(
-    name,
+    `rule-${name}`,
     content,
     description,
     commands,

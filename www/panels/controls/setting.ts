@@ -92,7 +92,7 @@ export function settingRow(word: SettingWord, panel: ControlsProps): TemplateRes
   const content = html`<span class="setting-name">${label}${before === null ? nothing : resetButton(word, before, apply)}</span>
   ${kind === 'choice' ? choice(word, current, apply) : quantity(word, fields)}
   ${canBeRare(word) && typeof current === 'object' ? sometimesField(word, current, apply, panel) : nothing}`;
-  const className = `setting ${before === null ? '' : 'changed'} ${kind}`;
+  const className = `setting ${before === null ? '' : 'changed'} ${kind === 'range' ? kind : ''}`;
   return html`${withExplanation(name, content, description, commandsIn(shown), panel, className)}${exceptionChips(word, scopes, panel)}`;
 }
 

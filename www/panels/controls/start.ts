@@ -19,32 +19,47 @@ const DICE = lines(
 );
 
 export function start(panel: ControlsProps): TemplateResult {
-  const { frame, scenario } = panel.viewModel;
-  const { dispatch } = panel;
-  const voters = scenario.voters ?? scenario.servers;
-  const isRaft = frame.protocol === 'raft';
-  const typed = (name: 'title' | 'seed', value: string) =>
-    row(
-      name,
-      panel,
-      html`<input class="field of-${name}" aria-label=${labelOf(name)} autocomplete="off" spellcheck="false" .value=${value}
-      @change=${(event: Event) => dispatch({ type: 'startChanged', changes: { [name]: (event.target as HTMLInputElement).value.trim() } })} />`,
-    );
-  const caption = field(panel, 'say', '').trim();
-  const dice = html`<button type="button" class="tool" aria-label="Fresh seed" title="New random seed" @click=${() => dispatch({ type: 'freshSeedRequested' })}>${DICE}</button>`;
-  return html`${typed('title', frame.title)}
-    ${row('protocol', panel, protocol(panel))}
-    ${stepper('servers', frame.servers.length, scenario.voters ?? 1, 101, panel)}
-    ${isRaft ? stepper('voters', voters, 1, frame.servers.length, panel) : ''}
-    ${stepper('clients', scenario.clients, 0, 9, panel)}
-    <div class="seeded">${typed('seed', frame.seed)}${dice}</div>
+  const isRaft = panel.viewModel.frame.protocol === 'raft';
+  const { title, protocol, servers, voters, clients, seed } = START_ROWS;
+  return html`${title(panel)}${protocol(panel)}${servers(panel)}${isRaft ? voters(panel) : ''}${clients(panel)}${seed(panel)}
     <p class="soft">Changing these restarts the scenario.</p>
     ${isRaft ? html`<h3>Presets for real systems</h3>${presetPicker(panel)}` : ''}
     <h3>Caption at the current time</h3>
-    <div class="form two">${textField(panel, 'say', 'Text', '')}
-      ${commandControl('say', [{ type: 'say', text: caption }], panel, { disabled: caption === '' })}</div>
-    ${commandControl('end', [{ type: 'end' }], panel)}`;
+    ${captionForm(panel)}
+    ${endControl(panel)}`;
 }
+
+/** A row for each line of the scenario's header. */
+export const START_ROWS = {
+  title: (panel) => row('title', panel, headerField('title', panel)),
+  protocol: (panel) => row('protocol', panel, protocolList(panel)),
+  servers(panel) {
+    const { frame, scenario } = panel.viewModel;
+    return stepper('servers', frame.servers.length, scenario.voters ?? 1, 101, panel);
+  },
+  voters(panel) {
+    const { frame, scenario } = panel.viewModel;
+    return stepper('voters', scenario.voters ?? scenario.servers, 1, frame.servers.length, panel);
+  },
+  clients: (panel) => stepper('clients', panel.viewModel.scenario.clients, 0, 9, panel),
+  seed(panel) {
+    const dice = html`<button type="button" class="tool" aria-label="Fresh seed" title="New random seed" @click=${() => panel.dispatch({ type: 'freshSeedRequested' })}>${DICE}</button>`;
+    return row('seed', panel, html`<span class="quantity">${headerField('seed', panel)}${dice}</span>`);
+  },
+} satisfies Record<string, (panel: ControlsProps) => TemplateResult>;
+
+const headerField = (name: 'title' | 'seed', { viewModel, dispatch }: ControlsProps): TemplateResult =>
+  html`<input class="field of-${name}" aria-label=${labelOf(name)} autocomplete="off" spellcheck="false" .value=${viewModel.frame[name]}
+    @change=${(event: Event) => dispatch({ type: 'startChanged', changes: { [name]: (event.target as HTMLInputElement).value.trim() } })} />`;
+
+export function captionForm(panel: ControlsProps): TemplateResult {
+  const caption = field(panel, 'say', '').trim();
+  return html`<div class="form two">${textField(panel, 'say', 'Text', '')}
+    ${commandControl('say', [{ type: 'say', text: caption }], panel, { disabled: caption === '' })}</div>`;
+}
+
+export const endControl = (panel: ControlsProps): TemplateResult =>
+  commandControl('end', [{ type: 'end' }], panel);
 
 const header = (name: string) => HEADERS.find((one) => one.name === name);
 const labelOf = (name: string): string => header(name)?.label ?? '';
@@ -59,7 +74,7 @@ const row = (name: string, panel: ControlsProps, control: TemplateResult): Templ
     'setting',
   );
 
-function protocol({ viewModel, dispatch }: ControlsProps): TemplateResult {
+function protocolList({ viewModel, dispatch }: ControlsProps): TemplateResult {
   const isRaft = viewModel.frame.protocol === 'raft';
   const choose = (event: Event) =>
     dispatch({
@@ -102,7 +117,7 @@ function stepper(
   );
 }
 
-function presetPicker(panel: ControlsProps): TemplateResult {
+export function presetPicker(panel: ControlsProps): TemplateResult {
   const name = field(panel, 'system', systemPresets()[0]?.name ?? '');
   const system = systemPresets().find((one) => one.name === name);
   return html`<div class="form">${selectField(
@@ -120,9 +135,10 @@ function presetDetails(system: SystemPreset, panel: ControlsProps): TemplateResu
   const { frame } = panel.viewModel;
   const lines = settings.map((setting) => commandText({ type: 'set', setting }));
   const words = frame.atUs === 0 ? 'Start with these settings' : 'Apply these settings';
-  return html`${presetNotes(system)}
+  const commands = applySystem(system, frame.settings);
+  return html`<div class="row"><button type="button" class="button primary" @click=${() => panel.dispatch({ type: 'commandGiven', commands })}>${words}</button>${panel.remarkOn?.(commands)}</div>
+    ${presetNotes(system)}
     <pre class="mono lines">${lines.join('\n')}</pre>
-    <div class="row"><button type="button" class="button primary" @click=${() => panel.dispatch({ type: 'commandGiven', commands: applySystem(system, frame.settings) })}>${words}</button></div>
     <details class="soft sources"><summary>Sources</summary><dl>
       ${lines.map((line, i) => html`<dt class="mono">${line}</dt><dd>${sources[i]}</dd>`)}</dl></details>`;
 }

@@ -21,7 +21,7 @@ import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
 import { runsOn } from '../../state/running.ts';
 import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
-import { bottomBar, mainControls } from '../bottom-bar.ts';
+import { bottomBar, mainControls, moreButton } from '../bottom-bar.ts';
 import { breakLink } from '../break-link.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
@@ -64,7 +64,7 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
   return bottomBar(props, {
     playback: controls,
     controls: waits
-      ? withPart(PARTS.moveBar, ({ moveBar }) => moveBar(props))
+      ? withPart(PARTS.moveBar, ({ moveBar }) => moveBar(props, moreButton(props, 'story-button')))
       : mainControls(props, invites && stagePanelOf(state) === null ? 'crash' : undefined),
     hasTimeline,
   });

@@ -14,7 +14,7 @@ type Arrangement = 'board' | 'two-columns' | 'upright' | 'sideways';
 export type StageTab = 'logs' | 'moves' | 'analysis' | 'drawer';
 
 /** What the user has opened. The menu of a group of servers counts as a card. */
-type Detail = 'card' | 'timeouts' | 'reads' | 'messages';
+type Detail = 'card' | 'timeouts' | 'reads' | 'more' | 'messages';
 
 export interface GridPlan {
   readonly arrangement: Arrangement;
@@ -108,6 +108,7 @@ function viewOf(plan: Outline, state: State): GridPlan['view'] {
       return pointsAtEntries || arrangement === 'sideways' || !isCompact ? 'logs' : null;
     }
     case 'timeouts':
+    case 'more':
       return isCompact ? null : 'logs';
     case 'reads':
     case 'messages':

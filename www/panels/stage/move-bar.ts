@@ -7,6 +7,7 @@ import { guard } from 'lit-html/directives/guard.js';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { withPressed } from '../../scenario/chooser.ts';
+import { hasMore } from '../../scene/screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import styles from '../../style/move-bar.css?inline';
 import { moveBarSheet } from '../../style/sheets.ts';
@@ -16,15 +17,16 @@ import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus, Popup, type PopupOptions } from '../popup.ts';
 import {
+  allMovesButton,
   buttonsOf,
   type MenuActions,
   type MenuProps,
   type MoveMenu,
   menuHeading,
-  menuOpeners,
   menuRows,
   moreRows,
   SUGGESTED,
+  splitButton,
   suggestedButtons,
 } from '../what-if/menus.ts';
 import { isLow } from './shapes.ts';
@@ -42,10 +44,14 @@ const FULL_SIZE_FROM = 1100;
 const openMenus = new WeakMap<NextMoves, MoveMenu>();
 
 /** `null` if the run is too long for another move. */
-function menuProps({ viewModel, state, dispatch }: PageProps): MenuProps | null {
+export function menuProps({ viewModel, state, dispatch }: PageProps): MenuProps | null {
   const next = nextMoves(viewModel, state);
   if (!next) return null;
   const openMenu = (menu: MoveMenu) => {
+    if (menu.type === 'all' && hasMore(state)) {
+      openMenus.delete(next);
+      return dispatch({ type: 'stagePanelToggled', panel: 'more' });
+    }
     openMenus.set(next, menu);
     // Both actions cause a rendering. A menu takes the place of a card.
     dispatch(menu === SUGGESTED ? { type: 'sceneChanged', changes: {} } : { type: 'selectionCleared' });
@@ -81,7 +87,8 @@ function slotCount(page: Size): number {
   return width < 1600 ? 3 : 4;
 }
 
-export function moveBar(props: PageProps): TemplateResult {
+/** Without the page's `moreButton`, an embed has a menu of the other moves. */
+export function moveBar(props: PageProps, moreButton: TemplateResult | null): TemplateResult {
   const { state, dispatch } = props;
   const words = stageWords(state);
   const moves = menuProps(props);
@@ -90,9 +97,10 @@ export function moveBar(props: PageProps): TemplateResult {
   const inputs = [moves.offers, moves.wording, moves.menu, moves.slots];
   return html`<div class="move-bar ${isLow(state.page) || state.page.width < ONE_ROW_FROM ? 'two-rows' : ''}" role="group" aria-label=${words('Next moves')} lang=${state.scene.lang || nothing} tabindex="-1" ${keepsFocus()}>
       <div class="move-slots" .style=${`--slots:${slotCount(state.page)}`}>${guard(inputs, () => suggestedButtons(moves))}</div>
-      <div class="move-openers">${guard(inputs, () => menuOpeners(moves))}
+      <div class="move-openers">${guard(inputs, () => splitButton(moves))}
         <button type="button" class="story-button" data-control="reads" aria-label=${words('Compare reads')} aria-expanded=${stagePanelOf(state) === 'reads'}
           @click=${() => dispatch({ type: 'stagePanelToggled', panel: 'reads' })}>${words(isLow(state.page) || state.page.width < FULL_SIZE_FROM ? 'Reads' : 'Compare reads')}</button>
+        ${moreButton ?? guard(inputs, () => allMovesButton(moves))}
       </div>
     </div>
     ${moves.menu === SUGGESTED ? nothing : moveMenu(moves, props)}${timeQuestion(props)}`;

@@ -1,4 +1,4 @@
-// What Timeouts and Compare reads share: they take the focus when they open, and have a button that closes them.
+// What Timeouts, Compare reads and More… share: they take the focus when they open, and have a button that closes them.
 
 import { html, type TemplateResult } from 'lit-html';
 import type { StagePanel } from '../../scene/scene.ts';
@@ -8,10 +8,10 @@ import { popup } from '../popup.ts';
 
 export const panelFrame = (
   { state, dispatch }: PageProps,
-  { panel, label, look }: { panel: StagePanel; label: string; look: string },
+  { panel, label, look, field = '' }: { panel: StagePanel; label: string; look: string; field?: string },
   content: TemplateResult,
 ): TemplateResult =>
-  html`<section class="stage-panel closable ${look}" aria-label=${label} tabindex="-1" ${popup({ isEmbedded: state.isEmbedded })}>
+  html`<section class="stage-panel closable ${look}" aria-label=${label} tabindex="-1" ${popup({ isEmbedded: state.isEmbedded, field })}>
     ${content}
     <button type="button" class="tool small close" aria-label="Close" title="Close (Esc)" @click=${() => dispatch({ type: 'stagePanelToggled', panel })}>${icons.close}</button>
   </section>`;

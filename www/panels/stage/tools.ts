@@ -1,4 +1,4 @@
-// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *More*. They stand in the board's column, or else in a row.
+// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *Options*. They stand in the board's column, or else in a row.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -23,7 +23,7 @@ import { type StageWords, stageWords } from './words.ts';
 
 type Content = TemplateResult | typeof nothing;
 
-/** On a narrower page the size goes under *More*, so that the title stays readable. */
+/** On a narrower page the size goes under *Options*, so that the title stays readable. */
 const SIZE_IN_ROW_FROM = 700;
 /** On a narrower page *Rules* counts the options that are on, and only its menu names them. */
 const RULE_NAMES_FROM = 1100;
@@ -34,17 +34,17 @@ export function rowTools(props: PageProps): TemplateResult {
   const isSizeInRow = props.state.page.width >= SIZE_IN_ROW_FROM;
   return html`${isSizeInRow ? sizeMenu(props) : nothing}${rulesButton(props)}
     <span class="spring"></span>${replayProgress(props)}
-    ${moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${moreMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
+    ${moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
 }
 
-/** The head of the board's column. The website shows *Present* and *More* in its bar, so they come first for the Tab key. */
+/** The head of the board's column. The website shows *Present* and *Options* in its bar, so they come first for the Tab key. */
 export function columnTools(
   props: PageProps,
   title: TemplateResult,
   scenarios: TemplateResult,
 ): TemplateResult {
   return html`<div class="stage-setup" role="region" aria-label="Tools">
-    <div class="page-tools">${presentButton(props)}${shareButton(props)}${moreMenu(props, nothing)}</div>
+    <div class="page-tools">${presentButton(props)}${shareButton(props)}${optionsMenu(props, nothing)}</div>
     <div class="run-row">${title}${moveSwitch(props)}</div>
     <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}</div>
   </div>`;
@@ -65,10 +65,11 @@ function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
     title="${words('Time waits for your next move')} (J)" @click=${() => dispatch({ type: 'moveByMoveToggled' })}>${words('Move by move')}</button>`;
 }
 
-/** The workbench offers larger clusters. */
-const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+/** *More…* also offers larger clusters. */
+export const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-const sizeOf = ({ frame }: ViewModel): number => frame.servers.filter(({ removed }) => !removed).length;
+export const sizeOf = ({ frame }: ViewModel): number =>
+  frame.servers.filter(({ removed }) => !removed).length;
 
 const sizeLabel = (size: number, words: StageWords): string =>
   words(size === 1 ? '# server' : '# servers', size);
@@ -113,7 +114,7 @@ function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
     ${guard([heading, count], () => menuChoices(heading, SIZES.map(choice)))}`;
 }
 
-const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: StageLabel }>> = {
+export const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: StageLabel }>> = {
   'pre-vote': {
     label: 'PreVote',
     detail: 'A server asks whether it could win before it starts an election.',
@@ -165,7 +166,7 @@ function rulesMenu(props: PageProps, system: string | null | undefined): Templat
   );
 }
 
-function moreMenu(props: PageProps, size: Content): TemplateResult {
+function optionsMenu(props: PageProps, size: Content): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const words = stageWords(state);
   // The label of an item determines its action.
@@ -210,9 +211,9 @@ function moreMenu(props: PageProps, size: Content): TemplateResult {
     { detail: 'Remove all moves, and keep the size and the rules' },
   );
   const hasStartOver = !playsAnswer(state) && !fitsStartOver(state.page);
-  // A server's card has a *More* too, so this one needs a longer accessible name.
+  // A dialog can have *Options* too, so this one needs a longer accessible name.
   return toolsMenu(
-    { id: 'tools', label: words('More'), name: words('More tools') },
+    { id: 'tools', label: words('Options'), name: words('Stage options') },
     html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${playsAnswer(state) ? nothing : edit}${ask}
       ${hasPresentButton(props) ? nothing : item('present', 'Present', togglePresent(state))}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}

@@ -45,8 +45,8 @@ export function menuRows(props: MenuProps): TemplateResult {
   const { menu } = props;
   if (menu.type === 'choice') return choiceRows(props, menu.choice, menu.chosen);
   if (menu.type === 'server')
-    return html`<div class="moves-row">${buttonsOf(props, menu.id)}${moreButton(props)}</div>`;
-  return html`<div class="moves-row">${suggestedButtons(props)}${menuOpeners(props)}</div>
+    return html`<div class="moves-row">${buttonsOf(props, menu.id)}${allMovesButton(props)}</div>`;
+  return html`<div class="moves-row">${suggestedButtons(props)}${splitButton(props)}${allMovesButton(props)}</div>
     ${menu.type === 'all' ? moreRows(props) : nothing}`;
 }
 
@@ -62,12 +62,12 @@ const isSplit = ({ label }: ServerChoice): boolean => label === 'Split…';
 export const suggestedButtons = (props: MenuProps): TemplateResult[] =>
   firstOffers(props).map(({ move }) => moveButton(props, move));
 
-export function menuOpeners(props: MenuProps): TemplateResult {
+export function splitButton(props: MenuProps): TemplateResult {
   const split = props.choices.find(isSplit);
-  return html`${split && choiceButton(props, split)}${moreButton(props)}`;
+  return html`${split && choiceButton(props, split)}`;
 }
 
-function moreButton({ wording, menu, actions }: MenuProps): TemplateResult {
+export function allMovesButton({ wording, menu, actions }: MenuProps): TemplateResult {
   const isOpen = menu.type === 'all';
   return html`<button type="button" class="story-button" data-action="more" aria-expanded=${isOpen}
     @click=${() => (isOpen ? actions.closeMenu() : actions.openMenu({ type: 'all' }))}>${wording.label('More…')}</button>`;
@@ -102,7 +102,7 @@ export function buttonsOf(props: MenuProps, id: string | null): TemplateResult[]
   ];
 }
 
-function moveButton(
+export function moveButton(
   { wording, actions }: MenuProps,
   move: Move,
   isPrimary = move[0] === 'run',
@@ -111,7 +111,7 @@ function moveButton(
   return html`<button type="button" class=${classes('story-button', isPrimary && 'primary', label.length > LONG_LABEL && 'is-long')} @click=${() => actions.move(move)}>${label}</button>`;
 }
 
-function choiceButton({ wording, actions }: MenuProps, choice: ServerChoice): TemplateResult {
+export function choiceButton({ wording, actions }: MenuProps, choice: ServerChoice): TemplateResult {
   return html`<button type="button" class="story-button" aria-expanded="false"
     @click=${() => actions.openMenu({ type: 'choice', choice, chosen: [] })}>${wording.label(choice.label, choice.subject ?? '')}</button>`;
 }

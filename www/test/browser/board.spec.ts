@@ -25,7 +25,7 @@ const heal = (page: Page) => list(page).getByRole('gridcell', { name: /^4\. Heal
 async function openBoard(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
   await page.goto(`./${FOUR_MOVES}`);
-  await expect(button(page, 'More tools')).toBeVisible();
+  await expect(button(page, 'Stage options')).toBeVisible();
   await expect(page.locator('.run-timeline')).toBeVisible();
   if (width < 1200) await expect(button(page, 'Moves (4)')).toBeVisible();
   else {

@@ -126,7 +126,7 @@ test('clicks and “Play from here” go to the chosen case, and the stage offer
   await press(page, 'Raft');
   await expect(page.locator('.rules-off')).toBeHidden();
   expect(await accessibilityProblems(page)).toEqual([]);
-  await press(page, 'More tools', /^Edit/);
+  await press(page, 'Stage options', /^Edit/);
   await expectText(page).toMatch(/case "Raft".*case "Unchecked"\n/s);
 });
 

@@ -395,7 +395,7 @@ function missing(texts: readonly string[], others: readonly string[]): string[] 
 
 freshTest('the playground as one file has the editor', async ({ page }) => {
   await page.goto(`${pathToFileURL(`${SITE}/raft-playground.html`)}#raft+1/leader+S1/view=stage`);
-  await press(page, 'More tools', 'Edit this run', 'Crash…', 'S2');
+  await press(page, 'Stage options', 'Edit this run', 'Crash…', 'S2');
   await expectText(page).toContain('crash S2');
   await page.reload();
   await expect(sentence(page)).toHaveText('S2 crashes.');

@@ -49,7 +49,7 @@ test.describe('from a first visit, clicks make', () => {
     await startCluster(page);
     await press(
       page,
-      'More tools',
+      'Stage options',
       'Edit this run',
       'Use the exact times',
       'Options',
@@ -75,7 +75,7 @@ test.describe('from a first visit, clicks make', () => {
     await press(
       page,
       /^Cut both ways/,
-      'More tools',
+      'Stage options',
       'Edit this run',
       'Use the exact times',
       'Options',
@@ -101,7 +101,7 @@ test.describe('from a first visit, clicks make', () => {
     await button(page, /^Client C1, .*(ok|done|✓)/).waitFor();
     await press(page, 'Compare reads');
     await page.getByRole('combobox', { name: 'Server', exact: true }).selectOption(a);
-    await press(page, 'Show the messages: ReadIndex', 'More tools', 'Edit this run', 'Options');
+    await press(page, 'Show the messages: ReadIndex', 'Stage options', 'Edit this run', 'Options');
     await rename(page, { C1: 'client', [id]: 'leader', [a]: 'follower A', [b]: 'follower B' });
     const figure = await publish(page);
     await expect(figure.locator('[data-name]')).toHaveText(['client', 'follower A', 'leader', 'follower B']);

@@ -96,12 +96,12 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
     'Share',
     'More',
   ]);
-  await button(page, 'More tools').click();
+  await button(page, 'Stage options').click();
   await button(page, 'Workbench').press('Escape');
-  await expect(button(page, 'More tools')).toBeFocused();
+  await expect(button(page, 'Stage options')).toBeFocused();
   await chooseInMenu(page, 'size', '3 servers');
   await expect(page.locator('.server')).toHaveCount(3);
-  await button(page, 'More tools').click();
+  await button(page, 'Stage options').click();
   await button(page, 'Edit this run').click();
   for (const card of ['.text-card', '.picture-card'])
     await expect(page.locator(card)).toBeInViewport({ ratio: 0.99 });

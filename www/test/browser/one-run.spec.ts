@@ -35,7 +35,7 @@ test('the first experiment becomes steps, which are edited, played on and passed
   await playUntilSaid(page, /so it cannot commit/);
   await press(page, /^Heal/);
   await playUntilSaid(page, /same log/);
-  await press(page, 'More tools', 'Edit this run');
+  await press(page, 'Stage options', 'Edit this run');
 
   const lost = page.locator('.cm-line[data-outcome*="not committed"]');
   await expect(lost).toHaveCount(1);
@@ -59,7 +59,7 @@ test('the first experiment becomes steps, which are edited, played on and passed
   await expect(page.locator('.stage-controls button').first()).toBeFocused();
   await press(page, /^Crash/);
   await page.reload();
-  await press(page, 'More tools', 'Edit this run');
+  await press(page, 'Stage options', 'Edit this run');
   await expect(line(page, /^crash/)).toBeVisible();
   expect((await textOf(page)).slice(0, kept.length)).toBe(kept);
   await expect(page.locator('.cm-lineNumbers .ed-new').first()).toHaveText(String(kept.split('\n').length));

@@ -73,8 +73,8 @@ export async function chooseMore(page: Page, name: string | RegExp): Promise<voi
 
 /** Chooses an item under the stage's *More*. */
 export async function chooseTool(page: Page, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'More tools' }).click();
-  await page.getByRole('group', { name: 'More tools' }).getByRole('button', { name }).click();
+  await page.getByRole('button', { name: 'Stage options' }).click();
+  await page.getByRole('group', { name: 'Stage options' }).getByRole('button', { name }).click();
 }
 
 /** Opens one of the stage's menus, and chooses an item. */

@@ -105,7 +105,7 @@ test.describe('on a phone', () => {
     await expect(cell(page, /^Variation, or: crash S2 · 3 more moves/)).toBeInViewport();
     await button(page, /^Undo/).tap();
     await expect(button(page, 'Redo playing the rest')).toBeVisible();
-    for (const name of ['More tools', 'Start over']) await button(page, name).tap();
+    for (const name of ['Stage options', 'Start over']) await button(page, name).tap();
     await expect(cell(page, /^(Variation|(Later: )?1\. )/)).toHaveCount(0);
   });
 });

@@ -28,7 +28,7 @@ test('the board has seven tools, and names the rules that are on', async () => {
   expect(page.texts(BOARD_TOOLS)).toEqual([
     'Present',
     'Share',
-    'More',
+    'Options',
     'Move by move',
     'Scenarios',
     '5 servers',
@@ -51,7 +51,7 @@ test('without the board’s column, the same tools stand in a row', async () => 
     'Move by move',
     'Present',
     'Share',
-    'More',
+    'Options',
   ]);
   expect(page.texts(BOARD_TOOLS)).toEqual([]);
 });

@@ -1,0 +1,138 @@
+// *More…*: a search for every move, fault and setting. Without a query it lists the groups of controls.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { isMoveByMove } from '../../engine/scenario.ts';
+import { movesFor } from '../../moves/typed/from-commands.ts';
+import { GROUPS, type Group } from '../../scenario/control-groups.ts';
+import type { Entered } from '../../scenario/entered.ts';
+import styles from '../../style/more.css?inline';
+import { moreSheet } from '../../style/sheets.ts';
+import { type PageProps, renderIfChanged } from '../card.ts';
+import { faults } from '../controls/faults.ts';
+import { groupControls, groupsWithWarnings } from '../controls/groups.ts';
+import { type Content, type ControlsProps, field, hasGroup, withKnownTargets } from '../controls/panel.ts';
+import { lines } from '../icons.ts';
+import { withServerNames } from '../renamed.ts';
+import { panelFrame } from '../stage/panel-frame.ts';
+import { stageWords } from '../stage/words.ts';
+import { find } from './find.ts';
+import type { Findable } from './findable.ts';
+import { otherMoves } from './moves.ts';
+import { withIds } from './named-servers.ts';
+import { result } from './result.ts';
+
+moreSheet.replaceSync(styles);
+
+const BACK = lines('m10 3.5-4.5 4.5 4.5 4.5');
+const FORWARD = lines('m6 3.5 4.5 4.5-4.5 4.5');
+
+/** What each group has, in the order of the list: first what goes wrong, then what can be set. */
+const CONTENTS: Readonly<Record<Group, string>> = {
+  faults: 'Crash, pause, power loss',
+  network: 'Splits, latency, lost messages',
+  disk: 'Slow, full, lying or wiped',
+  clocks: 'Drift and jumps',
+  clients: 'Writes, reads, a steady load',
+  members: 'Add and remove servers',
+  timing: 'Timeouts, heartbeat, PreVote',
+  log: 'Snapshots, batches, repair',
+  reads: 'Read modes and leases',
+  rules: 'Turn off a rule of Raft',
+  start: 'Size, seed, protocol, presets',
+};
+
+export function morePanel(props: PageProps): TemplateResult {
+  const label = stageWords(props.state)('More…');
+  const content = renderIfChanged('controls', props.viewModel, () => contentOf(props));
+  return panelFrame(props, { panel: 'more', label, look: 'more-panel', field: '[type=search]' }, content);
+}
+
+function contentOf(props: PageProps): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  const panel = withKnownTargets({ ...props, remarkOn: (commands) => timerRemark(commands, props) });
+  const typed = field(panel, 'find', '');
+  const query = withIds(typed.trim(), viewModel.ui.names);
+  const found = query === '' ? null : find(query, 'stage', viewModel.frame.protocol);
+  const group = state.scene.group !== null && hasGroup(panel, state.scene.group) ? state.scene.group : null;
+  const edit = ({ target }: Event) =>
+    dispatch({ type: 'fieldEdited', name: 'find', value: (target as HTMLInputElement).value });
+  let body: TemplateResult;
+  if (found?.length) body = html`${results(found, query, panel)}${backButton(null, panel)}`;
+  else if (found)
+    body = html`<p class="soft">Nothing matches. Try other words, or look in a group.</p>${groupList(panel)}`;
+  else if (group) body = group === 'faults' ? faults(panel) : groupControls(group, panel);
+  else body = html`${otherMoves(panel)}${groupList(panel)}`;
+  return html`<div class="more-search" role="search">
+      <input type="search" class="field" aria-label="Find a move, fault or setting" placeholder="Find: slow disk, reply lost, clock…"
+        autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="search" .value=${typed} @input=${edit} @keydown=${toFirstControl} />
+      <span class="visually-hidden" role="status">${found && `${found.length} found${found[0] ? `, first: ${found[0].title}` : ''}`}</span>
+    </div>
+    ${group && !found ? html`<div class="more-head"><h2>${GROUPS[group]}</h2>${backButton(group, panel)}</div>` : nothing}
+    ${keyed(query || group, html`<div class="more-body described">${withServerNames(body, viewModel.ui)}</div>`)}`;
+}
+
+/** While time waits, a command that is no move lets it run again. */
+function timerRemark(commands: Entered, { viewModel }: PageProps): Content {
+  if (!isMoveByMove(viewModel.scenario) || typeof commands === 'string' || commands.length === 0)
+    return nothing;
+  return movesFor(commands, viewModel.frame)
+    ? nothing
+    : html` <span class="needs">Needs running timers.</span>`;
+}
+
+/** Enter does not act at once, because the first result may be a fault that the visitor did not mean. */
+function toFirstControl(event: KeyboardEvent): void {
+  if ((event.key !== 'Enter' && event.key !== 'ArrowDown') || event.isComposing) return;
+  event.preventDefault();
+  focusSoon(
+    event,
+    '.found:first-child :is(.told, .composed) :is(button, input, select):enabled',
+    '.more-body :enabled',
+  );
+}
+
+/** Focuses the first of these that the panel has after its next rendering. */
+function focusSoon({ currentTarget }: Event, ...selectors: string[]): void {
+  const panel = (currentTarget as Element).closest('.more-panel');
+  requestAnimationFrame(() =>
+    selectors
+      .map((selector) => panel?.querySelector<HTMLElement>(selector))
+      .find(Boolean)
+      ?.focus(),
+  );
+}
+
+const results = (found: readonly Findable[], query: string, panel: ControlsProps): TemplateResult =>
+  html`<ol class="found-list described" aria-label="Results">${found.map((item) => result(item, query, panel))}</ol>`;
+
+/** The results for the search field of the panel *Controls*. */
+export function foundControls(typed: string, panel: ControlsProps): TemplateResult {
+  const query = withIds(typed, panel.viewModel.ui.names);
+  const found = find(query, 'controls', panel.viewModel.frame.protocol);
+  return found.length > 0 ? results(found, query, panel) : html`<p class="soft">No control matches.</p>`;
+}
+
+function groupList(panel: ControlsProps): TemplateResult {
+  const warned = groupsWithWarnings(panel);
+  const row = (group: Group) => {
+    const open = (event: Event) => {
+      panel.dispatch({ type: 'groupChosen', group });
+      focusSoon(event, '.more-back');
+    };
+    const contents = warned.includes(group)
+      ? html`<span class="needs">The settings have a warning</span>`
+      : html`<span class="soft">${CONTENTS[group]}</span>`;
+    return html`<button type="button" data-group=${group} @click=${open}><b>${GROUPS[group]}</b> ${contents}${FORWARD}</button>`;
+  };
+  const groups = (Object.keys(CONTENTS) as Group[]).filter((group) => hasGroup(panel, group));
+  return html`<div class="more-groups" role="group" aria-label="Groups">${groups.map(row)}</div>`;
+}
+
+function backButton(from: Group | null, { dispatch }: ControlsProps): TemplateResult {
+  const back = (event: Event) => {
+    dispatch({ type: 'groupChosen', group: null });
+    focusSoon(event, `[data-group=${from}]`, '[data-group]');
+  };
+  return html`<button type="button" class="more-back" @click=${back}>${BACK}All groups</button>`;
+}

@@ -1,0 +1,126 @@
+// The moves of *Move by move* in *More…*: all of them while time waits, and for a search those that no command can make.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { MoveKind } from '../../moves/typed/kinds.ts';
+import { canSwitch } from '../../state/state.ts';
+import type { WhatIfLabel } from '../../translations/what-if.ts';
+import type { ControlsProps } from '../controls/panel.ts';
+import { moveByMoveViews } from '../stage/load-move-bar.ts';
+import { choiceButton, type MenuProps, moreRows, moveButton } from '../what-if/menus.ts';
+import { actionButton, explained, explainedRow } from './buttons.ts';
+import type { Findable } from './findable.ts';
+
+/** `null` while time runs. A move closes *More…*, which covers the list with its outcome. So does a menu, which takes its place. */
+function movesOf(panel: ControlsProps): MenuProps | null {
+  const moves = moveByMoveViews(panel)?.menuProps(panel);
+  if (!moves) return null;
+  const closing =
+    <Value>(act: (value: Value) => void) =>
+    (value: Value) => {
+      panel.dispatch({ type: 'stagePanelToggled', panel: 'more' });
+      act(value);
+    };
+  const { move, openMenu, pressServer, closeMenu } = moves.actions;
+  const actions = {
+    move: closing(move),
+    openMenu: closing(openMenu),
+    pressServer: closing(pressServer),
+    closeMenu,
+  };
+  return { ...moves, actions };
+}
+
+/** The moves that the bottom bar has no room for. */
+export function otherMoves(panel: ControlsProps): TemplateResult | typeof nothing {
+  const moves = movesOf(panel);
+  return moves
+    ? html`<div class="more-moves" lang=${panel.state.scene.lang || nothing}>${moreRows(moves)}</div>`
+    : nothing;
+}
+
+/** `kinds` are moves, or the labels of choices of servers. */
+function move(
+  title: string,
+  description: string,
+  kinds: readonly (MoveKind | WhatIfLabel)[],
+  words: string,
+): Findable {
+  function draw(panel: ControlsProps): TemplateResult {
+    const moves = movesOf(panel);
+    if (!moves) {
+      const isPossible = canSwitch(panel.state, panel.viewModel.scenario);
+      const turnOn = actionButton('Let time wait', { type: 'moveByMoveToggled' }, panel, isPossible);
+      return explained(turnOn, html`${description} <span class="needs">Needs Move by move.</span>`);
+    }
+    const buttons = [
+      ...moves.offers
+        .filter((offer) => kinds.includes(offer.move[0]))
+        .map((offer) => moveButton(moves, offer.move, false)),
+      ...moves.choices
+        .filter(({ label }) => kinds.includes(label))
+        .map((choice) => choiceButton(moves, choice)),
+    ];
+    return explainedRow(
+      buttons,
+      buttons.length > 0 ? description : `${description} That is not possible now.`,
+    );
+  }
+  return { title, description, words, protocol: 'raft', weight: 0.8, draw };
+}
+
+export const MOVE_ITEMS: readonly Findable[] = [
+  move(
+    'Write to some servers only',
+    'The entry reaches only the followers that you choose.',
+    ['Write to some servers…', 'writeReachingOne', 'append'],
+    'partial replication, replicate to one follower, make the logs differ, truncate the log of a follower, extra entries, uncommitted entry, write reaches only a minority, leader crashes before it replicates, diverging logs, conflicting logs, overwrite an entry, Figure 8',
+  ),
+  move(
+    'Stop a write halfway',
+    'The write stops before the leader has the replies, or before the followers know of the commit.',
+    ['writeStored', 'writeCommitted'],
+    'crash in the middle of a write, leader crashes before the commit, after the commit, before it answers the client, mid-write, unfinished write, during replication',
+  ),
+  move(
+    'Choose who runs for leader',
+    'The server asks all voters, or only those that you choose.',
+    ['elect', 'forceElection', '# asks only some voters…'],
+    'elect a specific server, choose the candidate, control the votes, who votes for whom, split vote, make a server win',
+  ),
+  move(
+    'Replicate the log',
+    'The leader sends its entries to its followers.',
+    ['replicate', 'sendLog', 'sendEntry'],
+    'send AppendEntries, follower catches up, bring up to date',
+  ),
+  move(
+    'Delay all messages on a link',
+    'They wait until you release them.',
+    ['Cut or delay a link…', 'release', 'deliver'],
+    'hold all messages, release the messages, delay a link',
+  ),
+  move(
+    'Let messages arrive',
+    'The messages in flight arrive, or the timers run for a while.',
+    ['continue', 'run'],
+    'let it run, continue, wait, let time pass, settle',
+  ),
+  move(
+    'Retry an operation',
+    'The client sends its last operation again.',
+    ['retry'],
+    'client retries, same request twice, duplicate request',
+  ),
+  move(
+    'Replace a voter',
+    'Another server takes its place, by joint consensus.',
+    ['Replace a voter…'],
+    'swap a server, stop in the joint phase',
+  ),
+  move(
+    'Read as a second client',
+    'Another client asks the server that you choose.',
+    ['Read as a second client…'],
+    'another client reads',
+  ),
+];

@@ -1,0 +1,63 @@
+// Finds controls with the words, the spelling and the ranking of the website's search.
+
+import { Collection } from '../../search/collection.ts';
+import type { SearchEntry } from '../../search/entry.ts';
+import { parseQuery } from '../../search/query.ts';
+import { Spelling } from '../../search/spelling.ts';
+import { termsOfText } from '../../search/words.ts';
+import type { Findable } from './findable.ts';
+
+/** What people say around a wish. The website's search keeps these words, because texts can be about them. */
+const FILLER =
+  /\b(simulate[ds]?|simulating|pretend|wanna|want(s|ed)? to|(i'?d|would) like|try(ing)? to|is there (a|any) way to|able to|(for|to) (my|the) (students|class|audience)|for a (while|bit|moment)|right now|somehow|suddenly|button|option|control|setting|temporarily)\b/gi;
+
+/** What a phrase says about the control that is meant. Which server, and for how long, is a matter for the result. */
+const REWORDINGS: readonly (readonly [phrase: RegExp, words: string])[] = [
+  [/\b(s|server |node )\d+\b/gi, 'server'],
+  [/\b(c|client )\d\b/gi, 'client'],
+  [/\b(\d[\d.]* ?|(a|a few|one|two|three|five|ten) )(u?s|ms|secs?|(milli)?seconds?|minutes?)\b/gi, ' '],
+  [/\d[\d.]* ?%/g, 'percent'],
+  [/\b(can['’]?t|cannot|can no longer|unable to) (see|reach|talk|communicate)\b/gi, 'link $2'],
+  // Here “put” is not the operation.
+  [/\bput (?=the|all|one|two|some|server)/gi, ' '],
+];
+
+/** Papers and libraries write one term as PreVote, pre-vote, pre_vote or “pre vote”. Keyboards lack the labels' curly apostrophe. */
+const withoutSpelling = (text: string): string => text.toLowerCase().replace(/[\s_'’…-]/g, '');
+
+/** Nearly every wish is about a server, so that word only decides between equals. */
+const INCIDENTAL = termsOfText('server');
+
+const MOST_RESULTS = 6;
+/** Scores fall steeply among such short entries, and the second guess is often the one that was meant. */
+const LEAST_SHARE = 0.02;
+
+export class ControlSearch {
+  readonly #collection = new Collection({ leastShare: LEAST_SHARE });
+  readonly #spelling = new Spelling();
+  readonly #items = new Map<SearchEntry, Findable>();
+
+  constructor(items: readonly Findable[]) {
+    for (const item of items) {
+      const { title, names = [], words, description, weight = 1 } = item;
+      const keywords = [...names, ...words.split(', ')];
+      const entry = { url: '', title, keywords, passages: [{ text: description }], weight };
+      this.#items.set(entry, item);
+      this.#collection.add(entry);
+      this.#spelling.add(entry);
+    }
+  }
+
+  /** The best first. */
+  find(text: string): Findable[] {
+    const typed = withoutSpelling(text);
+    const named = [...this.#items.values()].filter(({ title, names = [] }) =>
+      [title, ...names].some((name) => withoutSpelling(name) === typed),
+    );
+    const wish = REWORDINGS.reduce((reworded, [phrase, words]) => reworded.replace(phrase, words), text);
+    const query = parseQuery(wish.replace(FILLER, ' '), this.#spelling) ?? parseQuery(wish, this.#spelling);
+    const matches = query === null ? [] : this.#collection.find({ ...query, incidental: INCIDENTAL });
+    const ranked = matches.flatMap(({ entry }) => this.#items.get(entry) ?? []);
+    return [...new Set([...named, ...ranked])].slice(0, MOST_RESULTS);
+  }
+}
