@@ -189,12 +189,14 @@ export function clampWindow(fromUs: number, toUs: number): Window {
 
 /**
  * The positions of the rows of the space-time diagram, from top to bottom: axis, servers, notes about the cluster,
- * clients, playhead.
+ * clients.
  */
 export interface SpaceTimeLayout {
   readonly scale: TimeScale;
   /** The y coordinate of each lane: first the servers, then the clients. */
   readonly lanes: readonly number[];
+  /** How far a lane's band or bar extends above and below it at `x`. Arrows start and end there. */
+  edgeAt(lane: number, x: number): number;
   /** The distance between neighbouring server lanes. */
   readonly pitch: number;
   /** The height of an operation's bar in a client lane. */

@@ -17,7 +17,7 @@ export function stretchIn(box: Box, a: Point, b: Point): Stretch | undefined {
 }
 
 /** The parts of the line from `a` to `b` that are outside all boxes, in order. */
-function freeStretches(a: Point, b: Point, boxes: readonly Box[]): Stretch[] {
+export function freeStretches(a: Point, b: Point, boxes: readonly Box[]): Stretch[] {
   const hidden = boxes.map((box) => stretchIn(box, a, b)).filter((one) => one !== undefined);
   const free: Stretch[] = [];
   let reached = 0;

@@ -28,6 +28,8 @@ export const ROW_LENGTH = 10;
 export const FATE_COLUMN = 8;
 /** The fate of a message that has not arrived yet. */
 export const FLYING_FATE = 0;
+/** The fates of a message that was lost on its way, and on arrival. */
+export const LOST_FATES = [2, 3];
 /** The fate of a held message. */
 export const HELD_FATE = 4;
 /** The fate of a message that arrived, if a trace does not say which of several equal ones it was. */

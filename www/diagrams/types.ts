@@ -21,7 +21,7 @@ import {
 import type { LogAnnotations } from './annotations/types.ts';
 import type { Appearance, ClusterLayer, NotedLinks } from './appearance.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
-import type { Point, Size, SpaceTimeLayout } from './geometry.ts';
+import type { Box, Point, Size, SpaceTimeLayout } from './geometry.ts';
 import type { Motion } from './motion.ts';
 import type { RemovedEntry, Spotlight } from './spotlight.ts';
 
@@ -153,7 +153,8 @@ export interface Annotator extends ClusterLayer, NotedLinks {
 /** Writes the names of messages over the diagrams. */
 export interface Labels {
   cluster(frame: Frame, ui: Ui): TemplateResult;
-  spaceTime(data: SpaceTimeData, layout: SpaceTimeLayout): TemplateResult;
+  /** `texts` are the boxes of the diagram's own texts. */
+  spaceTime(data: SpaceTimeData, layout: SpaceTimeLayout, texts: readonly Box[]): TemplateResult;
 }
 
 /** The actions that diagrams dispatch. The page has more actions (see state/actions.ts). */

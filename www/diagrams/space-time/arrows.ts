@@ -3,8 +3,16 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { KINDS, MESSAGES, type PacketKind } from '../../generated/engine.ts';
-import { type Styled, translated } from '../appearance.ts';
-import { clamp, memoize, pixelsPerUs, round, type SpaceTimeLayout } from '../geometry.ts';
+import {
+  type Box,
+  clamp,
+  isInBox,
+  memoize,
+  type Point,
+  pixelsPerUs,
+  round,
+  type SpaceTimeLayout,
+} from '../geometry.ts';
 import {
   type Arrow,
   areArrowsVisible,
@@ -12,13 +20,15 @@ import {
   arrowCount,
   GUESSED_FATE,
   HELD_FATE,
+  LOST_FATES,
   MIN_ARROW_WIDTH,
 } from '../message-rows.ts';
+import { grown } from '../segments.ts';
 import { classes, sortedByLook } from '../selectable.ts';
 import { messageColour, type SpaceTimeData } from '../types.ts';
+import { type Ends, lineAround, piecesAround } from './layout.ts';
 
-const LOST = 2;
-const LOST_ON_ARRIVAL = 3;
+const [LOST, LOST_ON_ARRIVAL] = LOST_FATES;
 const IN_FLIGHT = 0;
 /** The largest number of arrows that a browser draws smoothly. */
 const MAX_ARROWS = 1500;
@@ -47,64 +57,93 @@ export const visibleArrows = (
   return { arrows: informative, hint: informative.length < all.length ? 'zoom in to see heartbeats' : null };
 };
 
-/**
- * The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
- */
-export const arrowEnds = (
-  a: Arrow,
-  layout: SpaceTimeLayout,
-  endUs: number,
-): [number, number, number, number] => {
-  const { scale, lanes } = layout;
+/** Half the size of the cross of a lost message, and of a lost heartbeat. */
+const CROSS = { strong: 3.5, calm: 2.5 };
+
+/** The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last. */
+export const arrowEnds = (a: Arrow, layout: SpaceTimeLayout, endUs: number): Ends => {
+  const { scale, lanes, edgeAt } = layout;
   const perUs = pixelsPerUs(scale);
   const x = (us: number): number => scale.left + (us - scale.fromUs) * perUs;
-  const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-  if (a.fate === LOST) return [x(a.sentUs), y1, x(a.endUs), (y1 + y2) / 2];
-  // A held message ends half way, whenever it was held: what matters is that it does not arrive.
-  if (a.fate === HELD_FATE) return [x(a.sentUs), y1, x((a.sentUs + a.endUs) / 2), (y1 + y2) / 2];
-  if (a.fate !== IN_FLIGHT) return [x(a.sentUs), y1, x(a.endUs), y2];
+  const [from, to] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
+  const [x1, x2, down] = [x(a.sentUs), x(a.endUs), Math.sign(to - from)];
+  const y1 = from + down * edgeAt(a.from, x1);
+  if (a.fate === LOST || a.fate === HELD_FATE) {
+    // A held message ends half way, whenever it was held: what matters is that it does not arrive.
+    const end = a.fate === LOST ? x2 : (x1 + x2) / 2;
+    const middle = (from + to) / 2;
+    const lane = lanes.findIndex((y, i) => Math.abs(y - middle) < edgeAt(i, end));
+    const y = lane < 0 ? middle : (lanes[lane] as number) - down * (edgeAt(lane, end) + CROSS.strong);
+    return [x1, y1, end, y];
+  }
+  const edge = edgeAt(a.to, x2);
+  const y2 = to - down * (edge > 0 && a.fate === LOST_ON_ARRIVAL ? edge + CROSS.strong : edge);
+  if (a.fate !== IN_FLIGHT) return [x1, y1, x2, y2];
   const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
-  return [x(a.sentUs), y1, x(a.sentUs + (a.endUs - a.sentUs) * covered), y1 + (y2 - y1) * covered];
+  return [x1, y1, x1 + (x2 - x1) * covered, y1 + (y2 - y1) * covered];
 };
+
+export interface DrawnArrow {
+  readonly arrow: Arrow;
+  readonly ends: Ends;
+  /** Whether it stays in the background: thin, pale and without a head. Time shows its direction. */
+  readonly isCalm: boolean;
+}
+
+export function drawnArrows({ arrows: rows, frame, lacksLatency }: SpaceTimeData, layout: SpaceTimeLayout) {
+  const { left, right } = layout.scale;
+  const shown = visibleArrows(rows, layout);
+  const isWideEnough = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings);
+  const arrows = shown.arrows.map(
+    (arrow): DrawnArrow => ({ arrow, ends: arrowEnds(arrow, layout, frame.endUs), isCalm: isFaint(arrow) }),
+  );
+  return { arrows, hint: isWideEnough ? shown.hint : ZOOM_HINT };
+}
+
+/** A head, cross or bar reaches about this far from its middle. */
+export const TIP_RADIUS = 4.4;
+
+/** The middle of an arrow's head, cross or bar. */
+export function tipOf({ arrow, ends }: DrawnArrow): Point {
+  const [dx, dy] = [ends[2] - ends[0], ends[3] - ends[1]];
+  const back = isLost(arrow) || arrow.fate === HELD_FATE ? 0 : 4 / (Math.sqrt(dx * dx + dy * dy) || 1);
+  return { x: ends[2] - dx * back, y: ends[3] - dy * back };
+}
 
 interface Strokes {
   lines: string;
   heads: string;
 }
 
-export const drawArrows = (
-  { arrows: rows, frame, lacksLatency }: SpaceTimeData,
-  layout: SpaceTimeLayout,
-  ui: Styled = {},
-): TemplateResult => {
-  const shown = visibleArrows(rows, layout);
-  const { left, right } = layout.scale;
-  const { arrows } = shown;
-  const isWideEnough = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings);
-  const hint = isWideEnough ? shown.hint : ZOOM_HINT;
+export const drawArrows = (arrows: readonly DrawnArrow[], texts: readonly Box[]): TemplateResult => {
   const looks = new Map<string, Strokes>();
-  let [crosses, bars] = ['', ''];
-  for (const arrow of arrows) {
-    const ends = arrowEnds(arrow, layout, frame.endUs);
+  const nearTexts = texts.map((text) => grown(text, TIP_RADIUS));
+  let [crosses, calmCrosses, bars] = ['', '', ''];
+  for (const drawn of arrows) {
+    const { arrow, ends, isCalm } = drawn;
     const classNames = lookOf(
       arrow.term,
       arrow.kind,
-      (isFaint(arrow) ? ROUTINE_FLAG : 0) +
-        (arrow.refused ? REFUSED_FLAG : 0) +
-        (isLost(arrow) ? LOST_FLAG : 0),
+      (isCalm ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0),
     );
     const strokes = looks.get(classNames) ?? { lines: '', heads: '' };
     looks.set(classNames, strokes);
-    strokes.lines += arrow.fate === GUESSED_FATE ? wave(ends) : line(ends);
-    if (isLost(arrow)) crosses += cross(ends[2], ends[3]);
-    else if (arrow.fate === HELD_FATE) bars += bar(ends[2], ends[3]);
-    else if (arrow.fate !== IN_FLIGHT) strokes.heads += head(ends);
+    strokes.lines +=
+      arrow.fate === GUESSED_FATE ? piecesAround(ends, texts).map(wave).join('') : lineAround(ends, texts);
+    const isStopped = isLost(arrow) || arrow.fate === HELD_FATE;
+    if (!isStopped && (isCalm || arrow.fate === IN_FLIGHT)) continue;
+    // The text of an event avoids the tips. That of a band or a note has nowhere else to go.
+    const tip = tipOf(drawn);
+    if (nearTexts.some((text) => isInBox(tip, text))) continue;
+    if (!isStopped) strokes.heads += head(ends);
+    else if (arrow.fate === HELD_FATE) bars += bar(tip.x, tip.y);
+    else if (isCalm) calmCrosses += cross(tip.x, tip.y, CROSS.calm);
+    else crosses += cross(tip.x, tip.y, CROSS.strong);
   }
   return svg`<g clip-path="url(#space-time-window)">
-      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => svg`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
-      <path class="lost-mark" d=${crosses} />${bars === '' ? nothing : svg`<path class="held-mark" d=${bars} />`}
-    </g>
-    ${hint === null ? nothing : svg`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
+    ${sortedByLook(looks).map(([classNames, { lines, heads }]) => svg`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
+    <path class="lost-mark faint" d=${calmCrosses} /><path class="lost-mark" d=${crosses} />${bars === '' ? nothing : svg`<path class="held-mark" d=${bars} />`}
+  </g>`;
 };
 
 const isLost = ({ fate }: Arrow): boolean => fate === LOST || fate === LOST_ON_ARRIVAL;
@@ -123,11 +162,8 @@ const lookOf = memoize((term: number, kindNumber: number, flags: number): string
   );
 });
 
-export const line = ([x1, y1, x2, y2]: readonly number[]): string =>
-  `M${round(x1 as number)} ${round(y1 as number)}L${round(x2 as number)} ${round(y2 as number)}`;
-
 /** A wavy line, for an arrow that is guessed. */
-export const wave = ([x1, y1, x2, y2]: readonly [number, number, number, number]): string => {
+export const wave = ([x1, y1, x2, y2]: Ends): string => {
   const bends = clamp(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
   const [dx, dy] = [(x2 - x1) / bends, (y2 - y1) / bends];
   const bend = `${dx.toFixed(2)} ${dy.toFixed(2)}`;
@@ -135,7 +171,7 @@ export const wave = ([x1, y1, x2, y2]: readonly [number, number, number, number]
 };
 
 /** An arrowhead with its tip just before the lane. */
-export const head = ([x1, y1, x2, y2]: readonly [number, number, number, number], size = 6): string =>
+export const head = ([x1, y1, x2, y2]: Ends, size = 6): string =>
   `M${round(x2)} ${round(y2)}${headOf(Math.round((Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI), size)}`;
 
 /** Formatting numbers is the most expensive part of an arrow, so each direction's head is made only once. */
@@ -145,9 +181,7 @@ const headOf = memoize((degrees: number, size: number): string => {
   return `m${round(-ux * 1.5)} ${round(-uy * 1.5)}l${round(-bx - uy * half)} ${round(-by + ux * half)}l${round(2 * uy * half)} ${round(-2 * ux * half)}z`;
 });
 
-const cross = (x: number, y: number): string => {
-  const [l, r, t, b] = [round(x - 3.5), round(x + 3.5), round(y - 3.5), round(y + 3.5)];
-  return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
-};
+const cross = (x: number, y: number, half: number): string =>
+  `M${round(x - half)} ${round(y - half)}l${2 * half} ${2 * half}m0 ${-2 * half}l${-2 * half} ${2 * half}`;
 
 const bar = (x: number, y: number): string => `M${round(x)} ${round(y - 5)}V${round(y + 5)}`;

@@ -1,30 +1,45 @@
 // Draws disk writes below the server lanes of the space-time diagram.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { pixelsPerUs, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
+import { type Box, pixelsPerUs, round, type SpaceTimeLayout } from '../geometry.ts';
 import type { SpaceTimeData } from '../types.ts';
+import { lineAround, xWithinWindow } from './layout.ts';
 import { areWritesVisible, MIN_WRITE_WIDTH } from './markers.ts';
 
-/** The x coordinate of a time, limited to the window. */
-export const xWithinWindow = ({ scale }: SpaceTimeLayout, us: number): number =>
-  round(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
+export interface DrawnWrite {
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  readonly state: 'waiting' | 'synced' | 'synced later';
+  /** The place of the mark at its end. */
+  readonly box: Box;
+}
 
-/**
- * Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
- */
-export const drawWrites = (data: SpaceTimeData, layout: SpaceTimeLayout): TemplateResult | typeof nothing => {
-  const { lanes, frame } = data;
-  if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return nothing;
-  let [lines, unsynced, synced] = ['', '', ''];
+export function writesOf({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayout): DrawnWrite[] {
+  if (!areWritesVisible(frame, pixelsPerUs(layout.scale))) return [];
+  const writes: DrawnWrite[] = [];
   for (const [lane, writtenUs, syncedUs] of lanes.writes) {
     const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
-    if (to < from || to === layout.scale.left) continue;
-    const y = (layout.lanes[lane] as number) + 6;
-    if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
-    else if (to - from >= MIN_WRITE_WIDTH) {
-      lines += `M${from} ${y}H${to}`;
-      if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
-    }
+    if (to < from || to === layout.scale.left || (syncedUs && to - from < MIN_WRITE_WIDTH)) continue;
+    const y = round((layout.lanes[lane] as number) + Math.max(4, layout.edgeAt(lane, to) + 2.5));
+    const state = !syncedUs ? 'waiting' : syncedUs <= layout.scale.toUs ? 'synced' : 'synced later';
+    writes.push({ from, to, y, state, box: { x: round(to - 1.5), y: round(y - 1.5), width: 3, height: 3 } });
+  }
+  return writes;
+}
+
+/** Draws a thin line from each write to the square that marks its sync. The line is dotted while the write is not on disk. */
+export function drawWrites(
+  writes: readonly DrawnWrite[],
+  texts: readonly Box[],
+): TemplateResult | typeof nothing {
+  if (writes.length === 0) return nothing;
+  let [lines, unsynced, synced] = ['', '', ''];
+  for (const { from, to, y, state, box } of writes) {
+    const line = lineAround([from, y, to, y], texts);
+    if (state === 'waiting') unsynced += line;
+    else lines += line;
+    if (state === 'synced') synced += `M${box.x} ${box.y}h3v3h-3z`;
   }
   return svg`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
-};
+}

@@ -7,21 +7,34 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { time } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { editableName, nameOf } from '../appearance.ts';
-import { clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
+import { type Box, clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName } from '../large-clusters.ts';
+import { memo } from '../memo.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { balanced, monospaceWidth, textWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeDiagram, Ui } from '../types.ts';
 import { drawArrows } from './arrows.ts';
 import { drawOperations } from './client-lanes.ts';
-import { drawWrites, xWithinWindow } from './disk-writes.ts';
+import { drawWrites } from './disk-writes.ts';
 import { gestureListeners, type SpaceTimeGestures } from './gestures.ts';
-import { layOutSpaceTime, ticks } from './layout.ts';
-import { drawOutageLabels, drawOutages, drawWalls, hatchings } from './outages.ts';
+import {
+  baselineOf,
+  FONT_SIZE,
+  layOutSpaceTime,
+  lineAround,
+  piecesAround,
+  serversBottom,
+  ticks,
+  xWithinWindow,
+} from './layout.ts';
+import { drawPartitions } from './partitions.ts';
+import { type Plan, planOf } from './plan.ts';
 import { drawViolationEvents, selectedArrows } from './selection.ts';
-import { drawLanes, drawMarks, drawStagedLabels } from './server-lanes.ts';
+import { drawLabels, drawLanes, drawMarks, drawMoments } from './server-lanes.ts';
 import { styledWindow } from './styled.ts';
 import { summarizeWindow } from './summary.ts';
+
+const plans = memo<Plan & { readonly times: readonly Tick[] }>();
 
 export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
   const summary = summarizeWindow(whole, ui);
@@ -31,69 +44,115 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
   // During playback the playhead may be ahead of the frame.
   const endUs = Math.max(frame.endUs, atUs);
   const { width, height } = ui.size['space-time'];
-  const layout = layOutSpaceTime(
-    frame.servers.length,
-    frame.clients.length,
-    ui.size['space-time'],
-    ui.window.fromUs,
-    ui.window.toUs,
-    Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))),
-  );
-  const { left, right } = layout.scale;
-  const listeners = gestureListeners(layout, data, ui, dispatch);
-  // What does not move with the playhead is drawn again only when it changes.
+  const { fromUs, toUs } = ui.window;
+  const past = data.lanes.marks.findLastIndex((mark) => mark.atUs <= atUs);
+  // A stage does not tell what is still to come.
+  const toldUs = ui.isOnStage ? Math.max(frame.atUs, data.lanes.marks[past]?.atUs ?? 0) : Infinity;
+  // What does not move with the playhead is planned and drawn again only when it changes.
   const inputs = [
     summary.arrows,
-    summary.lanes,
     ui.appearance,
-    ui.window.fromUs,
-    ui.window.toUs,
+    ui.highlight,
+    fromUs,
+    toUs,
     width,
     height,
     frame.endUs,
+    frame.clients.length,
+    toldUs,
+    ui.flights === null,
   ];
+  const plan = plans(summary.lanes, inputs, () => {
+    const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));
+    const rows = layOutSpaceTime(
+      frame.servers.length,
+      frame.clients.length,
+      { width, height },
+      fromUs,
+      toUs,
+      nameWidth,
+    );
+    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui) };
+  });
+  const { layout, texts, allTexts, times } = plan;
+  const { left, right } = layout.scale;
+  const listeners = gestureListeners(layout, data, ui, dispatch);
+  const flag = ui.isStill ? null : flagOf(atUs, layout, ui);
+  const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
   return svg`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
     <defs>
-      ${hatchings}
       <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
       <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
     </defs>
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     ${unknownFuture(endUs, layout)}
-    <g class="inert">${guard(inputs, () => svg`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
-    ${guard([...inputs, ui.selection, ui.highlight], () => {
-      return svg`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
-        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
+    <g class="inert">${guard([plan], () => svg`${drawPartitions(data, layout, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
+      ${guard([plan, shownTimes.length, times.findIndex((one, i) => one !== shownTimes[i])], () => axis(shownTimes, layout))}</g>
+    ${guard([plan, ui.selection], () => {
+      return svg`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
+        <g clip-path="url(#space-time-signs)">${drawMarks(data, plan, ui, dispatch)}${drawViolationEvents(plan.rings, ui, dispatch)}</g>`;
     })}
-    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
+    ${selectedArrows(data, layout, ui.selection, allTexts)}${ui.labels?.spaceTime(data, layout, allTexts)}
     ${knownFuture(atUs, endUs, layout)}
+    ${guard([plan, past], () => svg`${drawLabels(data, plan, atUs)}${zoomHint(plan)}`)}
     ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
-    ${ui.appearance && ui.isOnStage ? nothing : guard(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${ui.isStill ? nothing : playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : nothing}
+    ${ui.appearance && ui.isOnStage ? nothing : guard([plan], () => zoomButtons(layout, ui, dispatch))}
+    ${ui.isStill ? nothing : playhead(flag, atUs, endUs, layout, allTexts, listeners)}
   </svg>`;
 };
 
-/** The number of axis steps that share one origin. */
-const STEPS_PER_ORIGIN = 64;
+/** A text on the axis. It stands for the time at `x`, and extends `from` and `to` these x coordinates. */
+interface AxisText {
+  readonly x: number;
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
 
-/** Draws the times at the top, and faint lines below them. */
-const axis = (layout: SpaceTimeLayout, ui: Ui): TemplateResult => {
+interface Tick extends AxisText {
+  readonly us: number;
+}
+
+/** The round times in the window. One whose label would reach beyond the window has only its line. */
+function timesOf({ scale }: SpaceTimeLayout, ui: Ui): Tick[] {
   // Times that are a few µs apart but far from the start have long labels.
-  const hasLongLabels = pixelsPerUs(layout.scale) > 0.02 || layout.scale.toUs >= 100_000_000;
-  const { stepUs, at } = ticks(layout.scale, hasLongLabels ? 112 : 84);
-  // Labels are placed relative to a common origin, so that only the group moves as time goes on.
-  const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
-  const x = (us: number): number => round((us - first) * pixelsPerUs(layout.scale));
-  const from = round(xOf(layout.scale, first));
-  return svg`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join('')} />
-    ${repeat(at, Number, (us) => {
-      const position = from + x(us);
-      if (position > layout.scale.right - 24) return nothing;
-      return svg`<text class=${classes('tick', position < layout.scale.left + 24 && 'start')} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
-    })}</g>`;
-};
+  const hasLongLabels = pixelsPerUs(scale) > 0.02 || scale.toUs >= 100_000_000;
+  const { stepUs, at } = ticks(scale, hasLongLabels ? 112 : 84);
+  return at.map((us) => {
+    const x = round(xOf(scale, us));
+    const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
+    const width = textWidth(text, FONT_SIZE);
+    const from = Math.max(scale.left - 2, x - width / 2);
+    return { us, x, text: from + width > scale.right + 10 ? '' : text, from, to: from + width };
+  });
+}
+
+const grid = ({ times, layout, texts }: Plan & { readonly times: readonly Tick[] }): TemplateResult =>
+  svg`<path class="grid" d=${times.map(({ x }) => lineAround([x, layout.top, x, serversBottom(layout)], texts)).join('')} />`;
+
+/** The number of pixels after which the labels of the axis get a new origin. */
+const ORIGIN_DISTANCE = 8192;
+
+/** Draws the times at the top. They are placed relative to a common origin, so that only the group moves as time goes on. */
+function axis(times: readonly Tick[], { scale }: SpaceTimeLayout): TemplateResult {
+  const origin = scale.left - ((scale.fromUs * pixelsPerUs(scale)) % ORIGIN_DISTANCE);
+  const label = ({ us, x, text, from, to }: Tick) => {
+    const isMoved = from + to > 2 * x + 1;
+    return svg`<text class="tick" x=${round((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${text}</text>`;
+  };
+  return svg`<g transform="translate(${round(origin)} 0)">${repeat(
+    times.filter(({ text }) => text !== ''),
+    ({ us }) => us,
+    label,
+  )}</g>`;
+}
+
+const zoomHint = ({ hint }: Plan): TemplateResult | typeof nothing =>
+  hint
+    ? svg`<text class="zoom-hint" x=${round(hint.box.x + hint.box.width)} y=${baselineOf(hint.box)}>${hint.text}</text>`
+    : nothing;
 
 /** In a trace without times, the line that stands for a time. Otherwise `null`. */
 const lineLabel = (us: number, { lineAtStart = null }: Ui): string | null =>
@@ -112,8 +171,8 @@ const tickLabel = (us: number, stepUs: number, toUs: number): string => {
 const ownNameWidth = (id: string, { appearance }: Ui): number =>
   textWidth(appearance?.names.get(id) ?? '', 13, true);
 
-/** At a smaller zoom, a client's name would be under 11 px. */
-const SMALLEST_NAME_ZOOM = 11 / 12;
+/** At a smaller zoom, a name would be smaller than the other texts. */
+const SMALLEST_NAME_ZOOM = FONT_SIZE / 13;
 
 /** Draws the names at the left. Clicking one selects its server or client. */
 const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Dispatch): TemplateResult => {
@@ -144,15 +203,15 @@ const laneNames = (frame: Frame, layout: SpaceTimeLayout, ui: Ui, dispatch: Disp
     ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, 'clientSelected'))}`;
 };
 
-/** Draws the zoom buttons below the lanes. */
-const zoomButtons = ({ scale, bottom }: SpaceTimeLayout, ui: Ui, dispatch: Dispatch): TemplateResult[] =>
+/** Draws the zoom buttons above the names. */
+const zoomButtons = ({ scale }: SpaceTimeLayout, ui: Ui, dispatch: Dispatch): TemplateResult[] =>
   [
     { label: 'Zoom out', x: scale.left - 37, sign: 'M-4 0H4', factor: 2 },
     { label: 'Zoom in', x: scale.left - 17, sign: 'M-4 0H4M0 -4V4', factor: 0.5 },
   ].map(({ label, x, sign, factor }) => {
     const middle = (ui.window.fromUs + ui.window.toUs) / 2;
     const zoom = dispatching(dispatch, { type: 'windowMoved', ...zoomWindow(ui.window, factor, middle) });
-    return svg`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
+    return svg`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} 10)" @click=${zoom} @keydown=${zoom}>
       <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
       <title>${label}</title></g>`;
   });
@@ -175,35 +234,42 @@ const unknownFuture = (endUs: number, layout: SpaceTimeLayout): TemplateResult |
   return svg`<rect class="not-yet" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
 };
 
+/** The playhead's time, which takes the place of the axis' labels around it. `null` if the playhead is outside the window. */
+function flagOf(atUs: number, { scale }: SpaceTimeLayout, ui: Ui): AxisText | null {
+  const x = round(xOf(scale, atUs));
+  if (x < scale.left - 0.5 || x > scale.right + 0.5) return null;
+  const text = lineLabel(atUs, ui) ?? time(atUs);
+  const half = round(monospaceWidth(text, FONT_SIZE) / 2 + 7);
+  const middle = clamp(x, scale.left - 6 + half, scale.right + 8 - half);
+  return { x, text, from: middle - half, to: middle + half };
+}
+
 /** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
 const playhead = (
+  flag: AxisText | null,
   atUs: number,
   endUs: number,
-  label: string,
-  layout: SpaceTimeLayout,
+  { scale, top, bottom }: SpaceTimeLayout,
+  texts: readonly Box[],
   listeners: Pick<SpaceTimeGestures, 'scrub' | 'key'>,
 ): TemplateResult => {
-  const { scale, top, bottom } = layout;
-  const x = round(xOf(scale, atUs));
-  const halfWidth = round(monospaceWidth(label, 11) / 2 + 9);
-  // The playhead moves as one group. Only near the edges its label is offset, to stay in sight.
-  const labelOffset = round(clamp(x, scale.left + halfWidth, scale.right - halfWidth) - x);
-  const isVisible = x >= scale.left - 0.5 && x <= scale.right + 0.5;
+  const draw = ({ x, text, from, to }: AxisText) => {
+    // The playhead moves as one group. Only near the edges its label is offset, to stay in sight.
+    const half = round((to - from) / 2);
+    const line = piecesAround([x, top - 1, x, bottom], texts).map(
+      ([, y1, , y2]) => `M0 ${round(y1)}V${round(y2)}`,
+    );
+    return svg`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
+        aria-valuenow=${atUs} aria-valuetext=${text} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+      <rect class="hit" x="-5" y=${top} width="10" height=${bottom - top} />
+      <path class="line" d=${line.join('')} />
+      <g transform="translate(${round(from + half - x)} 0)">
+        <rect class="flag" x=${-half} y="2" width=${2 * half} height="17" rx="8.5" />
+        <text class="flag-text" y="14.6">${text}</text>
+        <rect class="focus" x=${round(-half - 1.5)} y="1" width=${round(2 * half + 3)} height="19.5" rx="10" />
+      </g>
+    </g>`;
+  };
   return svg`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
-      @pointermove=${listeners.scrub} />
-    ${
-      isVisible
-        ? svg`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
-        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
-        <path class="line" d="M0 ${top}V${bottom + 4}" />
-        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
-        <g transform="translate(${labelOffset} ${bottom})">
-          <rect class="flag" x=${round(-halfWidth)} y="3" width=${round(2 * halfWidth)} height="18" rx="9" />
-          <text class="flag-text" y="16">${label}</text>
-          <rect class="focus" x=${round(-halfWidth - 2.5)} y="0.5" width=${round(2 * halfWidth + 5)} height="23" rx="11.5" />
-        </g>
-      </g>`
-        : nothing
-    }`;
+      @pointermove=${listeners.scrub} />${flag ? draw(flag) : nothing}`;
 };

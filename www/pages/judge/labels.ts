@@ -9,7 +9,7 @@ import { type Box, overlap, type Point, pointOnPath, round, xOf } from '../../di
 import type { Arrow } from '../../diagrams/message-rows.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import { arrowEnds, visibleArrows } from '../../diagrams/space-time/arrows.ts';
-import { monospaceWidth, textWidth } from '../../diagrams/text-size.ts';
+import { monospaceWidth } from '../../diagrams/text-size.ts';
 import { type Labels, termClass } from '../../diagrams/types.ts';
 import { shortened } from '../../explain/operation-result.ts';
 import { causesOf } from './explain.ts';
@@ -19,8 +19,6 @@ import type { JudgeState } from './state.ts';
 const [FONT_SIZE, HEIGHT, LONGEST] = [10, 13, 24];
 /** So many messages around the playhead may get a label in the space-time diagram. */
 const MOST_TRIED = 60;
-/** The marks of a server have their text in so many pixels above its lane. */
-const MARK_HEIGHT = 16;
 
 interface Label {
   readonly text: string;
@@ -70,7 +68,7 @@ export function labelsOf(replay: Replay, state: JudgeState): Labels {
       const labels = flying.flatMap(({ id, at }) => labelOf(id, [at]));
       return draw(labels, { left: 0, right: layout.size.width, taken, distance: 11, margin: 0 }, false);
     },
-    spaceTime({ arrows, frame, lanes: { marks } }, layout) {
+    spaceTime({ arrows, frame }, layout, texts) {
       const { lanes, scale, pitch } = layout;
       // Messages that have just arrived come first.
       const distance = ({ sentUs, endUs }: Arrow) =>
@@ -88,11 +86,7 @@ export function labelsOf(replay: Replay, state: JudgeState): Labels {
           .map((share) => ({ x: x1 + (x2 - x1) * share, y: y1 + (y2 - y1) * share }));
         return labelOf(arrow.id, points);
       });
-      const taken = marks.flatMap(({ server, atUs, text }) => {
-        const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
-        const reach = textWidth(text) + 8;
-        return y ? { x: xOf(scale, atUs) - reach, y: y - MARK_HEIGHT, width: 2 * reach, height: HEIGHT } : [];
-      });
+      const taken = [...texts];
       taken.push({ x: xOf(scale, atUs) - 1, y: 0, width: 2, height: layout.bottom });
       return draw(labels, { ...scale, taken, distance: 5, margin: 22 }, true);
     },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { arrowAt, arrowCount, HEARTBEAT, REFUSED } from '../../diagrams/message-rows.ts';
 import { openSpans } from '../../diagrams/open-spans.ts';
 import { rowsOf } from '../../diagrams/operation-rows.ts';
-import { arrowEnds, drawArrows, visibleArrows } from '../../diagrams/space-time/arrows.ts';
+import { arrowEnds, drawArrows, drawnArrows, visibleArrows } from '../../diagrams/space-time/arrows.ts';
 import { arrowAtPoint } from '../../diagrams/space-time/gestures.ts';
 import { layOutSpaceTime } from '../../diagrams/space-time/layout.ts';
 import { areWritesVisible, SIGNS } from '../../diagrams/space-time/markers.ts';
@@ -116,7 +116,7 @@ test('arrows that are too dense are left out, heartbeats first', () => {
 test('replies are dashed, and requests are solid', () => {
   const isDashed = (kind: PacketKind) => {
     const data = { arrows: new Float64Array(row({ kind })), frame } as SpaceTimeData;
-    return /\banswer\b/.test(JSON.stringify(drawArrows(data, plan)));
+    return /\banswer\b/.test(JSON.stringify(drawArrows(drawnArrows(data, plan).arrows, [])));
   };
   expect(KINDS.filter(isDashed)).toEqual(
     KINDS.filter((kind) => /Reply|Response|^Vote|Ack|Uncertain/.test(kind)),

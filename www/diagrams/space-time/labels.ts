@@ -1,0 +1,128 @@
+// Places the texts of the space-time diagram's events. A text covers no other text, sign, band, arrowhead or cross. It takes the place
+// where it interrupts the fewest lines, and is left out if it has none. Then its sign still has it as a title.
+
+import type { LaneMark } from '../../generated/engine.ts';
+import { type Box, clamp, isInBox, overlap, type SpaceTimeLayout } from '../geometry.ts';
+import { grown } from '../segments.ts';
+import { fitted, textWidth } from '../text-size.ts';
+import { type DrawnArrow, TIP_RADIUS, tipOf } from './arrows.ts';
+import { FONT_SIZE, isCrossing, SIGN_RADIUS, textBox } from './layout.ts';
+import type { PlacedSign } from './signs.ts';
+
+export interface MarkLabel {
+  readonly sign: PlacedSign;
+  readonly text: string;
+  readonly box: Box;
+  readonly isLeft: boolean;
+}
+
+/** A text, and the side of its sign on which it stands. */
+interface Choice {
+  readonly text: string;
+  readonly isLeft: boolean;
+  readonly isBelow: boolean;
+}
+
+export interface Surroundings {
+  readonly layout: SpaceTimeLayout;
+  readonly arrows: readonly DrawnArrow[];
+  /** What a text must not cover, besides the tips of the arrows. */
+  readonly solids: readonly Box[];
+}
+
+/** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
+const MAJOR: readonly LaneMark['kind'][] = ['violation', 'elected', 'crashed', 'poweredOff'];
+/** What it costs to interrupt a line, and the most that another label may cost. */
+const COST = { heartbeat: 1, message: 3, most: 9 };
+/** A comment is not shortened to less than this. */
+const LEAST_COMMENT_WIDTH = 90;
+
+const isMajor = ({ mark }: PlacedSign): boolean => MAJOR.includes(mark.kind);
+
+/** The choices of the previous drawing, by event. `null` if there was no room. */
+let previous = { scale: '', choices: new Map<string, Choice | null>() };
+
+/**
+ * While the run plays, a label keeps its place for as long as that is free. So labels do not jump as messages arrive, and the search runs
+ * only for new events.
+ */
+export function placeLabels(signs: readonly PlacedSign[], around: Surroundings, isPlaying: boolean) {
+  const { scale, pitch } = around.layout;
+  const key = `${scale.toUs - scale.fromUs} ${scale.right} ${pitch}`;
+  const known = isPlaying && previous.scale === key ? previous.choices : null;
+  const choices = new Map<string, Choice | null>();
+  const solids = [...around.solids];
+  const room = { ...around, solids };
+  const labels: MarkLabel[] = [];
+  for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
+    const name = `${sign.mark.seq} ${sign.mark.text}`;
+    let choice = known?.get(name);
+    if (choice && !isFree(boxOf(sign, choice, room.layout), room)) choice = null;
+    if (choice === undefined) choice = bestChoice(sign, room);
+    // An event that enters from the right has more room later.
+    if (choice || sign.x < scale.right - textWidth(sign.mark.text, FONT_SIZE)) choices.set(name, choice);
+    if (!choice) continue;
+    const box = boxOf(sign, choice, room.layout);
+    labels.push({ sign, box, text: choice.text, isLeft: choice.isLeft });
+    solids.push({ ...box, x: box.x - 4, width: box.width + 8 });
+  }
+  previous = { scale: key, choices };
+  return labels;
+}
+
+function boxOf(sign: PlacedSign, { text, isLeft, isBelow }: Choice, layout: SpaceTimeLayout): Box {
+  const width = textWidth(text, FONT_SIZE, isMajor(sign));
+  const distance = SIGN_RADIUS + 2;
+  const x = isLeft ? sign.x - distance - width : sign.x + distance;
+  if (sign.lane < 0) return textBox(x, sign.y, width);
+  const edge = Math.max(layout.edgeAt(sign.lane, x), layout.edgeAt(sign.lane, x + width));
+  const rise = Math.max(clamp(layout.pitch / 2, 9, 13), edge + FONT_SIZE / 2 + 1);
+  return textBox(x, sign.y + (isBelow ? rise : -rise), width);
+}
+
+function isFree(box: Box, { layout, arrows, solids }: Surroundings): boolean {
+  const { scale, top, lanes, notesY } = layout;
+  if (box.x < scale.left || box.x + box.width > scale.right || box.y < top) return false;
+  if (lanes.some((y) => y < notesY && y > box.y - 2 && y < box.y + box.height + 2)) return false;
+  if (solids.some((solid) => overlap(box, solid))) return false;
+  const near = grown(box, TIP_RADIUS);
+  const isNote = box.y + box.height > notesY;
+  return isNote || !arrows.some((arrow) => !arrow.isCalm && isInBox(tipOf(arrow), near));
+}
+
+function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
+  let cost = 0;
+  for (const { ends, isCalm } of arrows)
+    if (isCrossing(ends, box)) cost += isCalm ? COST.heartbeat : COST.message;
+  return cost;
+}
+
+/** The ways to write a label, the fullest first. */
+function textsOf({ mark, lane, x }: PlacedSign, { layout, solids }: Surroundings): string[] {
+  if (lane >= 0 || mark.kind === 'violation') return [mark.text];
+  if (mark.kind !== 'said') return [...new Set([mark.text, mark.text.split(' ')[0] ?? ''])];
+  const later = solids.filter(
+    (one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY,
+  );
+  const room = Math.min(layout.scale.right, ...later.map((one) => one.x)) - x - SIGN_RADIUS - 6;
+  return room < LEAST_COMMENT_WIDTH ? [mark.text] : [fitted([mark.text], room, FONT_SIZE)];
+}
+
+function bestChoice(sign: PlacedSign, room: Surroundings): Choice | null {
+  // The outcome of an election timeout follows soon on the right. A comment on the left would seem to belong to the one before.
+  const { kind } = sign.mark;
+  const sides = kind === 'timeout' ? [true, false] : kind === 'said' ? [false] : [false, true];
+  for (const text of textsOf(sign, room)) {
+    let best: Choice | null = null;
+    let least = isMajor(sign) || sign.lane < 0 ? Infinity : COST.most + 1;
+    for (const isBelow of sign.lane < 0 ? [false] : [false, true])
+      for (const isLeft of sides) {
+        const choice = { text, isLeft, isBelow };
+        const box = boxOf(sign, choice, room.layout);
+        const cost = isFree(box, room) ? costOf(box, room.arrows) : Infinity;
+        if (cost < least) [best, least] = [choice, cost];
+      }
+    if (best) return best;
+  }
+  return null;
+}

@@ -1,0 +1,98 @@
+// Decides where everything in the space-time diagram goes. The texts come first, because all lines leave gaps for them.
+
+import type { LaneMark } from '../../generated/engine.ts';
+import { translated } from '../appearance.ts';
+import { type Box, overlap, type SpaceTimeLayout } from '../geometry.ts';
+import { boxAround } from '../keep-clear.ts';
+import { textWidth } from '../text-size.ts';
+import type { SpaceTimeData, Ui } from '../types.ts';
+import { drawnArrows } from './arrows.ts';
+import { type BandLabel, bandLabels, bandsOf, withBands } from './bands.ts';
+import { barsOf } from './client-lanes.ts';
+import { writesOf } from './disk-writes.ts';
+import { placeLabels } from './labels.ts';
+import { FONT_SIZE, SIGN_RADIUS, textBox } from './layout.ts';
+import { violationPlaces } from './selection.ts';
+import { commitsOf, type PlacedSign, placeSigns } from './signs.ts';
+
+export type Plan = ReturnType<typeof planOf>;
+
+/** A band that begins at one of these events says the same as its label. */
+const BEGIN_BANDS: readonly LaneMark['kind'][] = [
+  'timeout',
+  'elected',
+  'crashed',
+  'poweredOff',
+  'paused',
+  'blocked',
+];
+
+const SIGN = { width: 2 * SIGN_RADIUS, height: 2 * SIGN_RADIUS };
+
+/** Only the events up to `toldUs` get texts. */
+export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, toldUs: number) {
+  const bands = bandsOf(data, plain);
+  const layout = withBands(plain, bands);
+  const { arrows, hint: hintText } = drawnArrows(data, layout);
+  const signs = placeSigns(data, layout);
+  const rings = violationPlaces(data.frame, layout, ui.highlight);
+  const [commits, writes] = [commitsOf(data, layout), writesOf(data, layout)];
+  const bars = barsOf(
+    data,
+    layout,
+    ui,
+    rings.map((at) => boxAround(at, SIGN)),
+  );
+  const circles = [...signs, ...rings].sort((a, b) => a.x - b.x);
+  const inBands = bandLabels(bands, circles, arrows, layout, toldUs, ui);
+  const discs = circles.map((at) => boxAround(at, SIGN));
+  const hint = hintText === null ? null : hintLabel(translated(ui, hintText), layout, discs);
+  const fixed = [...inBands, ...(hint ? [hint] : [])].map(({ box }) => box);
+  const solids = [...discs, ...fixed, ...commits, ...[...bands, ...writes].map(({ box }) => box)];
+  const isPlaying = ui.flights !== null;
+  const told = signs.filter(({ mark }) => mark.atUs <= toldUs);
+  const labels = placeLabels(needingLabels(told, inBands, isPlaying), { layout, arrows, solids }, isPlaying);
+  const ofBars = bars.flatMap(({ label }) => label ?? []);
+  /** Lines that are drawn before the bars pass behind them, so they need no gap there. */
+  const texts = [...fixed, ...[...labels, ...ofBars.filter((one) => one.isBeside)].map(({ box }) => box)];
+  const allTexts = [...texts, ...ofBars.map(({ box }) => box)];
+  return {
+    layout,
+    bands,
+    inBands,
+    arrows,
+    hint,
+    signs,
+    rings,
+    commits,
+    writes,
+    bars,
+    labels,
+    texts,
+    allTexts,
+  };
+}
+
+function needingLabels(signs: readonly PlacedSign[], inBands: readonly BandLabel[], isPlaying: boolean) {
+  const configurations = new Set<string>();
+  return signs.filter(({ mark, lane }) => {
+    // A configuration is named only where the first server adopts it.
+    if (mark.kind === 'configuration') {
+      if (configurations.has(mark.text)) return false;
+      configurations.add(mark.text);
+    }
+    if (!BEGIN_BANDS.includes(mark.kind)) return mark.text !== '';
+    // While the run plays, a new band is about to be long enough for its text.
+    return !isPlaying && !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
+  });
+}
+
+/** The hint stands among the notes on the cluster, as far right as their signs allow. */
+function hintLabel(text: string, { scale, notesY }: SpaceTimeLayout, signs: readonly Box[]) {
+  const width = textWidth(text, FONT_SIZE);
+  for (const end of [scale.right, ...signs.map(({ x }) => x).reverse()]) {
+    const box = textBox(end - width - 4, notesY, width);
+    if (box.x >= scale.left && !signs.some((sign) => overlap(box, sign))) return { text, box };
+  }
+  return null;
+}
