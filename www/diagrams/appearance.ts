@@ -118,8 +118,6 @@ export interface Styled {
   /** The stage's labels in another language. An appearance would also give it the layout of a figure. */
   readonly translations?: Appearance['labels'] | undefined;
   readonly spotlight?: Spotlight;
-  /** Whether this is the playground's own stage. There a cross means only a lost message, and a crashed server has the bolt of *Crash*. */
-  readonly isOwnStage?: boolean;
 }
 
 export const nameOf = ({ appearance, names }: Styled, id: string): string =>

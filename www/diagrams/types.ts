@@ -117,8 +117,6 @@ export interface Ui {
   readonly glides?: boolean;
   /** Whether the cluster is drawn small and shown enlarged. Then it has smaller circles, no fine print, and no line at the bottom. */
   readonly isEnlarged?: boolean;
-  /** Whether this is the playground's own stage, and not an embed, a lesson or a figure. */
-  readonly isOwnStage?: boolean;
   /** What the playground's own stage adds while it is paused at a stop. */
   readonly stop?: StopDrawing;
   /** Whether the run is the trace of another Raft. It shows neither disks nor what a leader knows about its followers. */

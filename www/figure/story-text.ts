@@ -21,8 +21,8 @@ const SETTING_NOTES: readonly (readonly [name: keyof SettingValues, value: strin
   ['stickiness', 'on', '# is on.', 'Leader stickiness', 'leader-stickiness'],
   ['reads', 'read-index', 'Reads use #.', 'ReadIndex', 'how-reads-work'],
   ['reads', 'lease', 'Reads use #.', 'the leader’s lease', 'how-reads-work'],
-  ['reads', 'leader-local', 'Reads use #.', 'the leader’s state, unchecked', 'stale-read'],
-  ['reads', 'stale', 'Reads use #.', 'any server’s state, unchecked', 'stale-read'],
+  ['reads', 'leader-local', 'Reads use #.', 'the mode “Leader alone”', 'stale-read'],
+  ['reads', 'stale', 'Reads use #.', 'the mode “Any server”', 'stale-read'],
 ];
 
 /** Each of these settings has no effect while its rule is off. */

@@ -29,7 +29,6 @@ export interface TimelineProps {
   readonly hasStops?: boolean;
   /** Elsewhere, the page shows the time and handles the End key. */
   readonly isOnStage?: boolean;
-  readonly isOwnStage?: boolean;
   readonly servers: readonly string[];
   readonly names?: Ui['names'];
   readonly commandsUs: readonly number[];
@@ -111,11 +110,7 @@ class Timeline extends Directive {
     this.#drawn = key;
     this.#layout = layOutRun(rows, servers, { window, endUs }, width, isOnStage);
     const past = data && pastOf(data, reachedUs);
-    return drawRun(
-      this.#layout,
-      { data: past, atUs, reachedUs, commandsUs, violationsUs },
-      { names, isOwnStage: this.#props.isOwnStage === true },
-    );
+    return drawRun(this.#layout, { data: past, atUs, reachedUs, commandsUs, violationsUs }, { names });
   }
 
   /** The stage simulates ahead of the playhead, so one answer of the engine lasts for many frames. */

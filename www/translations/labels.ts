@@ -5,6 +5,7 @@ import { ANALYSIS_LABELS } from './analysis.ts';
 import { CONTROL_LABELS } from './controls.ts';
 import { FLOW_LABELS } from './flow.ts';
 import { isChinese } from './language.ts';
+import type { MOVE_LABELS } from './moves.ts';
 import { SETTING_LABELS } from './settings.ts';
 import { STORY_LABELS } from './story.ts';
 import { TIMELINE_LABELS } from './timeline.ts';
@@ -115,7 +116,6 @@ const CHINESE = {
   'pre-vote': 'PreVote',
   PreVote: 'PreVote',
   'timeout now': '立即选举',
-  'read index': 'ReadIndex',
   held: '已扣留',
   copy: '副本',
   members: '成员',
@@ -226,6 +226,7 @@ const CHINESE = {
   // The space-time diagram.
   timeout: '超时',
   'leader of term #': '任期 # 的 Leader',
+  'leader, term #': 'Leader，任期 #',
   'follower, term #': 'Follower，任期 #',
   'removes entries': '删除条目',
   crash: '宕机',
@@ -393,12 +394,22 @@ const CHINESE = {
 export type Label = keyof typeof CHINESE;
 
 /** The earlier wording of a label. Published figures use it as a key. */
-const FORMER: Partial<Record<Label, string>> = {
+const FORMER: Partial<Record<Label | keyof typeof MOVE_LABELS, string>> = {
   '# of # confirmed': '# of # copies',
   '#=#': '# is #',
   'vote?': 'RequestVote',
   'pre-vote?': 'PreVote',
   stale: 'wrong',
+  crashed: 'crash',
+  paused: 'pause',
+  'leader, term #': 'leader of term #',
+  ReadIndex: 'read index',
+  '# (Any server)': '# locally',
+  '# (Leader alone)': '# locally',
+  '# reads # from # (Any server)': '# reads # from # alone',
+  '# reads # from # (Leader alone)': '# reads # from # alone',
+  'the mode “Any server”': 'any server’s state, unchecked',
+  'the mode “Leader alone”': 'the leader’s state, unchecked',
   'write lost': 'stale',
   'must wait': 'not sent',
   '# more requests': '# more rounds',

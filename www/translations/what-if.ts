@@ -54,7 +54,8 @@ export const WHAT_IF_LABELS = {
   '# reads #': '# 读取 #',
   '# reads # from #': '#1 从 #3 读取 #2',
   '# reads # from # through the log': '#1 通过日志从 #3 读取 #2',
-  '# reads # from # alone': '#1 只从 #3 读取 #2',
+  '# reads # from # (Any server)': '#1 从 #3 读取 #2（任意节点）',
+  '# reads # from # (Leader alone)': '#1 从 #3 读取 #2（Leader 本地读）',
   '# reads # from # with ReadIndex': '#1 用 ReadIndex 从 #3 读取 #2',
   '# reads # under #’s lease': '#1 凭 #3 的租约读取 #2',
 

@@ -296,7 +296,6 @@ function addRequests(add: Add, server: ServerFrame, situation: Situation, { key,
   const lags = frame.servers.some((other) => other.lastIndex > lastIndex);
   for (const mode of readModes) {
     if (role !== 'leader' && (mode === 'lease' || mode === 'leader-local')) continue;
-    if (mode === 'leader-local' && readModes.includes('stale')) continue; // it has the same sentence
     add(lags ? RANK.likely : RANK.possible, mode, reader, key, id);
   }
 }

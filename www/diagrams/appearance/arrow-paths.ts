@@ -24,7 +24,7 @@ export const TIP = { width: 14, height: 14 };
 export const shores = ({ grounds }: ClusterLayout): Box[] =>
   grounds.filter(isLand).flatMap(({ box }) => sidesOf(box));
 
-/** The crowns and crosses above the servers. */
+/** The crowns and bolts above the servers. */
 export function marksAbove({ frame, layout }: LayerView): Box[] {
   return frame.servers
     .filter(({ up, role }) => !up || role === 'leader')

@@ -1,7 +1,7 @@
 // Finds the texts of the cluster diagram and their boxes. Everything else is drawn around them.
 
 import type { ServerFrame } from '../../generated/engine.ts';
-import type { PlacedLayer, Styled } from '../appearance.ts';
+import type { PlacedLayer } from '../appearance.ts';
 import type { Box, Point } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
 import { lineBox } from '../text-size.ts';
@@ -30,7 +30,7 @@ export function letteringOf(scene: Scene): Lettering {
   const side = layout.r < 15 ? 2 * layout.r + 14 : 2 * layout.r + 4;
   const ofServer = (at: Point, i: number): Box[] => [
     boxAround(at, { width: side, height: side }),
-    ...signAbove(frame.servers[i] as ServerFrame, at, layout, ui),
+    ...signAbove(frame.servers[i] as ServerFrame, at, layout),
     ...(labels[i]?.lines ?? []).map(({ x = 0, y, width }) => lineBox({ x: at.x + x, y: at.y + y }, width)),
   ];
   const boxes = [
@@ -53,8 +53,8 @@ export function letteringOf(scene: Scene): Lettering {
 }
 
 /** The crown, the votes or the bolt of a server. They are no text, but a message would hide what they say. */
-function signAbove({ role, up }: ServerFrame, { x, y }: Point, { r }: ServerLayout, ui: Styled): Box[] {
-  if (!up && ui.isOwnStage) return [boxAround({ x, y: y - r - 10 }, { width: 14, height: 16 })];
+function signAbove({ role, up }: ServerFrame, { x, y }: Point, { r }: ServerLayout): Box[] {
+  if (!up) return [boxAround({ x, y: y - r - 10 }, { width: 14, height: 16 })];
   if (role === 'follower') return [];
   return [boxAround({ x, y: y - r - 10 }, { width: role === 'leader' ? 22 : 46, height: 16 })];
 }

@@ -5,6 +5,7 @@
 import { svg, type TemplateResult } from 'lit-html';
 import { MESSAGES, type MessageFrame, type Protocol } from '../../generated/engine.ts';
 import type { Arrow } from '../message-rows.ts';
+import { EXCLAMATION_MARK } from '../signs.ts';
 
 /** The fields of a message that decide its shape. */
 export type ShapeFields = Pick<MessageFrame, 'kind' | 'entries' | 'success'>;
@@ -36,7 +37,7 @@ const LEGEND: readonly { readonly shape: DrawnFields; readonly text: string }[] 
   { shape: { ...plain, kind: 'PreVote' }, text: 'pre-vote' },
   { shape: { ...plain, kind: 'TimeoutNow' }, text: 'timeout now' },
   { shape: { ...plain, kind: 'InstallSnapshot' }, text: 'snapshot' },
-  { shape: { ...plain, kind: 'ReadIndex' }, text: 'read index' },
+  { shape: { ...plain, kind: 'ReadIndex' }, text: 'ReadIndex' },
 ];
 
 const TWO_PHASE_LEGEND: typeof LEGEND = [
@@ -112,7 +113,7 @@ export const glyphOf = ({ kind, entries, success }: ShapeFields): Glyph => {
     case 'Vote':
       return reply(hexagon(8), success);
     case 'Decision':
-      return request(hexagon(8.5), success ? TICK : CROSS);
+      return request(hexagon(8.5), success ? TICK : MINUS_SIGN);
     case 'Uncertain':
       return { ...request(circle(7), QUESTION_MARK), solid: false };
     case 'Request':
@@ -139,7 +140,7 @@ const request = (body: string, sign?: string): Glyph => ({
 const reply = (body: string, accepts: boolean | null): Glyph => ({
   solid: false,
   body,
-  signs: accepts === null ? [] : [[accepts ? TICK : CROSS, 0]],
+  signs: accepts === null ? [] : [[accepts ? TICK : MINUS_SIGN, 0]],
 });
 
 const diamond = (r: number): string => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
@@ -151,9 +152,9 @@ const hexagon = (r: number): string => {
 const square = (r: number): string => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
 
 const TICK = 'm-3 0.2l2.1 2.2l4.1 -4.8';
-const CROSS = 'm-2.5 -2.5l5 5m0 -5l-5 5';
+/** A refusal. A cross would say that the message is lost. */
+const MINUS_SIGN = 'm-3 0h6';
 const QUESTION_MARK = 'm-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4';
-const EXCLAMATION_MARK = 'm0 -4.2v5m0 2.8v0.4';
 const LETTER_S = 'm2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6';
 const PLUS_SIGN = 'm-3.5 0h7m-3.5 -3.5v7';
 

@@ -1,5 +1,5 @@
 // Draws one server. A leader is filled and has a crown. A follower is an outline and needs no label. A candidate has a dashed outline and
-// one dot per possible vote. A crashed server is grey and has a cross or a bolt, a server without power is an empty outline, and a server
+// one dot per possible vote. A crashed server is grey and has a bolt, a server without power is an empty outline, and a server
 // without a vote is small inside a wider, grey ring.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
@@ -13,6 +13,7 @@ import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';
 import { moving } from '../motion.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
+import { BOLT } from '../signs.ts';
 import { emphasisOf, spokenEmphasis } from '../spotlight.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { type Dispatch, serverColour } from '../types.ts';
@@ -78,7 +79,7 @@ export const server = (props: ServerProps): TemplateResult => {
     ${isNonVoter ? svg`<circle class="border" r=${layout.r} />` : nothing}
     ${alikeOf(s).length > 1 ? pile(r) : nothing}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? nothing : crashSign(layout, ui.isOwnStage && !s.removed)}
+    ${s.up ? marksAround(props) : s.unpowered || s.removed ? nothing : crashSign(layout)}
     ${inside.drawn}
     ${ui.isRecorded ? nothing : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => svg` ${drawn}`)}
@@ -141,10 +142,8 @@ const pile = (r: number): TemplateResult =>
   svg`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 
 /** A sign in place of the crown. Across the circle, it would run through the name. */
-const crashSign = ({ r }: ServerLayout, isBolt = false): TemplateResult =>
-  isBolt
-    ? svg`<path class="bolt" d="M1.5 ${-r - 17}l-6.5 8h4.5l-1 6l7 -8.5h-4.5z" />`
-    : svg`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
+const crashSign = ({ r }: ServerLayout): TemplateResult =>
+  svg`<path class="bolt" d="M0 ${-r - 10}${BOLT}" />`;
 
 /** The marks around the circle: crown, lock, election timer or votes. */
 const marksAround = (props: ServerProps): TemplateResult => {

@@ -1,9 +1,10 @@
-// Outlines the servers, clients and messages involved in a violation, and marks them with a cross.
+// Outlines the servers, clients and messages involved in a violation, and marks them with an exclamation mark.
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import { nameOf } from '../appearance.ts';
 import { type Box, type Point, round } from '../geometry.ts';
+import { EXCLAMATION_MARK } from '../signs.ts';
 import type { Ui } from '../types.ts';
 import { clientBounds } from './client.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -18,7 +19,7 @@ export const violationMarks = (
   const { names, events } = ui.highlight;
   if (events.size === 0) return [];
   const mark = (name: string, outline: TemplateResult, x: number, y: number) =>
-    svg`<g class="in-violation inert" role="img" aria-label="${nameOf(ui, name)}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
+    svg`<g class="in-violation inert" role="img" aria-label="${nameOf(ui, name)}: involved in the violation">${outline}<g transform="translate(${round(x)} ${round(y)})"><circle class="badge" r="7" /><path class="sign" d="M0 0${EXCLAMATION_MARK}" /></g></g>`;
   const r = layout.r + 9;
   // Two arcs leave room for a crown or votes at the top, and for the labels or the term of a small circle at the bottom.
   const [top, bottom] = [round(-r * 0.866), layout.r < 15 ? 2 : layout.r + 5];

@@ -8,10 +8,11 @@
 //   outline around it (`marked`, `selected`)    the text is about this entry, or the user has selected it
 //   struck out (`removed`)                      the server no longer has it
 //   plate behind it                             it has changed since a figure's previous stop
-//   red outline with a cross                    something is wrong with it
+//   red outline with an exclamation mark        something is wrong with it
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { clamp, type Point, round, type Size } from '../geometry.ts';
+import { EXCLAMATION_MARK } from '../signs.ts';
 import { monospaceWidth, textWidth } from '../text-size.ts';
 import { CELL_LINE, type CellText, cellLines, wrappedWidth } from './cell-text.ts';
 
@@ -28,6 +29,8 @@ export interface LogGrid {
   readonly fontSize: number;
   /** The additional width of some columns, by index. */
   readonly widened?: ReadonlyMap<number, number>;
+  /** The indexes whose columns are too narrow for more than a term. */
+  readonly onlyTerms?: ReadonlySet<number>;
   /** Whether columns can be partly out of sight, and so must be clipped. */
   readonly scrolls?: boolean;
 }
@@ -163,7 +166,7 @@ export const termSize = (term: number, { cell, fontSize }: LogGrid): number =>
   Math.floor(
     clamp(
       Math.min(0.58 * cell.height, (0.6 * cell.width) / textWidth(String(term), 1, true)),
-      11,
+      fontSize,
       fontSize + 3,
     ),
   );
@@ -195,5 +198,5 @@ export function cellShapes(content: CellContent, grid: LogGrid): TemplateResult 
     ${texts && divider > 0 ? svg`<path class="term-divider" d="M${divider} ${round(0.15 * height)}V${round(0.85 * height)}" />` : nothing}
     ${drawn}
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round(radius + margin)} />
-    ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : nothing}`;
+    ${isWrong ? svg`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}z" /><g class="violation-badge" transform="translate(${-margin + 1} ${-margin + 1}) scale(0.75)"><circle r="7" /><path d="M0 0${EXCLAMATION_MARK}" /></g>` : nothing}`;
 }

@@ -5,7 +5,6 @@ import type { ServerFrame } from '../../generated/engine.ts';
 import { nameOf, translated, withNames } from '../appearance.ts';
 import type { Point } from '../geometry.ts';
 import type { RemovedEntry } from '../spotlight.ts';
-import { fitted } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';
 import {
   type CellContent,
@@ -90,10 +89,6 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
   );
   const firsts = indexes.slice(0, Math.max(NAMED, Math.floor(room / column)));
   const width = firsts.length * column;
-  const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
-  const verb = indexes.length > 1 ? 'were' : 'was';
-  // A newcomer does not understand "was 4". The longer word reaches a little beyond a single column.
-  const heading = ui.isOwnStage ? 'removed' : fitted([`${verb} ${range}`, range], width + DISTANCE);
   const layer = (left: number): LogLayer => ({
     draw({ id }, { grid }) {
       const sized = { ...grid, column, cell: { ...grid.cell, width: column - GAP } };
@@ -112,12 +107,8 @@ export function removedColumns(entries: readonly RemovedEntry[], ui: Ui) {
   return {
     width: DISTANCE + width,
     layer,
+    // The word reaches a little beyond a single column.
     heading: (left: number, y: number) =>
-      label(
-        heading,
-        { x: left + DISTANCE + width / 2 - (ui.isOwnStage ? 2 : 0), y },
-        FONT_SIZE,
-        'removed-index',
-      ),
+      label('removed', { x: left + DISTANCE + width / 2 - 2, y }, FONT_SIZE, 'removed-index'),
   };
 }

@@ -8,6 +8,7 @@ import { isHidden, labelOf, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';
+import { BOLT } from '../signs.ts';
 import { textWidth } from '../text-size.ts';
 import { type Dispatch, serverColour, type Ui } from '../types.ts';
 import { clipped, type LogGrid, nameEnd, rowHead } from './grid.ts';
@@ -71,14 +72,21 @@ export function logRow(
 }
 
 const CROWN = svg`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
+const CRASH = svg`<path class="bolt" d="M0 0${BOLT}" transform="scale(0.85)" />`;
+
+function signOf({ up, role, removed, unpowered }: ServerFrame): TemplateResult | null {
+  if (up) return role === 'leader' ? CROWN : null;
+  return removed || unpowered ? null : CRASH;
+}
+
 function noteOf(s: ServerFrame, ui: Ui): string {
   if (!s.up) return translated(ui, downReason(s));
   return s.twoPhase || isHidden(ui, 'term-numbers') ? '' : labelOf(ui, 'term #', s.term);
 }
 
-/** The name and term of a server. A leader has a crown in place of the badge. */
+/** The name and term of a server. A leader's crown and a crashed server's bolt take the place of the badge. */
 export const serverHead = (s: ServerFrame, grid: LogGrid, ui: Ui, badge?: TemplateResult): TemplateResult =>
-  rowHead(shownName(s, ui), grid, noteOf(s, ui), s.up && s.role === 'leader' ? CROWN : badge);
+  rowHead(shownName(s, ui), grid, noteOf(s, ui), signOf(s) ?? badge);
 
 /** The width of the row heads. A detailed one has room for a badge, and for the longest note. */
 export function headWidth({ servers }: Frame, isDetailed: boolean, ui: Ui): number {

@@ -85,7 +85,7 @@ export function noteText(ui: Styled, note: SequenceNote): string {
   const hidesTerms = isHidden({ appearance: ui.appearance }, 'term-numbers');
   switch (note.kind) {
     case 'crashes':
-      return labelOf(ui, note.isRemoved ? 'removed' : 'crashed');
+      return labelOf(ui, note.isRemoved ? 'removed' : note.isUnpowered ? 'no power' : 'crashed');
     case 'starts-election':
       return hidesTerms ? labelOf(ui, 'candidate') : labelOf(ui, 'candidate in term #', note.term);
     case 'elected':

@@ -8,6 +8,7 @@ import { clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
 import { moving } from '../motion.ts';
 import { classes } from '../selectable.ts';
+import { BOLT } from '../signs.ts';
 import { termOf } from '../transmission.ts';
 import { TWO_PHASE_TERM, termClass, type Ui } from '../types.ts';
 import {
@@ -84,8 +85,13 @@ function drawNote(
   if (note.kind === 'banner')
     return svg`<g class="section-banner">${frameOf(block)}${centred({ ...block, x: BANNER_PADDING, width: 0 }, size)}</g>`;
   return svg`<g class=${classes('lifeline-note', NOTE_LOOKS[note.kind])}>
-    ${anchor ? svg`<circle cx=${anchor.x} cy=${anchor.y} r="3.5" />` : nothing}${boxed(block, size)}</g>`;
+    ${anchor ? anchorSign(note, anchor) : nothing}${boxed(block, size)}</g>`;
 }
+
+const anchorSign = (note: SequenceNote, { x, y }: Point): TemplateResult =>
+  note.kind === 'crashes' && !note.isRemoved && !note.isUnpowered
+    ? svg`<path class="bolt" d="M${x} ${y}${BOLT}" />`
+    : svg`<circle cx=${x} cy=${y} r="3.5" />`;
 
 /** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
 function lifelinePath(x: number, top: number, bottom: number, labels: readonly TextBlock[]): string {

@@ -59,7 +59,7 @@ export type NoteContent =
         | 'omitted'
         | 'no-messages';
     }
-  | { readonly kind: 'crashes'; readonly isRemoved?: boolean }
+  | { readonly kind: 'crashes'; readonly isRemoved?: boolean; readonly isUnpowered?: boolean }
   | { readonly kind: 'starts-election' | 'elected'; readonly term: number }
   | { readonly kind: 'truncates' | 'learns-commit'; readonly index: number }
   | { readonly kind: 'snapshot'; readonly index: number; readonly isReceived: boolean }

@@ -18,6 +18,7 @@ import {
   areArrowsVisible,
   arrowAt,
   arrowCount,
+  FLYING_FATE,
   GUESSED_FATE,
   HELD_FATE,
   LOST_FATES,
@@ -29,7 +30,6 @@ import { messageColour, type SpaceTimeData } from '../types.ts';
 import { type Ends, lineAround, piecesAround } from './layout.ts';
 
 const [LOST, LOST_ON_ARRIVAL] = LOST_FATES;
-const IN_FLIGHT = 0;
 /** The largest number of arrows that a browser draws smoothly. */
 const MAX_ARROWS = 1500;
 
@@ -78,7 +78,7 @@ export const arrowEnds = (a: Arrow, layout: SpaceTimeLayout, endUs: number): End
   }
   const edge = edgeAt(a.to, x2);
   const y2 = to - down * (edge > 0 && a.fate === LOST_ON_ARRIVAL ? edge + CROSS.strong : edge);
-  if (a.fate !== IN_FLIGHT) return [x1, y1, x2, y2];
+  if (a.fate !== FLYING_FATE) return [x1, y1, x2, y2];
   const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
   return [x1, y1, x1 + (x2 - x1) * covered, y1 + (y2 - y1) * covered];
 };
@@ -106,7 +106,7 @@ export const TIP_RADIUS = 4.4;
 /** The middle of an arrow's head, cross or bar. */
 export function tipOf({ arrow, ends }: DrawnArrow): Point {
   const [dx, dy] = [ends[2] - ends[0], ends[3] - ends[1]];
-  const back = isLost(arrow) || arrow.fate === HELD_FATE ? 0 : 4 / (Math.sqrt(dx * dx + dy * dy) || 1);
+  const back = isStopped(arrow) ? 0 : 4 / (Math.sqrt(dx * dx + dy * dy) || 1);
   return { x: ends[2] - dx * back, y: ends[3] - dy * back };
 }
 
@@ -130,23 +130,24 @@ export const drawArrows = (arrows: readonly DrawnArrow[], texts: readonly Box[])
     looks.set(classNames, strokes);
     strokes.lines +=
       arrow.fate === GUESSED_FATE ? piecesAround(ends, texts).map(wave).join('') : lineAround(ends, texts);
-    const isStopped = isLost(arrow) || arrow.fate === HELD_FATE;
-    if (!isStopped && (isCalm || arrow.fate === IN_FLIGHT)) continue;
-    // The text of an event avoids the tips. That of a band or a note has nowhere else to go.
+    if (!isStopped(arrow) && (isCalm || arrow.fate === FLYING_FATE)) continue;
     const tip = tipOf(drawn);
     if (nearTexts.some((text) => isInBox(tip, text))) continue;
-    if (!isStopped) strokes.heads += head(ends);
+    if (!isStopped(arrow)) strokes.heads += head(ends);
     else if (arrow.fate === HELD_FATE) bars += bar(tip.x, tip.y);
     else if (isCalm) calmCrosses += cross(tip.x, tip.y, CROSS.calm);
     else crosses += cross(tip.x, tip.y, CROSS.strong);
   }
   return svg`<g clip-path="url(#space-time-window)">
     ${sortedByLook(looks).map(([classNames, { lines, heads }]) => svg`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
-    <path class="lost-mark faint" d=${calmCrosses} /><path class="lost-mark" d=${crosses} />${bars === '' ? nothing : svg`<path class="held-mark" d=${bars} />`}
+    <path class="lost-mark" d=${crosses} /><path class="lost-mark faint" d=${calmCrosses} />${bars === '' ? nothing : svg`<path class="held-mark" d=${bars} />`}
   </g>`;
 };
 
 const isLost = ({ fate }: Arrow): boolean => fate === LOST || fate === LOST_ON_ARRIVAL;
+
+/** Whether an arrow ends in a cross or a bar. */
+export const isStopped = (arrow: Arrow): boolean => isLost(arrow) || arrow.fate === HELD_FATE;
 
 const [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [1, 2, 4];
 

@@ -2,7 +2,7 @@
 
 import { svg, type TemplateResult } from 'lit-html';
 import type { LaneSpan } from '../../generated/engine.ts';
-import { type Styled, translated } from '../appearance.ts';
+import { labelOf, type Styled, translated } from '../appearance.ts';
 import { type Box, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
 import { sortedByLook } from '../selectable.ts';
@@ -64,28 +64,32 @@ export function withBands(layout: SpaceTimeLayout, bands: readonly Band[]): Spac
 
 function textsOf(span: LaneSpan, ui: Styled): string[] {
   if (span.outage === 'prepared' || span.outage === 'blocked') return [translated(ui, OUTAGES[span.outage])];
-  return spanTexts(ui, span).filter((text) => !/\d$/.test(text) || /\p{L} \d+$/u.test(text)); // a bare number could be an index
+  const texts = spanTexts(ui, span);
+  if (texts.length < 4) return texts;
+  // The second and the last text have the term as a bare number, which could be an index here.
+  const [full = '', , ofTerm = ''] = texts;
+  return [span.role === 'leader' ? labelOf(ui, 'leader, term #', span.term) : full, ofTerm];
 }
 
 /** A band's text moves at most this far from the band's start, to clear the messages that began it. */
 const FARTHEST_START = 90;
 
-/** Where the text of a band had best begin. */
-function startAfterMessages(
+/** Where messages cross the beginning of a band, from left to right. */
+function earlyCrossings(
   { span, box }: Band,
   arrows: readonly DrawnArrow[],
   { scale }: SpaceTimeLayout,
-): number {
+): number[] {
   const farthest = xOf(scale, span.fromUs) + FARTHEST_START;
   const y = box.y + box.height / 2;
-  let start = box.x;
-  if (farthest < start) return start;
+  const crossings: number[] = [];
+  if (farthest < box.x) return crossings;
   for (const { ends, isCalm } of arrows) {
     if (isCalm || (ends[1] - y) * (ends[3] - y) >= 0) continue;
     const x = ends[0] + ((ends[2] - ends[0]) * (y - ends[1])) / (ends[3] - ends[1]);
-    if (x < farthest) start = Math.max(start, x + 8);
+    if (x < farthest) crossings.push(x);
   }
-  return start;
+  return crossings.sort((a, b) => a - b);
 }
 
 /** Names each band in its first stretch that has room between the signs. A text ends before the time `toldUs`. */
@@ -110,10 +114,15 @@ export function bandLabels(
       from = Math.max(from, sign.x + SIGN_RADIUS + 3);
     }
     stretches.push({ from, to: end });
-    const best = startAfterMessages(band, arrows, layout);
-    const clear = stretches.map((one) => ({ ...one, from: Math.max(one.from, best) }));
+    const crossings = earlyCrossings(band, arrows, layout);
     for (const text of textsOf(band.span, ui)) {
       const needed = textWidth(text, FONT_SIZE, true);
+      const clear = stretches.map(({ from, to }) => {
+        let start = from;
+        for (const crossing of crossings)
+          if (crossing < start + needed) start = Math.max(start, crossing + 8);
+        return { from: start, to };
+      });
       const free = [...clear, ...stretches].find((one) => one.to - one.from >= needed);
       if (!free) continue;
       labels.push({ band, text, box: textBox(free.from, y + height / 2, needed) });

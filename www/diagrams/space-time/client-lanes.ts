@@ -87,7 +87,10 @@ function resultOf(op: OpFrame, ui: Ui): string {
   return `${operationResult({ ...op, text }, labelOf(ui, 'none'))} ✗ ${labelOf(ui, staleWord(op, ui.spotlight?.lostWrites))}`;
 }
 
-/** A text that is too long for its bar is shortened. That of a violation stands beside the bar instead, if there is room. */
+/** Among more bars than this, nobody could tell which one a text beside them belongs to. */
+const FEW_BARS = 20;
+
+/** A text that is too long for its bar stands beside it if there is room, and is shortened otherwise. */
 function labelFor(
   bar: Bar,
   bars: readonly Bar[],
@@ -100,10 +103,12 @@ function labelFor(
   const hasRing = (x: number) => rings.some((ring) => overlap(ring, textBox(x - 1, middle, 2)));
   const start = Math.max(scale.left, from) + (hasRing(from) ? SIGN_RADIUS + 3 : 5);
   const room = Math.min(scale.right, to) - (hasRing(to) ? SIGN_RADIUS + 2 : 4) - start;
-  if (height < FONT_SIZE + 1 || (room < labelWidth('put …') && !inViolation)) return undefined;
+  const mayStandBeside =
+    inViolation || (op.returnedUs !== null && to > scale.left && bars.length <= FEW_BARS);
+  if (height < FONT_SIZE + 1 || (room < labelWidth('put …') && !mayStandBeside)) return undefined;
   const result = resultOf(op, ui);
   const width = labelWidth(result);
-  if (width > room && inViolation) {
+  if (width > room && mayStandBeside) {
     const taken = [
       ...rings,
       ...bars.flatMap((one) => [
@@ -111,7 +116,8 @@ function labelFor(
         ...(one.label ? [one.label.box] : []),
       ]),
     ];
-    for (const x of [to + SIGN_RADIUS + 3, from - SIGN_RADIUS - 3 - width]) {
+    const distance = inViolation ? SIGN_RADIUS + 3 : 5;
+    for (const x of [to + distance, from - distance - width]) {
       const box = textBox(x, middle, width);
       if (x >= scale.left && x + width <= scale.right && !taken.some((other) => overlap(box, other)))
         return { text: result, box, isBeside: true };

@@ -1,13 +1,13 @@
-// Places the texts of the space-time diagram's events. A text covers no other text, sign, band, arrowhead or cross. It takes the place
+// Places the texts of the space-time diagram's events. A text covers no other text, sign, band or lost message. It takes the place
 // where it interrupts the fewest lines, and is left out if it has none. Then its sign still has it as a title.
 
 import type { LaneMark } from '../../generated/engine.ts';
 import { type Box, clamp, isInBox, overlap, type SpaceTimeLayout } from '../geometry.ts';
 import { grown } from '../segments.ts';
 import { fitted, textWidth } from '../text-size.ts';
-import { type DrawnArrow, TIP_RADIUS, tipOf } from './arrows.ts';
+import { type DrawnArrow, isStopped, TIP_RADIUS, tipOf } from './arrows.ts';
 import { FONT_SIZE, isCrossing, SIGN_RADIUS, textBox } from './layout.ts';
-import type { PlacedSign } from './signs.ts';
+import type { PlacedSign } from './sign-places.ts';
 
 export interface MarkLabel {
   readonly sign: PlacedSign;
@@ -26,14 +26,14 @@ interface Choice {
 export interface Surroundings {
   readonly layout: SpaceTimeLayout;
   readonly arrows: readonly DrawnArrow[];
-  /** What a text must not cover, besides the tips of the arrows. */
+  /** What a text must not cover, besides the crosses of lost messages. */
   readonly solids: readonly Box[];
 }
 
 /** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
 const MAJOR: readonly LaneMark['kind'][] = ['violation', 'elected', 'crashed', 'poweredOff'];
-/** What it costs to interrupt a line, and the most that another label may cost. */
-const COST = { heartbeat: 1, message: 3, most: 9 };
+/** What it costs to interrupt a line or to displace its head, and the most that another label may cost. */
+const COST = { heartbeat: 1, message: 4, head: 3, most: 18 };
 /** A comment is not shortened to less than this. */
 const LEAST_COMMENT_WIDTH = 90;
 
@@ -57,7 +57,9 @@ export function placeLabels(signs: readonly PlacedSign[], around: Surroundings, 
   for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
     const name = `${sign.mark.seq} ${sign.mark.text}`;
     let choice = known?.get(name);
-    if (choice && !isFree(boxOf(sign, choice, room.layout), room)) choice = null;
+    const former = choice && boxOf(sign, choice, room.layout);
+    // A label that leaves the window does not come back on the other side of its sign.
+    if (former && !isFree(former, room)) choice = former.x < scale.left ? null : undefined;
     if (choice === undefined) choice = bestChoice(sign, room);
     // An event that enters from the right has more room later.
     if (choice || sign.x < scale.right - textWidth(sign.mark.text, FONT_SIZE)) choices.set(name, choice);
@@ -87,18 +89,25 @@ function isFree(box: Box, { layout, arrows, solids }: Surroundings): boolean {
   if (solids.some((solid) => overlap(box, solid))) return false;
   const near = grown(box, TIP_RADIUS);
   const isNote = box.y + box.height > notesY;
-  return isNote || !arrows.some((arrow) => !arrow.isCalm && isInBox(tipOf(arrow), near));
+  return (
+    isNote || !arrows.some((arrow) => !arrow.isCalm && isStopped(arrow.arrow) && isInBox(tipOf(arrow), near))
+  );
 }
 
 function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
   let cost = 0;
-  for (const { ends, isCalm } of arrows)
-    if (isCrossing(ends, box)) cost += isCalm ? COST.heartbeat : COST.message;
+  const near = grown(box, TIP_RADIUS);
+  for (const arrow of arrows) {
+    if (!isCrossing(arrow.ends, near)) continue;
+    if (isCrossing(arrow.ends, box)) cost += arrow.isCalm ? COST.heartbeat : COST.message;
+    if (!arrow.isCalm && isInBox(tipOf(arrow), near)) cost += COST.head;
+  }
   return cost;
 }
 
 /** The ways to write a label, the fullest first. */
 function textsOf({ mark, lane, x }: PlacedSign, { layout, solids }: Surroundings): string[] {
+  if (mark.kind === 'steppedDown') return [mark.text, mark.text.split(/[,，]/)[0] ?? ''];
   if (lane >= 0 || mark.kind === 'violation') return [mark.text];
   if (mark.kind !== 'said') return [...new Set([mark.text, mark.text.split(' ')[0] ?? ''])];
   const later = solids.filter(

@@ -36,7 +36,7 @@ const BELOW = { least: 27, most: 42 };
 const BOTTOM_MARGIN = 2;
 const MIN_PITCH = 18;
 const MAX_PITCH = 64;
-const CLIENT_ROW = { least: 17, most: 28 };
+const CLIENT_ROW = { least: 18, most: 28 };
 
 const heightOf = (servers: number, clients: number, pitch: number, limit: 'least' | 'most'): number =>
   AXIS_HEIGHT +
@@ -49,6 +49,10 @@ const heightOf = (servers: number, clients: number, pitch: number, limit: 'least
 /** The least height at which the diagram is readable. */
 export const minSpaceTimeHeight = (servers: number, clients: number): number =>
   heightOf(servers, clients, MIN_PITCH, 'least');
+
+/** The same if the lanes may be as close as their names allow. That is better than hiding the clients. */
+export const tightSpaceTimeHeight = (servers: number, clients: number): number =>
+  heightOf(servers, clients, FONT_SIZE + 2, 'least');
 
 /** The height above which only empty space is added. */
 export const maxSpaceTimeHeight = (servers: number, clients: number): number =>

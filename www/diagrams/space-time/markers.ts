@@ -3,9 +3,9 @@
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { settingValue } from '../../engine/settings.ts';
 import type { Frame, LaneMark, LaneSpan, Outage } from '../../generated/engine.ts';
-import { BOLT } from '../bolt.ts';
 import { FATE_COLUMN, HELD_FATE, LOST_FATES, ROW_LENGTH } from '../message-rows.ts';
 import { classes } from '../selectable.ts';
+import { BOLT } from '../signs.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
 
 export type SignKind = LaneMark['kind'] | 'committed' | 'removed';

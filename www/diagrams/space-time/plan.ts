@@ -13,7 +13,7 @@ import { writesOf } from './disk-writes.ts';
 import { placeLabels } from './labels.ts';
 import { FONT_SIZE, SIGN_RADIUS, textBox } from './layout.ts';
 import { violationPlaces } from './selection.ts';
-import { commitsOf, type PlacedSign, placeSigns } from './signs.ts';
+import { commitsOf, type PlacedSign, placeSigns } from './sign-places.ts';
 
 export type Plan = ReturnType<typeof planOf>;
 

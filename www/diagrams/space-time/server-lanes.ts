@@ -12,7 +12,7 @@ import { drawBands } from './bands.ts';
 import { baselineOf, lineAround, SIGN_RADIUS, xWithinWindow } from './layout.ts';
 import { drawSign, type SignKind, signKindOf } from './markers.ts';
 import type { Plan } from './plan.ts';
-import type { PlacedSign } from './signs.ts';
+import type { PlacedSign } from './sign-places.ts';
 
 /** Draws a line in the colour of its term for a follower, and a band for any other state. */
 export const drawLanes = ({ lanes, frame }: SpaceTimeData, plan: Plan): TemplateResult => {

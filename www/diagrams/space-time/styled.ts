@@ -39,7 +39,7 @@ function markText({ kind, text, server, atUs }: LaneMark, { spans }: Lanes, ui: 
   if (term === undefined || isHidden(ui, 'term-numbers'))
     return labelOf(ui, kind === 'elected' ? 'leader' : 'follower');
   if (isHidden(ui, 'roles')) return labelOf(ui, 'term #', term);
-  return labelOf(ui, kind === 'elected' ? 'leader of term #' : 'follower, term #', term);
+  return labelOf(ui, kind === 'elected' ? 'leader, term #' : 'follower, term #', term);
 }
 
 function opText({ operation, text }: OpFrame, ui: Ui): string {

@@ -172,7 +172,7 @@ export function drawGaps(sheet: Sheet, lane: Row, below: Row | null, data: Timel
     const spots = [middle, ...(below ? [] : [{ x: box.x + 3, side: 'start' } as const])];
     if (
       sheet.label(
-        sheet.ui.isOwnStage ? withNamedOutage(texts) : texts,
+        sheet.ui.appearance ? texts : withNamedOutage(texts),
         spots.map((spot) => ({ ...spot, within: inside })),
         lane,
         STYLE,

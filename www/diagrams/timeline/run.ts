@@ -90,7 +90,7 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
     if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
   } else if (data) {
     drawLeaders(sheet, body, data, true);
-    if (ui.isOwnStage) drawStaleLeaders(sheet, body, data);
+    drawStaleLeaders(sheet, body, data);
     drawGaps(sheet, body, null, data);
   }
   const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];

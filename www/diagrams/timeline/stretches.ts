@@ -1,8 +1,10 @@
 // Draws a lane from its stretches. Many short ones in a row become one grey band.
 
 import { svg } from 'lit-html';
+import type { Outage } from '../../generated/engine.ts';
 import { isHidden, labelOf } from '../appearance.ts';
-import type { Window } from '../geometry.ts';
+import { round, type Window } from '../geometry.ts';
+import { BOLT } from '../signs.ts';
 import { termClass } from '../types.ts';
 import type { Row, Sheet } from './sheet.ts';
 
@@ -18,12 +20,14 @@ export interface Stretch extends Window {
     | 'merged';
   /** Whether the server is down because it was removed, which is no fault. */
   readonly removed?: boolean;
+  readonly outage?: Outage | null;
   readonly term: number;
   readonly texts: readonly string[];
 }
 
 /** A narrower band has no room for its dashes. */
 const SHORT_WIDTH = 6;
+const BOLT_WIDTH = 13;
 /** An election is a few short stretches, and should stay visible as such. */
 const MOST_SHORT = 3;
 
@@ -95,9 +99,15 @@ export function drawStretches(sheet: Sheet, row: Row, stretches: readonly Stretc
   for (const stretch of shown) {
     if (stretch.look !== 'down') continue;
     const { x, width } = sheet.box(stretch, row);
-    const isPlain = stretch.removed || sheet.ui.isOwnStage;
-    const texts = isPlain ? stretch.texts : [...stretch.texts.map((text) => `✗ ${text}`), '✗'];
-    sheet.label(texts, [{ x: x + 5, side: 'start', within: [x, x + width] }], row, {
+    const bolt = { x, y: row.y + row.height / 2 - 7, width: BOLT_WIDTH, height: 14 };
+    const isCrash = !stretch.removed && stretch.outage !== 'unpowered';
+    const hasBolt = isCrash && width >= BOLT_WIDTH && row.height >= 12 && sheet.isFree(bolt);
+    if (hasBolt) {
+      sheet.occupy(bolt);
+      sheet.shapes.push(svg`<path class="bolt" d="M${round(x + 7)} ${round(bolt.y + 6.5)}${BOLT}" />`);
+    }
+    const start = x + (hasBolt ? BOLT_WIDTH + 3 : 5);
+    sheet.label(stretch.texts, [{ x: start, side: 'start', within: [x, x + width] }], row, {
       look: stretch.removed ? 'plain' : 'bad',
     });
   }

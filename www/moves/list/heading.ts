@@ -168,8 +168,8 @@ const sidesKey = (groups: Groups): string =>
 
 const PROCEDURE_VERBS = { join: 'add', retire: 'remove', failover: 'crash' } as const;
 const READ_MODES: Readonly<Record<ReadMode, ListLabel>> = {
-  stale: '# locally',
-  'leader-local': '# locally',
+  stale: '# (Any server)',
+  'leader-local': '# (Leader alone)',
   lease: '# with a lease',
   'read-index': '# with ReadIndex',
 };

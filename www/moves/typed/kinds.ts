@@ -213,8 +213,8 @@ export const MOVES = {
   read: step('# reads #', ['client', 'key'], (client, key) => `${client} ${getLine(key)}`),
   readFrom: read('# reads # from #', ''),
   logRead: prepared(() => ['set reads log'], read('# reads # from # through the log', '')),
-  stale: read('# reads # from # alone', 'stale'),
-  'leader-local': read('# reads # from # alone', 'leader-local'),
+  stale: read('# reads # from # (Any server)', 'stale'),
+  'leader-local': read('# reads # from # (Leader alone)', 'leader-local'),
   'read-index': read('# reads # from # with ReadIndex', 'read-index'),
   lease: read('# reads # under #’s lease', 'lease'),
 };

@@ -120,7 +120,6 @@ export function stageUi(
     ...ui,
     size: { ...ui.size, ...sizes },
     isEnlarged: isWholePage,
-    isOwnStage: isWholePage && isFreePlay,
     isSteady,
     latestKey,
   };

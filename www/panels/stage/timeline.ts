@@ -21,7 +21,7 @@ export function runTimeline(
   hasAllTimers = stagePanelOf(state) === 'timeouts',
 ): TemplateResult {
   const { frame, scenario, ui, query } = viewModel;
-  const { look, isWholePage, isFreePlay } = screenOf(state);
+  const { look } = screenOf(state);
   return timeline({
     run: query((session) => session),
     revision: [frame.branch, viewModel.scenarioRevision, rows.hasServerLanes, hasAllTimers].join(),
@@ -32,7 +32,6 @@ export function runTimeline(
     width: ui.size.timeline.width,
     rows,
     isOnStage: look === 'simple',
-    isOwnStage: look === 'simple' && isWholePage && isFreePlay,
     servers: frame.servers.map(({ id }) => id),
     names: ui.names,
     commandsUs: commandTimes(scenario),

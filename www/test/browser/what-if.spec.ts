@@ -41,7 +41,7 @@ const QUESTIONS: [slug: string, panel: number, moves: string[], answer: RegExp][
     ['Ann writes x=4', 'S1 crashes', 'S5 restarts', 'S5 runs for leader'],
     /S5 cannot win/,
   ],
-  ['stale-read', 2, ['A crashes', 'Ann reads x from C alone'], /stale/],
+  ['stale-read', 2, ['A crashes', 'Ann reads x from C (Any server)'], /stale/],
   ['joint-consensus', 2, ['C crashes', 'Let it run'], /change/],
 ];
 

@@ -2,15 +2,43 @@
 // The marks of faults that are easy to miss or to misread.
 
 import { beforeAll, expect, test, vi } from 'vitest';
+import { BOLT } from '../../diagrams/signs.ts';
+import { isLabel, labelsFor } from '../../translations/labels.ts';
+import { MOVE_LABELS } from '../../translations/moves.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 import { figure } from '../painted-figure.ts';
 
 beforeAll(loadPage);
 
-test('a removed server has a cross once it is down', () => {
-  const crosses = (steps: string) =>
-    figure(`servers A B C; leader A; ${steps}`, { show: 'cluster', at: '10s' }).draw().texts('.crossed');
-  expect([crosses('remove C').length, crosses('remove C; crash C').length]).toEqual([0, 1]);
+test.each(['cluster', 'logs', 'timeline', 'sequence', 'space-time'])(
+  'in the picture %s, a crashed server has the bolt, and a removed one that stops has none',
+  (show) => {
+    const bolts = (steps: string) => {
+      const { root } = figure(`servers A B C; leader A; start; ${steps}; put x=1`, {
+        show,
+        at: '10s',
+      }).draw();
+      return [...root.querySelectorAll('path')].filter((path) => path.getAttribute('d')?.endsWith(BOLT))
+        .length;
+    };
+    expect([bolts('crash C'), bolts('remove C; crash C')]).toEqual([1, 0]);
+  },
+);
+
+test.each([
+  ['leader of term #', 'leader, term #'],
+  ['crash', 'crashed'],
+  ['pause', 'paused'],
+  ['read index', 'ReadIndex'],
+  ['# locally', '# (Any server)'],
+  ['# locally', '# (Leader alone)'],
+  ['# reads # from # alone', '# reads # from # (Any server)'],
+  ['# reads # from # alone', '# reads # from # (Leader alone)'],
+  ['any server’s state, unchecked', 'the mode “Any server”'],
+  ['the leader’s state, unchecked', 'the mode “Leader alone”'],
+])('the former key “%s” still replaces the label “%s”', (former, label) => {
+  expect(isLabel(former)).toBe(true);
+  expect(labelsFor('en', new Map([[former, 'own']]), MOVE_LABELS).get(label)).toBe('own');
 });
 
 test('the cross of a lost message stays upright on a diagonal arrow', () => {

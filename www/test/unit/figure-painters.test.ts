@@ -85,7 +85,7 @@ test('the logs count the confirmations of an uncommitted entry, unless the legen
 
 test('a space-time diagram opens with all of a short scenario, unless it plays', async () => {
   const { draw } = await figureOf(SPLIT, { pictures: ['space-time'] });
-  expect(draw().text).toMatch(/leader of term 1.*leader of term [2-9]/s);
+  expect(draw().text).toMatch(/leader, term 1.*leader, term [2-9]/s);
   expect((await figureOf(SPLIT, { pictures: ['space-time'], playing: true })).plan.atUs).toBe(0);
 });
 

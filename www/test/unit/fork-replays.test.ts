@@ -88,7 +88,7 @@ describe('the list', () => {
         "8. S1 runs for leader. S1 is elected.",
         "9. S1 replicates its log. S1 takes over. x=2 is only on S3, uncommitted.",
         "10. Heal the network. This has no effect. Nothing is cut off.",
-        "11. Read x locally at S4. The read returns x=1.",
+        "11. Read x (Any server) at S4. The read returns x=1.",
         "12. Split off the leader, S1. No working leader yet. S1 still acts as a leader.",
         "13. Let it run. S4 takes over. No working leader for 901 ms. x=2 is only on S3, uncommitted.",
         "14. Cut the links S2 → S4 and S4 → S2. No working leader yet. S4 still acts as a leader.",

@@ -247,7 +247,7 @@ test.each([
 
 test('only the leader that answers alone returns the old value', async () => {
   const page = await figure('A stale read');
-  expect(page.words()).toMatch(/Local read.*x=1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
+  expect(page.words()).toMatch(/Leader alone.*x=1.*ReadIndex.*waits, never stale.*Lease.*lease expired/);
 });
 
 test('the lease is safe with an exact clock, and gives a stale read with a slow one', async () => {

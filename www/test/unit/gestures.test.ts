@@ -367,7 +367,7 @@ test('the causes of the selected message are highlighted, with the lanes between
       .getAttribute('transform')
       ?.match(/ ([\d.]+)\)/)?.[1],
   );
-  expect(part(picture, '.chain').getAttribute('d')).toMatch(new RegExp(`^M156 .*M196 ${lane}H216$`));
+  expect(part(picture, '.chain').getAttribute('d')).toMatch(new RegExp(`^M156 .*M196 ${lane}L216 ${lane}$`));
   expect(part(picture, '.selected-arrow').getAttribute('d')).toContain(`M216 ${lane}`);
 });
 

@@ -282,7 +282,7 @@ describe('a task with controls', () => {
 const PUZZLES: readonly (readonly [lesson: string, step: number, solution: string[], useless: string[]])[] = [
   ['04-commitment', 7, ['Crash', 'Crash', 'Crash', 'Write'], ['Slow', 'Write', 'Crash', 'Crash', 'Write']],
   ['05-repair', 9, ['Cut off', 'Write', 'Heal'], ['Write', 'Heal', 'Restart', 'Crash', 'Write', 'Restart']],
-  ['11-reading', 8, ['own copy'], ['log', 'ReadIndex', 'lease']],
+  ['11-reading', 8, ['Leader alone'], ['log', 'ReadIndex', 'Lease']],
   ['17-membership', 9, ['Restart', 'learner', 'voter'], ['Hand over', 'voter', 'learner']],
   ['15-cost', 7, ['S5', 'Write'], ['S2', 'disks', 'batches', 'Write']],
   ['18-two-phase-commit', 9, ['Restart S1'], ['Reboot', 'Write']],

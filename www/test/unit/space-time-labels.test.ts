@@ -3,7 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { type Box, overlap, type Point } from '../../diagrams/geometry.ts';
+import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { crosses, type Segment } from '../../diagrams/segments.ts';
+import { tightSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { monospaceWidth, textWidth } from '../../diagrams/text-size.ts';
 import type { Selection, Size } from '../../diagrams/types.ts';
@@ -99,10 +101,14 @@ interface Moment {
 function drawn(session: Session, size: Size, { atUs, fromUs, toUs, selection, isPlaying }: Moment) {
   session.seek(atUs);
   const state = withScene({ atUs, window: { fromUs, toUs }, selection: selection ?? null });
-  const sized = { ...state, size: { ...INITIAL_STATE.size, 'space-time': size } };
-  const { spaceTime, ui } = new ViewModelBuilder(session).build(sized, null);
+  const { spaceTime, ui } = new ViewModelBuilder(session).build(
+    { ...state, size: { ...INITIAL_STATE.size, 'space-time': size } },
+    null,
+  );
+  const least = tightSpaceTimeHeight(drawnCount(spaceTime.frame), spaceTime.frame.clients.length);
+  const sized = { ...ui.size, 'space-time': { ...size, height: Math.max(size.height, least) } };
   const flights = isPlaying ? new Float64Array() : null;
-  return readDrawing(drawElement(spaceTimeDiagram(spaceTime, { ...ui, flights }, () => {})));
+  return readDrawing(drawElement(spaceTimeDiagram(spaceTime, { ...ui, size: sized, flights }, () => {})));
 }
 
 function faultsOf({ texts, lines, signs, left }: ReturnType<typeof readDrawing>): string[] {

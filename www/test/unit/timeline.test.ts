@@ -79,9 +79,7 @@ set drift S1 ${drift}
 test('it opens fully drawn, and has a playhead only before its end', async () => {
   const { draw } = await figureOf(CRASH, 'show: timeline timers outages', 'clip: 120ms..900ms');
   const [whole, early] = [draw(), draw(680, 200_000)];
-  expect(whole.texts).toEqual(
-    expect.arrayContaining(['✗ crashed', 'timer runs out', 'no leader for 198 ms']),
-  );
+  expect(whole.texts).toEqual(expect.arrayContaining(['crashed', 'timer runs out', 'no leader for 198 ms']));
   expect(whole.markup).not.toContain('playhead');
   expect(early.markup).toContain('playhead');
   expect([early.texts, early.height]).toEqual([whole.texts, whole.height]);
@@ -382,7 +380,7 @@ test('of many servers, the leaders get a lane and the rest share one', async () 
   const text =
     'raft 1\nservers 31\nclients 0\n@0ms timeout S20\n@200ms crash S20\n@210ms timeout S30\n@300ms end';
   const { texts } = (await figureOf(text, 'show: timeline')).draw();
-  expect(texts).toEqual(expect.arrayContaining(['S20', 'S30', '+23', '✗ crashed']));
+  expect(texts).toEqual(expect.arrayContaining(['S20', 'S30', '+23', 'crashed']));
 });
 
 test.each([

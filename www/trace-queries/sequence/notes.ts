@@ -105,7 +105,7 @@ function contentOf(trace: TraceExcerpt, traced: TraceEvent): NoteContent | null 
       return { kind: 'crashes', isRemoved };
     }
     case 'PoweredOff':
-      return { kind: 'crashes' };
+      return { kind: 'crashes', isUnpowered: true };
     case 'Restarted':
       return { kind: 'restarts' };
     case 'Paused':

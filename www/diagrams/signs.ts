@@ -1,0 +1,7 @@
+// The signs that several pictures share, as path data around the current point. A cross is not among them: it stands for a lost message.
+
+/** A crash. It is about 10 px wide and 14 px high. The button *Crash* has the same shape. */
+export const BOLT = 'm1.5 -7l-6.5 8h4.5l-1 6l7 -8.5h-4.5z';
+
+/** On a red disc, a violation. It is drawn as a line. */
+export const EXCLAMATION_MARK = 'm0 -4.2v5m0 2.8v0.4';
