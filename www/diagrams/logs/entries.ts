@@ -117,7 +117,8 @@ export function entryTexts(cell: LogCell, ui: Styled): string[] {
 function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   const { ui, dispatch, settledIndex = 0 } = view;
   const grid = sizedFor(cell.index, view.grid);
-  const hasOnlyTerms = view.hasOnlyTerms || (ui.isOnStage && isInitialEntry(cell));
+  const hasOnlyTerms =
+    view.hasOnlyTerms || grid.onlyTerms?.has(cell.index) || (ui.isOnStage && isInitialEntry(cell));
   const { index, term, text } = cell;
   const storage = storageOf(index, s);
   // A two-phase commit record is final once it is on disk.

@@ -7,20 +7,22 @@ import { STACKED_CELL } from './grid.ts';
 
 export const HEADER_HEIGHT = 34;
 export const LEGEND_HEIGHT = 24;
-export const MIN_ROW_HEIGHT = 20;
+export const MIN_ROW_HEIGHT = 22;
 /** The most columns that the stage shows: those of Figure 7 in the paper. */
 export const STAGE_COLUMNS = 12;
 
 /** The least width of a row head with a note below the name. */
 export const HEAD_WIDTH = 58;
+/** The size of all texts in the logs that scroll, and what it adds to their row heads. */
+export const DETAILS_FONT = { size: 12, widerHead: 6 };
 /** A column has room for a term and seven letters. */
-const MIN_COLUMN_WIDTH = 68;
+const MIN_COLUMN_WIDTH = 72;
 
 /** The same with the term above the letters. */
-const MIN_STACKED_WIDTH = 54;
+const MIN_STACKED_WIDTH = 58;
 
 const columnsOf = (width: number, column: number): number =>
-  Math.max(3, Math.floor((width - HEAD_WIDTH - 6) / column));
+  Math.max(3, Math.floor((width - HEAD_WIDTH - DETAILS_FONT.widerHead - 6) / column));
 
 export const logColumns: LogColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
 
@@ -34,7 +36,10 @@ export function rowsIn(height: number, servers: number) {
   const available = height - HEADER_HEIGHT - (hasLegend ? LEGEND_HEIGHT : 2);
   const row = clamp(available / Math.max(1, servers), MIN_ROW_HEIGHT, 76);
   // The marks above and below a cell would like 14 px, and need 8.
-  const cellHeight = round(clamp(row - 14, Math.min(row - 8, STACKED_CELL), 46));
+  const stacked = STACKED_CELL + 3;
+  const cellHeight = round(
+    row - 8 >= stacked ? clamp(row - 14, stacked, 46) : Math.min(row - 8, STACKED_CELL - 1),
+  );
   return { row, cellHeight, hasLegend };
 }
 

@@ -23,12 +23,17 @@ export const sample = (look: string): TemplateResult =>
   svg`<g class=${look}><rect class="body" x="-6.5" y="-5" width="13" height="10" rx="2" /></g>`;
 
 /** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
-export function logLegend(items: readonly LegendItem[], width: number, lines: number) {
+export function logLegend(
+  items: readonly LegendItem[],
+  width: number,
+  lines: number,
+  size = LEGEND_FONT_SIZE,
+) {
   const flow = (way: number) => {
     let [x, line] = [0, 0];
     const placed = items.map((item) => {
       const text = item.texts.at(way) ?? '';
-      const length = MARK + textWidth(text, LEGEND_FONT_SIZE);
+      const length = MARK + textWidth(text, size);
       if (x > 0 && x + length > width) [x, line] = [0, line + 1];
       const place = { item, text, x, end: x + length, line };
       x += length + 8;
@@ -47,7 +52,7 @@ export function logLegend(items: readonly LegendItem[], width: number, lines: nu
         ({ item, text, x, line }) =>
           item.isShown === false
             ? nothing
-            : svg`<g transform=${translate({ x: x + 8, y: (line + 0.5) * LEGEND_LINE })}>${item.mark}${label(text, { x: MARK - 8, y: 0 }, LEGEND_FONT_SIZE, 'soft start')}</g>`,
+            : svg`<g transform=${translate({ x: x + 8, y: (line + 0.5) * LEGEND_LINE })}>${item.mark}${label(text, { x: MARK - 8, y: 0 }, size, 'soft start')}</g>`,
       )}</g>`,
   };
 }

@@ -14,29 +14,21 @@ import { type LogsDiagram, termClass } from '../types.ts';
 import { barItem, COMMIT_INDEX, STORAGE, storageItem } from './details.ts';
 import { ENTRIES, isSelectedRow } from './entries.ts';
 import { clipped, columnAt, indexHeader, type LogGrid, label, nameEnd, translate } from './grid.ts';
-import { firstIndexAtEnd, HEADER_HEIGHT, LEGEND_HEIGHT, rowsIn } from './layout.ts';
+import { DETAILS_FONT, firstIndexAtEnd, HEADER_HEIGHT, LEGEND_HEIGHT, rowsIn } from './layout.ts';
 import { type LegendItem, logLegend } from './legend.ts';
 import { followSwitch, overview } from './overview.ts';
 import { progressLayer } from './progress.ts';
-import {
-  FONT_SIZE,
-  GAP,
-  headWidth,
-  type LogsView,
-  legendItems,
-  logRow,
-  serverHead,
-  styledLegend,
-} from './rows.ts';
+import { GAP, headWidth, type LogsView, legendItems, logRow, serverHead, styledLegend } from './rows.ts';
 import { scrollListeners } from './scroll.ts';
 
 const MAX_COLUMN_WIDTH = 84;
+const FONT_SIZE = DETAILS_FONT.size;
 
 export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   const frame = summarize(whole, ui);
   const { width, height } = ui.size.logs;
   const { logFrom: from, logCount: count, selection } = ui;
-  const left = headWidth(frame, true, ui);
+  const left = headWidth(frame, true, ui) + DETAILS_FONT.widerHead;
   const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
   const { row, cellHeight, hasLegend } = rowsIn(height, frame.servers.length);
   const cell = { width: round(column - GAP), height: cellHeight };
@@ -54,7 +46,9 @@ export const logsDiagram: LogsDiagram = (whole, ui, dispatch) => {
   if (!ui.isRecorded) items.push(...rareItems(frame, leader));
   const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
   const legend = () =>
-    logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({ x: 4, y: height - LEGEND_HEIGHT + 3 }));
+    logLegend(styledLegend(items, ui), width - 8, 1, FONT_SIZE).draw(
+      translate({ x: 4, y: height - LEGEND_HEIGHT + 3 }),
+    );
 
   return svg`<svg class="picture logs" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group" aria-label="Logs"
       @click=${{ handleEvent: listeners.click, capture: true }} @wheel=${listeners.wheel}
@@ -80,9 +74,10 @@ function headButton(
   if (leader && progress) {
     const { state, flying } = progress;
     const hasCount =
-      flying > 0 && nameEnd(shownName(s, ui), FONT_SIZE) + 15 + textWidth(String(flying), 9.5) < grid.left;
+      flying > 0 &&
+      nameEnd(shownName(s, ui), FONT_SIZE) + 15 + textWidth(String(flying), FONT_SIZE) < grid.left;
     sending = `${nameOf(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? '1 message' : `${flying} messages`} in flight`;
-    badge = svg`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), { x: 7, y: 0 }, 9.5, 'in-flight start') : nothing}</g>`;
+    badge = svg`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), { x: 7, y: 0 }, FONT_SIZE, 'in-flight start') : nothing}</g>`;
   }
   const name = [`Log of ${spokenName(s, ui)}`, !s.up && downReason(s), sending].filter(Boolean).join(', ');
   const select = dispatching(dispatch, { type: 'serverSelected', id: s.id });

@@ -68,6 +68,6 @@ export const followSwitch = (
   return svg`<g class=${classes('follow', ui.logFollows && 'on')} role="switch" tabindex="0" aria-checked=${ui.logFollows}
       aria-label="Follow the end of the logs" transform="translate(3 5)" @click=${toggle} @keydown=${toggle}>
     <rect class="hit" x="-3" y="-5" width=${width + 6} height="24" /><rect class="body" width=${width} height="17" rx="8.5" y="-2" /><rect class="focus" x="-2" y="-4" width=${width + 4} height="21" rx="10" />
-    <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? 'The view follows the end of the logs' : 'Go to the end of the logs and follow it'}</title>
+    <text x=${width / 2} y="10.7">follow</text><title>${ui.logFollows ? 'The view follows the end of the logs' : 'Go to the end of the logs and follow it'}</title>
   </g>`;
 };

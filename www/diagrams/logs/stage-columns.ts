@@ -12,7 +12,8 @@ import { lastIndexOf, STAGE_COLUMNS } from './layout.ts';
 import { removedFrom, textOf } from './removed.ts';
 import { FONT_SIZE, GAP, headWidth } from './rows.ts';
 
-export interface Columns extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column' | 'widened'> {
+export interface Columns
+  extends Pick<LogGrid, 'left' | 'from' | 'count' | 'column' | 'widened' | 'onlyTerms'> {
   readonly isNarrow?: boolean;
   /** Whether a column is widened for a long command. */
   readonly hasLongText?: boolean;
@@ -51,6 +52,8 @@ export interface Demands {
   readonly subjects: readonly number[];
   /** Those of them that differ from the previous panel. They stay in view even if the text has to shrink. */
   readonly changed?: readonly number[] | undefined;
+  /** Fits more columns than usual. */
+  readonly narrowed?: ((frame: Frame, demands: Demands, usual: Columns) => Columns) | undefined;
 }
 
 /** Columns have room for this from the start, so that the first writes do not move them. */
@@ -62,7 +65,7 @@ const LONG_TEXT = { text: 'colour=magenta' };
 /** A longer list of voters would push the other entries out of view. */
 const WIDEST_CONFIGURATION = 180;
 /** The widths of a column that shows only terms. */
-const TERM_COLUMN = { least: 19, most: 48 };
+export const TERM_COLUMN = { least: 19, most: 48 };
 /** Entries rather show only their terms than get smaller than this. */
 const LEAST_SCALE = 0.75;
 
@@ -81,7 +84,9 @@ export function columnsFor(frame: Frame, demands: Demands): Columns {
     // Of logs that are too long for that, each moment shows its own end.
     if (shared.from === 1 || !ui.logFollows) return shared;
   }
-  return ui.isStill ? usedColumns(frame, demands) : fittingColumns(frame, demands);
+  if (ui.isStill) return usedColumns(frame, demands);
+  const usual = fittingColumns(frame, demands);
+  return demands.narrowed?.(frame, demands, usual) ?? usual;
 }
 
 /** Leaves out the empty columns, and widens the others. */
@@ -194,7 +199,7 @@ function widthsOf({ servers }: Frame, demands: Demands, widestText: number, wide
 }
 
 /** As many columns of at least this width as fit, and `fewest` in any case. */
-function arrange(
+export function arrange(
   frame: Frame,
   demands: Demands,
   least: number,

@@ -80,6 +80,7 @@ export interface LogsLook {
   readonly showsNews?: boolean;
   /** Whether short logs have larger entries, so that they fill their area. */
   readonly fills?: boolean;
+  readonly narrowed?: Demands['narrowed'];
   /** Stands above the servers' names. */
   readonly title?: string;
 }

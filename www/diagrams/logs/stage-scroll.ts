@@ -31,8 +31,10 @@ export function stageScroll(last: number, plan: Plan, ui: Ui, dispatch: Dispatch
         : action,
     );
   const end = columnAt(from + count, { ...grid, from });
+  // A page back shows the texts of the entries that had only their terms.
+  const step = count - 1 - (grid.onlyTerms?.size ?? 0);
   const page = (direction: number, x: number, width: number, arrowX: number) =>
-    svg`<g class=${direction < 0 ? 'earlier' : 'later'} @click=${() => scrollTo(from + direction * (count - 1), range, scrolled)}>
+    svg`<g class=${direction < 0 ? 'earlier' : 'later'} @click=${() => scrollTo(from + direction * step, range, scrolled)}>
       <rect class="hit" x=${round(x)} y="-2" width=${round(width)} height=${round(bottom)} rx="5" />
       <path d="M${round(arrowX)} 3l${4 * direction} 4l${-4 * direction} 4" /><title>${direction < 0 ? 'Earlier' : 'Later'} entries</title></g>`;
   const slider = svg`<g class="paging" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}

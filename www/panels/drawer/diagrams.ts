@@ -5,7 +5,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { firstIndexAtEnd, minLogsHeight, workbenchColumns } from '../../diagrams/logs/layout.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
-import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
+import { tightSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
@@ -16,11 +16,10 @@ import { lanesWithin } from '../stage/panel.ts';
 import { reduced } from '../stage/picture.ts';
 import { seenPart } from './seen.ts';
 
-/** The smallest text of a diagram has 11 px, and needs 12. */
-const LEAST_ZOOM = 1.1;
+/** The small texts of the timers are a little smaller than this, and need 12 px. */
+const TIMERS_FONT_SIZE = 14;
 
-const zoomOn = ({ page }: State): number =>
-  clamp(Math.min(page.width / 1400, page.height / 740), LEAST_ZOOM, 2);
+const zoomOn = ({ page }: State): number => clamp(Math.min(page.width / 1400, page.height / 740), 1, 2);
 
 /** The size at which a diagram is drawn. One that needs more height than its area has scrolls. */
 function sizeIn(area: Size, leastHeight: number, state: State): Size {
@@ -37,7 +36,7 @@ export function spaceTime(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { ui } = viewModel;
   const data = seenPart(viewModel.spaceTime, viewModel.reachedUs);
-  const least = minSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
+  const least = tightSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
   return ownArea(state, (area) => {
     const size = { ...ui.size, 'space-time': sizeIn(area, least, state) };
     return spaceTimeDiagram(data, { ...ui, size, isOnStage: false }, dispatch);
@@ -67,7 +66,11 @@ export function timers(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
   const { ui, frame } = viewModel;
   return ownArea(state, (timeline) => {
-    const rows = lanesWithin(timeline.height, laneCount(frame), Math.round(13 * zoomOn(state)));
+    const rows = lanesWithin(
+      timeline.height,
+      laneCount(frame),
+      Math.max(TIMERS_FONT_SIZE, Math.round(13 * zoomOn(state))),
+    );
     const inDrawer = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline } } };
     return withPart(PARTS.timeline, ({ runTimeline }) =>
       runTimeline({ ...props, viewModel: inDrawer }, rows, true),

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { centredIn } from '../../diagrams/cluster/layout.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
+import { eightColumns } from '../../diagrams/logs/eight-columns.ts';
 import { type LogsLook, minStageLogsHeight, ON_STAGE } from '../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
@@ -87,7 +88,12 @@ const list = (props: PageProps): unknown =>
 
 /** Without a tab above them, the logs need a title. */
 function logsLook({ state }: PageProps, { tabs }: GridPlan): LogsLook {
-  return { ...ON_STAGE, fills: true, ...(tabs.length === 0 && { title: stageWords(state)('Logs') }) };
+  return {
+    ...ON_STAGE,
+    fills: true,
+    narrowed: eightColumns,
+    ...(tabs.length === 0 && { title: stageWords(state)('Logs') }),
+  };
 }
 
 function clusterSize(props: PageProps, { arrangement }: GridPlan): Size {

@@ -20,7 +20,7 @@ const nothing = () => {};
 test('the items in the legend of the logs keep their positions during a run', () => {
   const positions = new Map<string, Set<string | null>>();
   const session = Session.open(readFileSync('scenarios/power-failure.raft', 'utf8'));
-  const size = { ...INITIAL_STATE.size, logs: { width: 900, height: 330 } };
+  const size = { ...INITIAL_STATE.size, logs: { width: 958, height: 330 } };
   for (let ms = 0; ms < 1000; ms += 10) {
     session.playTo(ms * 1000, 1e6);
     const container = document.createElement('div');

@@ -1,6 +1,8 @@
 // What stands out in the logs of the stage.
 
 import { beforeAll, expect, test } from 'vitest';
+import { eightColumns } from '../../diagrams/logs/eight-columns.ts';
+import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { termClass } from '../../diagrams/types.ts';
 import { drawElement } from '../../export/headless/elements.ts';
@@ -52,6 +54,40 @@ test('of more than eight entries, those before the last two commits turn pale, a
   expect(counts(stage(LONG, 1_090_000), 'settled')).toEqual([7, 7, 7]);
   expect(counts(stage(LONG, 1_200_001), 'settled')).toEqual([7, 7, 0]);
   expect(counts(stage(OVERWRITING, 900_000), 'empty')).toEqual([0, 0, 0]);
+});
+
+const LOAD = 'raft 1;@0ms timeout S1;@200ms load C1 put every 100ms';
+/** The size at which the stage draws its logs in a window of 1366×768. */
+const LAPTOP = { width: 345, height: 400 };
+
+test.each([
+  [860_000, 8],
+  [1_560_000, 6],
+])(
+  'on a laptop, a long log shows eight entries, and the latest have their texts: at %i µs',
+  (atUs, texts) => {
+    const { frame, ui } = stage(LOAD, atUs).view();
+    const look = { ...ON_STAGE, fills: true, narrowed: eightColumns };
+    const logs = drawElement(stageLogs(frame, { ...ui, size: { ...ui.size, logs: LAPTOP } }, look, () => {}));
+    const entries = partsOf(partsOf(logs, 'log-row')[0] as Drawn, 'entry');
+    const shown = entries.map((entry) => partsOf(entry, 'content')[0]?.textContent ?? '');
+    expect(logs.getAttribute('viewBox'), 'not scaled down').toBe('0 0 345 400');
+    expect(shown.map((text) => /^(no-op|.=\d+)$/.test(text))).toEqual(shown.map((_, i) => i >= 8 - texts));
+    expect(shown).toHaveLength(8);
+  },
+);
+
+test('no text of the detailed logs is smaller than 12 px', () => {
+  const { frame, ui } = stage(LOAD, 1_510_000).view();
+  const sized = {
+    ...ui,
+    isOnStage: false,
+    logCount: 12,
+    size: { ...ui.size, logs: { width: 975, height: 190 } },
+  };
+  const sizesIn = (element: Drawn): string[] =>
+    element.getAttribute('font-size')?.split(' ') ?? element.children.flatMap(sizesIn);
+  expect(Math.min(...sizesIn(drawElement(logsDiagram(frame, sized, () => {}))).map(Number))).toBe(12);
 });
 
 const [FIRST, SECOND] = [1, 2].map(termClass);
