@@ -57,7 +57,7 @@ function fasterPlayback(failoverUs: number, { state, dispatch }: ControlsProps):
 
 /** The width of the chart and the left end of its bars, in units of its view box. */
 const WIDTH = 300;
-const LEFT = 190;
+const LEFT = 198;
 
 /** Compares the times on a logarithmic axis. */
 function timingChart({
@@ -84,7 +84,7 @@ function timingChart({
       ${bars.map(
         ([name, least, most], row) => svg`<text x="0" y=${13 + row * 19}>${name}</text>
         <rect class="bar-${row}" x=${x(least) - 2} y=${5 + row * 19} width=${Math.max(4, x(most) - x(least) + 4)} height="10" rx="3" />
-        <text class="value" x="96" y=${13 + row * 19}>${words(least, most)}</text>`,
+        <text class="value" x="104" y=${13 + row * 19}>${words(least, most)}</text>`,
       )}
     </svg>
     <figcaption class="soft">Round trip ≪ election timeout ≪ time between failures (§5.6).${leader === null ? nothing : ` The round trip is from ${leader}, the leader, to a majority.`}</figcaption>

@@ -86,7 +86,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
   controls: Object.values(GROUPS).map((group) => ({
     size: SIZES[0],
     name: group,
-    part: '.controls-view',
+    part: '.more-panel',
     show: (page) => chooseControls(page, group),
   })),
   page: [

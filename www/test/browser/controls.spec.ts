@@ -1,4 +1,4 @@
-// The controls. Each one adds a command to the scenario at the current time, and undo removes it.
+// The controls in *More…*. Each one adds a command to the scenario at the current time, and undo removes it.
 
 import type { Page } from '@playwright/test';
 import {
@@ -16,6 +16,8 @@ import {
 /** The undo button while it would remove this command. */
 const undo = (page: Page, line: string) => page.getByRole('button', { name: `Undo ${line}`, exact: true });
 
+const more = (page: Page) => page.getByRole('region', { name: 'More…' });
+
 test('a setting can be typed, changed with a slider, reset and undone, and explains itself', async ({
   page,
 }) => {
@@ -23,11 +25,8 @@ test('a setting can be typed, changed with a slider, reset and undone, and expla
   await playUntil(page, leader(page));
   await chooseControls(page, 'Network');
   const loss = page.getByLabel('Loss', { exact: true });
-  await loss.hover();
   await expect(page.getByText('The percentage of messages that are lost.')).toBeVisible();
-  await expect(page.getByText(/^@\d+\w+ set loss 0%$/)).toBeVisible();
   await loss.fill('12'); // a number alone is a percentage
-  await expect(page.getByText(/^@\d+\w+ set loss 12%$/)).toBeVisible();
   await loss.press('Enter');
   await expect(loss).toHaveValue('12%');
   await expect(undo(page, 'set loss 12%')).toBeVisible();
@@ -95,8 +94,10 @@ test('faults apply to the leader, to one server, or to several servers at once',
   await page.getByRole('button', { name: `Resume ${first}` }).click();
   const others = ['S1', 'S2', 'S3', 'S4', 'S5'].filter((id) => id !== first).slice(0, 2);
   await server(page, new RegExp(`^${others[0]}, `)).click(); // selecting a server in the cluster also selects it in the controls
-  await page.getByRole('tab', { name: 'Controls', exact: true }).click();
-  await page.getByRole('button', { name: others[1] ?? '', exact: true }).click();
+  await page.keyboard.press('Escape'); // the server's card covers them
+  await more(page)
+    .getByRole('button', { name: others[1] ?? '', exact: true })
+    .click();
   await page.getByRole('button', { name: `Power off ${others.join(' ')}` }).click();
   for (const id of others) await expect(server(page, new RegExp(`^${id}, .*no power`))).toBeVisible();
   await page.keyboard.press('z');
@@ -183,16 +184,12 @@ test('a setting at time 0 becomes a line without a time, also after undo @slow',
     await heartbeat.press('Enter');
     await expect(undo(page, `set heartbeat ${value}`)).toBeVisible();
   };
-  await heartbeat.focus();
-  await expect(page.locator('.says code', { hasText: 'set heartbeat 50ms' })).toHaveText(
-    'set heartbeat 50ms',
-  );
   await setTo('20ms');
   await setTo('30ms');
   const text = await openEditor(page);
   await expect(text).toContainText('set heartbeat 30ms');
   await expect(text).not.toContainText(/heartbeat 20ms|@\d+us/);
-  await page.getByRole('button', { name: 'Edit the scenario' }).click();
+  await page.getByRole('button', { name: 'Close the drawer' }).click();
   await page.keyboard.press('z');
   await expect(heartbeat).toHaveValue('20ms');
   await page.keyboard.press('z');
@@ -225,19 +222,20 @@ test('the settings of a real system are applied together, at the start or later 
   await expect(page.getByLabel('Heartbeat', { exact: true })).toHaveValue('50ms');
 });
 
-test('the search finds controls in all groups', async ({ page }) => {
-  await open(page);
-  const find = page.getByLabel('Find a control');
-  await find.fill('fsync');
-  await expect(page.getByLabel('Fsync, at most', { exact: true })).toBeVisible();
-  await find.fill('joint');
-  await expect(page.getByRole('switch', { name: 'Joint consensus needs both majorities' })).toBeVisible();
-  await page.getByRole('button', { name: 'Make these the voters' }).click();
-  await expect(page.getByRole('tab', { name: 'Members', selected: true })).toBeVisible();
-  await page.getByRole('button', { name: 'S1', exact: true }).click();
-  await page.getByRole('button', { name: 'S2', exact: true }).click();
-  await page.getByRole('button', { name: 'Make these the voters' }).click();
-  await expect(undo(page, 'voters S1 S2')).toBeVisible();
+test('More… finds a fault by the words that people use, and the keyboard gives it @main', async ({
+  page,
+}) => {
+  await page.goto('./#raft+1/servers+5/@1ms+timeout+S1/view=stage/at=500ms');
+  const opener = page.getByRole('button', { name: 'More…' });
+  await opener.press('Enter');
+  await expect(more(page).getByRole('searchbox')).toBeFocused();
+  await page.keyboard.type('kill the leader');
+  await page.keyboard.press('Enter');
+  await expect(more(page).getByRole('button', { name: 'Crash S1' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(server(page, /^S1, .*crashed/)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(opener).toBeFocused();
 });
 
 test('the disk and the clock of a single server can be changed, captions added and members removed', async ({
@@ -259,7 +257,7 @@ test('the disk and the clock of a single server can be changed, captions added a
   await chooseControls(page, 'Start');
   await page.getByLabel('Text', { exact: true }).fill('He said "go".');
   await page.getByRole('button', { name: 'Say' }).click();
-  await expect(page.locator('p.said', { hasText: 'He said "go".' })).toBeVisible();
+  await expect(page.locator('.stage-text', { hasText: 'He said "go".' })).toBeVisible();
   await chooseControls(page, 'Members');
   await page.getByRole('button', { name: 'S4', exact: true }).click();
   await page.getByRole('button', { name: 'Remove', exact: true }).click();
@@ -270,7 +268,8 @@ test('two-phase commit shows its own settings and none of Raft', async ({ page }
   await open(page);
   await chooseControls(page, 'Start');
   await page.getByLabel('Protocol').selectOption('two-phase-commit');
-  await expect(page.getByRole('tab', { name: 'Rules' })).toHaveCount(0);
+  await page.getByRole('button', { name: 'All groups' }).click();
+  await expect(more(page).getByRole('button', { name: /^(Timing|Rules) / })).toHaveText(/^Timing/);
   await chooseControls(page, 'Timing');
   await page.getByLabel('Vote timeout', { exact: true }).fill('200');
   await page.getByLabel('Vote timeout', { exact: true }).press('Enter');

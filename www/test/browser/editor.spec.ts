@@ -242,7 +242,6 @@ test('the controls are below the text and add commands to it', async ({ page }) 
   await playUntil(page, leader(page));
   const editor = await openEditor(page);
   await page.getByRole('tab', { name: 'Controls', exact: true }).click();
-  await expect(page.getByRole('tablist', { name: 'Controls' })).toBeVisible();
   await chooseControls(page, 'Network');
   await page.getByRole('button', { name: 'Leader split off' }).click();
   await expect(editor.locator('.cm-line.ed-lit')).toHaveText(

@@ -94,10 +94,10 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
     '5 servers',
     /^Rules/,
     'Share',
-    'More',
+    'Options',
   ]);
   await button(page, 'Stage options').click();
-  await button(page, 'Workbench').press('Escape');
+  await button(page, 'Edit this run').press('Escape');
   await expect(button(page, 'Stage options')).toBeFocused();
   await chooseInMenu(page, 'size', '3 servers');
   await expect(page.locator('.server')).toHaveCount(3);

@@ -98,7 +98,7 @@ test('the keyboard keeps its place through moves, menus and the question whether
   await page.setViewportSize(LAPTOP);
   await openCase(page, 3);
   await button(page, 'More…').press('Enter');
-  await expect(page.getByRole('group', { name: 'What happens next?' })).toBeFocused();
+  await expect(page.getByRole('searchbox', { name: /^Find a move/ })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(button(page, 'More…')).toBeFocused();
   for (const name of ['More…', 'Cut or delay a link…', 'S1', 'S3', 'S1’s messages to S3 are delayed'])
@@ -115,12 +115,14 @@ test('the keyboard keeps its place through moves, menus and the question whether
   await expect(nextMoves(page).locator(':focus')).toHaveCount(1);
 
   await button(page, 'More…').press('Enter');
-  await expect(button(page, 'Timeouts')).toBeVisible();
+  await page.getByRole('searchbox', { name: /^Find a move/ }).fill('Timeouts');
+  const opensTimeouts = button(page.getByRole('listitem', { name: 'Timeouts' }), 'Open');
+  await expect(opensTimeouts).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     expect(await accessibilityProblems(page)).toEqual([]);
   }
-  await button(page, 'Timeouts').press('Enter');
+  await opensTimeouts.press('Enter');
   const slider = page.locator('.timeouts').getByRole('slider').first();
   await slider.press('ArrowLeft');
   await expect(page.getByRole('alertdialog', { name: 'Time will run' })).toBeFocused();

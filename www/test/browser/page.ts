@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { GROUPS } from '../../scenario/control-groups.ts';
 import { expect } from './expect.ts';
 
 export { inTurn, sample } from '../sample.ts';
@@ -71,7 +70,7 @@ export async function chooseMore(page: Page, name: string | RegExp): Promise<voi
   await page.getByRole('group', { name: 'More actions' }).getByRole('button', { name }).click();
 }
 
-/** Chooses an item under the stage's *More*. */
+/** Chooses an item under the stage's *Options*. */
 export async function chooseTool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Stage options' }).click();
   await page.getByRole('group', { name: 'Stage options' }).getByRole('button', { name }).click();
@@ -101,23 +100,18 @@ export async function playUntil(page: Page, wanted: Locator, key = 'n'): Promise
   }).toPass({ intervals: [0] });
 }
 
+/** Opens a group of *More…*, in place of a card or of another group. */
 export async function chooseControls(page: Page, group: string): Promise<void> {
-  const tab = page
-    .getByRole('tablist', { name: 'Controls' })
-    .getByRole('tab', { name: new RegExp(`^${group}!?$`) });
-  const list = page.getByRole('combobox', { name: 'Control group' });
-  // The controls are a tab on a medium page, and a panel on a phone.
-  const inTabs = page.getByRole('tab', { name: 'Controls', exact: true });
-  const sheet = page.getByRole('button', { name: 'Controls', exact: true });
+  const panel = page.getByRole('region', { name: 'More…' });
   await rendered(page);
-  await expect(tab.or(list).or(inTabs).or(sheet).first()).toBeVisible(); // the workbench may still be loading
-  if ((await tab.or(list).count()) === 0) {
-    await inTabs.or(sheet).click();
-    await expect(tab.or(list)).toBeVisible();
-  }
-  const id = Object.entries(GROUPS).find(([, label]) => label === group)?.[0] ?? '';
-  if ((await tab.count()) > 0) await tab.click();
-  else await list.selectOption(id);
+  if ((await page.locator('.inspect-card').count()) > 0) await page.keyboard.press('Escape');
+  const opener = page.locator('[data-control=more]');
+  if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click();
+  await expect(panel).toBeVisible();
+  const back = panel.getByRole('button', { name: 'All groups' });
+  if ((await back.count()) > 0) await back.click();
+  await panel.getByRole('button', { name: new RegExp(`^${group} `) }).click();
+  await expect(back).toBeFocused();
 }
 
 /** The time of the playhead, in ms. */

@@ -145,7 +145,7 @@ test('a wish is among the first three results', () => {
 test.each([
   RUNNING,
   WAITING,
-  '?scenario=two-phase-commit&view=stage',
+  '#raft+1/protocol+two-phase-commit/view=stage',
   '#raft+1/servers+2/clients+0/view=stage',
 ])('every result has a control in %s', async (link) => {
   const { view, state, dispatch, root } = await drawnPage(link);
@@ -218,4 +218,33 @@ test('a link keeps the open group, and closing forgets it', async () => {
   await page.press('Escape');
   await page.click('More…');
   expect(page.texts('.more-head h2')).toEqual([]);
+});
+
+test('the controls warn about timing settings that do not fit together', async () => {
+  const page = await usedPage(`${RUNNING}/panel=more/group=timing`);
+  await page.fill('Heartbeat', '400ms');
+  expect(page.texts('.more-body')[0]).toContain(
+    'Followers will start elections even though the leader is healthy',
+  );
+  await page.click('All groups');
+  expect(page.names(/^Timing/)).toEqual(['Timing The settings have a warning']);
+  await page.press('z');
+  expect(page.names(/warning/)).toEqual([]);
+});
+
+test('the panel Controls has the same search, which accepts each spelling of a term', async () => {
+  const page = await usedPage('?scenario=first-value&view=controls');
+  for (const typed of ['PreVote', 'pre-vote', 'pre vote', 'pre_vote']) {
+    await page.fill('Find a control', typed);
+    expect(page.names(/^(PreVote|Ask before starting an election)$/), typed).toHaveLength(2);
+  }
+});
+
+test('a drift beyond its limits is refused in percent', async () => {
+  const page = await usedPage(`${RUNNING}/panel=more`);
+  await page.fill(FIELD, 'drift');
+  await page.fill('Clock drift', '-60%');
+  expect(page.texts('[role=alert]').join()).toContain('from -50% to 50%, instead of “-60%”');
+  await page.fill('Clock drift', '-50%');
+  expect(page.names(/^Reset Clock drift/)).toHaveLength(1);
 });

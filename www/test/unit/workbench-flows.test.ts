@@ -15,7 +15,8 @@ const openText = (text: string) => usedPage(`?view=workbench#${encodeURIComponen
 test('a written value is committed on every server', async () => {
   const page = await open();
   await page.pressUntil('n', LEADER);
-  await page.click('Clients');
+  await page.click('More…');
+  await page.click(/^Clients/);
   await page.fill('Key', 'colour');
   await page.fill('Value', 'blue');
   await page.click('Send');
@@ -33,19 +34,6 @@ test('a step forward and a step back return to the same time', async () => {
   expect(now()).not.toEqual(there);
   await page.press('ArrowLeft');
   expect(now()).toEqual(there);
-});
-
-test('the controls warn about timing settings that do not fit together', async () => {
-  const page = await open();
-  await page.click('Timing');
-  await page.fill('Heartbeat', '400ms');
-  expect(page.texts('#controls')[0]).toContain(
-    'Followers will start elections even though the leader is healthy',
-  );
-  await page.click('Faults');
-  expect(page.names(/^Timing ?!/)).toHaveLength(1);
-  await page.press('z');
-  expect(page.names(/^Timing/)).toEqual(['Timing']);
 });
 
 test('the dialog with the properties shows the figures of the run so far', async () => {
@@ -107,21 +95,4 @@ test('the inspector explains why a vote was refused and why an entry is not comm
     expect.stringMatching(/^Why is it not committed\?/),
     expect.stringMatching(/^What happens to it\?/),
   ]);
-});
-
-test('Find a control accepts each spelling of a term', async () => {
-  const page = await open();
-  for (const typed of ['PreVote', 'pre-vote', 'pre vote', 'pre_vote']) {
-    await page.fill('Find a control', typed);
-    expect(page.names(/^(PreVote|Ask before starting an election)$/), typed).toHaveLength(2);
-  }
-});
-
-test('a drift beyond its limits is refused in percent', async () => {
-  const page = await open();
-  await page.fill('Find a control', 'drift');
-  await page.fill('Drift', '-60%');
-  expect(page.texts('[role=alert]').join()).toContain('from -50% to 50%, instead of “-60%”');
-  await page.fill('Drift', '-50%');
-  expect(page.names(/^Reset Drift/)).toHaveLength(1);
 });
