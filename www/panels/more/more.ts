@@ -9,6 +9,7 @@ import type { Entered } from '../../scenario/entered.ts';
 import styles from '../../style/more.css?inline';
 import { moreSheet } from '../../style/sheets.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
+import { linesOf } from '../command-lines.ts';
 import { faults } from '../controls/faults.ts';
 import { groupControls, groupsWithWarnings } from '../controls/groups.ts';
 import { type Content, type ControlsProps, field, hasGroup, withKnownTargets } from '../controls/panel.ts';
@@ -16,6 +17,7 @@ import { lines } from '../icons.ts';
 import { withServerNames } from '../renamed.ts';
 import { panelFrame } from '../stage/panel-frame.ts';
 import { stageWords } from '../stage/words.ts';
+import { CHANGE_NAME } from '../undo-button.ts';
 import { find } from './find.ts';
 import type { Findable } from './findable.ts';
 import { otherMoves } from './moves.ts';
@@ -69,7 +71,18 @@ function contentOf(props: PageProps): TemplateResult {
       <span class="visually-hidden" role="status">${found && `${found.length} found${found[0] ? `, first: ${found[0].title}` : ''}`}</span>
     </div>
     ${group && !found ? html`<div class="more-head"><h2>${GROUPS[group]}</h2>${backButton(group, panel)}</div>` : nothing}
-    ${keyed(query || group, html`<div class="more-body described">${withServerNames(body, viewModel.ui)}</div>`)}`;
+    ${keyed(query || group, html`<div class="more-body described">${withServerNames(body, viewModel.ui)}</div>`)}
+    <div role="status">${lastMove(props)}</div>`;
+}
+
+/** *More…* covers the list of moves, and the picture does not show every command at once. */
+function lastMove({ viewModel, state }: PageProps): Content {
+  const { undoable, lastCommands } = viewModel;
+  if (undoable?.kind !== 'command') return nothing;
+  const name = CHANGE_NAME.request()?.changeName(undoable, state.history.present, viewModel);
+  return name
+    ? html`<p class="more-last" title=${linesOf(lastCommands)}><span class="soft">Last move:</span> ${name}</p>`
+    : nothing;
 }
 
 /** While time waits, a command that is no move lets it run again. */

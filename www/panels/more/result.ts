@@ -14,7 +14,7 @@ export function result(item: Findable, query: string, shared: ControlsProps): Te
   const panel = withOwnForm(item, query, shared);
   const { title, isRow, servers } = item;
   const list = servers ? serverList(title, panel) : nothing;
-  return html`<li class="found" aria-label=${title}>
+  return html`<li class="found">
     ${isRow ? nothing : html`<div class="found-head"><h3>${title}</h3>${list}</div>`}
     ${item.draw(panel)}${isRow && servers ? html`<div class="found-scope soft">Applies to ${list}</div>` : nothing}
   </li>`;

@@ -13,8 +13,8 @@ import {
   test,
 } from './page.ts';
 
-/** The undo button while it would remove this command. */
-const undo = (page: Page, line: string) => page.getByRole('button', { name: `Undo ${line}`, exact: true });
+/** The line below the controls, while it is about this command. */
+const lastMove = (page: Page, line: string) => more(page).getByRole('status').getByTitle(line, { exact: true });
 
 const more = (page: Page) => page.getByRole('region', { name: 'More…' });
 
@@ -29,15 +29,15 @@ test('a setting can be typed, changed with a slider, reset and undone, and expla
   await loss.fill('12'); // a number alone is a percentage
   await loss.press('Enter');
   await expect(loss).toHaveValue('12%');
-  await expect(undo(page, 'set loss 12%')).toBeVisible();
+  await expect(lastMove(page, 'set loss 12%')).toBeVisible();
 
   const slider = page.getByLabel('Loss, slider');
   await slider.focus();
   for (let n = 0; n < 3; n++) await page.keyboard.press('ArrowRight');
-  await expect(undo(page, 'set loss 12%')).toBeVisible(); // the value is applied when the slider loses the focus
+  await expect(lastMove(page, 'set loss 12%')).toBeVisible(); // the value is applied when the slider loses the focus
   await expect(loss).toHaveValue('25%');
   await slider.press('Enter');
-  await expect(undo(page, 'set loss 25%')).toBeVisible();
+  await expect(lastMove(page, 'set loss 25%')).toBeVisible();
 
   await page.getByRole('button', { name: 'Reset Loss to 0%' }).click();
   await expect(loss).toHaveValue('0%');
@@ -58,7 +58,7 @@ test('one end of a range moves the other end only if they would cross @slow', as
   ];
   await most.fill('500ms');
   await most.press('Enter');
-  await expect(undo(page, 'set election-timeout 150ms..500ms')).toBeVisible();
+  await expect(lastMove(page, 'set election-timeout 150ms..500ms')).toBeVisible();
   await least.fill('0.8s');
   await least.press('Enter');
   await expect(least).toHaveValue('800ms');
@@ -81,7 +81,7 @@ test('a slider applies its value even if it loses the focus before the value is 
     slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
     slider.blur();
   });
-  await expect(undo(page, 'set loss 100%')).toBeVisible();
+  await expect(lastMove(page, 'set loss 100%')).toBeVisible();
 });
 
 test('faults apply to the leader, to one server, or to several servers at once', async ({ page }) => {
@@ -90,7 +90,7 @@ test('faults apply to the leader, to one server, or to several servers at once',
   const first = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
   await chooseControls(page, 'Faults');
   await page.getByRole('button', { name: `Pause ${first}` }).click();
-  await expect(undo(page, `pause ${first}`)).toBeVisible();
+  await expect(lastMove(page, `pause ${first}`)).toBeVisible();
   await page.getByRole('button', { name: `Resume ${first}` }).click();
   const others = ['S1', 'S2', 'S3', 'S4', 'S5'].filter((id) => id !== first).slice(0, 2);
   await server(page, new RegExp(`^${others[0]}, `)).click(); // selecting a server in the cluster also selects it in the controls
@@ -128,7 +128,7 @@ test('a single link can have its own latency and drop the next message of a kind
   const most = page.getByLabel('Latency, at most', { exact: true });
   await most.fill('80');
   await most.press('Enter');
-  await expect(undo(page, 'set latency S1->S2 10ms..80ms')).toBeVisible();
+  await expect(lastMove(page, 'set latency S1->S2 10ms..80ms')).toBeVisible();
   await page.getByLabel('Kind').selectOption('Heartbeat');
   await page.getByRole('button', { name: 'Drop', exact: true }).click();
   await expect(page.getByText('Planned: drop Heartbeat S1->S2.')).toBeVisible();
@@ -152,9 +152,9 @@ test('a continuous load starts and stops', async ({ page }) => {
   const line = 'load C1 mixed 80% every 20ms queue 5 of 10 keys';
   await expect(page.getByText(line)).toBeVisible();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await expect(undo(page, line)).toBeVisible();
+  await expect(lastMove(page, line)).toBeVisible();
   await page.getByRole('button', { name: 'Stop C1' }).click();
-  await expect(undo(page, 'load C1 stop')).toBeVisible();
+  await expect(lastMove(page, 'load C1 stop')).toBeVisible();
 });
 
 test('a disabled rule is marked, and a scenario shows a violation without it', async ({ page }) => {
@@ -164,13 +164,13 @@ test('a disabled rule is marked, and a scenario shows a violation without it', a
   await expect(rule).toBeChecked();
   await rule.click();
   await expect(rule).not.toBeChecked();
-  await expect(undo(page, 'off own-term-commit')).toBeVisible();
+  await expect(lastMove(page, 'off own-term-commit')).toBeVisible();
   await page.keyboard.press('z');
   await expect(rule).toBeChecked();
   await page.getByRole('button', { name: 'why? One vote per term' }).click();
   await expect(page.getByRole('switch', { name: 'One vote per term' })).not.toBeChecked(); // the scenario has loaded
   await page.keyboard.press('End');
-  await expect(page.getByText('Election Safety is violated:')).toBeVisible();
+  await expect(page.locator('.stage-text.bad')).toBeVisible();
 });
 
 test('a setting at time 0 becomes a line without a time, also after undo @slow', async ({ page }) => {
@@ -182,7 +182,7 @@ test('a setting at time 0 becomes a line without a time, also after undo @slow',
   const setTo = async (value: string) => {
     await heartbeat.fill(value);
     await heartbeat.press('Enter');
-    await expect(undo(page, `set heartbeat ${value}`)).toBeVisible();
+    await expect(lastMove(page, `set heartbeat ${value}`)).toBeVisible();
   };
   await setTo('20ms');
   await setTo('30ms');
@@ -247,13 +247,13 @@ test('the disk and the clock of a single server can be changed, captions added a
   await page.getByRole('button', { name: 'S2', exact: true }).click();
   await expect(page.getByRole('button', { name: 'S2', exact: true, pressed: true })).toBeVisible();
   await page.getByLabel('The disk', { exact: true }).selectOption('lies');
-  await expect(undo(page, 'set disk S2 lies')).toBeVisible();
+  await expect(lastMove(page, 'set disk S2 lies')).toBeVisible();
   await page.getByRole('button', { name: 'Stall' }).click();
-  await expect(undo(page, 'stall S2 300ms')).toBeVisible();
+  await expect(lastMove(page, 'stall S2 300ms')).toBeVisible();
   await chooseControls(page, 'Clocks');
   await page.getByLabel('By', { exact: true }).fill('-20');
   await page.getByRole('button', { name: 'Jump' }).click();
-  await expect(undo(page, 'clock-jump S2 -20ms')).toBeVisible();
+  await expect(lastMove(page, 'clock-jump S2 -20ms')).toBeVisible();
   await chooseControls(page, 'Start');
   await page.getByLabel('Text', { exact: true }).fill('He said "go".');
   await page.getByRole('button', { name: 'Say' }).click();
@@ -261,7 +261,7 @@ test('the disk and the clock of a single server can be changed, captions added a
   await chooseControls(page, 'Members');
   await page.getByRole('button', { name: 'S4', exact: true }).click();
   await page.getByRole('button', { name: 'Remove', exact: true }).click();
-  await expect(page.getByRole('button', { name: /^Undo remove .*S4/ })).toBeVisible();
+  await expect(more(page).getByTitle(/remove S4/)).toBeVisible();
 });
 
 test('two-phase commit shows its own settings and none of Raft', async ({ page }) => {
@@ -273,7 +273,7 @@ test('two-phase commit shows its own settings and none of Raft', async ({ page }
   await chooseControls(page, 'Timing');
   await page.getByLabel('Vote timeout', { exact: true }).fill('200');
   await page.getByLabel('Vote timeout', { exact: true }).press('Enter');
-  await expect(undo(page, 'set vote-timeout 200ms')).toBeVisible();
+  await expect(lastMove(page, 'set vote-timeout 200ms')).toBeVisible();
   await expect(page.getByLabel('Heartbeat', { exact: true })).toHaveCount(0);
   await chooseControls(page, 'Faults');
   await expect(page.getByRole('button', { name: 'Coordinator', exact: true })).toBeVisible();

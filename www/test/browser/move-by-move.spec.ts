@@ -116,7 +116,7 @@ test('the keyboard keeps its place through moves, menus and the question whether
 
   await button(page, 'More…').press('Enter');
   await page.getByRole('searchbox', { name: /^Find a move/ }).fill('Timeouts');
-  const opensTimeouts = button(page.getByRole('listitem', { name: 'Timeouts' }), 'Open');
+  const opensTimeouts = button(page.locator('.found').first(), 'Open');
   await expect(opensTimeouts).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
