@@ -231,7 +231,11 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'tabChosen':
       return { tab: action.tab };
     case 'groupChosen':
-      return { group: action.group };
+      // A client's card leads to a group too.
+      return {
+        ...(hasMore(state) && { ...inPlay(scene, { panel: 'more' }), ...unselected(state) }),
+        group: action.group,
+      };
     case 'levelChosen':
       return { level: action.level };
     case 'windowMoved':

@@ -22,7 +22,7 @@ export const clientCard = (client: ClientFrame, props: PageProps): CardContent =
 export function clientActions({ id }: ClientFrame, { viewModel, state }: PageProps): Item[] {
   const { layout, isWholePage, isFreePlay } = screenOf(state);
   const more: Item = {
-    label: 'More…',
+    label: 'Other operations…',
     can: layout === 'workbench' || (isWholePage && isFreePlay),
     does: { type: 'groupChosen', group: 'clients' },
   };

@@ -14,7 +14,8 @@ import {
 } from './page.ts';
 
 /** The line below the controls, while it is about this command. */
-const lastMove = (page: Page, line: string) => more(page).getByRole('status').getByTitle(line, { exact: true });
+const lastMove = (page: Page, line: string) =>
+  more(page).getByRole('status').getByTitle(line, { exact: true });
 
 const more = (page: Page) => page.getByRole('region', { name: 'More…' });
 

@@ -248,3 +248,9 @@ test('a drift beyond its limits is refused in percent', async () => {
   await page.fill('Clock drift', '-50%');
   expect(page.names(/^Reset Clock drift/)).toHaveLength(1);
 });
+
+test('a client’s card leads to its group', async () => {
+  const page = await usedPage(`${RUNNING}/select=C1`);
+  await page.click('Other operations…');
+  expect(page.texts('.more-head h2')).toEqual(['Clients']);
+});
