@@ -2,6 +2,7 @@
 
 use crate::environment::Environment;
 use crate::load::LoadGenerator;
+use crate::rotation::Rotation;
 use crate::seeded_rng::Purpose;
 use crate::wakeups::Wakeup;
 use raft_core::{Duration, NodeId, Rule};
@@ -26,6 +27,12 @@ pub(crate) struct Client {
     waiting: Vec<PendingOperation>,
     /// The server that the client asked last, usually the leader. `None` before the first operation.
     contact: Option<NodeId>,
+    /// Where the retries of the last operation that was given up have gone. The next operation goes on from there.
+    retries: Rotation,
+    /// Where operations have begun after one that had no time for a retry.
+    starts: Rotation,
+    /// The latest pick of `starts`. Its turn counts only when an operation begins there, because others may end before that.
+    picked_start: Option<NodeId>,
     /// How many operations the client has begun.
     begun: u32,
     load: LoadGenerator,
@@ -51,6 +58,9 @@ struct RunningOperation {
     number: u32,
     /// The server that was asked last.
     asked_server: NodeId,
+    /// Where its retries have gone. `None` before the first retry that followed no hint.
+    retries: Option<Rotation>,
+    has_followed_hint: bool,
     /// See [`Request::attempt`].
     attempt: u32,
     /// Whether the client waits for an answer from that server.
@@ -71,6 +81,9 @@ impl Client {
             last: None,
             waiting: Vec::new(),
             contact: None,
+            retries: Rotation::default(),
+            starts: Rotation::default(),
+            picked_start: None,
             begun: 0,
             load: LoadGenerator::new(id),
         }
@@ -196,6 +209,10 @@ impl Client {
         running.doubtful |= copied;
         let hint = match reply {
             Reply::Done { value, tag } => {
+                // A follower or a stale leader can answer a read that has no log entry, so the search for the leader goes on.
+                if !matches!(running.invocation.operation, Operation::Read { .. }) {
+                    self.forget_search();
+                }
                 return self.end(place, Outcome::Ok { value, tag }, Some(cause), env);
             }
             Reply::Accepted => {
@@ -217,9 +234,11 @@ impl Client {
                 self.contact = hint.or(self.contact);
                 self.give_up(place, Some(cause), env);
             }
-            // Following these hints cannot lead in a circle: each server that refers the client knows of a later term
-            // than the one before.
-            (Some(leader), Some(_)) => self.ask(place, leader, cause, env),
+            // A hint may be stale. If the named server does not answer, the rotation leads the client past this one.
+            (Some(leader), Some(_)) => {
+                running.has_followed_hint = true;
+                self.ask(place, leader, cause, env);
+            }
             (None, Some(retry)) => {
                 let wakeup = Wakeup::Ask(self.id, self.running[place].number);
                 env.arm(wakeup, Duration(retry.0 / 8), Some(cause));
@@ -239,7 +258,11 @@ impl Client {
         if let (Some(place), Some(cause)) = (self.place_of(number), cause)
             && env.settings.client_retry.is_some()
         {
-            self.ask(place, self.running[place].next_server(env), cause, env);
+            let running = &mut self.running[place];
+            let retries = running.retries.get_or_insert_with(|| self.retries.clone());
+            let next = retries.pick_after(running.asked_server, false, env);
+            retries.count_turn(next);
+            self.ask(place, next, cause, env);
         }
     }
 
@@ -266,9 +289,17 @@ impl Client {
         let running = &self.running[place];
         // Retries lead a client away from a server that does not serve it. If there was no time for one, the next operation must move on.
         let lasted = env.recorder.at - running.invocation.at;
-        let could_retry = env.settings.client_retry.is_some_and(|retry| retry < lasted);
-        if !could_retry && self.contact == Some(running.asked_server) {
-            self.contact = Some(running.next_server(env));
+        let has_retried = running.asked > 1 && env.settings.client_retry.is_some_and(|retry| retry < lasted);
+        if !has_retried && self.contact == Some(running.asked_server) {
+            let was_cut_short = running.asked > 1;
+            self.picked_start = Some(self.starts.pick_after(running.asked_server, was_cut_short, env));
+            self.contact = self.picked_start;
+        }
+        // Hints can have kept the retries from reaching all servers, so the next operation continues their rotation.
+        if (has_retried || running.has_followed_hint)
+            && let Some(retries) = &running.retries
+        {
+            self.retries.clone_from(retries);
         }
         let certain = !running.doubtful && !env.settings.forwarding && running.refused == running.asked;
         let outcome = if certain {
@@ -277,6 +308,13 @@ impl Client {
             Outcome::Unknown
         };
         self.end(place, outcome, cause, env);
+    }
+
+    /// Gives all servers their turns back.
+    fn forget_search(&mut self) {
+        self.retries = Rotation::default();
+        self.starts = Rotation::default();
+        self.picked_start = None;
     }
 
     fn begin(&mut self, pending: PendingOperation, cause: Option<Seq>, env: &mut Environment) {
@@ -315,6 +353,13 @@ impl Client {
             Contact::Leader => self.contact,
             Contact::Random => None,
         };
+        if pending.via.is_some() || believed.is_none() {
+            self.forget_search();
+        } else if let Some(server) = self.picked_start.take()
+            && believed == Some(server)
+        {
+            self.starts.count_turn(server);
+        }
         let contact = pending.via.or(believed).unwrap_or_else(|| {
             let drawn = env.rng.below(Purpose::Contact, self.id.0, self.begun, servers);
             NodeId(drawn as u32 + 1)
@@ -322,6 +367,8 @@ impl Client {
         self.running.push(RunningOperation {
             number,
             asked_server: contact,
+            retries: None,
+            has_followed_hint: false,
             invocation: Invocation {
                 op,
                 operation,
@@ -389,11 +436,6 @@ impl Client {
 }
 
 impl RunningOperation {
-    /// The server after the one that was asked last.
-    fn next_server(&self, env: &Environment) -> NodeId {
-        NodeId(self.asked_server.0 % env.servers + 1)
-    }
-
     fn request(&self, from: ClientId, to: NodeId) -> Packet {
         let op = self.invocation.op;
         match self.invocation.operation.clone() {

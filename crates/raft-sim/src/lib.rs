@@ -25,6 +25,7 @@ mod random;
 mod reads;
 mod recorder;
 mod recovery;
+mod rotation;
 mod seeded_rng;
 mod server;
 mod steering;

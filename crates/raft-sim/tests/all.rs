@@ -2,6 +2,7 @@
 
 mod act;
 mod any_header;
+mod client_progress;
 mod golden;
 mod properties;
 mod scenario_text;

@@ -8,9 +8,9 @@ use raft_trace::Fingerprint;
 /// The seed of a random scenario, and the fingerprint of its run.
 const GOLDEN: &[(u64, &str)] = &[
     (1, "dec062be0444fda0"),
-    (2, "e810ecaf82f02bca"),
-    (3, "d43764973d3a3444"),
-    (4, "c0f85b35888280a9"),
+    (2, "099f8a44f9b31c32"),
+    (3, "80602586842a07a6"),
+    (4, "625de013d12e118e"),
 ];
 
 fn fingerprint(scenario: &Scenario) -> String {

@@ -37,6 +37,25 @@ fn a_client_that_gets_no_answer_asks_the_next_server() {
 }
 
 #[test]
+fn a_client_skips_a_server_that_has_twice_named_a_dead_leader() {
+    for settings in [
+        "",
+        "set client-timeout 500ms",
+        "set client-timeout 300ms",
+        "set client-retry never",
+    ] {
+        let run = run(&format!(
+            "servers 4\nset membership when-applied\n{settings}\n@0ms timeout S1\n@100ms put x=1 via S1\n@300ms remove S2\n\
+             @1s crash S1\n@1100ms timeout S3\n@2s load C1 put after 100ms\n@10s end"
+        ));
+        let mut asked: Vec<u32> = run.requests(1).into_iter().map(|(_, server)| server).collect();
+        asked.dedup();
+        assert_eq!(asked, [1, 2, 1, 2, 1, 3], "{settings}");
+        assert_eq!(*run.outcomes(1).last().expect("an outcome").1, DONE);
+    }
+}
+
+#[test]
 fn an_operation_with_only_refusals_has_failed() {
     let run = run("set election-timeout 60s\nset client-timeout 1s\n@0ms C1 put x=1\n@2s end");
     assert_eq!(run.outcomes(1), [(ms(1_000), &Outcome::Failed)]);
