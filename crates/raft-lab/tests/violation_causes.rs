@@ -33,6 +33,13 @@ fn causes_in(text: &str) -> Vec<String> {
     causes(&scenario)
 }
 
+fn is_violated(text: &str) -> bool {
+    let scenario = parse(text);
+    let mut run = Run::new(&scenario);
+    run.until(scenario.ends_at());
+    !run.violations().is_empty()
+}
+
 #[test]
 fn a_timeout_that_ends_a_promise_early_is_named() {
     let scenario = parse(&lease_run("", "@1s timeout B", 1300));
@@ -73,6 +80,12 @@ fn each_broken_assumption_of_a_lease_is_named() {
             1500,
             "set election-timeout S2 200ms..210ms",
         ),
+        (
+            "set election-timeout A 20s..21s",
+            "@3100ms timeout B",
+            3400,
+            "set election-timeout S1 20000ms..21000ms",
+        ),
     ] {
         assert_eq!(
             causes_in(&lease_run(header, fault, write_ms)),
@@ -89,6 +102,36 @@ fn a_broken_assumption_that_does_no_harm_is_not_named() {
         1300,
     );
     assert_eq!(causes_in(&text), ["ReadFreshness: @1000ms timeout S2"]);
+}
+
+/// Without these lines, S3 would win with some seeds. S2 would then refuse the write, and no read would be stale.
+#[test]
+fn a_line_that_only_decides_who_wins_is_not_named() {
+    let mut named = Vec::new();
+    for line in [
+        "set election-timeout S3 150ms..5s",
+        "set election-timeout S2 150ms..151ms",
+        "set drift S3 -50%",
+        "@700ms clock-jump S3 -60ms",
+        "@610ms freeze S3; @700ms resume S3",
+    ] {
+        let mut needed = 0;
+        for seed in 1..=8 {
+            let text = |line| {
+                format!(
+                    "servers 3; clients 2; seed {seed}; set stickiness on; set reads lease; set client-retry never; {line}; @0ms timeout S1; \
+                     @300ms put x=1 via S1; @600ms isolate S1; @600ms freeze S1; @1200ms C2 put x=2 via S2; @2s resume S1; @2s C1 get x via S1; @3s end"
+                )
+            };
+            if is_violated(&text(line)) && !is_violated(&text("")) {
+                needed += 1;
+                named.extend(causes_in(&text(line)));
+            }
+        }
+        assert!(needed > 0, "{line}");
+    }
+    named.dedup();
+    assert_eq!(named, ["ReadFreshness: @600ms freeze S1"]);
 }
 
 #[test]
@@ -120,6 +163,16 @@ fn each_way_to_lose_synced_data_is_named() {
         let text = format!("servers 3; {script}; @0s timeout S1; @1s put x=1; @4s end");
         assert_eq!(causes_in(&text), [format!("Durability: {wanted}")]);
     }
+}
+
+/// S2 needs the vote of S3, which only the wipe starts again.
+#[test]
+fn the_wipe_of_an_empty_disk_is_not_named() {
+    let text = format!(
+        "{LEASES}; @0ms crash C; @0ms timeout A; @300ms put x=1; @1s isolate A; @1s freeze A; @1s wipe C; @3100ms timeout B; \
+         @3400ms put x=2 via B; @3500ms resume A; @3600ms get x via A"
+    );
+    assert_eq!(causes_in(&text), ["ReadFreshness: @1000ms freeze S1"]);
 }
 
 #[test]

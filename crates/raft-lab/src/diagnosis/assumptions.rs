@@ -5,10 +5,11 @@
 
 use super::lines::{LineGroup, Lines, ScenarioLine, without};
 use super::not_judged::{NotJudged, OpenQuestion, SearchLimit};
+use super::stale_lease::StaleLease;
 use super::trial::{Budget, TooLong, Trial};
 use super::words::{list, ms, quoted};
 use crate::shorten;
-use raft_core::Duration;
+use raft_core::{Duration, NodeId};
 use raft_scenario::{Command, DiskMode, Fault, Scope, Setting, Settings};
 use raft_trace::{Property, Violation, WorldTime};
 
@@ -97,8 +98,7 @@ impl<'a> ViolationSearch<'a> {
         for line in &self.lines.all {
             if matches!(line.command, Command::Set(Setting::Rule(_, false))) {
                 rules_off.push(line);
-            } else if line.at > Some(violation.at) && broken_by(&line.command, property, &settings).is_some()
-            {
+            } else if line.at > Some(violation.at) && may_break(&line.command, property, &settings) {
                 absent.push(line);
             }
         }
@@ -135,36 +135,61 @@ impl<'a> ViolationSearch<'a> {
         Ok(Some(cause))
     }
 
-    /// The lines before a violation that break an assumption of its property.
+    /// The lines before a violation that break an assumption of its property, in a way that can cause it.
     fn suspects(&mut self, violation: &Violation) -> Result<Vec<Suspect<'a>>, TooLong> {
-        let (lines, property) = (self.lines, violation.property());
+        let lines = self.lines;
+        let before = &lines.all[..lines.all.partition_point(|line| line.at <= Some(violation.at))];
+        let lease = StaleLease::of(&lines.scenario, violation);
         let mut settings = Settings::of(&lines.scenario);
         let mut replay = Trial::new(&lines.scenario);
         let mut suspects = Vec::new();
-        for line in lines.all.iter().take_while(|line| line.at <= Some(violation.at)) {
-            let Some(command) = line.carried_out() else {
-                continue;
-            };
-            let mut reason = broken_by(&command, property, &settings);
-            match (command, line.at) {
-                (Command::Set(setting), Some(_)) => settings.apply(&setting),
-                (Command::Timeout(id), Some(at)) if relies_on_leases(property) && settings.stickiness => {
-                    replay.advance_to_just_before(at, &mut self.budget)?;
-                    let promised_until = replay.loyal_until(id);
-                    if at < promised_until {
-                        let early = ms(Duration(promised_until.0 - at.0));
-                        reason = Some(format!(
-                            "A lease relies on {id}'s promise to help elect no other leader for the shortest election timeout. Its timer fired {early} before that promise ended."
-                        ));
-                    }
+        for instant in before.chunk_by(|one, other| one.at == other.at) {
+            // Settings are compared with each other, so all those of one instant count together.
+            for line in instant.iter().filter(|line| line.at.is_some()) {
+                if let Some(Command::Set(setting)) = line.carried_out() {
+                    settings.apply(&setting);
                 }
-                _ => {}
             }
-            if let Some(reason) = reason {
-                suspects.push(Suspect { line, reason });
+            for line in instant {
+                let Some(command) = line.carried_out() else {
+                    continue;
+                };
+                let reason = match (&command, line.at, &lease) {
+                    (Command::Fault(fault, ids), Some(at), _)
+                        if fault.replaces_disk() && self.keeps_disks(ids, at, &mut replay)? =>
+                    {
+                        None
+                    }
+                    (Command::Timeout(id), Some(at), Some(lease))
+                        if settings.stickiness && lease.relies_on(*id, at) =>
+                    {
+                        replay.advance_to_just_before(at, &mut self.budget)?;
+                        broken_promise(*id, at, replay.loyal_until(*id))
+                    }
+                    (_, at, Some(lease)) if lease.is_endangered_by(&command, at, &settings) => {
+                        assumption_of_leases(&command, &settings).map(String::from)
+                    }
+                    _ => assumption_of_raft(&command).map(String::from),
+                };
+                if let Some(reason) = reason {
+                    suspects.push(Suspect { line, reason });
+                }
             }
         }
         Ok(suspects)
+    }
+
+    /// Whether a fault leaves these servers with the disks that they had. Such a `wipe` or `restore-backup` is only a restart.
+    fn keeps_disks(&mut self, ids: &[NodeId], at: WorldTime, replay: &mut Trial) -> Result<bool, TooLong> {
+        let disks = |trial: &Trial| -> Vec<_> {
+            let servers = trial.state().servers.into_iter();
+            let hit = servers.filter(|server| ids.contains(&server.id));
+            hit.map(|server| (server.durable, server.claimed)).collect()
+        };
+        replay.advance_to_just_before(at, &mut self.budget)?;
+        let mut after = replay.clone();
+        after.advance(at, &mut self.budget)?;
+        Ok(disks(replay) == disks(&after))
     }
 
     /// Whether the property is violated without these lines and suspects.
@@ -182,14 +207,24 @@ impl<'a> ViolationSearch<'a> {
     }
 }
 
-/// Only reads with a lease depend on clocks and timers.
-fn relies_on_leases(property: Property) -> bool {
-    matches!(property, Property::ReadFreshness | Property::Linearizability)
+fn broken_promise(id: NodeId, at: WorldTime, promised_until: WorldTime) -> Option<String> {
+    (at < promised_until).then(|| {
+        let early = ms(promised_until - at);
+        format!(
+            "A lease relies on {id}'s promise to help elect no other leader for the shortest election timeout. Its timer fired {early} before that promise ended."
+        )
+    })
 }
 
-/// The assumption of this property that a command breaks whenever it is given, as a sentence.
-fn broken_by(command: &Command, property: Property, settings: &Settings) -> Option<String> {
-    let of_raft = match command {
+/// Whether a command may break an assumption of this property.
+fn may_break(command: &Command, property: Property, settings: &Settings) -> bool {
+    assumption_of_raft(command).is_some()
+        || property == Property::ReadFreshness && assumption_of_leases(command, settings).is_some()
+}
+
+/// The assumption of Raft that a command of this kind can break, as a sentence.
+fn assumption_of_raft(command: &Command) -> Option<&'static str> {
+    match command {
         Command::Fault(fault, _) if fault.replaces_disk() => {
             Some("Raft assumes that a server keeps what it has synced.")
         }
@@ -203,8 +238,12 @@ fn broken_by(command: &Command, property: Property, settings: &Settings) -> Opti
             Some("Raft assumes that the voters change only with the consent of a majority.")
         }
         _ => None,
-    };
-    let of_leases = match command {
+    }
+}
+
+/// The assumption of leases that a command of this kind can break, as a sentence.
+fn assumption_of_leases(command: &Command, settings: &Settings) -> Option<&'static str> {
+    match command {
         Command::ClockJump(..) => Some("A lease assumes that no clock jumps."),
         Command::Fault(Fault::Freeze, _) => Some("A lease assumes that the leader's clock never stops."),
         Command::Set(Setting::Drift(_, drift)) if drift.unsigned_abs() > settings.drift_bound.0 => {
@@ -214,7 +253,5 @@ fn broken_by(command: &Command, property: Property, settings: &Settings) -> Opti
             Some("A lease assumes that no voter has a shorter election timeout than the leader.")
         }
         _ => None,
-    };
-    let reason = of_raft.or(of_leases.filter(|_| relies_on_leases(property)));
-    reason.map(String::from)
+    }
 }

@@ -31,6 +31,7 @@ mod scene;
 mod sentences;
 mod service;
 mod sign;
+mod stale_lease;
 mod steered;
 mod totals;
 mod trial;
