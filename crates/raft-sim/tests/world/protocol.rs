@@ -281,3 +281,21 @@ fn a_server_alone_depends_on_the_second_voter_that_it_promotes() {
     assert!(acknowledged("") > 50, "nobody needs a learner");
     assert_eq!(acknowledged("@4s add S2"), 0);
 }
+
+/// As `questions/ask-for-all.md` says.
+#[test]
+fn a_follower_refuses_the_second_heartbeat_after_a_lost_entry() {
+    let run = run(
+        "servers 2\nset latency 10ms\n@0ms timeout S1\n@300ms put x=1 via S1\n@305ms drop AppendEntries S1->S2\n@500ms end",
+    );
+    let mut accepted = Vec::new();
+    for (at, message) in run.raft_messages() {
+        if let Body::AppendEntriesReply { success, .. } = message.body
+            && at > ms(325)
+        {
+            accepted.push(success);
+        }
+    }
+    assert_eq!(accepted[..3], [true, false, true]);
+    assert_eq!(run.value(1, "x"), Some("1"));
+}
