@@ -3,7 +3,7 @@
 use crate::chronicle::{LogEnd, OpKey, Reign};
 use raft_core::{Index, NodeId, Term};
 use raft_scenario::{Command, StepAction};
-use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, Plan, Text};
+use raft_trace::{ClientId, Endpoint, Handling, Operation, Packet, PacketKind, Plan, Text};
 
 /// The order of beats. A moment of the run has an even place, so that a beat can be put just before it.
 pub(crate) type Place = u64;
@@ -72,6 +72,15 @@ pub(crate) struct Candidacy {
     pub(crate) with: Vec<NodeId>,
     /// Whether a command fired the timer.
     pub(crate) is_commanded: bool,
+    pub(crate) interruption: Option<Interruption>,
+}
+
+/// Why a round of votes was not decided, and which kind of message was on its way then.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Interruption {
+    RunEnded(PacketKind),
+    /// The next command has stopped the candidate. The round may have been lost by then.
+    CandidateStopped(PacketKind),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -114,6 +123,8 @@ pub(crate) struct Goal {
     pub(crate) ended: Vec<OpKey>,
     /// The commit index of each server just before the next fault. Empty if none follows.
     pub(crate) commits_at_fault: Vec<Index>,
+    /// The kinds of messages that are on their way when the run ends. Only the last act has them.
+    pub(crate) under_way: Vec<PacketKind>,
 }
 
 impl Goal {

@@ -18,6 +18,7 @@ mod reading;
 mod reteller;
 mod retelling;
 mod rules;
+mod unfinished;
 mod untellable;
 mod wordings;
 

@@ -3,6 +3,7 @@
 use crate::acts::Standing;
 use crate::chronicle::{Answer, Chronicle, Reign};
 use crate::faults::{FaultMoment, Target};
+use crate::unfinished::{OpenElection, open_elections};
 use raft_core::{Configuration, Index, NodeId, Note, Payload, Role};
 use raft_scenario::Scenario;
 use raft_session::Run;
@@ -127,6 +128,7 @@ impl FollowedRun {
         let mut gist = Gist {
             leaders: chronicle.leaders.iter().map(|(id, _)| *id).collect(),
             faults: self.faults.clone(),
+            open_elections: open_elections(self.run.world(), topology),
             leading: Vec::new(),
             logs: Vec::new(),
             operations: Vec::new(),
@@ -199,6 +201,8 @@ fn changed_server(event: &Event) -> Option<NodeId> {
 pub(crate) struct Gist {
     /// The state at a fault may differ, as long as the retelling says so.
     pub(crate) faults: Vec<FaultMoment>,
+    /// So may the elections that the end of the run has cut short.
+    pub(crate) open_elections: Vec<OpenElection>,
     leaders: Vec<NodeId>,
     leading: Vec<NodeId>,
     /// For each server: the last index of its snapshot, and the entries after it.

@@ -17,7 +17,7 @@ use std::fmt;
 /// How many moments of the original are read in one piece. That takes a few milliseconds.
 const MOMENTS: usize = 2_000;
 
-/// The drafts that are written, until one is proved and agrees at each fault. Otherwise the nearest one is used.
+/// The drafts that are written, until one is proved and agrees at each fault and at the end. Otherwise the nearest one is used.
 const ATTEMPTS: [Precision; 3] = [Precision::AtFaults, Precision::Exact, Precision::Loose];
 
 /// What to retell.
@@ -181,10 +181,10 @@ impl Reteller {
         }
         let is_last = writing.attempt + 1 == ATTEMPTS.len();
         match prove(&self.opening, &writing.draft, &writing.gist, &self.rules) {
-            Ok(retelling) if retelling.differing_faults.is_empty() => return Ok(Some(retelling)),
+            Ok(retelling) if retelling.differences() == 0 => return Ok(Some(retelling)),
             Ok(retelling) => {
-                let count = retelling.differing_faults.len();
-                if (writing.nearest.as_ref()).is_none_or(|other| count < other.differing_faults.len()) {
+                let count = retelling.differences();
+                if (writing.nearest.as_ref()).is_none_or(|other| count < other.differences()) {
                     writing.nearest = Some(retelling);
                 }
             }

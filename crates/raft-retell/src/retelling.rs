@@ -26,9 +26,16 @@ pub struct Retelling {
     pub lost_expectations: Vec<String>,
     /// The faults at which a server has other entries than in the original, or another commit index. A comment above each says how.
     pub differing_faults: Vec<String>,
+    /// Whether the original ends during an election that the steps leave in another state. A comment at the end says how.
+    pub differs_at_end: bool,
 }
 
 impl Retelling {
+    /// At how many places the steps differ from the original.
+    pub(crate) fn differences(&self) -> usize {
+        self.differing_faults.len() + usize::from(self.differs_at_end)
+    }
+
     /// What its user must be told, in sentences.
     #[must_use]
     pub fn notices(&self) -> Vec<String> {
@@ -43,6 +50,10 @@ impl Retelling {
             notices.push(format!(
                 "The steps differ from the original run at {faults}. A comment above {which} says how."
             ));
+        }
+        if self.differs_at_end {
+            notices
+                .push("The steps differ from the original run at the end. A comment there says how.".into());
         }
         match self.lost_captions {
             0 => {}
@@ -141,6 +152,13 @@ pub(crate) fn prove(
         annotated.extend(deviation);
     }
     annotated.reverse();
+    for election in &original.open_elections {
+        if !gist.open_elections.contains(election) {
+            retelling.differs_at_end = true;
+            let sentence = format!("At the end of the original run, {}.", election.clause());
+            annotated.push(Line::Comment(scenario.with_names(&sentence)));
+        }
+    }
     retelling.text = text_of(opening, &annotated);
     // The comments may have made it too long.
     Scenario::parse(&retelling.text).map_err(|_| Untellable::Unplayable)?;

@@ -1,7 +1,7 @@
 //! The steps that may tell a move, or finish what follows from it. Each list begins with what a person would write.
 
-use crate::acts::{Act, Candidacy, Goal, OriginalMove, Silence, plan_for};
-use crate::draft::{Aim, Draft};
+use crate::acts::{Act, Candidacy, Goal, Interruption, OriginalMove, Silence, plan_for};
+use crate::draft::{Aim, Draft, Precision};
 use raft_core::{Duration, Index, NodeId, Role};
 use raft_scenario::{Command, StepAction, ToldStep, Until};
 use raft_trace::{Endpoint, Handling, Operation, PacketKind, Plan};
@@ -114,7 +114,7 @@ pub(crate) fn of_move(draft: &Draft, act: &Act, aim: Aim<'_>) -> Vec<Wording> {
             ]
         }
         OriginalMove::Victory(candidacy) => of_victory(draft, candidacy),
-        OriginalMove::Defeat(candidacy) => of_defeat(draft, candidacy),
+        OriginalMove::Defeat(candidacy) => of_defeat(draft, candidacy, aim),
     });
     wordings.dedup();
     wordings
@@ -172,13 +172,22 @@ fn of_request(draft: &Draft, request: Command, server: NodeId, goal: &Goal) -> V
     let mut takers = draft.reached_by(server);
     takers.retain(|id| goal.of(*id).log == goal.of(server).log);
     let to = naming(draft, server, &takers);
-    vec![
+    let mut wordings = vec![
         vec![tried(plain.clone())],
         among(&plain, to.clone(), None),
         among(&plain, to.clone(), Some(Until::Committed)),
-        among(&plain, to, Some(Until::Stored)),
+        among(&plain, to.clone(), Some(Until::Stored)),
         among(&plain, Some(Vec::new()), None),
-    ]
+    ];
+    // `to nobody` would lose the messages that are on their way.
+    let first_to_nobody = if to == Some(Vec::new()) {
+        1
+    } else {
+        wordings.len() - 1
+    };
+    let halfway = (goal.under_way.iter()).map(|kind| among(&plain, None, Some(Until::Halfway(*kind))));
+    wordings.splice(first_to_nobody..first_to_nobody, halfway);
+    wordings
 }
 
 fn of_victory(
@@ -187,6 +196,7 @@ fn of_victory(
         candidate,
         with,
         is_commanded,
+        ..
     }: &Candidacy,
 ) -> Vec<Wording> {
     let by = naming(draft, *candidate, with);
@@ -223,13 +233,25 @@ fn of_defeat(
         candidate,
         with,
         is_commanded,
+        interruption,
     }: &Candidacy,
+    aim: Aim<'_>,
 ) -> Vec<Wording> {
     let alone = naming(draft, *candidate, &[]);
     let mut wordings = vec![
         vec![timeout(*candidate, naming(draft, *candidate, with))],
         vec![timeout(*candidate, alone)],
     ];
+    let halfway = |kind: PacketKind| {
+        let to = naming(draft, *candidate, with).filter(|_| kind.is_reply());
+        among(&timeout(*candidate, None), to, Some(Until::Halfway(kind)))
+    };
+    // A later step may deliver the votes and make a leader, so the last draft does without them.
+    match interruption.filter(|_| aim.precision != Precision::Loose) {
+        Some(Interruption::RunEnded(kind)) => wordings.insert(0, halfway(kind)),
+        Some(Interruption::CandidateStopped(kind)) => wordings.insert(1, halfway(kind)),
+        None => {}
+    }
     wordings.push(match is_commanded {
         true => vec![tried(timeout(*candidate, Some(Vec::new())))],
         false => Vec::new(),

@@ -263,6 +263,68 @@ fn a_run_can_end_at_any_moment_of_a_write_during_an_election() {
 }
 
 #[test]
+fn a_run_that_ends_during_an_election_keeps_its_votes() {
+    for (header, rest, wanted) in [
+        ("", "@350ms end", "timeout S2 until RequestVote"),
+        ("", "@365ms end", "timeout S2 until RequestVoteReply"),
+        (
+            "set latency S2->S5 50ms;",
+            "@365ms end",
+            "timeout S2 to S3 S4 until RequestVoteReply",
+        ),
+        (
+            "",
+            "@365ms crash S2;@380ms end",
+            "timeout S2 until RequestVoteReply; crash S2",
+        ),
+        ("set pre-vote on;", "@350ms end", "timeout S2 until PreVote"),
+        ("set pre-vote on;", "@360ms end", "timeout S2 until PreVoteReply"),
+    ] {
+        // A pre-vote is refused until the leader has been silent for an election timeout.
+        let crash = if header.contains("pre-vote") { 200 } else { 300 };
+        let retelling = retold(&format!(
+            "{STAGE};set latency 10ms;{header}@0 timeout S1;@{crash}ms crash S1;@345ms timeout S2;{rest}"
+        ));
+        let text = retelling.text.trim_end().replace('\n', "; ");
+        assert!(text.ends_with(&format!("crash S1; {wanted}")), "{text}");
+        assert_eq!(retelling.notices(), [""; 0]);
+    }
+}
+
+#[test]
+fn a_run_that_ends_during_an_operation_keeps_its_messages() {
+    for (operation, end, wanted) in [
+        ("put x=1", 215, "AppendEntries"),
+        ("put x=1", 230, "stored"),
+        ("get x read-index", 205, "Query"),
+        ("get x read-index", 215, "Heartbeat"),
+        ("get x read-index", 225, "AppendEntriesReply"),
+        ("get x read-index", 235, "Response"),
+    ] {
+        assert_eq!(
+            steps(&format!(
+                "set latency 10ms;@200ms {operation} via S1;@{end}ms end"
+            )),
+            format!("{operation} until {wanted}")
+        );
+    }
+}
+
+#[test]
+fn votes_that_the_steps_cannot_keep_are_told_in_a_comment() {
+    let retelling = retold(&format!(
+        "{STAGE};set latency 10ms;@0 timeout S1;@200ms crash S1;@300ms timeout S2;@301ms timeout S3;@318ms end"
+    ));
+    let comment =
+        "# At the end of the original run, S2's election was not over, and S4 and S5 had voted for it.\n";
+    assert!(retelling.text.contains(comment), "{}", retelling.text);
+    assert_eq!(
+        retelling.notices(),
+        ["The steps differ from the original run at the end. A comment there says how."]
+    );
+}
+
+#[test]
 fn two_leaders_of_one_term_are_elected_in_one_step() {
     let run = "servers 2;clients 0;seed 14;off one-vote;@210ms end;expect violation ElectionSafety";
     assert_eq!(

@@ -1,7 +1,8 @@
 //! The elections of the original run: all that were won, and those lost ones that are news.
 
 use super::Reader;
-use crate::acts::{Beat, Candidacy, OriginalMove, Place};
+use crate::acts::{Beat, Candidacy, Interruption, OriginalMove, Place};
+use crate::unfinished::{open_elections, vote_kinds};
 use raft_core::{NodeId, Note, Refusal, Role, Timer};
 use raft_trace::{Event, Topology};
 
@@ -15,6 +16,8 @@ struct Round {
     is_commanded: bool,
     is_handed_over: bool,
     is_in_pre_vote: bool,
+    /// Whether a server has answered its latest requests. Those of a PreVote that is over do not count.
+    has_answer: bool,
     /// Whether the candidate has had a leader since its previous round.
     is_first: bool,
     /// Whether a step stands for it already.
@@ -58,6 +61,7 @@ impl Elections {
             return;
         };
         round.answered.get_or_insert(now);
+        round.has_answer = true;
         round.asked.retain(|id| *id != voter);
         if !has_voted_for_rival {
             round.asked.push(voter);
@@ -115,6 +119,7 @@ impl Reader {
             && !has_timed_out
         {
             round.is_in_pre_vote = false;
+            round.has_answer = false;
             round.voters.clear();
             return;
         }
@@ -132,6 +137,7 @@ impl Reader {
             is_commanded: is_commanded && has_had_leader && !is_steered,
             is_handed_over: !has_timed_out,
             is_in_pre_vote: role == Role::PreCandidate,
+            has_answer: false,
             is_first: is_first || is_commanded,
             is_told: false,
             voters: Vec::new(),
@@ -162,6 +168,7 @@ impl Reader {
             candidate,
             with: round.voters.clone(),
             is_commanded: round.is_commanded,
+            interruption: None,
         });
         let beat = match round.is_handed_over {
             true => Beat::Consequence(victory),
@@ -173,6 +180,25 @@ impl Reader {
         }
         self.beats.push((place, beat));
         Some(place)
+    }
+
+    fn interruption(&self, round: &Round) -> Option<Interruption> {
+        let (request, reply) = vote_kinds(round.is_in_pre_vote);
+        let kind = if round.has_answer { reply } else { request };
+        let (candidate, topology) = (round.candidate, &self.followed.topology);
+        let mut rounds = self.elections.rounds.iter();
+        let next = rounds.find(|other| other.candidate == candidate && other.began > round.began);
+        if next.is_none() {
+            let open = open_elections(self.followed.run.world(), topology);
+            if open.iter().any(|election| election.candidate == candidate) {
+                return Some(Interruption::RunEnded(kind));
+            }
+        }
+        let mut commands = (self.before_commands.iter()).filter(|(place, _)| *place > round.began);
+        let (command, _) = commands.next()?;
+        let after = commands.next().map_or(topology, |(_, before)| before);
+        let is_stopped = !after.runs(candidate) && next.is_none_or(|next| next.began > *command);
+        is_stopped.then_some(Interruption::CandidateStopped(kind))
     }
 
     /// A candidate that fails again adds nothing to the story, unless a command has changed who hears it.
@@ -191,7 +217,8 @@ impl Reader {
                 other.candidate == round.candidate
                     && (other.asked == round.asked || commands_before(other.began) == commands)
             });
-            if is_repeated {
+            let interruption = self.interruption(round);
+            if is_repeated && !matches!(interruption, Some(Interruption::RunEnded(_))) {
                 continue;
             }
             told.push(round);
@@ -207,6 +234,7 @@ impl Reader {
                 candidate: round.candidate,
                 with: round.asked.clone(),
                 is_commanded: round.is_commanded,
+                interruption,
             });
             self.beats.push(match round.is_handed_over {
                 true => (place, Beat::Consequence(defeat)),

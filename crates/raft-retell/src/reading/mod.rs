@@ -4,9 +4,10 @@ mod commands;
 mod elections;
 mod requests;
 
-use crate::acts::{Act, Beat, Change, Goal, OriginalMove, Place, Standing, acts_of, plan_for};
+use crate::acts::{Act, Beat, Change, Goal, OriginalMove, Place, Silence, Standing, acts_of, plan_for};
 use crate::opening::Opening;
 use crate::proof::FollowedRun;
+use crate::unfinished::under_way;
 use commands::Commands;
 use elections::Elections;
 use raft_core::NodeId;
@@ -136,7 +137,7 @@ impl Reader {
             victories: chronicle.leaders.len(),
             operations: chronicle.operations.len(),
             ended: ended.map(|asked| asked.key).collect(),
-            commits_at_fault: Vec::new(),
+            ..Goal::default()
         });
         self.beats.clear();
         self.commands = Commands::default();
@@ -270,7 +271,30 @@ impl Reader {
             self.beats.push((self.now + 1, Beat::Remark(action)));
         }
         let start = self.start.take().unwrap_or_default();
-        acts_of(start, std::mem::take(&mut self.beats))
+        let mut acts = acts_of(start, std::mem::take(&mut self.beats));
+        if let Some(last) = acts.last_mut() {
+            last.goal.under_way = self.kinds_under_way(&last.action);
+        }
+        acts
+    }
+
+    /// The messages at which the end of the run may have cut this move short. Replies come first, because they show more progress.
+    fn kinds_under_way(&self, last: &OriginalMove) -> Vec<PacketKind> {
+        if let OriginalMove::Operation {
+            silence: Some(Silence::InFlight(plan)),
+            ..
+        } = last
+        {
+            return Vec::from_iter(plan.kind);
+        }
+        let mut kinds = Vec::new();
+        for packet in under_way(self.followed.run.world(), &self.followed.topology) {
+            if !kinds.contains(&packet.kind()) {
+                kinds.push(packet.kind());
+            }
+        }
+        kinds.sort_by_key(|kind| !kind.is_reply());
+        kinds
     }
 }
 
