@@ -12130,6 +12130,7 @@ isOn: optional("figure", FLAG) },
 			writeFates: () => ask("writeFates"),
 			analysis: () => ask("analysis"),
 			analysisWhilePlaying: () => ask("analysisWhilePlaying"),
+			leaderHistory: () => ask("leaderHistory"),
 			whyUncommitted: (...args) => ask("whyUncommitted", ...args)
 		};
 	}
@@ -16878,6 +16879,44 @@ ${[...lines, ...below].join("\n")}
 			({ messagesPerRead: n }) => n === null ? "–" : n.toFixed(1)
 		]
 	];
+	/** Whether a mode's writes and reads are linearizable. It gets no tick for a lucky run, or for a run in which it answered nothing. */
+	function modeVerdict(way) {
+		const { reads, stale, linearizable, promises } = way;
+		if (reads.asked === 0) return [
+			"",
+			"",
+			"–"
+		];
+		if (stale > 0) return [
+			"bad",
+			"✗",
+			`${stale} stale`
+		];
+		if (linearizable === "no") return [
+			"bad",
+			"✗",
+			"not linearizable"
+		];
+		if (reads.ok === 0) return [
+			"",
+			"",
+			"no answer"
+		];
+		if (linearizable !== "yes") return [
+			"",
+			"?",
+			"unknown"
+		];
+		return promises ? [
+			"good",
+			"✓",
+			"linearizable"
+		] : [
+			"",
+			"",
+			"no guarantee"
+		];
+	}
 	/** The end of the histogram bin that begins at `us`. There are eight bins per doubling. */
 	var binEnd = (us) => us + Math.max(1, 2 ** (Math.floor(Math.log2(Math.max(1, us))) - 3));
 	function latencyAxis(ways) {
@@ -16925,10 +16964,7 @@ ${[...lines, ...below].join("\n")}
 		];
 		const shown = COLUMNS.slice(0, columns.length - 2);
 		const textRow = (y, texts, look) => texts.map((one, n) => b`<text class=${n === 0 ? look : "caption start"} x=${columns[n]} y=${y}>${one}</text>`);
-		const verdict = ({ stale, linearizable, promises }) => stale > 0 ? `✗ ${stale} stale` : {
-			yes: promises ? "✓ linearizable" : "no guarantee",
-			no: "✗ not linearizable"
-		}[linearizable] ?? "? unknown";
+		const verdict = (way) => modeVerdict(way).slice(1).join(" ").trim();
 		const row = (way, i) => {
 			const y = top + pitch * i;
 			return b`${textRow(y + 20, [
@@ -24056,7 +24092,8 @@ ${[...lines, ...below].join("\n")}
 		LogBehind: "# cannot win: # would not vote for a log that is behind.",
 		HearsLeader: "# cannot take over while heartbeats from # prevent an election.",
 		LateVotes: "# would time out before hearing from #.",
-		CannotCommit: "# could win, but could not replicate to a majority."
+		CannotCommit: "# could win, but could not replicate to a majority.",
+		Outvoted: "# cannot win this election: a majority has already voted for #."
 	};
 	var DOUBTS = {
 		RuleOff: "one of Raft’s rules is switched off",
@@ -24123,6 +24160,7 @@ ${[...lines, ...below].join("\n")}
 		return phrase$1("If # crashes, # has the votes to win, but *a test committed no write in #.*", ...values, durationOf(noCommitUs));
 	}
 	// www/explain/analysis/cluster.ts
+	var LASTING_STALL = phrase$1("This assumes that the stall lasts.");
 	function clusterLine({ cluster }) {
 		const { state, leader, lossPercent, leaderlessUs } = cluster;
 		if (cluster.unsure !== null) return {
@@ -24138,15 +24176,22 @@ ${[...lines, ...below].join("\n")}
 		let past;
 		if (lossPercent > 0 && (state === "NoLeaderYet" || state === "CommitsForNow")) sentences.push(phrase$1("Up to # of messages are lost.", lossOf(cluster)));
 		else if (canCommit(cluster) && leaderlessUs > 0) past = phrase$1("No working leader for *#* in this run.", durationOf(leaderlessUs));
+		if (cluster.assumesStall && cluster.cause === "StalledDisks") sentences.push(LASTING_STALL);
+		const isVetoed = state === "NoCommitInTrial" || state === "ReplacedInTrial";
 		const causing = cluster.cause === null ? [] : cluster.servers;
 		return {
 			sentences,
 			past,
+			note: cluster.assumesStall && isVetoed ? LASTING_STALL : void 0,
 			lastClause: cluster.suspect,
 			clauses: cluster.reasons,
 			reasons: [reasonsOf(cluster)],
 			tone: toneOf$2(cluster),
-			servers: leader === null ? cluster.servers : [leader, ...causing],
+			servers: leader === null ? cluster.servers : [
+				leader,
+				...cluster.rivals,
+				...causing
+			],
 			isQuiet: cluster.isWell
 		};
 	}
@@ -24162,30 +24207,48 @@ ${[...lines, ...below].join("\n")}
 		if (trial === "Overrules") return [phrase$1("The cluster looks stuck, but messages in flight or a membership change can end that."), TEST];
 		if (state === "NoCommitInTrial" || state === "ReplacedInTrial") return [TEST];
 		reasons.push(phrase$1("A leader needs # of # voters, including itself.", cluster.needed, cluster.voters));
+		if (state === "Commits") reasons.push(...aboutSpare(cluster));
 		if (state === "NoLeaderYet") reasons.push(phrase$1("An election starts when a server’s timer runs out."));
 		if (isUnlikely(cluster)) reasons.push(phrase$1("Progress is possible, but may take many attempts."));
-		if (trial === "Vetoes") reasons.push(TEST);
+		if (trial === "Vetoes" || cluster.neededInTrial.length > 0) reasons.push(TEST);
 		if (trial === "CutShort") reasons.push(phrase$1("This cluster is too large or too busy for a complete test of this line."));
+		return reasons;
+	}
+	/** Why the number of servers to spare is not simply the number beyond a majority. */
+	function aboutSpare({ neededInTrial, nonVoters }) {
+		const reasons = [];
+		if (nonVoters.length > 0) reasons.push(phrase$1("# can crash without affecting writes: only voters count.", serverList(nonVoters, "and")));
+		if (neededInTrial.length > 0) reasons.push(phrase$1("In a test without #, the leader did not keep committing writes.", serverList(neededInTrial, "and")));
 		return reasons;
 	}
 	var isUnlikely = ({ lossPercent, failedElections }) => lossPercent > 0 || failedElections > 0;
 	var lossOf = ({ lossPercent }) => `${lossPercent} %`;
 	function toneOf$2(cluster) {
-		if (cluster.state === "Stuck" || cluster.state === "NoCommitInTrial") return "bad";
+		if (cluster.state === "Stuck" || cluster.state === "NoCommitInTrial" || cluster.rivals.length > 0) return "bad";
 		if (isUnlikely(cluster)) return "warning";
 		if (cluster.state === "Commits") return cluster.trial === "CutShort" ? "neutral" : "good";
 		return cluster.isWell ? "neutral" : "warning";
 	}
 	function headline$2(cluster) {
-		const { state, spare, failedElections } = cluster;
+		const { state, rivals, failedElections } = cluster;
 		if (state === "Stuck") return phrase$1("*Stuck:* #.", causeOf(cluster));
 		if (state === "NoCommitInTrial") return withoutCommit(cluster);
 		if (cluster.leader === null) return failedElections > 0 ? phrase$1("*# elections have failed,* although a win is possible.", failedElections) : phrase$1("*No working leader yet,* but one can be elected.");
+		if (rivals.length > 0) return phrase$1("*Split brain:* # can each commit writes.", serverList([cluster.leader, ...rivals].sort((a, b) => a - b), "and", 5));
 		const leader = server(cluster.leader);
 		if (state === "CommitsForNow") return phrase$1("*# leads for now,* but #.", leader, causeOf(cluster));
 		if (state === "ReplacedInTrial") return phrase$1("*# leads, but in a test it was replaced* before it committed a write.", leader);
 		if (cluster.trial === "Overrules") return phrase$1("*# can still commit writes,* as a test shows.", leader);
 		if (cluster.lossPercent > 0) return phrase$1("# can commit writes, but *up to # of messages are lost.*", leader, lossOf(cluster));
+		return withSpare(leader, cluster);
+	}
+	/** Servers that do not vote can always crash, so beside them the line counts voters. */
+	function withSpare(leader, { spare, nonVoters }) {
+		if (nonVoters.length > 0) {
+			if (spare === 0) return phrase$1("*# can commit writes,* with no voter to spare.", leader);
+			if (spare === 1) return phrase$1("*# can commit writes,* with 1 voter to spare.", leader);
+			return phrase$1("*# can commit writes,* with # voters to spare.", leader, spare);
+		}
 		if (spare === 0) return phrase$1("*# can commit writes,* with no server to spare.", leader);
 		if (spare === 1) return phrase$1("*# can commit writes,* with 1 server to spare.", leader);
 		return phrase$1("*# can commit writes,* with # servers to spare.", leader, spare);
@@ -24320,8 +24383,12 @@ ${[...lines, ...below].join("\n")}
 		"ReplacedDisk"
 	];
 	var lacksGuarantees = ({ verdict }) => BROKEN_GUARANTEES.includes(verdict.reason);
-	/** Without Raft's guarantees the engine predicts nothing, but the verdict still reports a loss that the captions have shown. */
+	/**
+	* A client that was told of success will not send its write again, so that loss has a group of its own. Without Raft's guarantees the
+	* engine predicts nothing, but the verdict still reports a loss that the captions have shown.
+	*/
 	function groupOf(write) {
+		if (write.isAcknowledged && write.verdict.fate === "WillBeLost") return "AlreadyLost";
 		return write.isLost && lacksGuarantees(write) ? "AlreadyLost" : write.verdict.fate;
 	}
 	/** A client that retries a refused write begins a new operation. To a reader, both are one write. `writes` has the oldest first. */
@@ -24337,9 +24404,9 @@ ${[...lines, ...below].join("\n")}
 	var fateHeadline = (write) => phrase$1(headlineLabel(write), writeName(write.operation), clientOf$2(write));
 	function headlineLabel(write) {
 		const { fate, reason } = write.verdict;
-		if (groupOf(write) === "AlreadyLost") return "# was acknowledged, then lost.";
+		if (groupOf(write) === "AlreadyLost") return reason === "NoWinnerHasIt" ? "# was acknowledged, but will be lost." : "# was acknowledged, then lost.";
 		if (fate === null) return "No verdict on #.";
-		if (fate === "CanBeLost") return "# can still go either way.";
+		if (fate === "CanBeLost") return write.isAcknowledged ? "# was acknowledged, but can still be lost." : "# can still go either way.";
 		if (fate === "Safe") return write.isAcknowledged ? "# is safe." : "# is safe, although # has no confirmation.";
 		if (reason === "NeverAppended") return "# was not written.";
 		if (reason === "Overtaken") return "# has no effect.";
@@ -24477,11 +24544,13 @@ ${[...lines, ...below].join("\n")}
 		if (group === "AlreadyLost") return "bad";
 		return isQuiet || group === null ? "neutral" : "warning";
 	}
+	/** Whether no leader has accepted a write so far, and its client is still looking for one. */
+	var isOnItsWay = ({ write, isRetried }) => isRetried && write.verdict.reason === "NeverAppended";
 	function headline({ write, isRetried }) {
 		const { fate, reason } = write.verdict;
 		if (!isRetried || fate !== "WillBeLost" || reason === "Overtaken") return strong(fateHeadline(write));
 		const values = [writeName(write.operation), clientOf$2(write)];
-		if (reason === "NeverAppended") return phrase$1("*# will not be written,* unless #’s retry succeeds.", ...values);
+		if (reason === "NeverAppended") return phrase$1("*# is not written yet,* and # is still trying.", ...values);
 		if (reason === "InNoLog") return phrase$1("*# is lost,* unless #’s retry succeeds.", ...values);
 		return phrase$1("*# will be lost,* unless #’s retry succeeds.", ...values);
 	}
@@ -24493,7 +24562,7 @@ ${[...lines, ...below].join("\n")}
 	function summariesAfter(first, all, { unlisted }) {
 		const sentences = [];
 		for (const [group, label] of SUMMARIES) {
-			const members = all.filter((one) => one !== first && groupOf(one.write) === group);
+			const members = all.filter((one) => one !== first && !isOnItsWay(one) && groupOf(one.write) === group);
 			if (members.length === 0) continue;
 			const count = members.length + unlisted[group === null ? "noVerdict" : UNLISTED[group]];
 			const names = count > MOST_NAMED$2 ? phrase$1("# other writes", count) : namesOf(members);
@@ -24502,6 +24571,9 @@ ${[...lines, ...below].join("\n")}
 			else if (group === "CanBeLost") sentences.push(phrase$1("# can still go either way.", names));
 			else sentences.push(phrase$1(label, names));
 		}
+		const waiting = all.filter((one) => one !== first && isOnItsWay(one));
+		if (waiting.length > MOST_NAMED$2) sentences.push(phrase$1("Not written yet: #.", phrase$1("# other writes", waiting.length)));
+		else if (waiting.length > 0) sentences.push(phrase$1("Not written yet: #.", namesOf(waiting)));
 		return sentences;
 	}
 	/** Whether the first two lines name no leader for one of the two endings of an undecided write. */
@@ -24550,6 +24622,7 @@ ${[...lines, ...below].join("\n")}
 				label: textOf([phrase$1(line.label ?? LINES[id].label)]),
 				text: plainText(parts),
 				parts,
+				sentences: sentencesOf(line, vocabulary),
 				note: line.note ? textOf([line.note]) : "",
 				tone: line.tone,
 				reasons: reasons.filter((reason) => reason !== ""),
@@ -24563,6 +24636,13 @@ ${[...lines, ...below].join("\n")}
 	}
 	var isAllWell = (lines) => lines.every(({ isQuiet }) => isQuiet);
 	var gistOf = ({ sentences, lastClause }) => JSON.stringify([sentences, lastClause]);
+	function sentencesOf({ sentences, lastClause }, vocabulary) {
+		const all = sentences.map((sentence) => partsOf$1({ sentences: [sentence] }, vocabulary));
+		return lastClause ? [...all, partsOf$1({
+			sentences: [],
+			lastClause
+		}, vocabulary)] : all;
+	}
 	/** Renders sentences, and splits them at the asterisks of their labels. An asterisk in a name or value is text. */
 	function partsOf$1({ sentences, lastClause }, vocabulary) {
 		const parts = [];
@@ -24901,8 +24981,13 @@ ${[...lines, ...below].join("\n")}
 			cause
 		};
 	}
-	function comparisonOf(rows, question) {
-		const worst = worstAnswer(rows, question);
+	/** `newest` is the key's committed value, if the leader knows it. It can be newer than the acknowledged write that a read has missed. */
+	function comparisonOf(rows, question, newest) {
+		let worst = worstAnswer(rows, question);
+		if (worst?.cause && newest !== void 0 && newest !== worst.value) worst = {
+			...worst,
+			current: newest
+		};
 		if (worst === null) return {
 			text: `${capitalized(tally(rows, question.key))}.`,
 			aside: whyNoneIsStale(rows, question)
@@ -25177,6 +25262,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/state/five-ways.ts
 	init_engine();
+	init_format();
 	init_quorum();
 	init_engine$1();
 	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
@@ -25206,16 +25292,25 @@ ${[...lines, ...below].join("\n")}
 		try {
 			const rows = inCopy(session, (moment) => WAYS.map((way) => ask(moment, frame, question, way)));
 			const canDiffer = !hasStale(rows) && suitsASplit(frame);
+			const newest = newestValue(session, frame, question.key);
+			const comparison = comparisonOf(rows, wordedQuestion(frame, question), newest);
 			return {
 				...asked,
 				rows,
-				comparison: comparisonOf(rows, wordedQuestion(frame, question)),
+				comparison,
 				canDiffer
 			};
 		} catch (thrown) {
 			if (!isRefusal(thrown)) throw thrown;
 			return none(thrown.message);
 		}
+	}
+	/** The leader's value. It includes all commits only if nobody has a later term, and the leader has applied an entry of its own term. */
+	function newestValue(session, frame, key) {
+		const leader = leaderOf(frame);
+		if (!leader || frame.servers.some(({ term }) => term > leader.term)) return void 0;
+		const [applied] = session.logAt(frame.seq, serverNumber(leader.id), leader.lastApplied, 1);
+		return applied?.index === leader.lastApplied && applied.term === leader.term ? valueOn(leader, key) : void 0;
 	}
 	function ask(moment, frame, question, way) {
 		const commands = readCommands(frame, question, way);
@@ -26312,6 +26407,8 @@ ${[...lines, ...below].join("\n")}
 		campaigns = new Series();
 		/** When the server was back after a fault, and whether it had missed committed entries. */
 		returns = new Series();
+		/** Each commit index that the server has learned. */
+		commits = new Series();
 		lastIndex = 0;
 		/** After a repair: the committed index that the server lacks, or 0 if it only has to hear from a leader. */
 		awaitedIndex = null;
@@ -26475,6 +26572,7 @@ ${[...lines, ...below].join("\n")}
 				case "Committed":
 				case "Restored":
 					this.#commitIndex = Math.max(this.#commitIndex, event.through);
+					server.commits.add(atUs, event.through);
 					this.#commitMembers(name, event.through, atUs);
 					if (server.awaitedIndex && event.through >= server.awaitedIndex) {
 						server.returns.add(atUs, "catches-up");
@@ -27771,6 +27869,7 @@ ${[...lines, ...below].join("\n")}
 		const groups = moves.map(() => []);
 		let at = 0;
 		for (const line of lines) {
+			if (line.atUs < (moves[0]?.atUs ?? 0)) continue;
 			while ((moves[at + 1]?.atUs ?? 1e400) <= line.atUs) at += 1;
 			if (!(line.type === "band" && line.atUs > 0 && line.atUs === moves[at]?.atUs)) groups[at]?.push(line);
 		}
@@ -29241,6 +29340,7 @@ ${[...lines, ...below].join("\n")}
 	init_scenario();
 	init_settings();
 	init_format();
+	init_quorum();
 	var TIMEOUTS_TO_ELECT = 5;
 	var COUNTED = [
 		"committed",
@@ -29285,6 +29385,7 @@ ${[...lines, ...below].join("\n")}
 			...followers(journal, span),
 			...operations(journal, move, span)
 		];
+		if (facts.some((fact) => fact.kind === "operation" && fact.status.is === "committed")) facts.push(...commitNews(journal, move, span));
 		const members = journal.members.within(span).at(-1)?.value;
 		if (members) {
 			const { voters, learners } = members;
@@ -29309,7 +29410,7 @@ ${[...lines, ...below].join("\n")}
 	var SHORT = 3;
 	/** The facts that are worth the room in the list. */
 	function mainFacts({ facts }) {
-		if (facts.some(({ kind }) => kind === "operation")) return facts.filter((fact) => !("servers" in fact));
+		if (facts.some(({ kind }) => kind === "operation")) return facts.filter((fact) => !("servers" in fact) || fact.kind === "learns-commit");
 		return facts.filter(({ kind }) => facts.length <= SHORT || kind !== "rejoins" && kind !== "catches-up");
 	}
 	/** A repair often outlasts its fault after *Leave out*. The engine explains these two only to authors, by the names of commands. */
@@ -29317,7 +29418,8 @@ ${[...lines, ...below].join("\n")}
 		heal: "nothing is cut off",
 		mend: "that link has not failed"
 	};
-	function stepFacts({ servers, reigns }, { typed, commands }, span) {
+	function stepFacts(journal, { typed, commands }, span) {
+		const { servers, reigns } = journal;
 		const result = typed?.steps.at(-1)?.result;
 		if (result?.failed) {
 			const [command] = commands;
@@ -29332,7 +29434,45 @@ ${[...lines, ...below].join("\n")}
 			kind: "wins",
 			server
 		});
-		return facts;
+		if (facts.length > 0) return facts;
+		const winner = unfollowedWinner(journal, span.toUs);
+		return winner ? [{
+			kind: "has-won",
+			server: winner
+		}] : [];
+	}
+	/** The winner of the latest election, if it can commit as soon as its messages arrive. */
+	function unfollowedWinner({ servers, reigns, source }, atUs) {
+		if (![...servers.values()].some(({ roles }) => roles.at(atUs)?.value === "leader") || reigns.at(atUs)?.value.leader) return null;
+		const copy = source.copy();
+		try {
+			copy.seek(atUs);
+			const frame = clusterState(copy);
+			const leader = leaderOf(frame);
+			if (!leader || leader.paused || frame.servers.some(({ term }) => term > leader.term)) return null;
+			return hasMajority(frame, leader.id) ? leader.id : null;
+		} finally {
+			copy.free();
+		}
+	}
+	/** The headings of these moves name the followers that get entries, but do not say that they get the commit index too. */
+	var TO_CHOSEN_FOLLOWERS = /* @__PURE__ */ new Set([
+		"writeReaching",
+		"writeReachingOne",
+		"sendEntry",
+		"sendLog"
+	]);
+	function commitNews(journal, { typed }, span) {
+		if (!TO_CHOSEN_FOLLOWERS.has(typed?.words[0] ?? "")) return [];
+		const learned = /* @__PURE__ */ new Map();
+		for (const [name, { commits }] of journal.servers) learned.set(name, commits.within(span).at(-1)?.value ?? 0);
+		const newest = Math.max(...learned.values());
+		const servers = [];
+		for (const [name, { roles }] of journal.servers) if (learned.get(name) === newest && roles.at(span.toUs)?.value !== "leader") servers.push(name);
+		return servers.length > 0 ? [{
+			kind: "learns-commit",
+			servers
+		}] : [];
 	}
 	function commandFacts(journal, { atUs, commands }, span) {
 		if (commands.length === 0) return [];
@@ -29395,7 +29535,7 @@ ${[...lines, ...below].join("\n")}
 			0
 		];
 		for (const change of changes) {
-			if (current?.value.isOutage) {
+			if (current?.value.isOutage && !isHandMade(journal, current.atUs, change.value)) {
 				outage.isTotal = outage.us > 0 || current === before;
 				outage.us += change.atUs - current.atUs;
 			}
@@ -29441,6 +29581,10 @@ ${[...lines, ...below].join("\n")}
 			...outage
 		});
 		return facts;
+	}
+	/** Whether the election that ends an outage began while the timers were held. The outage is then only the rest of a hand-made election. */
+	function isHandMade({ reigns, servers }, fromUs, { leader, term }) {
+		return reigns.at(fromUs - 1)?.value.leader === null && servers.get(leader ?? "")?.candidacies.at(fromUs)?.value === term;
 	}
 	function prospectOf({ majorities, source }, { fromUs, toUs }) {
 		if (majorities.at(toUs)?.value === false) return "no-majority";
@@ -29548,6 +29692,8 @@ ${[...lines, ...below].join("\n")}
 			case "members": return `members ${fact.voters.length} ${fact.learners.length}`;
 			case "violation": return fact.property;
 			case "leaders-change": return fact.count > 2 ? fact.kind : null;
+			case "has-won":
+			case "learns-commit":
 			case "outage":
 			case "rejoins":
 			case "catches-up":
@@ -29571,8 +29717,8 @@ ${[...lines, ...below].join("\n")}
 		let told = mainFacts(outcome);
 		const [first] = told;
 		if (first?.kind === "fails") told = told.filter(({ kind }) => kind === "steps-down" || kind === "violation");
-		if (first?.kind === "wins") told = told.filter(({ kind }) => kind !== "no-leader");
-		if (told.some(({ kind }) => kind === "no-effect" || isAboutOperations && kind === "operation")) told = told.filter(({ kind }) => kind !== "stays");
+		if (first?.kind === "wins" || first?.kind === "has-won") told = told.filter((fact) => fact.kind !== "no-leader" && !(fact.kind === "stale-leader" && fact.server === first.server));
+		if (told.some(({ kind }) => kind === "no-effect" || isAboutOperations && kind === "operation")) told = told.filter(({ kind }) => kind !== "stays" && kind !== "has-won");
 		if (isAboutOperations) told = told.toSorted((a, b) => Number(b.kind === "operation") - Number(a.kind === "operation"));
 		const sentences = [];
 		if (first?.kind === "fails") for (const [i, clause] of first.why.entries()) sentences.push({
@@ -29631,6 +29777,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	var OF_SERVER = {
 		wins: "# is elected",
+		"has-won": "# stays the leader",
 		refuses: "# refuses the request",
 		crashes: "# crashes",
 		"steps-down": "# steps down",
@@ -29645,7 +29792,8 @@ ${[...lines, ...below].join("\n")}
 		campaigns: ["# campaigns, and its term rises", "# campaign, and their terms rise"],
 		"pre-votes": ["# only asks for pre-votes", "# only ask for pre-votes"],
 		rejoins: ["# rejoins", "# rejoin"],
-		"catches-up": ["# catches up", "# catch up"]
+		"catches-up": ["# catches up", "# catch up"],
+		"learns-commit": ["# learns of the commit", "# learn of the commit"]
 	};
 	var NO_LEADER = {
 		start: "no leader yet",
@@ -35842,27 +35990,17 @@ ${[...lines, ...below].join("\n")}
 	init_transmission();
 	init_format();
 	init_operation();
-	var FAULTS = [
-		"cut",
-		"crashed",
-		"poweredOff",
-		"paused"
-	];
 	var RunPast = class {
 		frame;
+		leaders;
 		#session;
 		#timeline;
-		#reigns;
 		/** Valid until the playhead moves. */
 		constructor(session) {
 			this.#session = session;
 			this.frame = session.frame(0, 3);
 			this.#timeline = session.timelineLanes(0, this.frame.atUs, false);
-			this.#reigns = this.#timeline.terms.filter(({ leader }) => leader !== null);
-		}
-		/** Whether a single reign has lasted from the first election until now. */
-		isUnchallenged(leader) {
-			return this.#reigns.length === 1 && this.#timeline.terms.at(-1)?.leader === leader;
+			this.leaders = session.leaderHistory();
 		}
 		/** The latest read of any client. Its outcome is `waiting` until the playhead has passed its end. */
 		lastRead() {
@@ -35877,7 +36015,8 @@ ${[...lines, ...below].join("\n")}
 				obstacle: null,
 				isForgotten
 			};
-			const stored = write.entries.findLast(({ servers }) => servers.length > 0);
+			const holders = new Set(write.entries.flatMap(({ servers }) => servers));
+			const stored = write.entries.findLast(({ servers }) => servers.length === holders.size);
 			const holder = stored?.servers[0];
 			return {
 				commit: null,
@@ -35911,61 +36050,6 @@ ${[...lines, ...below].join("\n")}
 				return led && spans.some((span) => span.server === led.server && !span.up && span.fromUs >= led.fromUs);
 			});
 		}
-		/** `null` if no reign has ended, or for another reason than those of `ReignEnd`. */
-		lastReignEnd() {
-			const { terms, isolations, lanes } = this.#timeline;
-			const reign = this.#reigns.findLast((one) => one !== terms.at(-1));
-			if (!reign?.leader) return null;
-			const { leader, fromUs, toUs } = reign;
-			const trace = eventsAt(this.#session, toUs);
-			for (const traced of trace.events) {
-				const { event } = traced;
-				const who = "server" in event ? serverName(event.server) : null;
-				switch (event.type) {
-					case "Crashed":
-					case "PoweredOff":
-						if (who === leader) return {
-							kind: "crashed",
-							leader
-						};
-						break;
-					case "Paused":
-						if (who === leader) return {
-							kind: "paused",
-							leader
-						};
-						break;
-					case "Noted": {
-						if (event.note.type !== "Became" || event.note.term <= reign.term || who === null) break;
-						const { role, term } = event.note;
-						const server = role === "follower" ? trace.triggerOf(traced)?.from ?? who : who;
-						if (this.#wasToldToRun(server, term)) return {
-							kind: "handedOver",
-							leader,
-							server
-						};
-						return {
-							kind: isolations.some((one) => one.servers.includes(server) && one.toUs > fromUs && one.toUs <= toUs) ? "cameBack" : "laterTerm",
-							leader,
-							server,
-							term
-						};
-					}
-				}
-			}
-			if (lanes.marks.some(({ atUs, kind }) => atUs === toUs && FAULTS.includes(kind))) return {
-				kind: "lostMajority",
-				leader
-			};
-			return this.frame.configuration.voters.includes(leader) ? null : {
-				kind: "removed",
-				leader
-			};
-		}
-		#wasToldToRun(server, term) {
-			const first = this.#timeline.lanes.spans.find((span) => span.server === server && span.term === term);
-			return (first ? eventsAt(this.#session, first.fromUs).messages : []).some((message) => message.to === server && hasType(message, "TimeoutNow"));
-		}
 	};
 	// www/state/figure/brief-lines.ts
 	init_format();
@@ -35988,11 +36072,12 @@ ${[...lines, ...below].join("\n")}
 		if (group === null) return withoutVerdict(line, main);
 		const history = past.ofWrite(main);
 		const isRoutine = group === "Safe" && write.isAcknowledged;
+		const isCalm = group === "Safe" || isOnItsWay(main) && main.isInProgress;
 		return {
 			...line,
 			sentences: [...historyOf(main, history), ...others.slice(0, 1)],
 			note: write.verdict.reason === "Committed" ? line.note : void 0,
-			tone: isRoutine ? "good" : group === "Safe" ? "neutral" : "warning",
+			tone: isRoutine ? "good" : isCalm ? "neutral" : "warning",
 			isQuiet: isRoutine
 		};
 	}
@@ -36018,11 +36103,12 @@ ${[...lines, ...below].join("\n")}
 		const { write } = main;
 		const { fate, reason } = write.verdict;
 		const name = writeName(write.operation);
-		if (fate === "WillBeLost") return write.isAcknowledged ? [headline(main)] : [headline(main), phrase$1("It was never acknowledged.")];
+		if (isOnItsWay(main)) return [headline(main)];
+		if (fate === "WillBeLost") return [headline(main), phrase$1("It was never acknowledged.")];
 		if (reason !== "Committed") {
 			const why = obstacle && whyUncommitted(name, obstacle);
 			if (!why) return [headline(main)];
-			if (fate === "CanBeLost") return [why, phrase$1("It can still be committed or lost.")];
+			if (fate === "CanBeLost") return [why, write.isAcknowledged ? headline(main) : phrase$1("It can still be committed or lost.")];
 			return [why, phrase$1("It is safe all the same: no server can win an election without it.")];
 		}
 		const sentences = [strong(phrase$1("# is safe.", name))];
@@ -36054,11 +36140,11 @@ ${[...lines, ...below].join("\n")}
 	}
 	function briefCluster(line, { cluster }, past) {
 		const sentences = [];
-		const end = past.lastReignEnd();
-		if (end && cluster.state !== "Stuck") sentences.push(...reignEnd(end, past));
+		const { lastEnd: end, hasOneReign } = past.leaders;
+		if (end && cluster.state !== "Stuck") sentences.push(reignEnd(end));
 		if (line.past) sentences.push(line.past);
 		sentences.push(...line.sentences);
-		if (cluster.state === "Commits" && cluster.leader && past.isUnchallenged(serverName(cluster.leader))) sentences.push(phrase$1("# has been the leader all the time.", server(cluster.leader)));
+		if (cluster.state === "Commits" && cluster.leader && hasOneReign) sentences.push(phrase$1("# has been the leader all the time.", server(cluster.leader)));
 		const { servers, configuration } = past.frame;
 		const listed = (ids) => serverList(ids.map(serverNumber), "and");
 		const { voters, outgoing } = configuration;
@@ -36070,22 +36156,22 @@ ${[...lines, ...below].join("\n")}
 			tone: end && line.tone === "good" ? "neutral" : line.tone
 		};
 	}
-	function reignEnd(end, { frame }) {
-		const leader = named(end.leader);
-		switch (end.kind) {
-			case "crashed": return [phrase$1("The leader, #, crashed.", leader)];
-			case "paused": return [phrase$1("The leader, #, was paused.", leader)];
-			case "lostMajority": return [phrase$1("The leader, #, lost touch with a majority.", leader)];
-			case "removed": return [phrase$1("The leader, #, was removed.", leader)];
-			case "handedOver": return [phrase$1("# handed over to #.", leader, named(end.server))];
-			case "cameBack":
-			case "laterTerm": {
-				const other = named(end.server);
-				if (!frame.servers.some(({ id, term }) => id === end.leader && term >= end.term)) return [phrase$1("# has reached term #, which # does not know yet.", other, end.term, leader)];
-				if (end.kind === "laterTerm") return [phrase$1("*# had reached term #, so # stepped down.*", other, end.term, leader)];
-				return [phrase$1("*# came back with a higher term, so # stepped down.*", other, leader), phrase$1("Election timeouts had raised that term to #.", end.term)];
-			}
-		}
+	/** The values are the leader and its successor. */
+	var REIGN_ENDS = {
+		Crashed: "The leader, #, crashed.",
+		PoweredOff: "The leader, #, lost power.",
+		Paused: "The leader, #, was paused.",
+		LostMajority: "The leader, #, lost touch with a majority.",
+		BlockedByDisk: "The leader, #, was blocked by its disk, and stopped sending heartbeats.",
+		QuorumLost: "The leader, #, heard from no majority, so CheckQuorum made it step down.",
+		Removed: "The leader, #, was removed.",
+		HandedOver: "# handed over to #."
+	};
+	function reignEnd(end) {
+		const [leader, other] = [server(end.leader), server(end.server)];
+		if (end.cause === "LaterTerm") return phrase$1("*# had reached term #, so # stepped down.*", other, end.term, leader);
+		if (end.cause === "UnnoticedTerm") return phrase$1("# has reached term #, which # does not know yet.", other, end.term, leader);
+		return phrase$1(REIGN_ENDS[end.cause], leader, other);
 	}
 	/** A read that has happened matters more than those that could. */
 	function briefReads(line, past) {
@@ -36430,6 +36516,13 @@ ${[...lines, ...below].join("\n")}
 	// www/translations/former-results.ts
 	/** The earlier wording of a label, whose values come first in the new one. Published figures use it as a key. Later rows build on earlier ones. */
 	var FORMER_RESULT_LABELS = {
+		"*# is not written yet,* and # is still trying.": "*# will not be written,* unless #’s retry succeeds.",
+		"*# can commit writes,* with no voter to spare.": "*# can commit writes,* with no server to spare.",
+		"*# can commit writes,* with 1 voter to spare.": "*# can commit writes,* with 1 server to spare.",
+		"*# can commit writes,* with # voters to spare.": "*# can commit writes,* with # servers to spare.",
+		"#, and # could then survive": "#, and # would then survive",
+		"#, and # could then be lost": "#, and # would then be lost",
+		"The leader, #, lost power.": "The leader, #, crashed.",
 		"After #, there is no leader yet": "After #, there is no leader",
 		"# is on # of # # and is committed": "# is on # of #, committed",
 		"# is on # of # # but is not committed": "# is on # of #, not committed",
@@ -36485,6 +36578,8 @@ ${[...lines, ...below].join("\n")}
 		"the entry is not stored on #": "the entry does not reach #",
 		"split off #": "cut off #"
 	};
+	/** Labels that no picture says any more. A published figure that replaces one is still valid. */
+	var RETIRED_LABELS = ["*# came back with a higher term, so # stepped down.*", "Election timeouts had raised that term to #."];
 	// www/translations/analysis.ts
 	var ANALYSIS_LABELS = {
 		Analysis: "分析",
@@ -36496,6 +36591,11 @@ ${[...lines, ...below].join("\n")}
 		"*# can commit writes,* with no server to spare.": "*# 可以提交写入，*但不能再少任何节点。",
 		"*# can commit writes,* with 1 server to spare.": "*# 可以提交写入，*还能容忍 1 个节点故障。",
 		"*# can commit writes,* with # servers to spare.": "*# 可以提交写入，*还能容忍 # 个节点故障。",
+		"*# can commit writes,* with no voter to spare.": "*# 可以提交写入，*但不能再少任何投票者。",
+		"*# can commit writes,* with 1 voter to spare.": "*# 可以提交写入，*还能容忍 1 个投票者故障。",
+		"*# can commit writes,* with # voters to spare.": "*# 可以提交写入，*还能容忍 # 个投票者故障。",
+		"# can crash without affecting writes: only voters count.": "# 宕机不影响写入：只有投票者才算数。",
+		"*Split brain:* # can each commit writes.": "*脑裂：*# 各自都能提交写入。",
 		"# can commit writes, but *up to # of messages are lost.*": "# 可以提交写入，但*丢包率高达 #。*",
 		"*# leads for now,* but #.": "*# 暂时还是 Leader，*但是，#。",
 		"*No working leader yet,* but one can be elected.": "*还没有可用的 Leader，*但可以选出。",
@@ -36509,6 +36609,8 @@ ${[...lines, ...below].join("\n")}
 		"An election starts when a server’s timer runs out.": "某个节点的计时器到期后，选举就会开始。",
 		"Progress is possible, but may take many attempts.": "集群仍可能取得进展，但也许需要多次尝试。",
 		"This holds while the current faults last.": "这一结论的前提是当前的故障持续存在。",
+		"This assumes that the stall lasts.": "前提是磁盘持续卡顿。",
+		"In a test without #, the leader did not keep committing writes.": "在少了 # 的试运行中，Leader 未能持续提交写入。",
 		"*# leads, but a test committed no write in #.*": "*# 是 Leader，但试运行 # 没有提交任何写入。*",
 		"*# leads, but in a test it was replaced* before it committed a write.": "*# 是 Leader，但在试运行中，*它在提交写入之前就被取代了。",
 		"*No working leader,* and a test committed no write in #.": "*没有可用的 Leader，*试运行 # 也没有提交任何写入。",
@@ -36565,6 +36667,7 @@ ${[...lines, ...below].join("\n")}
 		"# cannot win: # would not vote for a log that is behind.": "# 的日志落后，得不到 # 的选票，无法当选。",
 		"# cannot take over while heartbeats from # prevent an election.": "#2 的心跳阻止了选举，#1 无法接任。",
 		"# would time out before hearing from #.": "# 在收到 # 的选票之前就会超时。",
+		"# cannot win this election: a majority has already voted for #.": "多数派已经投票给 #2，#1 无法赢得这次选举。",
 		"# could win, but could not replicate to a majority.": "# 可以当选，但无法把条目复制到多数派。",
 		"No client has written anything yet.": "还没有客户端写入过数据。",
 		"A write is safe once no crash, lost message or election can remove it.": "当宕机、丢包和选举都不可能再抹去一次写入时，它就是安全的。",
@@ -36574,7 +36677,8 @@ ${[...lines, ...below].join("\n")}
 		"# other writes": "另外 # 次写入",
 		"*# will be lost,* unless #’s retry succeeds.": "*# 将会丢失，*除非 # 重试成功。",
 		"*# is lost,* unless #’s retry succeeds.": "*# 已经丢失，*除非 # 重试成功。",
-		"*# will not be written,* unless #’s retry succeeds.": "*# 不会写入，*除非 # 重试成功。",
+		"*# is not written yet,* and # is still trying.": "*# 还没有写入，*# 仍在重试。",
+		"Not written yet: #.": "还没有写入：#。",
 		"This includes what can happen after the faults end.": "这也包括故障结束之后可能发生的情况。",
 		"“Cluster” and “Next leader” assume that the faults last. A write’s fate also covers restarts and a healed network.": "“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。",
 		"The outage stops new writes, but cannot undo a safe one.": "集群不可用只会阻止新的写入，不会撤销已经安全的写入。",
@@ -36597,12 +36701,13 @@ ${[...lines, ...below].join("\n")}
 		"*# gets no answer unless it retries.*": "*除非重试，否则 # 不会得到答复。*",
 		"# has been the leader all the time.": "# 一直是 Leader。",
 		"The leader, #, crashed.": "Leader # 宕机了。",
+		"The leader, #, lost power.": "Leader # 断电了。",
+		"The leader, #, was blocked by its disk, and stopped sending heartbeats.": "Leader # 被磁盘阻塞，不再发送心跳。",
+		"The leader, #, heard from no majority, so CheckQuorum made it step down.": "Leader # 收不到多数派的回复，于是 CheckQuorum 使它退位。",
 		"The leader, #, was paused.": "Leader # 被暂停了。",
 		"The leader, #, lost touch with a majority.": "Leader # 与多数派失去了联系。",
 		"The leader, #, was removed.": "Leader # 被移出了集群。",
 		"# handed over to #.": "# 把领导权移交给了 #。",
-		"*# came back with a higher term, so # stepped down.*": "*# 带着更大的任期回来，于是 # 退位了。*",
-		"Election timeouts had raised that term to #.": "选举超时已使这个任期增加到 #。",
 		"*# had reached term #, so # stepped down.*": "*# 的任期已增加到 #，于是 # 退位了。*",
 		"# has reached term #, which # does not know yet.": "# 的任期已增加到 #，而 # 还不知道。",
 		"The voters are #.": "投票者是 #。",
@@ -36916,6 +37021,8 @@ ${[...lines, ...below].join("\n")}
 		"# was not written.": "# 没有写入。",
 		"# has no effect.": "# 不会生效。",
 		"# was acknowledged, then lost.": "# 已得到确认，随后却丢失了。",
+		"# was acknowledged, but will be lost.": "# 已得到确认，却将会丢失。",
+		"# was acknowledged, but can still be lost.": "# 已得到确认，但仍可能丢失。",
 		"No verdict on #.": "无法判定 # 的结局。",
 		"It has reached a majority, and is committed.": "它已复制到多数派，并且已经提交。",
 		"Every server that can still win an election has it.": "所有还能赢得选举的节点都有它。",
@@ -37510,6 +37617,8 @@ ${[...lines, ...below].join("\n")}
 		"# rejoin": "# 重新加入",
 		"# catches up": "# 追上了日志",
 		"# catch up": "# 追上了日志",
+		"# learns of the commit": "# 得知已提交",
+		"# learn of the commit": "# 得知已提交",
 		"# is unanswered, and in no log": "# 没有得到答复，也不在任何日志中",
 		"# is on # of # servers, not committed yet": "# 已在 #/# 个节点上，尚未提交",
 		"# is only on #, uncommitted": "# 只在 # 上，未提交",
@@ -37984,9 +38093,8 @@ ${[...lines, ...below].join("\n")}
 			"#, and a test committed no write in #": "#，试运行 # 也没有提交任何写入",
 			"#, but in a test it was replaced before it committed a write": "#，但在试运行中，它在提交写入之前就被取代了",
 			"#, but may be deposed": "#，但可能被迫退位",
-			"#, and # would then survive": "#，那样 # 就会保留",
+			"#, and # could then survive": "#，那样 # 就可能保留",
 			"#, and # could then be lost": "#，那样 # 就可能丢失",
-			"#, and # would then be lost": "#，那样 # 就会丢失",
 			"the membership change": "成员变更",
 			"the voters are #": "投票者是 #",
 			"the only voter is #": "唯一的投票者是 #",
@@ -38139,7 +38247,7 @@ ${[...lines, ...below].join("\n")}
 	/** The key of a property can also be one word, such as `ElectionSafety`. */
 	var ALIASES = new Map(Object.keys(RESULT_LABELS.Names).map((key) => [key.replaceAll(" ", ""), key]));
 	var isResultLabel = (text) => Object.hasOwn(CHINESE, text) || ALIASES.has(text) || Object.values(FORMER_RESULT_LABELS).includes(text);
-	var isKnownLabel = (text) => isLabel(text) || isResultLabel(text);
+	var isKnownLabel = (text) => isLabel(text) || isResultLabel(text) || RETIRED_LABELS.includes(text);
 	var pictureLabels = ({ lang, labels }) => Object.fromEntries(labelsFor(lang ?? "", new Map(Object.entries(labels ?? {}))));
 	var chineseLabels;
 	/** For the stage, which has no author's labels. */
@@ -38749,6 +38857,25 @@ ${[...lines, ...below].join("\n")}
 			more
 		].join("\n"));
 		return sheet;
+	}
+	// www/keyboard/shortcut-key.ts
+	/** A letter, a vowel sign or a digit of a script other than Latin. */
+	var OTHER_SCRIPT = /^(?![\d\p{sc=Latin}])[\p{L}\p{M}\p{Nd}]/u;
+	var PUNCTUATION = {
+		BracketLeft: "[",
+		BracketRight: "]",
+		Comma: ",",
+		Period: "."
+	};
+	/**
+	* Like `event.key`, but a letter is a capital exactly if Shift is held, whatever Caps Lock or the Command key make of it. A layout without
+	* Latin letters, such as the Russian one, gives the key at the same position of a US keyboard. Latin layouts keep their own letters.
+	*/
+	function shortcutKey({ key, code, shiftKey }) {
+		let latin = key;
+		if (OTHER_SCRIPT.test(key)) latin = /^(?:Key|Digit)(.)$/.exec(code)?.[1] ?? PUNCTUATION[code] ?? key;
+		if (!/^[a-z]$/i.test(latin)) return latin;
+		return shiftKey ? latin.toUpperCase() : latin.toLowerCase();
 	}
 	// www/panels/copy-text.ts
 	/**
@@ -41223,7 +41350,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		}
 		#keyPressed = (event) => {
-			const action = KEYS[event.key];
+			const action = KEYS[shortcutKey(event)];
 			if (!action || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
 			const [target] = event.composedPath();
 			const takesKey = event.key === " " ? "select, input, button, [role=button]" : "select";
