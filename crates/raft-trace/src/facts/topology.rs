@@ -272,12 +272,12 @@ impl Topology {
         leader
     }
 
-    /// A server that does not know yet that it votes counts as a follower. It starts no election, and accepts the leader's first message.
-    /// Otherwise every change that needs its new voters would begin with an outage.
+    /// A server that does not know yet that it votes counts as a follower if the leader reaches it. It starts no election, and accepts the
+    /// leader's first message. Otherwise every change that needs its new voters would begin with an outage.
     fn follows(&self, voter: NodeId, leader: NodeId) -> bool {
         let node = self.node(voter);
-        node.follows == Some(leader)
-            || !node.configuration.is_voter(voter) && node.term <= self.node(leader).term
+        let is_new = !node.configuration.is_voter(voter) && node.term <= self.node(leader).term;
+        node.follows == Some(leader) || is_new && self.connected(leader, voter)
     }
 
     fn has_majority(&self, id: NodeId, counts: &dyn Fn(NodeId) -> bool) -> bool {
