@@ -53,7 +53,8 @@ impl Session {
     /// Who has led before the playhead, and why the last leader stopped working.
     #[must_use]
     pub fn leader_history(&self) -> LeaderHistory {
-        self.view().leader_history()
+        let reigns = &self.history.timeline().leadership.reigns;
+        reigns.history(self.history.trace(), self.seq())
     }
 
     /// What becomes of the entry that a server has at the playhead. `None` if it has no such entry.

@@ -30,7 +30,7 @@ pub(crate) struct Leadership {
     counted_term: Term,
     /// The voters that are cut off.
     pub(super) isolations: Periods<ServerSet>,
-    pub(super) reigns: Reigns,
+    pub(crate) reigns: Reigns,
 }
 
 impl Leadership {

@@ -3,7 +3,6 @@
 //! A cause is what the events of a moment state, such as a crash or a higher term in a message. Nothing here follows from two things
 //! having happened at about the same time. If no event states a cause, there is none.
 
-use super::source::View;
 use raft_core::{Body, Message, NodeId, Note, Role, SharedVec, Term};
 use raft_sim::World;
 use raft_trace::{Event, Packet, Seq, Topology, Trace, TraceEvent};
@@ -63,7 +62,7 @@ pub enum ReignEndCause {
 
 /// The index of the moments that [`LeaderHistory`] is about.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Reigns {
+pub(crate) struct Reigns {
     changes: SharedVec<Change>,
     /// The working leader, or a winner that its followers have yet to hear from.
     incumbent: Option<NodeId>,
@@ -138,6 +137,26 @@ impl Reigns {
     /// Whether the length of the outages before an event is what the cluster itself has made of its faults.
     pub(super) fn are_outages_measured(&self, before: Seq) -> bool {
         self.unmeasured_since.is_none_or(|since| since >= before)
+    }
+
+    /// The history just before an event.
+    pub(crate) fn history(&self, trace: &Trace, before: Seq) -> LeaderHistory {
+        let changes = &self.changes;
+        let count = changes.partition_point(|change| change.seq < before);
+        // The changes since a leader last stopped, the latest first.
+        let mut later = Vec::new();
+        let mut last_end = None;
+        for change in (0..count).rev().filter_map(|place| changes.get(place)) {
+            if let ChangeKind::Stopped(cause) = change.kind {
+                last_end = reign_end(trace, change, cause, &later);
+                break;
+            }
+            later.push(*change);
+        }
+        LeaderHistory {
+            has_one_reign: count == 1,
+            last_end,
+        }
     }
 
     pub(super) fn heap_bytes(&self) -> u64 {
@@ -232,27 +251,6 @@ impl Reigns {
                 self.incumbent = Some(server);
             }
             _ => {}
-        }
-    }
-}
-
-impl View<'_> {
-    pub(crate) fn leader_history(&self) -> LeaderHistory {
-        let changes = &self.timeline.leadership.reigns.changes;
-        let count = changes.partition_point(|change| change.seq < self.seq);
-        // The changes since a leader last stopped, the latest first.
-        let mut later = Vec::new();
-        let mut last_end = None;
-        for change in (0..count).rev().filter_map(|place| changes.get(place)) {
-            if let ChangeKind::Stopped(cause) = change.kind {
-                last_end = reign_end(self.trace, change, cause, &later);
-                break;
-            }
-            later.push(*change);
-        }
-        LeaderHistory {
-            has_one_reign: count == 1,
-            last_end,
         }
     }
 }
