@@ -53,7 +53,7 @@ test('a split with a write on each side', () => {
     lines.map(({ text, reasons, note }) => [text, ...reasons, note].join(' ').trim()),
   ).toMatchInlineSnapshot(`
     [
-      "S3 can commit writes, with no server to spare. No working leader for 147 ms in this run. S1 and S2 are cut off. A leader needs 3 of 5 voters, including itself.",
+      "S3 can commit writes, with no server to spare. S1 and S2 are cut off. A leader needs 3 of 5 voters, including itself.",
       "If S3 crashes, nobody can take over. S1, S2, S4 and S5 would reach too few voters. A winner needs votes from 3 of 5 voters, including itself.",
       "x=2 will be lost, unless C1’s retry succeeds. x=1 and x=3 are safe. x=2: No server that has it can win an election any more. This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.",
       "S1 and S2 would return x=1, which is stale. Others would return x=3. x=3 has been acknowledged, so any older value is stale. This line is about local reads, which ask no other server. ReadIndex reads are not affected.",

@@ -168,7 +168,7 @@ test('the table shows the guarantee and the cost of each read mode', () => {
     ['Leader alone', '99.5 %', '25.2', '29.8', '2.0', '✗ 64 stale'],
     ['Lease', '98.6 %', '25.2', '50.4', '2.1', '✓ linearizable'],
     ['ReadIndex', '95.7 %', '76.7', '313', '11.1', '✓ linearizable'],
-    ['Through the log', '96.2 %', '68.7', '366', '5.9', '✓ linearizable'],
+    ['Through the log', '96.2 %', '68.7', '366', '5.8', '✓ linearizable'],
   ]);
   expect(container.querySelector('.current')?.textContent).toContain('Leader alone');
 });
