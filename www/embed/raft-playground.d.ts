@@ -54,7 +54,7 @@ export interface RaftPlaygroundAttributes {
   /** The address of the playground to which the element links. */
   home?: string;
   // Generated from the table of the scene.
-  /** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+  /** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
   view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
   /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
   show?: string;
@@ -96,7 +96,9 @@ export interface RaftPlaygroundAttributes {
   flow?: boolean | '';
   /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
   analysis?: 'auto' | 'all' | 'none';
-  /** Opens the timeline of the playground's own stage into a lane for each server. */
+  /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+  drawer?: 'none' | 'timers' | 'space-time' | 'events' | 'logs' | 'reads' | 'checks' | 'script';
+  /** The same as `drawer=timers`. */
   lanes?: boolean | '';
   /** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
   present?: boolean | '';
@@ -114,7 +116,7 @@ export interface RaftPlaygroundAttributes {
   dismissed?: string;
   /** The open dialog. */
   dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios' | 'why';
-  /** Opens the scenario editor of the workbench. */
+  /** Opens the scenario editor of the workbench, or *Script* in the drawer. */
   edit?: boolean | '';
   /** The selected tab, in a panel of the workbench that holds several views. */
   tab?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'inspector';
@@ -122,7 +124,7 @@ export interface RaftPlaygroundAttributes {
   pane?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario';
   /** The panel beside a single view. */
   dock?: 'none' | 'controls' | 'inspector';
-  /** The open group of controls. */
+  /** The open group of *More…*, or of an embed's controls. */
   group?: 'faults' | 'clients' | 'network' | 'timing' | 'log' | 'reads' | 'disk' | 'clocks' | 'members' | 'rules' | 'start';
   /** The level of detail of the event list. */
   detail?: 'story' | 'messages' | 'everything';
@@ -172,8 +174,8 @@ export interface RaftPlaygroundAttributes {
   labels?: string;
   /** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
   chart?: string;
-  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
-  panel?: 'timeouts' | 'reads';
+  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+  panel?: 'timeouts' | 'reads' | 'more';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
   read?: string;
   /** Offers *Back to the question*, which opens *Ask the logs* with these logs. */

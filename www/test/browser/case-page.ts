@@ -17,12 +17,15 @@ export async function choosePreset(page: Page, name: string): Promise<void> {
   await expect(button(page, /^Rules/)).toContainText(name);
 }
 
-/** Presses these buttons of the bar, or else of its menu *More…*. Returns the number of clicks. */
+/** Presses these buttons of the bar, or else of *More…*. Returns the number of clicks. */
 export async function pressMoves(page: Page, labels: readonly string[]): Promise<number> {
   let clicks = labels.length;
   await expect(button(page, 'More…')).toBeVisible();
   for (const name of labels) {
-    const wanted = page.locator('.move-bar, .move-menu').getByRole('button', { name, exact: true }).last();
+    const wanted = page
+      .locator('.move-bar, .move-menu, .more-moves')
+      .getByRole('button', { name, exact: true })
+      .last();
     if (!(await wanted.isVisible())) {
       await button(page, 'More…').click();
       clicks += 1;
