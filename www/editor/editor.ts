@@ -55,6 +55,8 @@ class EditorSession {
     this.#view = new EditorView({ state, parent, root });
     this.#resizing.observe(parent);
     this.#sync(null);
+    // The arrow keys must get past the tab that shows the editor.
+    if (root.activeElement?.matches('[role=tab][aria-selected=true]')) return;
     // On a phone, the keyboard would cover half of the text, so the reader has to tap it first.
     if (this.#model?.isEditing && !matchMedia('(pointer: coarse)').matches) this.#view.focus();
   }

@@ -25,9 +25,11 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
     id.startsWith('C'),
   );
   if (scenario.names.length + clients.length === 0 || state.scene.names) return {};
-  const { layout } = screenOf(state);
+  const { layout, pace } = screenOf(state);
+  const areShort = scenario.names.every((name) => textWidth(name) <= textWidth('S10'));
   const names = new Map([...serverNames(scenario), ...clients]);
-  if (layout === 'workbench') {
+  // A link with `view=workbench` has always shown long names too.
+  if (layout === 'workbench' || (layout === 'stage' && pace === 'fixed' && !areShort)) {
     const appearance =
       state.figure?.plan.appearance ??
       APPEARANCE.request()?.appearanceOf({ names: Object.fromEntries(names) });
@@ -36,7 +38,6 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
   if (layout !== 'stage' || state.scene.pictures) return {};
   // The stage keeps its own layout, which has room for any client name, but only for short server names.
   const shown = new Map(clients);
-  if (scenario.names.every((name) => textWidth(name) <= textWidth('S10')))
-    for (const [id, name] of serverNames(scenario)) shown.set(id, name);
+  if (areShort) for (const [id, name] of serverNames(scenario)) shown.set(id, name);
   return shown.size > 0 ? { names: shown } : {};
 }

@@ -176,6 +176,9 @@ function ownChanges(state: State, action: Action | Report): Changes {
         window: scene.clip ? scene.window : followPlayhead(scene.window, action.atUs, playing),
       };
     }
+    case 'moveByMoveToggled':
+      // Each move plays at the pace of its story.
+      return layout === 'stage' ? { view: 'stage' } : {};
     case 'speedChanged':
       // Only the pace of `view=stage` adapts to the story.
       if (action.speed === null) return { speed: null, ...(layout !== 'workbench' && { view: 'stage' }) };
@@ -186,7 +189,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       // A server may need several timeouts to reach a term, and its card shows that term.
       const keepsCard = !playing && isFreePlay && action.commands[0]?.type === 'timeout';
       // On the stage, the card of the selection would cover what follows from the command.
-      return { ...(layout !== 'workbench' && !keepsCard && unselected(state)), playing };
+      return { ...(pace !== 'fixed' && !keepsCard && unselected(state)), playing };
     }
     case 'commandsWritten':
     case 'gestureDone':
@@ -219,11 +222,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
         editing: false,
       };
     case 'drawerChosen':
-      // On a small page, a card or a panel would keep the drawer's place.
-      return {
-        drawer: action.drawer,
-        ...(isSmall(state.page) && { ...unselected(state), ...inPlay(scene, { panel: null }) }),
-      };
+      return withTab(state, action.drawer);
     case 'activeViewChosen':
       return { activeView: action.view, editing: false };
     case 'sheetToggled':
@@ -308,13 +307,19 @@ const withoutFigure = (scene: Scene): Changes => ({
   ...(isFigure(scene) && { mode: INITIAL_SCENE.mode }),
 });
 
+/** On a small page, a card or a panel would keep the drawer's place. */
+function withTab(state: State, drawer: Scene['drawer']): Changes {
+  if (drawer === 'none' || !isSmall(state.page)) return { drawer };
+  return { ...unselected(state), ...inPlay(state.scene, { panel: null }), drawer };
+}
+
 /** The page has the editor in its drawer. A figure has none, and an embed has it in its workbench. */
 function withEditor(state: State, editing: boolean): Changes {
   const { scene } = state;
   const view = isFigure(scene) ? 'workbench' : scene.view;
   const { layout, isWholePage } = screenOf({ ...state, scene: { ...scene, view } });
   if (layout === 'workbench' || !isWholePage) return { view: view === 'stage' ? 'workbench' : view, editing };
-  return { view, drawer: editing ? 'script' : 'none', isPresenting: false };
+  return { ...withTab(state, editing ? 'script' : 'none'), view, isPresenting: false };
 }
 
 /** Selects something and opens the inspector. Selecting the same thing again clears the selection. */

@@ -54,7 +54,8 @@ export function update(state: State, action: Action | Report): State {
   const isAsking = state.problem?.type === 'timeWillRun' && action.type === 'stepChosen';
   const isDismissed = NEED_SENTENCE.has(action.type) && !isAsking && screenOf(state).layout === 'stage';
   const next = { ...state, ...(isDismissed && { problem: null }), ...otherChanges(state, action), scene };
-  if (scene.drawer !== 'none') next.lastDrawer = scene.drawer;
+  // The editor would take the focus, and with it the key that closes the drawer.
+  if (scene.drawer !== 'none' && scene.drawer !== 'script') next.lastDrawer = scene.drawer;
   if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
   return withPauses(state, next, action);
 }

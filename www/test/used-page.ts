@@ -9,8 +9,8 @@ const CONTROLS = 'button, input, select, [role=button]';
 const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
 const nameOf = (element: Element): string => element.getAttribute('aria-label') ?? textOf(element);
 
-export async function usedPage(link: string) {
-  const page = await drawnPage(link, { width: 1280, height: 720 });
+export async function usedPage(link: string, isEmbedded = false) {
+  const page = await drawnPage(link, { width: 1280, height: 720 }, isEmbedded);
   // As in the browser tests, nothing plays by itself.
   page.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
   page.dispatch({ type: 'sceneChanged', changes: { playing: false } });

@@ -1,13 +1,14 @@
 // The diagrams of the drawer. They are enlarged with the page, so that their fine print stays readable.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
 import { firstIndexAtEnd, minLogsHeight, workbenchColumns } from '../../diagrams/logs/layout.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { tightSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
-import type { Size } from '../../diagrams/types.ts';
+import type { Size, Ui } from '../../diagrams/types.ts';
 import type { State } from '../../state/state.ts';
 import { laneCount } from '../bottom-bar.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
@@ -19,12 +20,18 @@ import { seenPart } from './seen.ts';
 /** The small texts of the timers are a little smaller than this, and need 12 px. */
 const TIMERS_FONT_SIZE = 14;
 
-const zoomOn = ({ page }: State): number => clamp(Math.min(page.width / 1400, page.height / 740), 1, 2);
+const zoomOn = ({ page }: State): number => clamp(Math.min(page.width / 1400, page.height / 780), 1, 2);
 
 /** The size at which a diagram is drawn. One that needs more height than its area has scrolls. */
 function sizeIn(area: Size, leastHeight: number, state: State): Size {
   const { width, height } = reduced(area, zoomOn(state));
   return { width, height: Math.max(height, leastHeight) };
+}
+
+/** These diagrams have the workbench's fine print, and take the author's names from an appearance. */
+function detailed(ui: Ui): Ui {
+  const appearance = ui.appearance ?? (ui.names && appearanceOf({ names: Object.fromEntries(ui.names) }));
+  return { ...ui, appearance, isOnStage: false };
 }
 
 /** The stage's own pictures have the areas `logs`, `space-time` and `timeline`, so the drawer's is measured under another name. */
@@ -39,7 +46,7 @@ export function spaceTime(props: PageProps): TemplateResult {
   const least = tightSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
   return ownArea(state, (area) => {
     const size = { ...ui.size, 'space-time': sizeIn(area, least, state) };
-    return spaceTimeDiagram(data, { ...ui, size, isOnStage: false }, dispatch);
+    return spaceTimeDiagram(data, detailed({ ...ui, size }), dispatch);
   });
 }
 
@@ -53,11 +60,7 @@ export function logDetails({ viewModel, state, dispatch }: PageProps): TemplateR
     // The stage's frame has fewer entries.
     const frame = viewModel.query((session) => session.frame(Math.floor(logFrom), logCount + 1, true));
     const { ui } = viewModel;
-    return logsDiagram(
-      frame,
-      { ...ui, size: { ...ui.size, logs }, logFrom, logCount, isOnStage: false },
-      dispatch,
-    );
+    return logsDiagram(frame, detailed({ ...ui, size: { ...ui.size, logs }, logFrom, logCount }), dispatch);
   };
   return ownArea(state, (area) => renderIfChanged('logs', viewModel, () => draw(area)));
 }
@@ -69,7 +72,7 @@ export function timers(props: PageProps): TemplateResult {
     const rows = lanesWithin(
       timeline.height,
       laneCount(frame),
-      Math.max(TIMERS_FONT_SIZE, Math.round(13 * zoomOn(state))),
+      Math.max(TIMERS_FONT_SIZE, Math.round(14 * zoomOn(state))),
     );
     const inDrawer = { ...viewModel, ui: { ...ui, size: { ...ui.size, timeline } } };
     return withPart(PARTS.timeline, ({ runTimeline }) =>

@@ -111,7 +111,7 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
       : mainButton(props, narration),
     ...(stepsByEvent(state) && eventSteps(props)),
     undo: hasUndo ? html`${undoButton(props)}${isOwn || goesOn ? startOverButton(props) : nothing}` : nothing,
-    speed: hasSpeed && !offersMoves(props) ? speedList(props) : nothing,
+    speed: hasSpeed && (!offersMoves(props) || stepsByEvent(state)) ? speedList(props) : nothing,
     rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(atStops(narration, frame), startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
       ${restart}${isOpening(narration) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
   });

@@ -9,13 +9,11 @@ import {
   chooseTool,
   expect,
   freshTest,
-  open,
+  openIntro,
   sample,
   scenarioTitle,
   test,
 } from './page.ts';
-
-test.use({ isFirstVisit: true });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const sentence = (page: Page) => page.locator('.ask-text');
@@ -25,7 +23,7 @@ test('on a phone, pasted logs have their answers after three clicks, and an answ
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page);
+  await openIntro(page);
   await button(page, 'Skip').click();
   await chooseTool(page, 'Ask the logs');
   await button(page, 'Paste…').click();
@@ -127,7 +125,7 @@ test('a question without its answers is a picture, a link, a frame and an elemen
 freshTest('the view and its module load when it is first used', async ({ page }) => {
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
-  await open(page);
+  await openIntro(page);
   await button(page, 'Skip').click();
   expect(requests.filter((url) => /outlook|ask-runner/.test(url))).toEqual([]);
   await chooseTool(page, 'Ask the logs');

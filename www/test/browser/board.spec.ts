@@ -5,8 +5,6 @@ import { overlap } from '../../diagrams/geometry.ts';
 import { accessibilityProblems, expect, rendered, test } from './page.ts';
 import { visibleTexts } from './small-text.ts';
 
-test.use({ isFirstVisit: true });
-
 /** The leader crashes, the network splits, each side gets a write, and the network heals. */
 const FOUR_MOVES = [
   '#raft+1/servers+5/clients+1/seed+1/set+storage+write-first/set+client-retry+never/set+client-window+100',

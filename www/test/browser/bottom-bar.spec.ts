@@ -3,7 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { accessibilityProblems, chooseTool, expect, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true, viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 const CRASH = '#raft+1/0ms+timeout+S1/600ms+crash+S1/700ms+timeout+S3';
 

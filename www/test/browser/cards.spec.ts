@@ -3,8 +3,6 @@
 import { REFUSED_VOTE } from '../refused-vote.ts';
 import { accessibilityProblems, expect, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 test('a key opens the card of a message while the cluster runs, and a replay plays', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto(`./${REFUSED_VOTE}/view=stage/at=300ms/play=1`);

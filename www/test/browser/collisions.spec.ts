@@ -8,8 +8,6 @@ import { goThroughLesson, largeButton } from './lesson-moves.ts';
 import { expect, inTurn, rendered, sample, server, test } from './page.ts';
 import { smallFigureTexts } from './small-text.ts';
 
-test.use({ isFirstVisit: true });
-
 const WINDOWS = [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },

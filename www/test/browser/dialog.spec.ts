@@ -4,8 +4,6 @@ import type { Locator, Page } from '@playwright/test';
 import { hosts } from './hosts.ts';
 import { expect, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const hasFocus = (popup: Locator) => popup.evaluate((element) => element.matches(':focus-within'));
 
 /** Goes once around the dialog in each direction. */

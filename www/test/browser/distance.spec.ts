@@ -46,8 +46,6 @@ async function circle(page: Page, margin: number): Promise<void> {
 }
 
 test.describe('on the stage', () => {
-  test.use({ isFirstVisit: true });
-
   test('a system, a loop and a distance show what a distance means for a cluster', async ({ page }) => {
     await visit(page);
     await timeouts(page).click();

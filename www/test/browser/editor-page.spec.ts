@@ -22,8 +22,6 @@ import {
 import { freshTest } from './fixtures.ts';
 import { accessibilityProblems, expect, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 test('four clicks from the first page put an example on the clipboard @main', async ({ page }) => {
   await page.goto('./');
   await page.getByRole('link', { name: 'Editor' }).click();

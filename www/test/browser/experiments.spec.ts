@@ -116,8 +116,6 @@ for (const colorScheme of inTurn(['light', 'dark'] as const, 0))
   });
 
 test.describe('on a first visit', () => {
-  test.use({ isFirstVisit: true });
-
   test('the playground leads to the experiments, and each has its own address @slow', async ({ page }) => {
     await page.goto('./');
     await goToPage(page, 'Experiments');

@@ -20,8 +20,6 @@ import {
 } from './editor-page.ts';
 import { chooseInMenu, expect, leader, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const ELECTION = '#raft+1/servers+3/100ms+timeout+S1/2s+end/show=cluster/narration=own/loop=1';
 const MARKUP = '</pre><b>"a" &amp; {{< b >}} \\ # 北京';
 

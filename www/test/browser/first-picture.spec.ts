@@ -3,10 +3,8 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
-import { expect, hold, rendered, sample, freshTest as test, usedWorkbench } from './page.ts';
+import { expect, hold, rendered, sample, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
-
-test.use({ isFirstVisit: true });
 
 const firstPicture = (page: Page) => page.locator('[slot="first-picture"]');
 const servers = (page: Page) => page.locator('.server:visible');
@@ -82,10 +80,9 @@ test('a click on a server of the first picture selects it once the engine has lo
   await expect(page).toHaveURL(/select=S2/);
 });
 
-test('a link, another page and the workbench do not begin with the story', async ({ page }) => {
+test('a link, another page and a view do not begin with the story', async ({ page }) => {
   await page.route(/\/index-.*\.js$/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
-  for (const address of ['./#raft+1/servers+3', './?own', './']) {
-    if (address === './') await page.evaluate(usedWorkbench);
+  for (const address of ['./#raft+1/servers+3', './?own', './?view=workbench']) {
     await page.goto(address);
     await expect(firstPicture(page), address).toHaveCount(0);
   }

@@ -2,15 +2,6 @@
 
 import { type Browser, test as base, expect, type Page } from '@playwright/test';
 
-/** Runs in the page, before its scripts. A visitor who used the workbench last gets it again. */
-export function usedWorkbench(): void {
-  try {
-    localStorage.setItem('raft-playground.workbench', '1');
-  } catch {
-    // This page has no storage.
-  }
-}
-
 const problems = new WeakMap<Page, string[]>();
 
 /** Ignores the console's errors so far, for tests that cause them on purpose. */
@@ -66,13 +57,10 @@ class SharedTab {
 }
 
 interface Fixtures {
-  /** Whether the page opens the stage, as for a new visitor. Otherwise it opens the workbench. */
-  isFirstVisit: boolean;
   /** Whether the test may run in the shared tab. */
   sharesTab: boolean;
   /** The shared tab; `null` if the test needs a browser with other settings. */
   sharedPage: Page | null;
-  openWorkbench: undefined;
   failOnConsoleErrors: undefined;
 }
 
@@ -82,7 +70,6 @@ interface Fixtures {
  */
 export const test = base.extend<Fixtures, { sharedTab: SharedTab }>({
   contextOptions: STILL,
-  isFirstVisit: [false, { option: true }],
   sharesTab: [true, { option: true }],
   sharedTab: [({ browser }, use) => use(new SharedTab(browser)), { scope: 'worker' }],
   sharedPage: async (
@@ -110,14 +97,6 @@ export const test = base.extend<Fixtures, { sharedTab: SharedTab }>({
   },
   context: ({ context, sharedPage }, use) => use(sharedPage?.context() ?? context),
   page: async ({ context, sharedPage }, use) => use(sharedPage ?? (await context.newPage())),
-  openWorkbench: [
-    async ({ context, isFirstVisit }, use) => {
-      const script = isFirstVisit ? null : await context.addInitScript(usedWorkbench);
-      await use(undefined);
-      await script?.dispose();
-    },
-    { auto: true },
-  ],
   failOnConsoleErrors: [
     async ({ page }, use) => {
       const found: string[] = [];

@@ -21,8 +21,6 @@ const WRITE = '0ms timeout S1; 100ms C1 put x=1 via S1';
 const LOAD = '0ms timeout S1; 100ms load C1 put every 100ms via S1';
 
 test.describe('a first visit', () => {
-  test.use({ isFirstVisit: true });
-
   test('shows a failover without scrolling, and changes its past @main', async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.goto('./');

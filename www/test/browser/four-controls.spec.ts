@@ -3,8 +3,6 @@
 import type { Page } from '@playwright/test';
 import { chooseInMenu, expect, mismatchedNames, rendered, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const sentence = (page: Page) => page.locator('.stage-text');
 

@@ -13,8 +13,6 @@ import {
   test,
 } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const button = (page: Page, name: RegExp) => page.getByRole('button', { name });
 const control = (page: Page, name: RegExp) =>
   page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name });

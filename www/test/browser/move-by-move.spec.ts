@@ -3,8 +3,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { accessibilityProblems, expect, rendered, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 844 };
 

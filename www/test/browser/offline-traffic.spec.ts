@@ -10,7 +10,7 @@ import { accessibilityProblems, expect, expectProblems, freshTest as test } from
 import { strict } from './policy.mjs';
 import { ignoreServiceWorkerRequests, pageIsStored, siteIsStored } from './stored-site.ts';
 
-test.use({ serviceWorkers: 'allow', isFirstVisit: true });
+test.use({ serviceWorkers: 'allow' });
 ignoreServiceWorkerRequests();
 
 const ANSWER = 'questions/up-to-date-vote.html';

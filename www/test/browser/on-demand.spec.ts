@@ -41,8 +41,6 @@ test('a panel whose part cannot be loaded says so, and loads it later', async ({
 });
 
 test.describe('on a first visit', () => {
-  test.use({ isFirstVisit: true });
-
   test('cards and the main controls load before the first action, and the workbench does not', async ({
     page,
     context,

@@ -4,8 +4,6 @@ import type { Page } from '@playwright/test';
 import { button, expectText, line, press, textOf, unfold } from './editor-page.ts';
 import { expect, rendered, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 /** Steps through the stage's story until it says this. */
 async function playUntilSaid(page: Page, words: RegExp): Promise<void> {
   const said = page.locator('.stage-text');

@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
 
 export { inTurn, sample } from '../sample.ts';
-export { expectProblems, fileTest, freshTest, test, usedWorkbench } from './fixtures.ts';
+export { expectProblems, fileTest, freshTest, test } from './fixtures.ts';
 export { expect };
 
 async function openAt(page: Page, url: string): Promise<void> {
@@ -13,9 +13,12 @@ async function openAt(page: Page, url: string): Promise<void> {
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
 }
 
-/** Opens the page, ready and paused. `scenario` is the name of a built-in one. */
+/** Opens the page as a new visitor does. */
+export const openIntro = (page: Page): Promise<void> => openAt(page, './');
+
+/** Opens a built-in scenario, paused, at a fixed pace and with the space-time diagram in the drawer. */
 export const open = (page: Page, scenario?: string): Promise<void> =>
-  openAt(page, scenario === undefined ? './' : `./?scenario=${scenario}`);
+  openAt(page, scenario === undefined ? './?view=workbench' : `./?scenario=${scenario}`);
 
 /** Opens the page with this scenario, ready and paused at its start. */
 export const openText = (page: Page, text: string): Promise<void> =>
@@ -114,18 +117,31 @@ export async function chooseControls(page: Page, group: string): Promise<void> {
   await expect(back).toBeFocused();
 }
 
+/** Opens the drawer at a tab, also on a phone, and returns it. */
+export async function openDrawer(page: Page, tab: string): Promise<Locator> {
+  const drawer = page.getByRole('region', { name: 'Drawer' });
+  const opener = page.locator('.opens-drawer').or(page.locator('.stage-tabs').getByText('Details'));
+  await expect(opener).toBeVisible();
+  await rendered(page);
+  if ((await page.locator('.drawer').count()) === 0) await opener.click();
+  await expect(drawer).toBeVisible();
+  const list = drawer.getByRole('combobox', { name: 'Drawer' });
+  if ((await list.count()) === 0) await drawer.getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
+  else await list.selectOption(await list.locator('option', { hasText: tab }).getAttribute('value'));
+  return drawer;
+}
+
 /** The time of the playhead, in ms. */
 export async function timeMs(page: Page): Promise<number> {
   await rendered(page);
-  const text = (await page.getByLabel('Simulated time').textContent()) ?? '';
-  const number = Number(text.replace(/[^\d.]/g, ''));
-  return text.trim().endsWith('ms') ? number : number * 1000;
+  const playground = page.locator('raft-playground').first();
+  return playground.evaluate((element: HTMLElement & { currentTime: number }) => element.currentTime);
 }
 
-/** Opens the editor, waits until it has loaded, and returns it. */
+/** Opens the drawer's *Script*, waits until its editor has loaded, and returns that. */
 export async function openEditor(page: Page): Promise<Locator> {
   const editor = page.getByRole('textbox', { name: 'Scenario' });
-  if ((await editor.count()) === 0) await page.getByRole('button', { name: 'Edit the scenario' }).click();
+  if ((await editor.count()) === 0) await openDrawer(page, 'Script');
   await expect(editor).toBeVisible();
   return editor;
 }
@@ -139,14 +155,14 @@ export async function write(editor: Locator, text: string): Promise<void> {
   await editor.page().keyboard.insertText(text);
 }
 
-/** Opens the editor, runs a text from its start and closes the editor. */
+/** Opens the editor, runs a text from its start and returns to the space-time diagram. */
 export async function runText(page: Page, text: string): Promise<void> {
   const editor = await openEditor(page);
   await write(editor, text);
   await editor.press('ControlOrMeta+Home');
   await editor.press('ControlOrMeta+Enter');
   await expect(page.locator('.standing:not(.pending)')).toHaveText('This text is running');
-  await page.getByRole('button', { name: 'Edit the scenario' }).click();
+  await openDrawer(page, 'Space-time');
   await expect(editor).toHaveCount(0);
 }
 

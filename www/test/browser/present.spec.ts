@@ -5,8 +5,6 @@ import { FIVE_MOVES } from '../prepared-run.ts';
 import { accessibilityProblems, expect, rendered, test } from './page.ts';
 import { visibleTexts } from './small-text.ts';
 
-test.use({ isFirstVisit: true });
-
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const sentence = (page: Page) => page.locator('.stage-text');
 

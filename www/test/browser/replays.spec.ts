@@ -4,8 +4,6 @@ import type { Page } from '@playwright/test';
 import { button, press } from './editor-page.ts';
 import { chooseScenario, expect, rendered, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const row = (page: Page, name: RegExp) => page.locator('.stage-flow').getByRole('row', { name });
 
 /** Lets a second of simulated time pass. */

@@ -3,8 +3,6 @@
 import type { Page } from '@playwright/test';
 import { chooseTool, expect, galleryButton, goToPage, scenarioTitle, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const PAGES = [
   'Intro',
   'Play',

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { accessibilityProblems, chooseInMenu, expect, server, test } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
-test.use({ isFirstVisit: true, viewport: { width: 1280, height: 720 } });
+test.use({ viewport: { width: 1280, height: 720 } });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 

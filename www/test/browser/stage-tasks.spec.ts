@@ -3,8 +3,6 @@
 import type { Page } from '@playwright/test';
 import { accessibilityProblems, expect, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const move = (page: Page, name: RegExp) => page.getByRole('gridcell', { name });
 

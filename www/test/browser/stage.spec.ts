@@ -15,8 +15,6 @@ import {
 } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
-test.use({ isFirstVisit: true });
-
 const story = (page: Page) => page.getByRole('group', { name: 'Story' });
 const sentence = (page: Page) => page.locator('.stage-text');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });

@@ -5,8 +5,6 @@ import { REFUSED_VOTE } from '../refused-vote.ts';
 import { freshTest } from './fixtures.ts';
 import { expect, hold, inTurn, playUntil, rendered, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true });
-
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 /** The edges of all circles. A new size is measured in one frame, and drawn in the next. */

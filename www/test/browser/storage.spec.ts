@@ -4,8 +4,6 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { freshTest as test } from './fixtures.ts';
 
-test.use({ isFirstVisit: true });
-
 const code = (page: Page) => page.getByRole('textbox', { name: 'Your program' });
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 

@@ -5,7 +5,7 @@ import { picker } from '../sample.ts';
 import { button, press } from './editor-page.ts';
 import { accessibilityProblems, expect, rendered, server, test } from './page.ts';
 
-test.use({ isFirstVisit: true, reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce' });
 
 const PREPARED = [
   './#raft+1/servers+5/seed+1/0ms+timeout+S2/70ms+C1+put+x=1',

@@ -117,10 +117,6 @@ export class Playground {
     page.on('pageerror', (error) => this.problems.push(error.message));
     page.on('console', (message) => message.type() === 'error' && this.problems.push(message.text()));
     await resize(page, { width: 1280, height: 800 });
-    // A visitor who used the workbench last gets it again.
-    await page.evaluateOnNewDocument(() => {
-      if (location.protocol.startsWith('http')) localStorage.setItem('raft-playground.workbench', '1');
-    });
     await page.goto(address);
     return page;
   }

@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
 import { editorUrl, runUrl } from '../../../scripts/lib/live-figures.mjs';
 import { expectText, line, openEditor, press, saved, sentence } from '../browser/editor-page.ts';
-import { chooseScenario, open, usedWorkbench } from '../browser/page.ts';
+import { chooseScenario, open } from '../browser/page.ts';
 import { Film } from './film.ts';
 import { README_GIF, readmeFigure, stamped } from './readme-figure.ts';
 
@@ -24,7 +24,6 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test(name, async ({ page }) => {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      await page.addInitScript(usedWorkbench);
       await open(page);
       await chooseScenario(page, SCENARIO);
       for (let n = 0; n < 26; n += 1) await page.keyboard.press('n');
@@ -38,7 +37,6 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test('the first scenario as an animated and as a static picture', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.addInitScript(usedWorkbench);
   await open(page);
   for (const key of ['End', '0', 'x']) await page.keyboard.press(key);
   for (const [format, file] of [

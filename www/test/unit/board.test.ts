@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // The board's timeline, sentence and speed.
 
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { OPENING } from '../../scenario/catalog.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 
@@ -10,40 +10,13 @@ beforeAll(loadPage);
 const STUCK = '#raft+1/0ms+timeout+S1/300ms+crash+S1+S2+S3/view=stage/at=3s';
 const PHONE = { width: 390, height: 792 };
 
-describe('the lanes of the timeline', () => {
-  const BUTTON = 'A lane for each server';
-  const buttonOf = ({ root }: DrawnPage) => root.querySelector(`[aria-label="${BUTTON}"]`);
-  const hasLanes = ({ root }: DrawnPage) =>
-    /S4.*S5/s.test(root.querySelector('.timeline-row')?.textContent ?? '');
-
-  test('open and close with a button, and a link keeps them', async () => {
-    const page = await drawnPage(STUCK);
-    const seen = () => [hasLanes(page), buttonOf(page)?.getAttribute('aria-expanded')];
-    expect(seen()).toEqual([false, 'false']);
-    await page.click(BUTTON);
-    expect(seen()).toEqual([true, 'true']);
-    const link = await page.share();
-    expect(link).toContain('/lanes=1');
-    expect(hasLanes(await drawnPage(link))).toBe(true);
-    await page.click(BUTTON);
-    expect(seen()).toEqual([false, 'false']);
-    expect(await page.share()).not.toContain('lanes');
-  });
-
-  test('are open for as long as Timeouts is', async () => {
-    const page = await drawnPage(STUCK);
-    await page.click('Timeouts');
-    expect(buttonOf(page)?.getAttribute('aria-disabled')).toBe('true');
-    await page.click(BUTTON);
-    expect([hasLanes(page), page.scene().hasLanes]).toEqual([true, false]);
-    await page.click('Timeouts');
-    expect(hasLanes(page)).toBe(false);
-  });
-
-  test('take no room on a phone, even if a link asks for them', async () => {
-    const page = await drawnPage(`${STUCK}/lanes=1`, PHONE);
-    expect([hasLanes(page), buttonOf(page)]).toEqual([false, null]);
-  });
+test('the timeline has a lane for each server for as long as Timeouts is open', async () => {
+  const page = await drawnPage(STUCK);
+  const hasLanes = () => /S4.*S5/s.test(page.root.querySelector('.timeline-row')?.textContent ?? '');
+  await page.click('Timeouts');
+  expect(hasLanes()).toBe(true);
+  await page.click('Timeouts');
+  expect(hasLanes()).toBe(false);
 });
 
 test.each([

@@ -256,11 +256,9 @@ test('it is open on a wide page and closed on a phone, unless the link says othe
   expect([copy.has('.flow-rows'), copy.has('.stage-logs')]).toEqual([true, false]);
 });
 
-test('two-phase commit and embeds keep their layout', async () => {
-  const other = await drawnPage('#raft+1/protocol+two-phase-commit/view=stage');
+test('embeds keep their layout', async () => {
   const embed = await opened();
   embed.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
   await embed.settle();
-  for (const { root } of [other, embed])
-    expect(root.querySelector('.stage-flow, [aria-label="Show the moves"]')).toBeNull();
+  expect(embed.root.querySelector('.stage-flow, [aria-label="Show the moves"]')).toBeNull();
 });

@@ -204,7 +204,7 @@ test('whatever releases the timers asks first, and one undo returns', async () =
     await page.act(UNDO);
     expect(page.text(), action.type).toBe(text);
   }
-  await page.act({ type: 'viewChosen', view: 'workbench' }, given('crash S2'));
+  await page.act({ type: 'viewChosen', view: 'cluster' }, given('crash S2'));
   expect([page.state().problem?.type, page.text()]).toEqual(['timeWillRun', text]);
 });
 

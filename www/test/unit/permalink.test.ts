@@ -192,7 +192,10 @@ test('an invalid or damaged link gives an error message and does not change the 
   address.hash = '#raft+1/1s+crahs+S1';
   onArrival();
   await settle();
-  expect(page.state()).toMatchObject({ scene: { editing: true }, errors: [{ line: 2, nearest: 'crash' }] });
+  expect(page.state()).toMatchObject({
+    scene: { drawer: 'script' },
+    errors: [{ line: 2, nearest: 'crash' }],
+  });
   expect(page.text()).toBe(text);
 });
 
@@ -207,7 +210,9 @@ test('the address follows the reader’s actions at most once a second, but not 
   for (let n = 0; n < 50; n += 1) dispatch({ type: 'steppedForward' });
   expect(address.hash).toBe(before);
   await settle();
-  expect(address.hash).toMatch(/^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms\/zoom=[\d.ms]+$/);
+  expect(address.hash).toMatch(
+    /^#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/.*\/at=[\d.]+ms\/drawer=none\/zoom=[\d.ms]+$/,
+  );
   dispatch({ type: 'playToggled' });
   dispatch({ type: 'ticked', atUs: 400_000 });
   await settle();

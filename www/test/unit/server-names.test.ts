@@ -168,8 +168,8 @@ describe('the playground', () => {
     return texts.flatMap((text) => (text && /\bS[123]\b/.test(text) ? text : []));
   }
 
-  async function shown(fields: string) {
-    const page = await drawnPage(`?at=190ms&${fields}#${RUN}`);
+  async function shown(fields: string, isEmbedded = false) {
+    const page = await drawnPage(`?at=190ms&${fields}#${RUN}`, undefined, isEmbedded);
     await page.settle(); // the first rendering asks for more code
     expect([page.notice(), page.frame().atUs]).toEqual([null, 190_000]);
     return page;
@@ -181,6 +181,9 @@ describe('the playground', () => {
     'view=workbench&select=A-B',
     'view=workbench&select=C1',
     'view=workbench&dialog=verdict',
+    'view=stage&drawer=events',
+    'view=stage&drawer=logs',
+    'view=stage&drawer=timers',
     'view=stage&select=B.2',
     'view=stage&select=A-B',
     'view=stage&panel=reads',
@@ -190,7 +193,7 @@ describe('the playground', () => {
   });
 
   test('has them in all controls, whose values stay those of the engine', async () => {
-    const { root, settle } = await shown('view=workbench');
+    const { root, settle } = await shown('view=workbench', true);
     const tabs = root.querySelectorAll<HTMLElement>('.controls-view [role=tab]');
     const values = new Set<string>();
     for (const tab of tabs) {

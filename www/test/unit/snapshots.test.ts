@@ -192,7 +192,10 @@ for (const [name, ms, pastMs, selection] of MOMENTS) {
       'space-time': { width: 920, height: 400 },
     };
     const window = { fromUs: (ms - pastMs) * 1000, toUs: (ms + pastMs * 0.15) * 1000 };
-    return new ViewModelBuilder(session).build({ ...withScene({ window, selection }), size }, null);
+    return new ViewModelBuilder(session).build(
+      { ...withScene({ window, selection }), size, isEmbedded: true },
+      null,
+    );
   }
   const diagrams: Record<string, (shown: ReturnType<typeof viewModel>) => TemplateResult> = {
     cluster: ({ frame, ui }) => clusterDiagram(frame, ui, ignoreInput),

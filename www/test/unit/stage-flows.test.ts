@@ -15,10 +15,10 @@ test('the paper’s Figure 8 can be built by clicking: an entry on a majority is
   const termOf = (server: RegExp) => Number(/term (\d+)/.exec(page.names(server).join())?.[1]);
 
   // As in the figure, leaders add no no-op. It would commit the old entry.
-  await page.click('Workbench');
-  await page.click('Log');
+  await page.click('More…');
+  await page.fill('Find a move, fault or setting', 'no-op');
   await page.click(/no-op/, '[role=switch]');
-  await page.click('Stage');
+  await page.press('Escape');
 
   // (a) Two servers have the entry.
   await control('Split');

@@ -34,12 +34,16 @@ test('a command closes the menu of a server on the stage, and keeps the selectio
   expect(after(withScene({ view: 'workbench' }), ...actions).scene.selection).toMatchObject({ id: 'S2' });
 });
 
-test('the editor opens in the workbench, and a lesson on the stage', () => {
+test('the editor opens in the drawer or in an embed’s workbench, and a lesson on the stage', () => {
   const open = { type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } } as const;
   const stage = after(INITIAL_STATE, open);
   expect(stage.scene.view).toBe('stage');
   expect(after({ ...withScene({ view: 'logs' }), isEmbedded: true }, open).scene.view).toBe('logs');
-  expect(after(stage, { type: 'editorToggled' }).scene.view).toBe('workbench');
+  expect(after(stage, { type: 'editorToggled' }).scene).toMatchObject({ view: 'stage', drawer: 'script' });
+  expect(after({ ...stage, isEmbedded: true }, { type: 'editorToggled' }).scene).toMatchObject({
+    view: 'workbench',
+    editing: true,
+  });
   expect(after(stage, { type: 'shareRequested' }).scene.view).toBe('stage');
 });
 
@@ -154,7 +158,7 @@ test('a wrong text is kept with its error and does not change the run', () => {
     draft: 'raft 1\nx',
     errors: [error],
     preset: 'a',
-    scene: { editing: true, atUs: 7 },
+    scene: { drawer: 'script', atUs: 7 },
   });
   expect(after(wrong, { type: 'draftDiscarded' })).toMatchObject({ draft: null, errors: [] });
   const typing = after(running, { type: 'playToggled' }, { type: 'draftEdited', text: 'raft 1\ny' });

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-// What each frame requests from the engine and updates during playback.
+// What each frame of an embedded workbench requests from the engine and updates during playback.
 
 import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
@@ -59,7 +59,12 @@ function play(
           },
   });
   const builder = new ViewModelBuilder(session);
-  let state: State = { ...withScene({ playing: true, speed, ...given }), phase: 'ready', size };
+  let state: State = {
+    ...withScene({ playing: true, speed, ...given }),
+    phase: 'ready',
+    size,
+    isEmbedded: true,
+  };
   engine.playTo(2_000_000, 1e6);
   for (let n = 0; n < frames; n += 1) {
     const atUs = engine.playTo(2_000_000 + n * 16_667, 1e6);
@@ -211,7 +216,11 @@ test('a paused page draws messages once the size of the diagram is known', () =>
   const engine = Session.open(BUSY);
   const builder = new ViewModelBuilder(engine);
   const atUs = engine.playTo(700_000, 1e6);
-  const state: State = { ...withScene({ atUs, window: { fromUs: 400_000, toUs: 800_000 } }), phase: 'ready' };
+  const state: State = {
+    ...withScene({ atUs, window: { fromUs: 400_000, toUs: 800_000 } }),
+    phase: 'ready',
+    isEmbedded: true,
+  };
   expect(builder.build(state, null).spaceTime.arrows).toHaveLength(0);
   expect(builder.build({ ...state, size }, null).spaceTime.arrows.length).toBeGreaterThan(0);
 });

@@ -82,8 +82,11 @@ test.each([['Split'], ['>isolate S1'], ['Crash']])(
   },
 );
 
-test('the workbench keeps the full report', async () => {
-  const page = await played(202, 'Skip', '>crash S3', '>crash S1 S2', 'Workbench');
-  await page.click(LINK);
+test('Checks has the full report, which waits for a click', async () => {
+  const page = await played(202, 'Skip', '>crash S3', '>crash S1 S2');
+  page.dispatch({ type: 'drawerChosen', drawer: 'checks' });
+  await page.settle();
+  expect(page.state().diagnosis).toBeNull();
+  await page.click('Look for problems');
   expect(textsOf(page, '.troubles li')).toHaveLength(2);
 });

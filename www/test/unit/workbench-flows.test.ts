@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// What the workbench says after a user's clicks and keys. The browser tests check that these controls get real events.
+// What an embed's workbench says after a user's clicks and keys. The browser tests check that these controls get real events.
 
 import { beforeAll, expect, test } from 'vitest';
 import { loadPage } from '../drawn-page.ts';
@@ -9,8 +9,8 @@ beforeAll(loadPage);
 
 const LEADER = /^S\d, .*leader/;
 
-const open = (scenario = 'first-value') => usedPage(`?scenario=${scenario}&view=workbench`);
-const openText = (text: string) => usedPage(`?view=workbench#${encodeURIComponent(`raft 1\n${text}`)}`);
+const open = (scenario = 'first-value') => usedPage(`?scenario=${scenario}&view=workbench`, true);
+const openText = (text: string) => usedPage(`?view=workbench#${encodeURIComponent(`raft 1\n${text}`)}`, true);
 
 test('a written value is committed on every server', async () => {
   const page = await open();

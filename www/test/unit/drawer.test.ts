@@ -1,0 +1,165 @@
+// @vitest-environment happy-dom
+// The drawer: which tab a link opens, what the tabs show, and what they cost while time runs.
+
+import { beforeAll, expect, test } from 'vitest';
+import { screenOf } from '../../scene/screen.ts';
+import { SPEEDS } from '../../scene/speed.ts';
+import { stagePanelOf } from '../../state/state.ts';
+import { ViewModelBuilder } from '../../state/view-model.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+
+beforeAll(loadPage);
+
+const SCRIPT = '#raft+1/servers+3/0ms+timeout+S1/100ms+C1+put+x=1/300ms+crash+S1/900ms+end';
+const RUN = `${SCRIPT}/at=200ms`;
+const PHONE = { width: 390, height: 792 };
+
+const textOf = ({ root }: DrawnPage, selector: string) => root.querySelector(selector)?.textContent ?? '';
+
+test.each([
+  ['', 'space-time', '.drawer svg.space-time'],
+  ['view=workbench', 'space-time', '.drawer svg.space-time'],
+  [
+    'zoom=150ms..250ms',
+    'space-time',
+    '.drawer svg.space-time',
+    { window: { fromUs: 150_000, toUs: 250_000 } },
+  ],
+  ['select=S2/tab=inspector/dock=inspector', 'space-time', '.inspect-card'],
+  ['tab=events', 'events', '.drawer .event.current'],
+  ['pane=events', 'events', '.drawer .event.current'],
+  ['detail=messages', 'events', '.drawer .event.current', { level: 'messages' }],
+  ['pane=space-time/detail=everything', 'space-time', '.drawer svg.space-time', { level: 'everything' }],
+  ['pane=logs', 'logs', '.drawer svg.logs'],
+  ['tab=reads', 'reads', '.drawer .reads-card'],
+  ['stale=stale', 'reads', '.drawer .reads-card', { staleReadsOf: 'stale' }],
+  ['edit=1', 'script', '.drawer .standing'],
+  ['edit=1/view=stage', 'script', '.drawer .standing'],
+  ['pane=scenario', 'script', '.drawer .standing'],
+  ['dialog=verdict', 'checks', '.drawer .verdict-properties', { overlay: null }],
+  ['dialog=help', 'space-time', '.help-keys'],
+  ['tab=controls', 'space-time', '.drawer svg.space-time', { mode: { panel: 'more' } }],
+  [
+    'dock=controls/group=network',
+    'space-time',
+    '.drawer svg.space-time',
+    { mode: { panel: 'more' }, group: 'network' },
+  ],
+  ['show=logs/view=workbench', 'space-time', '.drawer svg.space-time'],
+  ['drawer=none', 'none', '.stage-grid'],
+  ['view=logs', 'none', '.card.one svg.logs'],
+  ['view=cluster/edit=1', 'none', '.card.scenario'],
+  ['view=stage', 'none', '.stage-grid'],
+  ['view=stage/tab=events', 'none', '.stage-grid'],
+  ['view=stage/lanes=1', 'timers', '.drawer .run-timeline'],
+  ['view=stage/dialog=verdict', 'checks', '.drawer .verdict-properties'],
+  ['view=stage/drawer=events/detail=messages', 'events', '.drawer .event.current', { level: 'messages' }],
+])('a link with “%s” opens the drawer at: %s', async (fields, drawer, selector, more = {}) => {
+  const page = await drawnPage(`${RUN}/${fields}`);
+  const pace = fields.startsWith('view=stage') ? 'live' : 'fixed';
+  const expected = { drawer, atUs: 200_000, speed: null, ...more };
+  expect([page.scene(), screenOf(page.state()).pace]).toMatchObject([expected, pace]);
+  expect(page.text()).toContain('crash S1');
+  expect(page.root.querySelector(selector)).not.toBeNull();
+  const again = await drawnPage(await page.url());
+  expect([again.scene(), screenOf(again.state()).pace]).toMatchObject([expected, pace]);
+});
+
+test('a link to the evidence of a violation opens Checks, whose label and opener show it', async () => {
+  const broken = await drawnPage('?scenario=broken/one-vote');
+  await broken.press('End');
+  const seq = broken.frame().violations[0]?.seq;
+  const page = await drawnPage(`?scenario=broken/one-vote&at=${broken.scene().atUs}us&evidence=${seq}`);
+  expect(textOf(page, '.drawer .fall')).toMatch(/is violated.*Evidence \d+ of/s);
+  expect(page.root.querySelector('.checks-mark')?.getAttribute('aria-label')).toContain('violated');
+  expect(page.root.querySelector('.opens-drawer')?.getAttribute('data-tone')).toBe('bad');
+});
+
+test('V returns to the last tab, E opens Script, and neither changes the pace', async () => {
+  const page = await drawnPage(`${RUN}/view=stage/drawer=events`);
+  await page.press('v');
+  const seen = [];
+  for (const key of ['v', 'e', 'e', 'v', 'v']) {
+    await page.press(key);
+    seen.push(page.scene().drawer);
+  }
+  expect(seen).toEqual(['events', 'script', 'none', 'events', 'none']);
+  expect(page.scene().view).toBe('stage');
+});
+
+test('a fixed pace steps by event, until Auto speed ends it', async () => {
+  const page = await drawnPage(RUN);
+  const { seq } = page.frame();
+  await page.press('ArrowRight');
+  expect(page.frame().seq - seq).toBeLessThan(6);
+  const speeds = page.root.querySelector<HTMLSelectElement>('select[aria-label=Speed]');
+  Object.assign(speeds ?? {}, { value: '' });
+  speeds?.dispatchEvent(new Event('change'));
+  expect(page.scene()).toMatchObject({ view: 'stage', drawer: 'space-time', speed: null });
+});
+
+test.each(['space-time', 'events'])('%s shows a later crash only once it has been watched', async (tab) => {
+  const showsCrash = ({ root }: DrawnPage) =>
+    /crash/i.test(root.querySelector('.drawer-body')?.innerHTML ?? '');
+  const page = await drawnPage(`${RUN}/drawer=${tab}`);
+  expect(page.view().frame.endUs, 'the narrator has read ahead').toBeGreaterThan(300_000);
+  expect(showsCrash(page)).toBe(false);
+  expect(showsCrash(await drawnPage(await page.url()))).toBe(false);
+  for (const atUs of [350_000, 200_000]) {
+    page.dispatch({ type: 'scrubbed', atUs });
+    await page.settle();
+  }
+  expect(showsCrash(page)).toBe(true);
+  expect(showsCrash(await drawnPage(await page.url()))).toBe(true);
+});
+
+test('two-phase commit has its events in the column, and on a phone in the drawer', async () => {
+  const link = '?scenario=two-phase-commit-blocks&at=200ms';
+  const page = await drawnPage(link);
+  expect(page.root.querySelector('.event-column .event.current')).not.toBeNull();
+  expect(textOf(page, '.drawer .tabs')).not.toMatch(/Events|Timers/);
+  expect(textOf(await drawnPage(link, PHONE), '.drawer-list')).toContain('Events');
+});
+
+test('on a phone, the drawer is a tab, and gives way to a panel', async () => {
+  const page = await drawnPage(`${RUN}/view=stage`, PHONE);
+  expect(page.root.querySelector('.opens-drawer')).toBeNull();
+  await page.click('Details');
+  expect(page.root.querySelector('.drawer svg.space-time')).not.toBeNull();
+  await page.click('Timeouts');
+  expect(page.root.querySelector('.drawer')).toBeNull();
+  await page.press('e');
+  expect([stagePanelOf(page.state()), textOf(page, '.drawer .standing')]).toEqual([
+    null,
+    'This text is running',
+  ]);
+  await page.click('Logs');
+  expect(page.scene().drawer).toBe('none');
+});
+
+test('a lesson has the drawer, and the opening and Present have no opener', async () => {
+  const lesson = await drawnPage('?lesson=02-elections');
+  await lesson.click('Space-time, events');
+  await lesson.click('Events');
+  expect(lesson.root.querySelector('.lesson .drawer .event')).not.toBeNull();
+  for (const link of ['?scenario=two-may-crash&view=stage', `${RUN}/view=stage/present=1/drawer=events`])
+    expect((await drawnPage(link)).root.querySelector('.opens-drawer, .drawer'), link).toBeNull();
+});
+
+test.each([
+  [0.1, 16],
+  [1, 8],
+])('at %s×, 64 frames with the space-time diagram need %i renders', async (speed, renders) => {
+  const page = await drawnPage(`${SCRIPT}/at=10ms`);
+  page.dispatch({ type: 'sceneChanged', changes: { playing: true, speed: SPEEDS.indexOf(speed) } });
+  const builder = new ViewModelBuilder(page.session());
+  builder.build(page.state(), null);
+  let count = 0;
+  for (let frame = 1; frame <= 64; frame += 1) {
+    page.dispatch({ type: 'ticked', atUs: 10_000 + frame * 10_000, restUs: null });
+    if (builder.move(page.state())) continue;
+    builder.build(page.state(), null);
+    count += 1;
+  }
+  expect(count).toBe(renders);
+});
