@@ -19,7 +19,7 @@ import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { isGuided } from '../../scene/scene.ts';
-import { isDefaultFigure } from '../../scene/screen.ts';
+import { isDefaultFigure, screenOf, showsKnownFuture } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { endsOpening } from '../../state/opening.ts';
@@ -230,7 +230,7 @@ export class Effects {
         this.#replays?.cancel();
         break;
       case 'jumpedToEnd':
-        if (run.session) this.#jump(endOf(run.session), false);
+        this.#jumpToEnd();
         break;
       case 'shareRequested':
         void this.#share();
@@ -319,6 +319,14 @@ export class Effects {
     run.session.branchWith(future);
     this.#store.apply({ type: 'commandGiven', commands: [] });
     run.moved({ beforeUs: returnUs });
+  }
+
+  #jumpToEnd(): void {
+    const { session, recorder } = this.run;
+    const { state } = this.#store;
+    const isWatched = showsKnownFuture(state) && screenOf(state).pace === 'fixed';
+    if (session)
+      this.#jump(endOf(session, isWatched ? recorder.history.present.current.seenUs : undefined), false);
   }
 
   #jump(atUs: number, isPastEnd: boolean): void {

@@ -129,10 +129,11 @@ function pendingDeliveries(session: Session, given: readonly Command[]): TimedCo
   return deliveries;
 }
 
-/** Where *Jump to the end* goes: to the end of the known run, and from there to the end of the scenario. */
-export function endOf(session: Session): number {
+/** Where *Jump to the end* goes: to the end of the known run, and from there to the end of the scenario. With `seenUs`, only what was watched counts as known. */
+export function endOf(session: Session, seenUs?: number): number {
   const { live, atUs, endUs, scenarioEndUs } = stateWithMessages(session);
-  return Math.max(atUs, live ? (scenarioEndUs ?? atUs + BEYOND_END_US) : endUs);
+  const isAtEnd = seenUs === undefined ? live : atUs >= seenUs;
+  return Math.max(atUs, isAtEnd ? (scenarioEndUs ?? atUs + BEYOND_END_US) : (seenUs ?? endUs));
 }
 
 /** Moves to just after the next notable event, and simulates more of the run if necessary. */

@@ -98,10 +98,10 @@ export class Playground {
     this.problems = [];
   }
 
-  /** Opens the page and waits until it is ready. */
+  /** Opens the page and waits until it is ready. An address that names no run gets the default scenario, and not the opening. */
   static async open(browser, address) {
     const app = new Playground(browser);
-    await app.visit(address);
+    await app.visit(address.endsWith('/') ? `${address}?view=workbench` : address);
     await app.find('button', /^S1, /);
     return app;
   }

@@ -128,7 +128,7 @@ describe.each(['stage', 'workbench'])('in the view %s', (view) => {
     const page = await at(100, '/select=S1-S2');
     await page.click('Cut both ways');
     expect(page.frame().cuts).toHaveLength(2);
-    page.dispatch({ type: 'linkSelected', from: 'S1', to: 'S2' });
+    if (view === 'stage') page.dispatch({ type: 'linkSelected', from: 'S1', to: 'S2' });
     await page.settle();
     await page.click('Restore both ways');
     expect(page.frame().cuts).toEqual([]);

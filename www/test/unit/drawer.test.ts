@@ -16,7 +16,7 @@ const PHONE = { width: 390, height: 792 };
 
 const textOf = ({ root }: DrawnPage, selector: string) => root.querySelector(selector)?.textContent ?? '';
 
-test.each([
+test.each<[fields: string, drawer: string, selector: string, more?: object]>([
   ['', 'space-time', '.drawer svg.space-time'],
   ['view=workbench', 'space-time', '.drawer svg.space-time'],
   [
@@ -69,7 +69,7 @@ test('a link to the evidence of a violation opens Checks, whose label and opener
   const broken = await drawnPage('?scenario=broken/one-vote');
   await broken.press('End');
   const seq = broken.frame().violations[0]?.seq;
-  const page = await drawnPage(`?scenario=broken/one-vote&at=${broken.scene().atUs}us&evidence=${seq}`);
+  const page = await drawnPage(`?scenario=broken/one-vote&at=200ms&evidence=${seq}`);
   expect(textOf(page, '.drawer .fall')).toMatch(/is violated.*Evidence \d+ of/s);
   expect(page.root.querySelector('.checks-mark')?.getAttribute('aria-label')).toContain('violated');
   expect(page.root.querySelector('.opens-drawer')?.getAttribute('data-tone')).toBe('bad');
@@ -96,6 +96,14 @@ test('a fixed pace steps by event, until Auto speed ends it', async () => {
   Object.assign(speeds ?? {}, { value: '' });
   speeds?.dispatchEvent(new Event('change'));
   expect(page.scene()).toMatchObject({ view: 'stage', drawer: 'space-time', speed: null });
+});
+
+test('at a fixed pace, End goes to where the visitor has been, and then to the end', async () => {
+  const page = await drawnPage('#raft+1/0ms+load+C1+put+every+10ms/8s+end/at=200ms/known=300ms');
+  for (const atUs of [300_000, 8_000_000]) {
+    await page.press('End');
+    expect(page.scene().atUs).toBe(atUs);
+  }
 });
 
 test.each(['space-time', 'events'])('%s shows a later crash only once it has been watched', async (tab) => {
@@ -149,7 +157,7 @@ test('a lesson has the drawer, and the opening and Present have no opener', asyn
 test.each([
   [0.1, 16],
   [1, 8],
-])('at %s×, 64 frames with the space-time diagram need %i renders', async (speed, renders) => {
+] as const)('at %s×, 64 frames with the space-time diagram need %i renders', async (speed, renders) => {
   const page = await drawnPage(`${SCRIPT}/at=10ms`);
   page.dispatch({ type: 'sceneChanged', changes: { playing: true, speed: SPEEDS.indexOf(speed) } });
   const builder = new ViewModelBuilder(page.session());

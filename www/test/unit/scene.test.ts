@@ -236,7 +236,7 @@ test('the wall of a partition ends at its heal, wherever the playhead is', async
   const wallAt = async (at: string) => {
     const run = '#raft+1/servers+3/100ms+partition+S1+.b+S2+S3/300ms+heal/600ms+end';
     const { root } = await drawnPage(`${run}/zoom=0ms..800ms/known=600ms/at=${at}`);
-    return root.querySelector('.wall.below')?.getAttribute('d');
+    return root.querySelector('.space-time .partitioned')?.getAttribute('d');
   };
   const healed = await wallAt('400ms');
   expect(healed).toMatch(/^M/);
