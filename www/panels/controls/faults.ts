@@ -43,18 +43,24 @@ const BUTTONS = ['crash', 'power-off', 'pause', 'restart', 'power-on', 'resume',
 
 export type ServerFault = (typeof BUTTONS)[number];
 
-/** A button that gives one command for all chosen servers for which it has an effect. With `showsServers`, its text names them. */
-export function faultControl(name: ServerFault, panel: ControlsProps, showsServers = false): TemplateResult {
-  const { frame } = panel.viewModel;
-  const ids = idsOf(
-    targetServers(panel, 'leader').filter((server) => serverActions(server, frame)[name].can),
+/** The chosen servers for which a fault has an effect. */
+export const affectedBy = (name: ServerFault, panel: ControlsProps): readonly string[] =>
+  idsOf(
+    targetServers(panel, 'leader').filter((server) => serverActions(server, panel.viewModel.frame)[name].can),
   );
-  const label = `${findCommand(name, FAULTS).label} ${namesOrCount(ids) || 'no server'}`;
+
+/** A button that gives one command for all of them. */
+export function faultControl(
+  name: ServerFault,
+  panel: ControlsProps,
+  look: ButtonOptions = {},
+): TemplateResult {
+  const ids = affectedBy(name, panel);
   return faultButton(name, [fault(name, ids)], panel, {
     kind: name === 'crash' || name === 'power-off' ? 'danger' : '',
     disabled: ids.length === 0,
-    label,
-    ...(showsServers && ids.length > 0 && { text: label }),
+    label: `${findCommand(name, FAULTS).label} ${namesOrCount(ids) || 'no server'}`,
+    ...look,
   });
 }
 

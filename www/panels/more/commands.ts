@@ -1,6 +1,7 @@
 // The faults and commands that a search finds, each with the words that people use for it.
 
-import { html } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
+import { namesOrCount } from '../../diagrams/large-clusters.ts';
 import { currentConfiguration } from '../../explain/quorum.ts';
 import {
   type Command,
@@ -18,6 +19,7 @@ import { findCommand } from '../../scenario/vocabulary.ts';
 import { canChangeMembers, type Fields } from '../../state/state.ts';
 import { addClient, CONFIRMATIONS, load, noClients, singleOperation } from '../controls/clients.ts';
 import {
+  affectedBy,
   faultControl,
   idsOf,
   isLeading,
@@ -47,14 +49,25 @@ const those = (action: keyof PossibleActions, usual: ServerRule['usual']): Serve
   fits: (server, frame) => possibleActions(server, frame)[action],
 });
 
-const serverFault = (name: ServerFault, servers: ServerRule, weight = 1): Rest => ({
-  servers,
-  weight,
-  draw: (panel) =>
-    panel.state.targets.length > 0
-      ? faultControl(name, panel, true)
-      : commandControl(name, [], panel, { disabled: true }),
-});
+/** A result offers the end of a fault that its servers already have. */
+const ENDED_BY: Partial<Record<ServerFault, ServerFault>> = {
+  crash: 'restart',
+  'power-off': 'power-on',
+  pause: 'resume',
+  freeze: 'resume',
+};
+
+function serverFault(name: ServerFault, servers: ServerRule, weight = 1): Rest {
+  function draw(panel: ControlsProps): TemplateResult {
+    if (panel.state.targets.length === 0) return commandControl(name, [], panel, { disabled: true });
+    const end = ENDED_BY[name];
+    const isOver = end && affectedBy(name, panel).length === 0 && affectedBy(end, panel).length > 0;
+    const shown = isOver ? end : name;
+    const text = `${findCommand(shown, COMMANDS).label} ${namesOrCount(affectedBy(shown, panel))}`;
+    return faultControl(shown, panel, { id: name, text });
+  }
+  return { servers, weight, draw };
+}
 
 /** A button for commands that have no word of their own. */
 function button(

@@ -204,6 +204,7 @@ test('while time waits, it lists the moves, and says what needs running timers',
   expect(page.texts('.found')[0]).not.toContain('Needs');
   await page.click('Pause S2');
   expect(page.scenario()).toMatch(/move-by-move[\s\S]*pause S2/);
+  expect(page.texts('.found')[0]).toContain('Resume S2');
   await page.fill(FIELD, 'partial replication');
   await page.click('Write to some servers…');
   expect(page.texts('.more-panel, .move-menu h2')).toEqual(['Which servers get the write, besides S1?']);
