@@ -38,3 +38,6 @@ export const WAYS = Object.keys(WAYS_TO_READ) as readonly Way[];
 
 /** The name of a way that the engine gives as a word. Any other word stays as it is. */
 export const wayName = (word: string): string => WAYS_TO_READ[word as Way]?.name ?? word;
+
+/** For a list in which the user chooses a keyword: the name, followed by the keyword. */
+export const wayOption = (word: string): string => `${wayName(word)} (${word})`;

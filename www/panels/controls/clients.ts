@@ -1,6 +1,7 @@
 // The controls for clients: a single operation, a continuous load, and the settings of all clients.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { wayOption } from '../../explain/ways-to-read.ts';
 import type { Load, Operation, ReadMode } from '../../generated/engine.ts';
 import { type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
 import { MOST_CLIENTS } from '../../scenario/instructive.ts';
@@ -13,6 +14,7 @@ import { textField } from './text-field.ts';
 /** Stands for a part of the command that is left out, so that the setting for all clients applies. */
 const DEFAULT = 'default';
 const READ_MODES: readonly ReadMode[] = ['stale', 'leader-local', 'read-index', 'lease'];
+const MODE_NAMES = Object.fromEntries(READ_MODES.map((mode) => [mode, wayOption(mode)]));
 const LOAD_KINDS: readonly Load['kind'][] = ['put', 'get', 'del', 'mixed'];
 
 export function clients(panel: ControlsProps): TemplateResult {
@@ -53,7 +55,7 @@ export function singleOperation(panel: ControlsProps): TemplateResult {
       ${selectField(panel, 'verb', 'Operation', ['put', 'get', 'del'], { del: 'delete' })}
       ${textField(panel, 'key', 'Key', 'x')}
       ${isPut ? textField(panel, 'value', 'Value', '1') : nothing}
-      ${reads ? selectField(panel, 'mode', 'Mode', [DEFAULT, ...READ_MODES]) : nothing}
+      ${reads ? selectField(panel, 'mode', 'Mode', [DEFAULT, ...READ_MODES], MODE_NAMES) : nothing}
       ${confirmationField(verb, panel, '')}
       ${targetAndTimeout(panel, '')}
     </div>

@@ -13,6 +13,7 @@ import {
   settingValue,
   targetOf,
 } from '../../engine/settings.ts';
+import { wayOption } from '../../explain/ways-to-read.ts';
 import type { Command, Scenario, Scope, TimeRange, Value } from '../../generated/engine.ts';
 import type { Group } from '../../scenario/control-groups.ts';
 import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
@@ -146,7 +147,8 @@ function sometimesField(
 function choice({ name, label, values }: SettingWord, current: Value, apply: Apply): TemplateResult {
   if (values[0] === 'on') return toggle(label, name, current === 'on', (on) => apply(on ? 'on' : 'off'));
   return html`<select class="field" aria-label=${label} aria-describedby="says-${name}" @change=${(event: Event) => apply(inputValue(event))}>${values.map(
-    (one) => html`<option .selected=${live(one === current)}>${one}</option>`,
+    (one) =>
+      html`<option value=${one} .selected=${live(one === current)}>${name === 'reads' ? wayOption(one) : one}</option>`,
   )}</select>`;
 }
 

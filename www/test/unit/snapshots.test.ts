@@ -162,7 +162,7 @@ const RECIPE = /```raft\n([^`]+)```\n\n!\[.*\]\(gallery\/(.+)\.svg\)/g;
 for (const [, text = '', name] of readFileSync('docs/EMBEDDING.md', 'utf8').matchAll(RECIPE))
   snapshot(`examples/${name}`, () => figure(text));
 
-// The workbench
+// The workbench, as an embed draws it
 
 const server = (id: string): Selection => ({ type: 'server', id });
 
