@@ -11,8 +11,6 @@ const solid = (d: string): TemplateResult => icon(svg`<path d=${d} />`);
 export const lines = (d: string, ...dots: (readonly [x: number, y: number, r: number])[]): TemplateResult =>
   icon(svg`<path class="stroke" d=${d} />${dots.map(([x, y, r]) => svg`<circle cx=${x} cy=${y} r=${r} />`)}`);
 
-const cross = lines('m4 4 8 8M12 4l-8 8');
-
 export const icons = {
   play: solid('M4 2.5v11L13.5 8z'),
   pause: solid('M3.5 3h3v10h-3zM9.5 3h3v10h-3z'),
@@ -29,9 +27,10 @@ export const icons = {
   lessons: lines(
     'M8 4.5C6.5 3 4.5 2.8 2 3v9.5c2.500-.2 4.500 0 6 1.500 1.500-1.500 3.500-1.700 6-1.500V3c-2.500-.2-4.500 0-6 1.500zv9',
   ),
-  close: cross,
+  close: lines('m4 4 8 8M12 4l-8 8'),
   /** Three operations and a moment at which all of them are in progress. */
   clients: lines('M2 4h8M5 8h8M6 12h8M8 1.5v13'),
   good: lines('m3 8.5 3.2 3.2L13 4.8'),
-  bad: cross,
+  /** The sign of a violation, as in the pictures. */
+  bad: lines('M8 1.8a6.2 6.2 0 1 0 .01 0M8 4.8v3.4', [8, 11, 1]),
 };

@@ -5,7 +5,7 @@ import { settingValue } from '../../engine/settings.ts';
 import type { Frame, LaneMark, LaneSpan, Outage } from '../../generated/engine.ts';
 import { FATE_COLUMN, HELD_FATE, LOST_FATES, ROW_LENGTH } from '../message-rows.ts';
 import { classes } from '../selectable.ts';
-import { BOLT } from '../signs.ts';
+import { BOLT, EXCLAMATION_MARK } from '../signs.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
 
 export type SignKind = LaneMark['kind'] | 'committed' | 'removed';
@@ -55,7 +55,7 @@ export const SIGNS: Record<SignKind, Sign> = {
   healed: { path: 'M-7 0H7M-2.5 -3V3M2.5 -3V3', text: 'healed', isHollow: true },
   setting: { path: 'M-4 -4H4V4H-4Z', text: 'setting' },
   said: { path: 'M-5 -4.5H5V2H0L-3 5V2H-5Z', text: 'comment' },
-  violation: { path: 'M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5', text: 'violation', isHollow: true },
+  violation: { path: `M0 0${EXCLAMATION_MARK}`, text: 'violation', isHollow: true, hasDisc: true },
   decided: { path: 'M-5 0L-1.5 4L5 -4.5', text: 'decision', isHollow: true },
   blocked: {
     path: 'M-3.5 -1H3.5V4.5H-3.5ZM-2.2 -1V-2.8A2.2 2.2 0 0 1 2.2 -2.8V-1H1V-2.8A1 1 0 0 0 -1 -2.8V-1Z',

@@ -34,7 +34,7 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   const bands = bandsOf(data, plain);
   const layout = withBands(plain, bands);
   const { arrows, hint: hintText } = drawnArrows(data, layout);
-  const signs = placeSigns(data, layout);
+  const signs = placeSigns(data, layout, ui);
   const rings = violationPlaces(data.frame, layout, ui.highlight);
   const [commits, writes] = [commitsOf(data, layout), writesOf(data, layout)];
   const bars = barsOf(

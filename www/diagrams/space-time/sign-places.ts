@@ -1,9 +1,10 @@
 // Places the signs of the events and commits in the space-time diagram.
 
 import { withSpaces } from '../../explain/violations.ts';
-import type { LaneMark } from '../../generated/engine.ts';
+import type { LaneMark, Lanes } from '../../generated/engine.ts';
+import { labelOf } from '../appearance.ts';
 import { type Box, type Point, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
-import type { SpaceTimeData } from '../types.ts';
+import type { SpaceTimeData, Ui } from '../types.ts';
 
 /** A mark and its position. */
 export interface PlacedSign extends Point {
@@ -15,11 +16,21 @@ export interface PlacedSign extends Point {
 /** The least distance between signs that do not touch. */
 const MIN_SIGN_DISTANCE = 15;
 
-export function placeSigns({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayout): PlacedSign[] {
+/** An election has the words of the band that it begins. A figure's marks have them already. */
+function reworded(mark: LaneMark, { spans }: Lanes, ui: Ui): LaneMark {
+  if (mark.kind === 'violation') return { ...mark, text: withSpaces(mark.text) };
+  if (mark.kind !== 'elected' || ui.appearance) return mark;
+  const span = spans.find(
+    ({ server, fromUs, role }) => server === mark.server && fromUs === mark.atUs && role === 'leader',
+  );
+  return span ? { ...mark, text: labelOf(ui, 'leader, term #', span.term) } : mark;
+}
+
+export function placeSigns({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayout, ui: Ui): PlacedSign[] {
   const { scale } = layout;
   let nextFree = -Infinity;
   return lanes.marks
-    .map((mark) => (mark.kind === 'violation' ? { ...mark, text: withSpaces(mark.text) } : mark))
+    .map((mark) => reworded(mark, lanes, ui))
     .map((mark) => {
       const lane = frame.servers.findIndex(({ id }) => id === mark.server);
       const at = round(xOf(scale, mark.atUs));

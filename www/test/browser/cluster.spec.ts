@@ -197,7 +197,7 @@ test('the space-time diagram zooms from an hour to microseconds and shows the ca
   const axis = page.locator('svg.space-time .tick');
   await page
     .getByRole('group', { name: 'Space-time diagram' })
-    .getByRole('button', { name: /leader of term/ })
+    .getByRole('button', { name: /leader, term/ })
     .click();
   await expect(page.locator('svg.space-time .chain')).toHaveAttribute('d', /M.*L/);
   for (let n = 0; n < 20; n++) await page.keyboard.press(']');

@@ -38,9 +38,9 @@ test('faults, configurations and partitions are marked, can be selected, and are
     'Cluster: split S1 S2 C1 | S3 S4 S5',
   ])
     await expect(diagram.getByRole('button', { name, exact: true })).toHaveCount(1);
-  await expect(diagram.locator('.outage.paused')).toHaveAttribute('d', /^M\d/);
-  await expect(diagram.locator('.outage.unpowered')).toHaveAttribute('d', /^M\d/);
-  await expect(diagram.locator('.wall').first()).toHaveAttribute('d', /^M[\d.]+ [\d.]+H[\d.]+$/); // a single wall, between S2 and S3
+  await expect(diagram.locator('.period.paused')).toHaveAttribute('d', /^M\d/);
+  await expect(diagram.locator('.period.unpowered')).toHaveAttribute('d', /^M\d/);
+  await expect(diagram.locator('.wall').first()).toHaveAttribute('d', /^M[\d.]+ [\d.]+L[\d. ]+$/); // a single wall, between S2 and S3
 
   const legend = page.locator('.signs');
   await expect(legend.getByText('paused')).toBeHidden();
@@ -55,13 +55,13 @@ test('faults, configurations and partitions are marked, can be selected, and are
   await expect.poll(() => timeMs(page), 'the next notable event is close').toBeLessThanOrEqual(450);
 });
 
-test('a server that waits for a decision is hatched until the decision arrives @slow', async ({ page }) => {
+test('a server that waits for a decision has a band until the decision arrives @slow', async ({ page }) => {
   await open(page, 'two-phase-commit-blocks');
   await page.keyboard.press('End');
   await page.keyboard.press('0');
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
   for (const outage of ['prepared', 'blocked'])
-    await expect(diagram.locator(`.outage.${outage}`)).toHaveAttribute('d', /^(M[^M]+Z){4,}$/);
+    await expect(diagram.locator(`.period.${outage}`)).toHaveAttribute('d', /^(M[^M]+z){4,}$/);
   await page.locator('.signs').getByText('Legend').click();
   await expect(page.locator('.signs').getByText('in doubt', { exact: true })).toBeVisible();
   await diagram.getByRole('button', { name: 'S3: blocked by C1.1' }).click();
@@ -76,7 +76,7 @@ test('disk writes are visible after zooming in', async ({ page }) => {
   await page.keyboard.press('0');
   await expect(synced).toHaveCount(0);
   const diagram = page.getByRole('group', { name: 'Space-time diagram' });
-  await diagram.getByRole('button', { name: /leader of term 1/ }).click();
+  await diagram.getByRole('button', { name: /leader, term 1/ }).click();
   for (let n = 0; n < 6; n++) await page.keyboard.press(']');
   await expect(synced).toHaveAttribute('d', /^M/);
 });

@@ -179,7 +179,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         for (const finger of fingers) await finger.end();
       });
       await app.press('0');
-      await (await app.find('button', /leader of term/)).evaluate((mark) => mark.focus());
+      await (await app.find('button', /leader, term/)).evaluate((mark) => mark.focus());
       await app.press('Enter');
       await until(app.page, () =>
         document.querySelector('raft-playground').shadowRoot.querySelector('.chain')?.getAttribute('d'),
