@@ -13,6 +13,8 @@ const STORY =
 const PARTITION = './questions/partition.html';
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
+/** The website's bar has a *Share* too, until the story has loaded. */
+const storyShare = (page: Page) => page.locator('[data-story=share]').last();
 const choose = (page: Page, name: string) => dialog(page).getByRole('button', { name, exact: true }).click();
 const toCopy = (page: Page) => page.getByRole('textbox', { name: 'Text to copy' });
 
@@ -175,7 +177,7 @@ for (const [name, url] of Object.entries({
 }))
   freshTest(`the iframe of ${name} is as high as its story`, async ({ page }) => {
     await page.goto(url);
-    await button(page, 'Share').click();
+    await storyShare(page).click();
     const { src, height } = await copiedFrame(page);
     await page.setViewportSize({ width: 680, height });
     await page.goto(src);
@@ -270,7 +272,7 @@ async function openImageOf(page: Page, stops: number): Promise<void> {
   await page.goto(
     `./#raft+1/servers+5/leader+S1/start${'/put+x=1/say'.repeat(stops)}/play=0/figure=1/story=1`,
   );
-  await button(page, 'Share').click();
+  await storyShare(page).click();
   await choose(page, 'Image');
 }
 

@@ -21,3 +21,12 @@ test('a Chinese label says “not yet” only if the English one does', () => {
   expect(withNotYet.length).toBeGreaterThan(10);
   expect(withNotYet.filter(([english]) => !SAYS_NOT_YET.test(english))).toEqual([]);
 });
+
+test.each([
+  ['not sent', 'must wait'],
+  ['# more rounds', '# more requests'],
+  ['Lost, unless sent again: #.', '# will be lost unless they are sent again.'],
+  ['Safe: #.', '# are safe.'],
+])('an author’s text for the former label “%s” still applies', (former, label) => {
+  expect(labelsFor('', new Map([[former, 'mine']])).get(label)).toBe('mine');
+});
