@@ -61,7 +61,7 @@ test('a split with a write on each side', () => {
   `);
   expect(analysisLines(analysisOf(SPLIT, 700), chinese()).map(({ text }) => text)).toMatchInlineSnapshot(`
     [
-      "S3 可以提交写入，但不能再少任何节点。本次运行中有 147 ms 没有可用的 Leader。",
+      "S3 可以提交写入，但不能再少任何节点。",
       "如果 S3 宕机，没有节点可以接任。",
       "x=2 将会丢失，除非 C1 重试成功。x=1 和 x=3 是安全的。",
       "S1 和 S2 会返回 x=1，这是过期数据。另一些节点会返回 x=3。",
