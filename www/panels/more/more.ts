@@ -60,7 +60,8 @@ function contentOf(props: PageProps): TemplateResult {
   const edit = ({ target }: Event) =>
     dispatch({ type: 'fieldEdited', name: 'find', value: (target as HTMLInputElement).value });
   let body: TemplateResult;
-  if (found?.length) body = html`${results(found, query, panel)}${backButton(null, panel)}`;
+  if (found?.length)
+    body = html`<h2 class="visually-hidden">Results</h2>${results(found, query, panel)}${backButton(null, panel)}`;
   else if (found)
     body = html`<p class="soft">Nothing matches. Try other words, or look in a group.</p>${groupList(panel)}`;
   else if (group) body = group === 'faults' ? faults(panel) : groupControls(group, panel);
@@ -117,7 +118,7 @@ function focusSoon({ currentTarget }: Event, ...selectors: string[]): void {
 }
 
 const results = (found: readonly Findable[], query: string, panel: ControlsProps): TemplateResult =>
-  html`<ol class="found-list described" aria-label="Results">${found.map((item) => result(item, query, panel))}</ol>`;
+  html`<ol class="found-list described">${found.map((item) => result(item, query, panel))}</ol>`;
 
 /** The results for the search field of the panel *Controls*. */
 export function foundControls(typed: string, panel: ControlsProps): TemplateResult {

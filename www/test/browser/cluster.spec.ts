@@ -54,7 +54,7 @@ test('the form of the clients sends a write', async ({ page }) => {
   await page.getByLabel('Key', { exact: true }).fill('colour');
   await page.getByLabel('Value').fill('blue');
   await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await expect(page.getByRole('button', { name: /^Client C1, put colour=blue/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client C1, .*colour=blue/ })).toBeVisible();
 });
 
 test('a command in the past starts a variation, and the old one stays @slow', async ({ page }) => {

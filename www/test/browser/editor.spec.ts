@@ -237,11 +237,10 @@ test('the controls and the text show the same values @slow', async ({ page }) =>
   expect(await textOf(page)).toBe('raft 1 # mine\nservers 4\n');
 });
 
-test('the controls are below the text and add commands to it', async ({ page }) => {
+test('the controls are beside the text and add commands to it', async ({ page }) => {
   await openText(page, 'raft 1\nservers 3\n@100ms timeout S1\n');
   await playUntil(page, leader(page));
   const editor = await openEditor(page);
-  await page.getByRole('tab', { name: 'Controls', exact: true }).click();
   await chooseControls(page, 'Network');
   await page.getByRole('button', { name: 'Leader split off' }).click();
   await expect(editor.locator('.cm-line.ed-lit')).toHaveText(

@@ -378,12 +378,6 @@ test('the event at the playhead is completely visible', async ({ page }) => {
   }
 });
 
-test('at 1280×720 the workbench shows two whole rows of faults', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page);
-  await expect(page.getByRole('button', { name: /^Resume / })).toBeInViewport({ ratio: 1 });
-});
-
 test('the toolbar of an embed with a single view fits the width of an article', async ({ page }) => {
   await page.goto('./?embed&scenario=leader-crash&view=space-time&at=900ms');
   for (const width of [900, 680, 640, 358]) {

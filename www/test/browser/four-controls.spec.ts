@@ -91,7 +91,6 @@ test('a phone has the tools in one menu, and sideways the editor has its text be
     'Scenarios',
     '5 servers',
     /^Rules/,
-    'Share',
     'Options',
   ]);
   await button(page, 'Stage options').click();

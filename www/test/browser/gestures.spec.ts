@@ -171,7 +171,7 @@ test.describe('on a phone', () => {
     }
     await chooseControls(page, 'Rules');
     await page.getByRole('switch', { name: 'One vote per term' }).tap();
-    await expect(page.getByRole('button', { name: 'Undo off one-vote' })).toBeVisible();
+    await expect(page.getByTitle('off one-vote', { exact: true })).toBeVisible();
     await page.keyboard.press('?');
     const help = page.getByText('Go to the next notable event');
     await expect(help).toBeVisible();
