@@ -6,7 +6,7 @@
 // part of the schedule: they move in every frame.
 //
 // The stage skips the frames between two events (still-until.ts), so each of its renders must be complete. With the drawer
-// open or at a fixed pace, it renders at most every 4th or 8th frame.
+// open or at a fixed pace, it renders at most every 5th or 10th frame.
 
 import { hasDrawer, screenOf } from '../scene/screen.ts';
 import { speedAt } from '../scene/speed.ts';
@@ -66,7 +66,7 @@ const COMPLETE: Schedule = { ...STAGE, 'space-time': [1, 0], events: [1, 0], 'ev
 const UPDATE_INTERVAL_US = 66_667;
 
 /** From 1× on, a message arrives within one frame, and nobody can follow the texts. */
-const framesPerRender = ({ scene }: State): number => (speedAt(scene.speed) < 1 ? 4 : 8);
+const framesPerRender = ({ scene }: State): number => (speedAt(scene.speed) < 1 ? 5 : 10);
 
 const isThrottled = (state: State): boolean =>
   hasDrawer(state) && (state.scene.drawer !== 'none' || screenOf(state).pace === 'fixed');

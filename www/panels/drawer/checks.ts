@@ -32,7 +32,7 @@ export function checks(props: PageProps): TemplateResult {
   const draw = () => html`${violationNote(viewModel, state, dispatch, false)}
     <div class="checks-report">
       <div><h3>${checksMark(viewModel.frame).text}.</h3>${propertyList(viewModel, dispatch)}</div>
-      <div>${runFigures(viewModel)}${diagnosis(props)}</div>
+      <div>${diagnosis(props)}${runFigures(viewModel)}</div>
     </div>`;
   return html`<div class="checks scroll" tabindex="0" role="group" aria-label="Results of the checks">${renderIfChanged('events', viewModel, draw)}</div>`;
 }

@@ -31,6 +31,7 @@ export function drawer(props: PageProps): TemplateResult {
   const isList = isSmall(state.page);
   const { tools, content } = open ? TABS[open] : NOT_OFFERED;
   return html`<section class="drawer ${isFull(state) ? 'full' : ''} ${isList ? 'small' : ''}" aria-label="Drawer" .style=${`--height:${heightOf(props)}px`}>
+    <h2 class="visually-hidden">Drawer</h2>
     ${isList ? nothing : heightHandle(props)}
     <div class="drawer-head">
       ${isList ? tabList(offered, props) : tabRow(offered, props)}

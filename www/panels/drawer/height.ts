@@ -13,6 +13,8 @@ const LEAST = 140;
 const REST = 380;
 /** At 1366×768, this leaves the cluster's smallest text 12 px. */
 const USUAL_SHARE = 0.325;
+/** A lesson needs more room for its text. */
+const LESSON_SHARE = 0.27;
 /** How far an arrow key moves the handle, in px. */
 const STEP = 24;
 
@@ -24,8 +26,10 @@ export const toggleFull = (state: State): Action => resize(isFull(state) ? null 
 
 const mostOf = ({ page }: State): number => Math.max(LEAST, page.height - REST);
 
-export const heightOf = ({ state }: PageProps): number =>
-  Math.round(clamp((state.paneSizes.drawer ?? USUAL_SHARE) * state.page.height, LEAST, mostOf(state)));
+export function heightOf({ state }: PageProps): number {
+  const share = state.paneSizes.drawer ?? (state.scene.mode.type === 'lesson' ? LESSON_SHARE : USUAL_SHARE);
+  return Math.round(clamp(share * state.page.height, LEAST, mostOf(state)));
+}
 
 export function heightHandle(props: PageProps): TemplateResult {
   const { state, dispatch } = props;

@@ -99,12 +99,14 @@ function logsLook({ state }: PageProps, { tabs }: GridPlan): LogsLook {
 function clusterSize(props: PageProps, { arrangement }: GridPlan): Size {
   const { frame, ui } = props.viewModel;
   const area = ui.size.cluster;
+  // Above the drawer, the cluster gives up details rather than the size of its text.
+  const leastZoom = drawerOf(props.state) === 'none' ? 1 : PHONE_ZOOM;
   const isMany = drawnCount(frame) > FEW;
   if (arrangement === 'sideways') return reduced(area, Math.min(1, area.width / NARROWEST_CLUSTER) || 1);
   if (arrangement === 'board')
     return reduced(
       area,
-      clamp(centredIn(area, isMany ? BOARD_CLUSTER.many : BOARD_CLUSTER.few).zoom, 1, 2.6),
+      clamp(centredIn(area, isMany ? BOARD_CLUSTER.many : BOARD_CLUSTER.few).zoom, leastZoom, 2.6),
     );
   const { zoom } = centredIn(area, PHONE_CLUSTER);
   if (arrangement === 'upright' && zoom >= LEAST_ZOOM && zoom < BOARD_ZOOM) return reduced(area, zoom);

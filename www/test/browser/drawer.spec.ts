@@ -17,7 +17,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 test('the drawer opens below the stage, steps by event, and closes @main', async ({ page }) => {
   await page.goto(RUN);
   const drawer = await openDrawer(page, 'Space-time');
-  const move = page.getByRole('gridcell', { name: /^4\. Heal/ });
+  const move = page.getByRole('gridcell', { name: /^\d\. Heal/ });
   for (const part of [
     page.locator('svg.cluster'),
     page.locator('svg.logs'),

@@ -155,15 +155,15 @@ test('a lesson has the drawer, and the opening and Present have no opener', asyn
 });
 
 test.each([
-  [0.1, 16],
-  [1, 8],
-] as const)('at %s×, 64 frames with the space-time diagram need %i renders', async (speed, renders) => {
+  [0.1, 12],
+  [1, 6],
+] as const)('at %s×, 60 frames with the space-time diagram need %i renders', async (speed, renders) => {
   const page = await drawnPage(`${SCRIPT}/at=10ms`);
   page.dispatch({ type: 'sceneChanged', changes: { playing: true, speed: SPEEDS.indexOf(speed) } });
   const builder = new ViewModelBuilder(page.session());
   builder.build(page.state(), null);
   let count = 0;
-  for (let frame = 1; frame <= 64; frame += 1) {
+  for (let frame = 1; frame <= 60; frame += 1) {
     page.dispatch({ type: 'ticked', atUs: 10_000 + frame * 10_000, restUs: null });
     if (builder.move(page.state())) continue;
     builder.build(page.state(), null);
