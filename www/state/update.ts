@@ -314,7 +314,7 @@ export function toggleName(names: readonly Name[], name: Name): readonly Name[] 
 
 function afterOpening(
   { preset, written, isDraft, keepsScene, names = {} }: Report & { type: 'scenarioOpened' },
-  { branches }: State,
+  { branches, fields: entered }: State,
 ): Changes {
   const fresh: Changes = {
     ...(written && { written, draft: null, errors: [] }),
@@ -327,8 +327,9 @@ function afterOpening(
     branches: { ...(keepsScene ? branches : INITIAL_STATE.branches), names },
   };
   if (isDraft || keepsScene) return fresh;
-  const { partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus } =
-    INITIAL_STATE;
+  const { partitionChoice, site, targets, evidence, extraEvents, sharing, exportStatus } = INITIAL_STATE;
+  // A result of the search can open another run, as a seed or a typed move does. The search and its results stay.
+  const fields = Object.fromEntries(Object.entries(entered).filter(([name]) => name.startsWith('find')));
   return { ...fresh, partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus };
 }
 

@@ -24,7 +24,7 @@ export function result(item: Findable, query: string, shared: ControlsProps): Te
 function withOwnForm(item: Findable, query: string, panel: ControlsProps): ControlsProps {
   const { viewModel, state } = panel;
   const { frame } = viewModel;
-  const prefix = `${item.title}: ${query}: `;
+  const prefix = `find ${query}: ${item.title}: `;
   const fields = { ...item.fields?.(namedIn(query, frame), frame, query) };
   for (const [name, value] of Object.entries(state.fields)) {
     if (name.startsWith(prefix)) fields[name.slice(prefix.length)] = value;

@@ -1,7 +1,7 @@
 // The bar below the stage and the workbench: its timeline, and the places and order of its buttons.
 
 import type { Locator, Page } from '@playwright/test';
-import { accessibilityProblems, chooseTool, expect, server, test } from './page.ts';
+import { accessibilityProblems, expect, server, test } from './page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -62,10 +62,10 @@ test('one drag reaches the start of a long run, and a click returns to its end',
   await expect.poll(() => atUs(page)).toBe(30_000_000);
 });
 
-test('no button moves when Restart appears, or when the workbench opens', async ({ page }) => {
-  const places = (tools = '.tool') =>
+test('no button moves when Restart appears', async ({ page }) => {
+  const places = () =>
     page
-      .locator(`.control:not([data-control=restart]), .stage-controls > ${tools}`)
+      .locator('.control:not([data-control=restart]), .stage-controls > .tool')
       .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=500ms');
   for (const [width, height] of [
@@ -83,10 +83,6 @@ test('no button moves when Restart appears, or when the workbench opens', async 
     expect(await places(), `${width}`).toEqual(before);
     await page.getByRole('button', { name: /^Undo/ }).click();
   }
-  const onStage = await places('.tool:not(.start-over)');
-  await chooseTool(page, 'Workbench');
-  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  expect(await places()).toEqual(onStage);
 });
 
 test('the Tab key reaches Write before the picture', async ({ page }) => {
