@@ -156,22 +156,7 @@ impl ClusterLine {
             reasons.push(Reason::LagInTrial(prospects.ids(servers), time));
         }
         let attendance = Attendance::of(prospects, leader, laggards);
-        let (mut cause, mut suspect) = (None, None);
-        match state {
-            ClusterStatus::CommitsForNow | ClusterStatus::Stuck => {
-                cause = reasons.last().and_then(|reason| attendance.cause(reason));
-            }
-            // The next line says who can win.
-            ClusterStatus::NoLeaderYet => reasons.retain(|reason| !matches!(reason, Reason::MayWin(_))),
-            ClusterStatus::NoCommitInTrial | ClusterStatus::ReplacedInTrial => {
-                suspect = reasons.first().cloned();
-            }
-            ClusterStatus::Commits => {}
-        }
-        if state != ClusterStatus::Stuck {
-            reasons.append(&mut attendance.reasons(leader));
-        }
-        reasons.retain(|reason| Some(reason) != suspect.as_ref());
+        let (cause, suspect) = attendance.explain(state, &mut reasons);
         let (cause, servers) = cause.unzip();
         let leadership = &view.timeline.leadership;
         let failed_elections = failed_elections(view, leader);
@@ -373,13 +358,38 @@ impl<'a> Attendance<'a> {
         trials.spare(SpareClaim { leader, spare, lists })
     }
 
+    /// Takes the cause, with its servers, and the suspect from the reasons of a verdict, and adds why voters are absent.
+    fn explain(
+        &self,
+        state: ClusterStatus,
+        reasons: &mut Vec<Reason>,
+    ) -> (Option<(ClusterCause, Vec<NodeId>)>, Option<Reason>) {
+        let (mut cause, mut suspect) = (None, None);
+        match state {
+            ClusterStatus::CommitsForNow | ClusterStatus::Stuck => {
+                cause = reasons.last().and_then(|reason| self.cause(reason));
+            }
+            // The next line says who can win.
+            ClusterStatus::NoLeaderYet => reasons.retain(|reason| !matches!(reason, Reason::MayWin(_))),
+            ClusterStatus::NoCommitInTrial | ClusterStatus::ReplacedInTrial => {
+                suspect = reasons.first().cloned();
+            }
+            ClusterStatus::Commits => {}
+        }
+        if state != ClusterStatus::Stuck {
+            reasons.append(&mut self.reasons());
+        }
+        reasons.retain(|reason| Some(reason) != suspect.as_ref());
+        (cause, suspect)
+    }
+
     /// Why voters are absent from a cluster that is not stuck.
-    fn reasons(&self, leader: Option<NodeId>) -> Vec<Reason> {
+    fn reasons(&self) -> Vec<Reason> {
         let prospects = self.prospects;
         let silent =
             self.absent & self.connected & prospects.running(&|server| prospects.has_working_disk(server));
         let mut reasons = prospects.absences(self.absent & !silent, self.connected);
-        reasons.append(&mut prospects.blocks_among(silent | leader.map_or(0, only)));
+        reasons.append(&mut prospects.blocks_among(silent | self.leader.map_or(0, |leader| only(leader.id))));
         reasons
     }
 
