@@ -5,6 +5,7 @@ import { clamp } from '../../diagrams/geometry.ts';
 import type { Action } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
+import { isStacked } from '../stage/shapes.ts';
 import { startDrag } from '../workbench/split-pane.ts';
 
 /** The drawer's head and a few lines, in px. */
@@ -13,8 +14,8 @@ const LEAST = 140;
 const REST = 380;
 /** At 1366×768, this leaves the cluster's smallest text 12 px. */
 const USUAL_SHARE = 0.325;
-/** A lesson needs more room for its text. */
-const LESSON_SHARE = 0.27;
+/** A lesson needs more room for its text, and an upright page for the logs below its cluster. */
+const SMALLER_SHARE = 0.27;
 /** How far an arrow key moves the handle, in px. */
 const STEP = 24;
 
@@ -27,7 +28,8 @@ export const toggleFull = (state: State): Action => resize(isFull(state) ? null 
 const mostOf = ({ page }: State): number => Math.max(LEAST, page.height - REST);
 
 export function heightOf({ state }: PageProps): number {
-  const share = state.paneSizes.drawer ?? (state.scene.mode.type === 'lesson' ? LESSON_SHARE : USUAL_SHARE);
+  const isCrowded = state.scene.mode.type === 'lesson' || isStacked(state.page);
+  const share = state.paneSizes.drawer ?? (isCrowded ? SMALLER_SHARE : USUAL_SHARE);
   return Math.round(clamp(share * state.page.height, LEAST, mostOf(state)));
 }
 
