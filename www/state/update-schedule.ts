@@ -134,6 +134,11 @@ export class UpdateSchedule {
     return !hasChanged || state.scene.speed !== null || screenOf(state).pace === 'fixed';
   }
 
+  /** Whether a skipped frame moves anything. From 1× on, every second one is enough for the timers and playheads. */
+  movesParts(state: State): boolean {
+    return this.#skipped % 2 === 0 || speedAt(state.scene.speed) < 1;
+  }
+
   /** Begins the next frame. `force` updates all parts in it. */
   startFrame(state: State, serverCount: number, force: boolean): void {
     this.#frame += 1;

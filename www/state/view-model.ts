@@ -182,7 +182,7 @@ export class ViewModelBuilder {
     const hasChanged = this.session.seq() !== this.#frame?.seq || atUs >= still.untilUs;
     if (!this.#schedule.skipsFrame(state, hasChanged)) return false;
     this.#reached.us = Math.max(this.#reached.us, atUs);
-    still.motion.moveTo(atUs);
+    if (this.#schedule.movesParts(state)) still.motion.moveTo(atUs);
     return true;
   }
 
