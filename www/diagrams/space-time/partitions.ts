@@ -6,14 +6,15 @@ import { type Box, round, type SpaceTimeLayout } from '../geometry.ts';
 import type { SpaceTimeData } from '../types.ts';
 import { lineAround, serversBottom, xWithinWindow } from './layout.ts';
 
-/** Tints the time in which any link is cut, and draws a wall between neighbouring lanes that cannot reach each other. */
-export const drawPartitions = (
-  { lanes, frame }: SpaceTimeData,
-  layout: SpaceTimeLayout,
-  texts: readonly Box[],
-): TemplateResult | typeof nothing => {
-  if (lanes.walls.length === 0) return nothing;
-  let [walls, tint] = ['', ''];
+export interface Partition {
+  /** The time in which a link is cut, across the lanes of the servers. */
+  readonly box: Box;
+  /** The y coordinates between neighbouring lanes that cannot reach each other. */
+  readonly walls: readonly number[];
+}
+
+export function partitionsOf({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayout): Partition[] {
+  const partitions: Partition[] = [];
   for (const { fromUs, toUs, groups } of lanes.walls) {
     // A wall that still stands ends where the lanes end, and the run may have grown since they were fetched.
     const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
@@ -23,13 +24,27 @@ export const drawPartitions = (
     ];
     if (to <= from) continue;
     const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
+    const walls: number[] = [];
     for (const [i, side] of sides.entries()) {
       const next = sides[i + 1] ?? -1;
       if (side < 0 || next < 0 || side === next) continue;
-      const y = round(((layout.lanes[i] as number) + (layout.lanes[i + 1] as number)) / 2);
-      walls += lineAround([from, y, to, y], texts);
+      walls.push(round(((layout.lanes[i] as number) + (layout.lanes[i + 1] as number)) / 2));
     }
-    tint += `M${from} ${layout.top}H${to}V${serversBottom(layout)}H${from}Z`;
+    const [width, height] = [round(to - from), round(serversBottom(layout) - layout.top)];
+    partitions.push({ box: { x: from, y: layout.top, width, height }, walls });
   }
-  return svg`<path class="partitioned" d=${tint} /><path class="wall" d=${walls} />`;
-};
+  return partitions;
+}
+
+export function drawPartitions(
+  partitions: readonly Partition[],
+  texts: readonly Box[],
+): TemplateResult | typeof nothing {
+  if (partitions.length === 0) return nothing;
+  let [lines, tint] = ['', ''];
+  for (const { box, walls } of partitions) {
+    for (const y of walls) lines += lineAround([box.x, y, box.x + box.width, y], texts);
+    tint += `M${box.x} ${box.y}h${box.width}v${box.height}h${-box.width}z`;
+  }
+  return svg`<path class="partitioned" d=${tint} /><path class="wall" d=${lines} />`;
+}

@@ -4,6 +4,7 @@ import type { LaneMark } from '../../generated/engine.ts';
 import { translated } from '../appearance.ts';
 import { type Box, overlap, type SpaceTimeLayout } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
+import { sidesOf } from '../segments.ts';
 import { textWidth } from '../text-size.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
 import { drawnArrows } from './arrows.ts';
@@ -12,6 +13,7 @@ import { barsOf } from './client-lanes.ts';
 import { writesOf } from './disk-writes.ts';
 import { placeLabels } from './labels.ts';
 import { FONT_SIZE, SIGN_RADIUS, textBox } from './layout.ts';
+import { partitionsOf } from './partitions.ts';
 import { violationPlaces } from './selection.ts';
 import { commitsOf, type PlacedSign, placeSigns } from './sign-places.ts';
 
@@ -48,7 +50,9 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   const discs = circles.map((at) => boxAround(at, SIGN));
   const hint = hintText === null ? null : hintLabel(translated(ui, hintText), layout, discs);
   const fixed = [...inBands, ...(hint ? [hint] : [])].map(({ box }) => box);
-  const solids = [...discs, ...fixed, ...commits, ...[...bands, ...writes].map(({ box }) => box)];
+  const partitions = partitionsOf(data, layout);
+  const edges = partitions.flatMap(({ box }) => sidesOf(box));
+  const solids = [...discs, ...fixed, ...commits, ...edges, ...[...bands, ...writes].map(({ box }) => box)];
   const isPlaying = ui.flights !== null;
   const told = signs.filter(({ mark }) => mark.atUs <= toldUs);
   const labels = placeLabels(needingLabels(told, inBands, isPlaying), { layout, arrows, solids }, isPlaying);
@@ -58,6 +62,7 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   const allTexts = [...texts, ...ofBars.map(({ box }) => box)];
   return {
     layout,
+    partitions,
     bands,
     inBands,
     arrows,

@@ -87,8 +87,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     </defs>
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    ${unknownFuture(endUs, layout)}
-    <g class="inert">${guard([plan], () => svg`${drawPartitions(data, layout, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
+    <g class="inert">${guard([plan], () => svg`${drawPartitions(plan.partitions, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
       ${guard([plan, shownTimes.length, times.findIndex((one, i) => one !== shownTimes[i])], () => axis(shownTimes, layout))}</g>
     ${guard([plan, ui.selection], () => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
@@ -225,13 +224,6 @@ const knownFuture = (
   const [from, to] = [xWithinWindow(layout, atUs), xWithinWindow(layout, endUs)];
   if (to <= from) return nothing;
   return svg`<rect class="known" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
-};
-
-/** Marks the time of which nothing is known yet. */
-const unknownFuture = (endUs: number, layout: SpaceTimeLayout): TemplateResult | typeof nothing => {
-  const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
-  if (to <= from) return nothing;
-  return svg`<rect class="not-yet" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
 };
 
 /** The playhead's time, which takes the place of the axis' labels around it. `null` if the playhead is outside the window. */
