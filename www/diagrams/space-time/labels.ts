@@ -32,6 +32,17 @@ export interface Surroundings {
 
 /** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
 const MAJOR: readonly LaneMark['kind'][] = ['violation', 'elected', 'crashed', 'poweredOff'];
+/** If their labels have no room, the first word says enough. */
+const NAMED_BY_FIRST_WORD: readonly LaneMark['kind'][] = [
+  'steppedDown',
+  'configuration',
+  'snapshot',
+  'clockJumped',
+  'disk',
+  'cut',
+  'healed',
+  'setting',
+];
 /** What it costs to interrupt a line or to displace its head, and the most that another label may cost. */
 const COST = { heartbeat: 1, message: 4, head: 3, most: 18 };
 /** A comment is not shortened to less than this. */
@@ -106,10 +117,9 @@ function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
 }
 
 /** The ways to write a label, the fullest first. */
-function textsOf({ mark, lane, x }: PlacedSign, { layout, solids }: Surroundings): string[] {
-  if (mark.kind === 'steppedDown') return [mark.text, mark.text.split(/[,，]/)[0] ?? ''];
-  if (lane >= 0 || mark.kind === 'violation') return [mark.text];
-  if (mark.kind !== 'said') return [...new Set([mark.text, mark.text.split(' ')[0] ?? ''])];
+function textsOf({ mark, x }: PlacedSign, { layout, solids }: Surroundings): string[] {
+  if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ''];
+  if (mark.kind !== 'said') return [mark.text];
   const later = solids.filter(
     (one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY,
   );
