@@ -32,6 +32,8 @@ export interface Surroundings {
 
 /** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
 const MAJOR: readonly LaneMark['kind'][] = ['violation', 'elected', 'crashed', 'poweredOff'];
+/** These may interrupt any number of lines too. */
+const FAULTS: readonly LaneMark['kind'][] = ['paused', 'disk', 'clockJumped', 'truncated'];
 /** If their labels have no room, the first word says enough. */
 const NAMED_BY_FIRST_WORD: readonly LaneMark['kind'][] = [
   'steppedDown',
@@ -133,7 +135,7 @@ function bestChoice(sign: PlacedSign, room: Surroundings): Choice | null {
   const sides = kind === 'timeout' ? [true, false] : kind === 'said' ? [false] : [false, true];
   for (const text of textsOf(sign, room)) {
     let best: Choice | null = null;
-    let least = isMajor(sign) || sign.lane < 0 ? Infinity : COST.most + 1;
+    let least = isMajor(sign) || FAULTS.includes(kind) || sign.lane < 0 ? Infinity : COST.most + 1;
     for (const isBelow of sign.lane < 0 ? [false] : [false, true])
       for (const isLeft of sides) {
         const choice = { text, isLeft, isBelow };

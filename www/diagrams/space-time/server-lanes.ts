@@ -51,15 +51,20 @@ function lookOfMark(mark: LaneMark, { lanes: { spans } }: SpaceTimeData): [SignK
 }
 
 /** The texts lie above the veil of the future, which would otherwise cut one that the playhead passes. */
-export const drawLabels = (data: SpaceTimeData, { labels }: Plan, atUs: number): TemplateResult =>
-  svg`<g class="inert" aria-hidden="true">${labels.map(({ sign: { mark }, text, box, isLeft }) => {
+export const drawLabels = (
+  data: SpaceTimeData,
+  { labels }: Plan,
+  atUs: number,
+  dispatch: Dispatch,
+): TemplateResult =>
+  svg`<g aria-hidden="true">${labels.map(({ sign: { mark }, text, box, isLeft }) => {
     const look = classes(
       'mark-label',
       ...lookOfMark(mark, data),
       isLeft && 'left',
       mark.atUs > atUs && 'later',
     );
-    return svg`<text class=${look} x=${round(isLeft ? box.x + box.width : box.x)} y=${baselineOf(box)}>${text}</text>`;
+    return svg`<text class=${look} x=${round(isLeft ? box.x + box.width : box.x)} y=${baselineOf(box)} @click=${dispatching(dispatch, { type: 'eventSelected', seq: mark.seq })}>${text}</text>`;
   })}</g>`;
 
 /** Draws events as signs on the lanes. Of many, the keyboard reaches those that have a text. */
@@ -68,14 +73,13 @@ export const drawMarks = (data: SpaceTimeData, plan: Plan, ui: Ui, dispatch: Dis
     const { mark, lane, x, y } = sign;
     const isSelected = ui.selection?.type === 'event' && ui.selection.seq === mark.seq;
     const select = dispatching(dispatch, { type: 'eventSelected', seq: mark.seq });
-    const label = plan.labels.find((one) => one.sign === sign)?.box;
     const isNamed =
-      label || plan.inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
-    const [from, to] = label ? [Math.min(-8, label.x - x), Math.max(8, label.x + label.width - x)] : [-8, 8];
+      plan.labels.some((one) => one.sign === sign) ||
+      plan.inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
     const [kind, colour] = lookOfMark(mark, data);
     return svg`<g class=${classes('mark', kind, colour, isSelected && 'selected')} role="button" tabindex=${isNamed ? 0 : -1}
         aria-label="${mark.server ? nameOf(ui, mark.server) : 'Cluster'}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
-      <rect class="hit" x=${round(from)} y="-12" width=${round(to - from)} height="24" />
+      <rect class="hit" x="-9" y="-12" width="18" height="24" />
       ${drawSign(kind)}
       <circle class="focus" r="10" />
       <title>${mark.text}</title>

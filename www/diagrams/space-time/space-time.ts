@@ -95,7 +95,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     })}
     ${selectedArrows(data, layout, ui.selection, allTexts)}${ui.labels?.spaceTime(data, layout, allTexts)}
     ${knownFuture(atUs, endUs, layout)}
-    ${guard([plan, past], () => svg`${drawLabels(data, plan, atUs)}${zoomHint(plan)}`)}
+    ${guard([plan, past], () => svg`${drawLabels(data, plan, atUs, dispatch)}${zoomHint(plan)}`)}
     ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${ui.appearance && ui.isOnStage ? nothing : guard([plan], () => zoomButtons(layout, ui, dispatch))}
     ${ui.isStill ? nothing : playhead(flag, atUs, endUs, layout, allTexts, listeners)}
