@@ -46,11 +46,11 @@ fn with_a_rule_off_every_form_has_the_verdict_of_the_world() {
     assert!(found.len() >= 5, "{found:?}");
 }
 
-/// Read as if the log kept the snapshot's last entry, this run goes wrong five lines later, but with a violation.
+/// Read as if the log kept the snapshot's last entry, this run goes wrong later, but with a violation.
 #[test]
 fn another_way_to_count_makes_no_violation_of_a_wrong_step() {
-    let recorded = record(&random_scenario_without(4, Some(Rule::CommitMajority)), 300);
-    let findings = judged(&recorded, Form::Clean, 4).findings;
+    let recorded = record(&random_scenario_without(267, Some(Rule::CommitMajority)), 300);
+    let findings = judged(&recorded, Form::Clean, 267).findings;
     let checks: Vec<Check> = findings.iter().map(|found| found.check).collect();
     assert_eq!(checks, [Check::Step(StepRule::CommitMajority)]);
 }
