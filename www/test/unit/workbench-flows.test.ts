@@ -15,8 +15,7 @@ const openText = (text: string) => usedPage(`?view=workbench#${encodeURIComponen
 test('a written value is committed on every server', async () => {
   const page = await open();
   await page.pressUntil('n', LEADER);
-  await page.click('More…');
-  await page.click(/^Clients/);
+  await page.click('Clients');
   await page.fill('Key', 'colour');
   await page.fill('Value', 'blue');
   await page.click('Send');
