@@ -75,6 +75,7 @@ const FORMER_ANCHORS = {
   },
   'docs/OWN.md': { 'in-the-playground': ['the-page'] },
   'docs/PLAYGROUND.md': {
+    'open-the-drawer': ['the-workbench'],
     'questions-and-search': ['the-gallery'],
     'share-it': ['making-a-figure', 'sharing-a-run'],
   },
