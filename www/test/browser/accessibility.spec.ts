@@ -50,7 +50,6 @@ const share = (way: string): Look =>
 const LOOKS: Readonly<Record<string, readonly Look[]>> = {
   sheets: [
     sheet('help', press('?')),
-    sheet('properties', (page) => click(page, /properties hold/)),
     sheet('pictures and data', press('x')),
     sheet('variations', press('b')),
     share('Link'),
@@ -81,7 +80,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
       await page.keyboard.press('Enter');
     }),
     picked('a client', (page) => click(page, /^Client C1/)),
-    picked('an entry', (page) => click(page, /^S3 entry 1: /)),
+    picked('an entry', (page) => click(page, /^S3 entry 1, term 1: /)),
   ],
   controls: Object.values(GROUPS).map((group) => ({
     size: SIZES[0],
@@ -132,6 +131,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
         await click(page, /^C1: put/);
       },
     },
+    sheet('properties', (page) => click(page, /properties hold/)),
     { name: 'a scenario without reads', part: '.main', show: (page) => alone(page, 'reads') },
     {
       name: 'the read modes, with a list of stale reads',

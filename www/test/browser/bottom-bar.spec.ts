@@ -1,7 +1,7 @@
-// The bar below the stage and the workbench: its timeline, and the places and order of its buttons.
+// The bar below the stage: its timeline, and the places and order of its buttons.
 
 import type { Locator, Page } from '@playwright/test';
-import { accessibilityProblems, expect, server, test } from './page.ts';
+import { accessibilityProblems, chooseControls, expect, openDrawer, server, test } from './page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -22,11 +22,10 @@ test('the timeline shows who led, and a click or a drag moves the playhead to th
 }) => {
   await page.goto(`./${CRASH}/view=stage/at=1500ms`);
   const bands = timeline(page).locator('.band.leader');
-  const lanes = page.getByRole('button', { name: 'A lane for each server' });
-  await lanes.click();
-  await expect(bands).toHaveText(['leader, term 1', 'leader, term 2']);
-  await expect(timeline(page)).toContainText(/no leader for 1\d\d ms/);
-  await lanes.click();
+  const lanes = (await openDrawer(page, 'Timers')).locator('.run-timeline');
+  await expect(lanes.locator('.band.leader')).toHaveText(['leader, term 1', 'leader, term 2']);
+  await expect(lanes).toContainText(/no leader for 1\d\d ms/);
+  await page.getByRole('button', { name: 'Close the drawer' }).click();
   await expect(bands).toHaveText(['S1 leads, term 1', 'S3 leads, term 2']);
   expect(await accessibilityProblems(page)).toEqual([]);
   const second = await middleOf(bands.last());
@@ -91,9 +90,10 @@ test('the Tab key reaches Write before the picture', async ({ page }) => {
   await expect(control(page, 'write')).toBeFocused();
 });
 
-test('the workbench opens the panels of the stage, and its events stay at the playhead', async ({ page }) => {
+test('a panel opens beside the drawer, whose events stay at the playhead', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`./${CRASH}/view=workbench/at=1500ms`);
+  await openDrawer(page, 'Events');
   await control(page, 'reads').click();
   await expect(page.getByRole('region', { name: 'Compare reads' }).locator('.read-row')).toHaveCount(5);
   await page.keyboard.press('Escape');
@@ -101,6 +101,6 @@ test('the workbench opens the panels of the stage, and its events stay at the pl
   await server(page, /^S2, /).click();
   await page.keyboard.press('Escape');
   await expect(page.locator('.event.current')).toBeInViewport({ ratio: 0.9 });
-  await page.getByRole('tab', { name: 'Members' }).click();
+  await chooseControls(page, 'Members');
   await expect(page.locator('.event.current')).toBeInViewport({ ratio: 0.5 });
 });

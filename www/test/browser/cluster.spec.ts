@@ -1,6 +1,6 @@
 // The cluster diagram and the controls for time.
 
-import { chooseControls, expect, leader, open, playUntil, runText, server, test, timeMs } from './page.ts';
+import { chooseControls, expect, leader, open, openDrawer, playUntil, server, test, timeMs } from './page.ts';
 
 test('after the leader crashes, the others elect a new one @main', async ({ page }) => {
   await open(page);
@@ -13,7 +13,7 @@ test('after the leader crashes, the others elect a new one @main', async ({ page
   await expect(leader(page)).toHaveCount(0);
   await playUntil(page, leader(page));
   await expect(leader(page)).not.toHaveAttribute('aria-label', new RegExp(`^${first}`));
-  await expect(page.getByRole('button', { name: /^\d+ properties hold$/ })).toBeVisible();
+  await expect(page.getByRole('tab', { name: /^Checks \d+ properties hold\./ })).toBeVisible();
 });
 
 test('a partition isolates the leader, the others elect a new one, and healing reunites the cluster @slow', async ({
@@ -71,7 +71,7 @@ test('a command in the past starts a variation, and the old one stays @slow', as
   expect(second).not.toBe(first);
 
   await expect(async () => {
-    await page.getByRole('button', { name: 'Step back' }).click();
+    await page.getByRole('button', { name: 'Previous event' }).click();
     expect(await crashed.count()).toBe(0);
   }).toPass({ intervals: [5] });
   expect(await timeMs(page)).toBeLessThanOrEqual(before);
@@ -83,7 +83,8 @@ test('a command in the past starts a variation, and the old one stays @slow', as
   await expect(server(page, new RegExp(`^${second}, .*crashed`))).toBeVisible();
   await expect(crashed).toHaveCount(0);
   // The first one has the scenario's own later commands.
-  await page.getByRole('button', { name: '3 variations' }).click();
+  await page.keyboard.press('b');
+  await expect(page.getByRole('dialog', { name: 'Variations' }).getByRole('listitem')).toHaveCount(3);
   await page.getByRole('button', { name: new RegExp(`^what if: crash ${first}`) }).click();
   await page.keyboard.press('Escape');
   await page.keyboard.press('End');
@@ -106,6 +107,7 @@ test('playback starts, pauses and keeps the chosen speed', async ({ page }) => {
 test('a click on an event moves to its time and shows its causes', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
+  await openDrawer(page, 'Events');
   const list = page.getByLabel('Events around the playhead');
   await list
     .getByRole('button', { name: /election timer expired/ })
@@ -208,12 +210,12 @@ test('the space-time diagram zooms from an hour to microseconds and shows the ca
   await expect(axis.last()).toHaveText(/ms$/);
 });
 
-test('copies of a message and held messages are labelled @slow', async ({ page }) => {
-  await open(page);
-  await runText(page, 'raft 1\nservers 3\nset latency 40ms\n@10ms timeout S1\n');
+test('an embed’s workbench labels copies of a message and held messages @slow', async ({ page }) => {
+  await page.goto('./?embed&view=workbench#raft+1/servers+3/set+latency+40ms/10ms+timeout+S1');
+  await server(page, /^S1, /).focus();
   const asks = (marks: string) => server(page, new RegExp(`^S1 to S2, requests a vote, term 1${marks}$`));
   await expect(async () => {
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('.');
     await expect(asks('')).toHaveCount(1, { timeout: 100 });
   }).toPass({ intervals: [20] });
   const legend = page.locator('svg.cluster .legend');
@@ -248,7 +250,7 @@ test('undo removes one command after the other', async ({ page }) => {
   await page.keyboard.press('2');
   await page.keyboard.press('c');
   await expect(server(page, /^S2, .*crashed/)).toBeVisible();
-  await page.getByRole('button', { name: 'Undo crash S2' }).click();
+  await page.getByRole('button', { name: /^Undo “Crash .*S2”$/ }).click();
   await expect(server(page, /^S2, .*crashed/)).toHaveCount(0);
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
   await page.keyboard.press('ControlOrMeta+z');

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { REFUSED_VOTE } from '../refused-vote.ts';
 import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
-import { expect, inTurn, rendered, sample, server, test } from './page.ts';
+import { expect, inTurn, openDrawer, rendered, sample, server, test } from './page.ts';
 import { smallFigureTexts } from './small-text.ts';
 
 const WINDOWS = [
@@ -176,7 +176,7 @@ for (const { size, query } of sample(CARD_PAGES, 2))
     await page.keyboard.press('1');
     await expectCardClear(page, /^S1, candidate/);
     await expect(page.locator('.tiles dd').first()).toBeInViewport();
-    await expect(page.locator('.inspect-actions .more')).toBeInViewport();
+    await expect(page.locator('.inspect-actions .opens-menu')).toBeInViewport();
   });
 
 for (const size of WINDOWS.slice(0, 2))
@@ -198,13 +198,20 @@ test('the cards show all fields and checks in the workbench at 1366×768', async
 });
 
 for (const size of [{ width: 1366, height: 768 }, ...WINDOWS.slice(0, 1)])
-  test(`the workbench with two leaders and a stalled disk at ${sized(size)}`, async ({ page }) => {
+  test(`the drawer with two leaders and a stalled disk at ${sized(size)}`, async ({ page }) => {
     await page.setViewportSize(size);
     const script =
       '0ms+timeout+S1/100ms+C1+put+x=1/300ms+partition+S1+S2+C1+|+S3+S4+S5/310ms+C1+put+x=2/320ms+stall+S2+1s';
     await visit(page, `./#raft+1/${script}/view=workbench/at=700ms`);
-    await expect(page.locator('svg.logs .next').first()).toBeVisible();
-    expect(await collisions(page)).toEqual([]);
+    for (const [tab, content] of [
+      ['Space-time', 'svg.space-time .playhead'],
+      ['Log details', 'svg.logs .next'],
+      ['Events', '.event.current'],
+      ['Checks', '.checks-report'],
+    ] as const) {
+      await expect((await openDrawer(page, tab)).locator(content).first()).toBeVisible();
+      expect.soft(await collisions(page), tab).toEqual([]);
+    }
   });
 
 const namesLike = (name: (n: number) => string): string =>

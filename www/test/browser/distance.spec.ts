@@ -142,7 +142,7 @@ test.describe('on the stage', () => {
   });
 });
 
-test('in the workbench, a distance replaces the partition of a loop and is part of the scenario @slow', async ({
+test('with the drawer open, a distance replaces the partition of a loop and is part of the scenario @slow', async ({
   page,
 }) => {
   await open(page);

@@ -27,7 +27,7 @@ const textOf = (page: Page): Promise<string> =>
   });
 
 const errorList = (page: Page) => page.getByRole('list', { name: 'Errors' });
-const region = (page: Page) => page.getByRole('region', { name: 'Scenario' });
+const region = (page: Page) => page.getByRole('region', { name: 'Drawer' });
 /** Waits until the page has drawn the latest edit, and then until that runs. */
 async function runs(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));

@@ -69,7 +69,7 @@ export const leader = (page: Page): Locator => server(page, /^S\d, .*leader/);
 
 /** Chooses an action under *More* on a server's card. */
 export async function chooseMore(page: Page, name: string | RegExp): Promise<void> {
-  await page.locator('.inspect-actions .more').click();
+  await page.locator('.inspect-actions .opens-menu').click();
   await page.getByRole('group', { name: 'More actions' }).getByRole('button', { name }).click();
 }
 
