@@ -8,6 +8,8 @@ export const FLOW_LABELS = {
   'handing over': '正在移交',
   'Cut off at #. Use “clip” for the rest.': '图在 # 处截断，其余部分请用 clip 选取。',
   concurrent: '并发',
+  '# → #: #': '# → #：#',
+  'to #: #': '发给 #：#',
   'heartbeats continue': '心跳持续发送',
 
   // Marks.

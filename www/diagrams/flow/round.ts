@@ -212,14 +212,18 @@ function clientRow(row: FlowRound, client: Name, view: FlowView): TemplateResult
   const { state, isAhead } = shownState(row, placed, view);
   const isRequest = row.kind === 'request';
   const server = isRequest ? placed.x : laneOf(row.first.from, layout);
-  const label = labelOf(ui, '#: #', nameOf(ui, client), roundLabels(ui, row)[0] ?? '');
+  const [name, words] = [nameOf(ui, client), roundLabels(ui, row)[0] ?? ''];
+  // Beside its arrow, a label has no room for the server, and the arrow leads straight to it.
+  const label = layout.isStacked
+    ? labelOf(ui, '# → #: #', nameOf(ui, row.first.from), nameOf(ui, row.first.to), words)
+    : labelOf(ui, isRequest ? '#: #' : 'to #: #', name, words);
   const room = server - GUTTER - 14;
   let shown = fitted([label], room, TEXT_SIZE);
   let remarks = remarksOf(row, view).slice(0, 1);
   const answer = answerWords(ui, row);
   // A lifeline near the label leaves room for only the reply. The operation then stands at the right.
   if (answer && shown !== label && answer.whole !== answer.reply) {
-    shown = fitted([labelOf(ui, '#: #', nameOf(ui, client), answer.reply)], room, TEXT_SIZE);
+    shown = fitted([labelOf(ui, 'to #: #', name, answer.reply)], room, TEXT_SIZE);
     const [remark = { text: '', tone: 'plain' as const, look: 'flow-remark' }] = remarks;
     remarks = [{ ...remark, text: `${answer.subject} ${remark.text}`.trim() }];
   }

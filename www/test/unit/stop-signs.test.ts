@@ -80,7 +80,7 @@ test('the flow puts a note below its round, and keeps the room for it', () => {
   expect(texts('.flow-label, .annotation').slice(-4)).toEqual([
     'append x=1',
     'on a link',
-    'C1: x=1 done',
+    'to C1: x=1 done',
     'on a server',
   ]);
   const start = figure(`servers A B C; ${NOTED}; say "The client"`, { show: 'flow' }).draw(0, 680);
