@@ -73,7 +73,9 @@ export const STAGE_LABELS = {
 
   // The bottom bar.
   Details: '详情',
-  'Space-time, events…': '时空图、事件…',
+  'Space-time, events': '时空图、事件',
+  '1 earlier move': '之前的 1 步',
+  '# earlier moves': '之前的 # 步',
   'Open or close the drawer': '打开或关闭抽屉',
   Undo: '撤销',
   'Start over': '重新开始',

@@ -18,5 +18,5 @@ export function drawerButton({ viewModel, state, dispatch }: PageProps): Templat
   if (!hasDrawer(state)) return nothing;
   const words = stageWords(state);
   return html`<button type="button" class="opens-drawer" title="${words('Open or close the drawer')} (V)" aria-expanded=${state.scene.drawer !== 'none'}
-    data-tone=${failsCheck(viewModel.frame) ? 'bad' : nothing} @click=${() => dispatch(toggleDrawer(state))}>${words(state.page.width < LONG_LABEL_FROM ? 'Details' : 'Space-time, events…')}${icons.down}</button>`;
+    data-tone=${failsCheck(viewModel.frame) ? 'bad' : nothing} @click=${() => dispatch(toggleDrawer(state))}>${words(state.page.width < LONG_LABEL_FROM ? 'Details' : 'Space-time, events')}${icons.down}</button>`;
 }

@@ -10,6 +10,8 @@ import { selectedRound } from '../../state/flow.ts';
 import { moveNotesOf } from '../../state/state.ts';
 import { liveFlow } from '../../trace-queries/flow/live.ts';
 import type { PageProps } from '../card.ts';
+import { lines } from '../icons.ts';
+import { stageWords } from '../stage/words.ts';
 import { Announcer } from './announcer.ts';
 import { cellId } from './cells.ts';
 import { ColumnContent } from './content.ts';
@@ -20,7 +22,9 @@ import { insteadPrompt } from './instead.ts';
 import { closeMoveMenu, moveMenu } from './move-menu.ts';
 import { affectedMoves, notice } from './notice.ts';
 import { indexOf, newestRow } from './rows.ts';
-import { Viewport } from './viewport.ts';
+import { EARLIER_HEIGHT, Viewport } from './viewport.ts';
+
+const UP = lines('M8 13V3M4 7l4-4 4 4');
 
 class FlowGrid extends AsyncDirective {
   list!: ShownList;
@@ -92,7 +96,13 @@ class FlowGrid extends AsyncDirective {
     const { props, content, viewport } = this.list;
     const input = this.#input;
     const cursor = indexOf(input.cursor?.row, viewport.arranged) < 0 ? null : input.cursor;
-    return html`<div class="flow-area" data-picture="flow"><div class="flow-rows" role="grid" tabindex="0" aria-label="Moves and messages" aria-busy=${this.#isBehind}
+    const earlier = viewport.earlierCount;
+    const earlierText = stageWords(props.state)(
+      earlier === 1 ? '1 earlier move' : '# earlier moves',
+      earlier,
+    );
+    return html`<div class="flow-area" data-picture="flow" .style=${`--earlier:${earlier > 0 ? EARLIER_HEIGHT * viewport.zoom : 0}px;--zoom-of-list:${viewport.zoom}`}>
+      ${earlier > 0 ? html`<button type="button" class="earlier-moves" @click=${input.showEarlier}>${UP}${earlierText}</button>` : nothing}<div class="flow-rows" role="grid" tabindex="0" aria-label="Moves and messages" aria-busy=${this.#isBehind}
           aria-rowcount=${viewport.arranged.rows.length} aria-activedescendant=${cursor ? cellId(cursor.row, cursor.cell) : nothing} ${ref(viewport.scroller)}
           @scroll=${input.scrolled} @keydown=${input.keyPressed} @click=${input.clicked} @focus=${input.focused}
           @pointermove=${input.pointerMoved} @pointerleave=${input.left} @blur=${input.blurred}>

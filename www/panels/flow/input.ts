@@ -61,6 +61,15 @@ export class ListInput {
     this.#host.announcer.say(promptText(move.heading, view.ui), props);
   };
 
+  readonly showEarlier = (event: MouseEvent): void => {
+    const { viewport } = this.#host.list;
+    const row = viewport.revealEarlier();
+    if (row) this.cursor = { row, cell: 0 };
+    this.#isClicked = event.detail > 0;
+    viewport.scroller.value?.focus({ preventScroll: true });
+    this.#host.redraw();
+  };
+
   readonly scrolled = (): void => {
     if (this.#host.list.viewport.readScrolling()) this.#host.redraw();
   };

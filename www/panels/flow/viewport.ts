@@ -18,6 +18,8 @@ const TAB_ZOOM = 1.1;
 const OVERSCAN = 200;
 /** A heading stays at the top while its lines scroll, if it leaves them this much room. */
 const LEAST_ROOM = 90;
+/** The line that counts the earlier moves covers this much of the top of the list. A list lower than `LEAST_ROOM` has none. */
+export const EARLIER_HEIGHT = 22;
 
 /** All lengths are in the units of the drawing. */
 export class Viewport {
@@ -37,11 +39,17 @@ export class Viewport {
     return this.#pixels.height / this.zoom;
   }
 
-  /** The list can scroll a little beyond its end, so that no heading is cut there. */
+  /** The list can scroll a little beyond its end, so that no row is cut there. */
   get scrollHeight(): number {
     const { moves, height } = this.arranged;
     const last = moves.at(-1);
     return last ? this.#uncut(height - this.height, last) + this.height : height;
+  }
+
+  /** How many moves are wholly above the visible rows. The start is no move. */
+  get earlierCount(): number {
+    const first = this.#firstAt(this.top + 1);
+    return first && this.#inset(first) > 0 ? first.id - 1 : 0;
   }
 
   resize(state: State): void {
@@ -67,12 +75,12 @@ export class Viewport {
     return true;
   }
 
-  isTall({ top, bottom }: MoveRow): boolean {
-    return bottom - top > this.height;
+  isTall(move: MoveRow): boolean {
+    return move.bottom - move.top > this.#roomFor(move);
   }
 
-  isPinned({ top, linesTop }: MoveRow): boolean {
-    return linesTop - top + LEAST_ROOM <= this.height;
+  isPinned(move: MoveRow): boolean {
+    return move.linesTop - move.top + LEAST_ROOM <= this.#roomFor(move);
   }
 
   isNear(top: number, bottom = top): boolean {
@@ -85,22 +93,68 @@ export class Viewport {
     if (!row || !move) return;
     let [top, bottom] = [move.top, move.linesTop];
     const y = this.arranged.tops[at] ?? 0;
+    const room = this.#roomFor(move);
     // A move with many alternatives is higher than the list.
-    if (row.type === 'alternative' && bottom - top > this.height) [top, bottom] = [y, y + row.height];
+    if (row.type === 'alternative' && bottom - top > room) [top, bottom] = [y, y + row.height];
     else if (row.type !== 'move' && row.type !== 'alternative') {
-      if (this.isTall(move)) top = y - (this.isPinned(move) ? move.linesTop - move.top : LANES_HEIGHT);
+      if (this.isTall(move)) top = y - this.#stuckHeight(move);
       bottom = y + heightOf(row, layout);
       // The remark below the last row must not push the first one out of view.
-      if (bottom - move.top > this.height || bottom + FOOT_HEIGHT - move.top <= this.height)
-        bottom += FOOT_HEIGHT;
+      if (bottom - move.top > room || bottom + FOOT_HEIGHT - move.top <= room) bottom += FOOT_HEIGHT;
     }
-    this.#scrollTo(Math.min(top, Math.max(this.top, this.#uncut(bottom - this.height, move))));
+    this.#scrollTo(
+      Math.min(top - this.#inset(move), this.#uncut(Math.max(this.top, bottom - this.height), move)),
+    );
   }
 
-  /** The nearest position from `top` on at which the list begins with a whole heading, unless that would hide some of `move`. */
+  /** Scrolls back by as many whole moves as fit, and returns the last of those that were hidden. */
+  revealEarlier(): MoveRow | undefined {
+    const { moves } = this.arranged;
+    const last = moves[this.earlierCount];
+    if (!last) return undefined;
+    const first = moves.find((one) => last.bottom - one.top <= this.#roomFor(one)) ?? last;
+    this.hasScrolledAway = true;
+    this.#scrollTo(first.top - this.#inset(first));
+    return last;
+  }
+
+  /** What the line of the earlier moves covers while the list begins with this move. */
+  #inset({ id }: MoveRow): number {
+    return id > 1 && this.height >= LEAST_ROOM ? EARLIER_HEIGHT : 0;
+  }
+
+  #roomFor(move: MoveRow): number {
+    return this.height - this.#inset(move);
+  }
+
+  /** What stays in view above the lines of a tall move. */
+  #stuckHeight(move: MoveRow): number {
+    return this.isPinned(move) ? move.linesTop - move.top : LANES_HEIGHT;
+  }
+
+  /** The move with which the list begins at this position. */
+  #firstAt(top: number): MoveRow | undefined {
+    return this.arranged.moves.findLast((one) => one.top - this.#inset(one) <= top);
+  }
+
+  /** The nearest position from `top` on at which the list begins with a whole row, unless that would hide all of `move`. */
   #uncut(top: number, move: MoveRow): number {
-    const first = this.arranged.moves.find((one) => one.bottom > top);
-    return first && first.top < top && first.id < move.id && first.lines.length === 0 ? first.bottom : top;
+    const first = this.#firstAt(top);
+    if (!first || first.id > move.id || top - (first.top - this.#inset(first)) < 1) return top;
+    if (this.isTall(first)) {
+      const covered = this.#inset(first) + this.#stuckHeight(first);
+      const firstLine = first.index + 1 + first.alternatives.length;
+      const tops = this.arranged.tops.slice(firstLine, firstLine + first.lines.length);
+      const whole = tops.find((y) => y - covered > top - 1);
+      if (whole !== undefined) return whole - covered;
+    }
+    const next = this.arranged.moves[first.id + 1];
+    if (!next || first.id === move.id) return top;
+    if (first.lines.length === 0 || this.isTall(first)) return next.top - this.#inset(next);
+    // The messages of an open move can still be under way, so its later rows stay in view.
+    const tops = this.arranged.tops.slice(first.index + 1, next.index);
+    const whole = tops.find((y) => y - this.#inset(first) > top - 1);
+    return whole === undefined ? next.top - this.#inset(next) : whole - this.#inset(first);
   }
 
   #scrollTo(wanted: number): void {

@@ -56,6 +56,23 @@ test('at 1366×768, the words are few and large, and the pictures have most room
   expect(cluster + (await shareOfWindow(page.locator('svg.logs')))).toBeGreaterThanOrEqual(0.45);
 });
 
+test('the list cuts no row below the heading of a long move', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 720 });
+  await page.goto(
+    './#raft+1/servers+5/clients+2/0ms+timeout+S3/300ms+partition+S2+S3+C1+%7C+S1+S4+S5+C2/700ms+C1+put+x=2+via+S3/720ms+C2+put+x=3/1000ms+heal/view=stage/at=1150ms',
+  );
+  await expect(button(page, '3 earlier moves')).toBeVisible();
+  const gapToNearestRow = () =>
+    page.locator('.move-top.is-tall').evaluate((heading) => {
+      const edge = heading.getBoundingClientRect().bottom;
+      const rows = heading.parentElement?.querySelectorAll('.move-lines .flow-rule') ?? [];
+      return Math.min(...Array.from(rows, (row) => Math.abs(row.getBoundingClientRect().top - edge)));
+    });
+  await expect.poll(gapToNearestRow).toBeLessThan(3);
+  await button(page, '3 earlier moves').click();
+  await expect(list(page).getByRole('gridcell', { name: /^1\. / })).toBeInViewport({ ratio: 0.99 });
+});
+
 test('at 390×844, no text is smaller than 12 px', async ({ page }) => {
   await openBoard(page, 390, 844);
   expect(await textsBelow(page, 12)).toEqual([]);

@@ -45,6 +45,8 @@ async function opened(
       await settle();
     },
     async choose(row: RegExp, mark?: RegExp) {
+      // Rows far above the visible ones are not drawn.
+      if (cells(page.root, row).length === 0) page.root.querySelector<HTMLElement>('.earlier-moves')?.click();
       const [whole] = cells(page.root, row);
       const cell = mark && whole?.parentNode ? cells(whole.parentNode, mark).at(-1) : whole;
       expect(cell).toBeDefined();

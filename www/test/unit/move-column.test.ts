@@ -62,6 +62,24 @@ async function opened(script: string, atMs: number) {
 const RETURN = '@300ms isolate S1; @900ms heal';
 const OPEN = '.move-button[aria-expanded=true]';
 
+test('a line counts the moves above the list and leads to them', async () => {
+  const writes = [1, 2, 3, 4].map((n) => `@${900 + n}ms C1 put x=${n}`).join('; ');
+  const page = await opened(`@100ms crash S5; @300ms isolate S1; ${writes}; @905ms heal`, 1500);
+  const { layout, page: window, size } = page.state();
+  page.dispatch({
+    type: 'resized',
+    layout,
+    page: window,
+    size: { ...size, flow: { width: 390, height: 400 } },
+  });
+  await page.settle();
+  expect(page.text('.earlier-moves')).toMatch(/^\d earlier moves$/);
+  expect(page.text('.flow-rows')).toMatch(/S\d → C1: x=\d/);
+  for (let i = 0; i < 7 && page.text('.earlier-moves'); i += 1)
+    await page.click(page.text('.earlier-moves') ?? '');
+  expect(page.text('.earlier-moves')).toBeUndefined();
+});
+
 test('older moves fold and can be opened, and no band repeats a heading', async () => {
   const page = await opened(RETURN, 1500);
   expect(page.names(OPEN)).toEqual(['Messages of move 2']);
