@@ -90,7 +90,7 @@ const ICONS: Readonly<Record<MainAction, TemplateResult>> = {
   reads: lines('M2.5 4h5M2.5 8h11M2.5 12h8'),
 };
 
-const SEARCH = lines('M7 2.5a4.5 4.5 0 1 0 .01 0M10.4 10.4 14 14');
+const SLIDERS = lines('M2 4.5h12M2 11.5h12', [10.5, 4.5, 2.3], [5.5, 11.5, 2.3]);
 
 /** `invited` is the control that the story asks the user to press. */
 export function mainControls(
@@ -110,7 +110,7 @@ export function mainControls(
     return html`<button type="button" class="control ${name === invited ? 'invited' : (item.kind ?? '')}" data-control=${name} aria-label=${withNames(ui, item.label)} title="${withNames(ui, item.label)} (${item.key})"
       aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item, ui)}</button>`;
   };
-  const more = moreButton({ viewModel, state, dispatch }, 'control', SEARCH);
+  const more = moreButton({ viewModel, state, dispatch }, 'control', SLIDERS);
   return html`<div class="main-controls" role="group" aria-label="Main controls">${Object.entries(mainActions(viewModel.frame)).map(control)}${more}</div>`;
 }
 

@@ -84,8 +84,11 @@ export class Spelling {
   #nearest(word: string): string | undefined {
     if (word.length < ONE_TYPO) return undefined;
     const within = (typos: number) =>
-      this.#commonest([...this.#tree.fuzzyGet(word, typos).keys()].filter((near) => near[0] === word[0]));
-    return within(1) ?? (word.length < TWO_TYPOS ? undefined : within(2));
+      [...this.#tree.fuzzyGet(word, typos).keys()].filter((near) => near[0] === word[0]);
+    // A long word is still recognisable without two of its letters.
+    const isLong = (near: string) =>
+      word.length >= TWO_TYPOS || (near.length >= TWO_TYPOS && near.length === word.length + 2);
+    return this.#commonest(within(1)) ?? this.#commonest(within(2).filter(isLong));
   }
 
   /** Reads `nextindex` as “next index”. */

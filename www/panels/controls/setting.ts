@@ -56,7 +56,19 @@ function scopesOf({ scope }: SettingWord, panel: ControlsProps): readonly (Scope
   return scope === 'server' ? viewModel.frame.servers.map(({ id }) => id) : [null];
 }
 
-export function settingRow(word: SettingWord, panel: ControlsProps): TemplateResult {
+/** How a search shows a setting. */
+interface RowLook {
+  /** Replaces the name, if a heading has it already. */
+  readonly lead?: string;
+  /** Leaves out the field for rare values while it is empty. */
+  readonly isBrief?: boolean;
+}
+
+export function settingRow(
+  word: SettingWord,
+  panel: ControlsProps,
+  { lead, isBrief }: RowLook = {},
+): TemplateResult {
   const { name, kind, label, description } = word;
   const { viewModel, state, dispatch } = panel;
   const scopes = scopesOf(word, panel);
@@ -90,9 +102,9 @@ export function settingRow(word: SettingWord, panel: ControlsProps): TemplateRes
     apply: (texts) => dispatch(giving(commandsIn(texts))),
   };
   const before = resetValue(viewModel.frame.settings, name, scope, defaultsOf(viewModel.scenario));
-  const content = html`<span class="setting-name">${label}${before === null ? nothing : resetButton(word, before, apply)}</span>
+  const content = html`<span class="setting-name">${lead ?? label}${before === null ? nothing : resetButton(word, before, apply)}</span>
   ${kind === 'choice' ? choice(word, current, apply) : quantity(word, fields)}
-  ${canBeRare(word) && typeof current === 'object' ? sometimesField(word, current, apply, panel) : nothing}`;
+  ${canBeRare(word) && typeof current === 'object' && (current.rare || !isBrief) ? sometimesField(word, current, apply, panel) : nothing}`;
   const className = `setting ${before === null ? '' : 'changed'} ${kind === 'range' ? kind : ''}`;
   return html`${withExplanation(name, content, description, commandsIn(shown), panel, className)}${exceptionChips(word, scopes, panel)}`;
 }

@@ -2,6 +2,8 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
+import { settingValue } from '../../engine/settings.ts';
+import { duration } from '../../explain/format.ts';
 import { currentConfiguration } from '../../explain/quorum.ts';
 import {
   type Command,
@@ -151,7 +153,37 @@ function timeIn(query: string): string | undefined {
   return number && number + (/^m/i.test(unit) ? 'ms' : 's');
 }
 
+const SLOW_SYNC_US = 100_000;
+
+/** Sets the fsync time of the chosen servers, or takes that back. */
+function slowDisk(panel: ControlsProps): TemplateResult {
+  const { targets } = panel.state;
+  const { settings } = panel.viewModel.frame;
+  const usual = settingValue(settings, 'fsync');
+  const us = Math.max(SLOW_SYNC_US, 2 * usual.maxUs);
+  const isSlow = targets.every((id) => settingValue(settings, 'fsync', id).minUs >= us);
+  const value = isSlow ? usual : { minUs: us, maxUs: us, rare: null };
+  const commands = targets.map(
+    (scope): Command => ({ type: 'set', setting: { name: 'fsync', scope, value } }),
+  );
+  const disks = targets.length === 1 ? `${targets[0]}’s disk` : `${targets.length} disks`;
+  const description = isSlow
+    ? 'Saving then takes the usual time again.'
+    : `Saving an entry or a vote then takes ${duration(us)}.`;
+  const word = { ...findCommand('stall', COMMANDS), name: 'slow-disk', description };
+  return commandWithHelp(word, commands, panel, { text: `Make ${disks} ${isSlow ? 'normal' : 'slow'}` });
+}
+
 const DISKS_AND_CLOCKS: readonly Findable[] = [
+  {
+    title: 'Make a disk slow',
+    names: ['slow disk'],
+    words: 'slow disk, slow down a disk, disk is slow, slow storage, slow IO, bad SSD, degraded disk',
+    description: 'Saving an entry or a vote takes much longer.',
+    weight: 1.2,
+    servers: { usual: 'leader' },
+    draw: slowDisk,
+  },
   command(
     'stall',
     'Stall a disk',
@@ -262,7 +294,7 @@ const NETWORK: readonly Findable[] = [
   command(
     'isolate',
     'Split off a server',
-    'isolate a follower, isolate the leader, unplug a server from the network, block a server, server cannot reach anybody, offline but running, alone, miss some writes, catch up later, firewall, disconnect a server, cut off from the network, unplug the network cable, partition one server, lose its connection, fall behind, lagging follower, out of date follower',
+    'isolate a follower, isolate the leader, unplug a server from the network, block a server, server cannot reach anybody, offline but running, alone, miss some writes, catch up later, firewall, disconnect a server, cut off from the network, unplug the network cable, partition one server, partition servers from the rest, lose its connection, fall behind, lagging follower, out of date follower',
     {
       weight: 1.1,
       servers: { usual: 'leader' },

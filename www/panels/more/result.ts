@@ -16,7 +16,7 @@ export function result(item: Findable, query: string, shared: ControlsProps): Te
   const list = servers ? serverList(title, panel) : nothing;
   return html`<li class="found">
     ${isRow ? nothing : html`<div class="found-head"><h3>${title}</h3>${list}</div>`}
-    ${item.draw(panel)}${isRow && servers ? html`<div class="found-scope soft">Applies to ${list}</div>` : nothing}
+    ${item.draw(panel)}
   </li>`;
 }
 

@@ -2,11 +2,12 @@
 
 import { html, nothing } from 'lit-html';
 import type { SettingName } from '../../engine/settings.ts';
+import type { Entered } from '../../scenario/entered.ts';
 import { HEADERS, SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import { linkRow } from '../controls/links.ts';
-import type { ControlsProps } from '../controls/panel.ts';
+import { type ControlsProps, field } from '../controls/panel.ts';
 import { ruleRow } from '../controls/rules.ts';
 import { settingRow } from '../controls/setting.ts';
 import { presetPicker, START_ROWS } from '../controls/start.ts';
@@ -101,13 +102,35 @@ const COMMON: readonly SettingName[] = [
   'drift',
 ];
 
+/** A shorter explanation is shown whole. */
+const LONG_EXPLANATION = 80;
+
+/** Shows the first sentence of a long explanation, and the rest on request. */
+function briefRow(word: SettingWord, panel: ControlsProps) {
+  const { description, label, scope } = word;
+  const look = scope === '' ? {} : { lead: 'Set to' };
+  const [first = description] = description.split(/(?<=\.) /);
+  if (description.length < LONG_EXPLANATION || first === description) return settingRow(word, panel, look);
+  const isBrief = field(panel, 'explained', '') === '';
+  const toggle = () =>
+    panel.dispatch({ type: 'fieldEdited', name: 'explained', value: isBrief ? 'yes' : '' });
+  const text = isBrief ? 'More' : 'Less';
+  const remarkOn = (commands: Entered) =>
+    html`${panel.remarkOn?.(commands)} <button type="button" class="link" aria-label="${text} about ${label}" aria-expanded=${!isBrief} @click=${toggle}>${text}</button>`;
+  return settingRow(
+    { ...word, description: isBrief ? first : description },
+    { ...panel, remarkOn },
+    { ...look, isBrief },
+  );
+}
+
 function settingControl(word: SettingWord, panel: ControlsProps) {
   const { state, viewModel } = panel;
   // A setting for all servers is one line, and holds for those that join later too.
   const isForAll = state.targets.length === viewModel.frame.servers.length;
-  const row = settingRow(word, isForAll ? { ...panel, state: { ...state, targets: [] } } : panel);
+  const row = briefRow(word, isForAll ? { ...panel, state: { ...state, targets: [] } } : panel);
   const isTimer = word.name === 'election-timeout' || word.name === 'heartbeat';
-  return html`${row}${word.scope === '[link]' ? linkRow(panel) : nothing}${isTimer ? warningsFor(word.group, panel) : nothing}`;
+  return html`${word.scope === '[link]' ? linkRow(panel) : nothing}${row}${isTimer ? warningsFor(word.group, panel) : nothing}`;
 }
 
 function setting(word: SettingWord): Findable {
@@ -121,7 +144,7 @@ function setting(word: SettingWord): Findable {
     description,
     protocol,
     weight: COMMON.includes(name) ? 1.1 : 0.7,
-    isRow: true,
+    isRow: scope === '',
     ...(scope.includes('server') && { servers: { usual: scope === 'server' ? 'leader' : 'all' } }),
     fields: ([from, to]) => (from ? { from, ways: '↔', ...(to && { to }) } : {}),
     draw: (panel) => settingControl({ ...word, label: title }, panel),

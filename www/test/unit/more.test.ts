@@ -73,6 +73,8 @@ const WISHES: readonly (readonly [wish: string, title: string])[] = [
   ['make one follower’s disk really slow', 'Fsync time'],
   ['how do I bring the dead node back', 'Restart a server'],
   ['simulate a network partition', 'Split the network'],
+  ['partion S1 and S2 from the rest', 'Split off a server'],
+  ['partion', 'Split the network'],
   ['partiton', 'Split the network'],
   ['snapshots', 'Take a snapshot'],
   ['hearbeat interval', 'Heartbeat interval'],
@@ -164,6 +166,7 @@ test.each([
 });
 
 test.each([
+  ['partion S1 and S2 from the rest', 'Split off', /partition (S1 S2 \| S3 S4 S5|S3 S4 S5 .*\| S1 S2)/],
   ['pause s3', 'Pause S3', /pause S3$/],
   ['kill the leader', 'Crash S1', /crash S1$/],
   ['crash two followers', 'Crash S2 S3', /crash S2 S3$/],
@@ -192,6 +195,27 @@ test('a result has its own choice of server, and a setting for all of them is on
   await page.fill('Fsync time, at most', '80ms');
   await page.click('Stall');
   expect(page.scenario()).toMatch(/set fsync S2 1ms..80ms\n.*stall S1/);
+});
+
+test.each(['slow disk', 'Make S2’s disk slow', 'disk is slow'])('“%s” first offers one button', (query) => {
+  expect(firstThree(query)[0]?.title).toBe('Make a disk slow');
+});
+
+test('one button makes a disk slow, and then normal again', async () => {
+  const page = await usedPage(`${RUNNING}/panel=more`);
+  await page.fill(FIELD, 'slow disk on S2');
+  await page.click('Make S2’s disk slow');
+  await page.click('Make S2’s disk normal');
+  expect(page.scenario()).toMatch(/set fsync S2 100ms\n.*set fsync S2 1ms..3ms/);
+});
+
+test('a setting has its servers in its heading, and its details on request', async () => {
+  const page = await usedPage(`${RUNNING}/panel=more`);
+  await page.fill(FIELD, 'fsync');
+  expect(page.texts('.found-head')[0]).toMatch(/^Fsync time.*All servers/);
+  expect(page.texts('.found')[0]).not.toMatch(/thesis|sometimes/);
+  await page.click('More about Fsync time');
+  expect(page.texts('.found')[0]).toMatch(/sometimes.*thesis/);
 });
 
 test('while time waits, it lists the moves, and says what needs running timers', async () => {
