@@ -12,7 +12,8 @@ export function runFigures({ figures }: ViewModel): TemplateResult | typeof noth
   if (raft !== null)
     rows.push(
       ['Elections', `${raft.elections}, ${raft.electionsWon} won`],
-      ['Time without a leader', duration(raft.withoutLeaderUs)],
+      // The timeline's outage begins earlier: a leader that is cut off counts here until its followers time out.
+      ['Time without any leader, even a cut-off one', duration(raft.withoutLeaderUs)],
     );
   rows.push(
     [

@@ -19,6 +19,7 @@ import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
 import { playsAfterCommand, runsOn } from './running.ts';
 import { type State, stagePanelOf } from './state.ts';
+import { recentWindow } from './time-window.ts';
 
 type Changes = Partial<Scene>;
 
@@ -309,8 +310,12 @@ const withoutFigure = (scene: Scene): Changes => ({
 
 /** On a small page, a card or a panel would keep the drawer's place. */
 function withTab(state: State, drawer: Scene['drawer']): Changes {
-  if (drawer === 'none' || !isSmall(state.page)) return { drawer };
-  return { ...unselected(state), ...inPlay(state.scene, { panel: null }), drawer };
+  const { scene } = state;
+  const recent =
+    scene.drawer === 'none' ? recentWindow({ ...state, scene: { ...scene, drawer } }, scene.window) : null;
+  const window = recent ?? scene.window;
+  if (drawer === 'none' || !isSmall(state.page)) return { drawer, window };
+  return { ...unselected(state), ...inPlay(scene, { panel: null }), drawer, window };
 }
 
 /** The page has the editor in its drawer. A figure has none, and an embed has it in its workbench. */

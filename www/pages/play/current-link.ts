@@ -14,6 +14,7 @@ import { drawerOf, hasDrawer, screenOf, showsKnownFuture } from '../../scene/scr
 import type { SceneLink } from '../../scene/url.ts';
 import { keptOthers } from '../../state/history/history.ts';
 import { hasVariations, type State } from '../../state/state.ts';
+import { recentWindow } from '../../state/time-window.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
@@ -60,7 +61,9 @@ export function currentLink(
         !scene.clip && { atUs: isMoveByMove(scenario) ? scenario.endUs : startUsOf(scenario) }),
       playing: playsByDefault(scene),
       window:
-        drawsTime && !scene.clip ? followPlayhead(INITIAL_SCENE.window, scene.atUs, false) : scene.window,
+        drawsTime && !scene.clip
+          ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
+          : scene.window,
       // `drawer` says what these say in the workbench.
       ...(hasDrawer(state) && { tab: scene.tab, activeView: scene.activeView, sheet: scene.sheet }),
       ...ofMode.implied,

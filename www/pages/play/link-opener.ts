@@ -34,6 +34,7 @@ import type { RunHistory } from '../../state/history/history.ts';
 import { scenarioOf, textsOf } from '../../state/history/scenarios.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
 import { hasVariations } from '../../state/state.ts';
+import { recentWindow } from '../../state/time-window.ts';
 import { isChinese } from '../../translations/language.ts';
 import { helpers } from '../run/helpers.ts';
 import { PATIENCE_MS, type Run } from '../run/run.ts';
@@ -295,6 +296,8 @@ export class LinkOpener {
         ...(isPartMissing && NO_FIGURE),
       },
     });
+    const recent = stated.window || scene.playing ? null : recentWindow(this.#store.state);
+    if (recent) apply({ type: 'windowMoved', ...recent });
     if (playing && run.session.isOver()) run.seek(startUsOf(run.session.scenario())); // as *Play* does
     return missing;
   }

@@ -171,3 +171,28 @@ test.each([
   }
   expect(count).toBe(renders);
 });
+
+const SPLIT =
+  '#raft+1/servers+5/clients+2/0ms+timeout+S3/70ms+C1+put+x=1/300ms+partition+S2+S3+C1+%7C+S1+S4+S5+C2/700ms+C1+put+x=2+via+S3/1000ms+heal/at=1150ms';
+
+test('a paused run shows mostly its past, unless its link has a window', async () => {
+  const page = await drawnPage(SPLIT);
+  expect(page.scene().window).toEqual({ fromUs: 910_000, toUs: 1_210_000 });
+  expect(await page.share()).not.toContain('zoom');
+  expect(page.root.querySelector('.drawer [aria-label="S2: removed entry 3"]')).not.toBeNull();
+  const zoomed = await drawnPage(`${SPLIT}/zoom=950ms..1350ms`);
+  expect(zoomed.scene().window).toEqual({ fromUs: 950_000, toUs: 1_350_000 });
+});
+
+test('a phone opens the drawer with a shorter time', async () => {
+  const page = await drawnPage(`${SPLIT}/view=stage`);
+  const { layout, size } = page.state();
+  page.dispatch({ type: 'resized', layout, page: PHONE, size });
+  page.dispatch({ type: 'drawerChosen', drawer: 'space-time' });
+  expect(page.scene().window).toEqual({ fromUs: 1_030_000, toUs: 1_180_000 });
+});
+
+test('the time without a leader says that it is not the outage', async () => {
+  const page = await drawnPage(`${SPLIT}/drawer=checks`);
+  expect(textOf(page, '.drawer')).toContain('Time without any leader, even a cut-off one');
+});
