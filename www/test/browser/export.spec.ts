@@ -148,7 +148,7 @@ test('a picture can have fixed light or dark colours @slow', async ({ page, brow
   await viewer.context().close();
 });
 
-test('the pictures of the workbench have the names of the servers', async ({ page }) => {
+test('the pictures have the names of the servers', async ({ page }) => {
   await open(page, 'leader-crash');
   await runText(page, 'servers Athens Byzantium Cy\n@0ms timeout Athens\n@90ms C1 put x=1\n@200ms end');
   await page.keyboard.press('End');

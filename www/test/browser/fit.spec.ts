@@ -10,6 +10,7 @@ import {
   inTurn,
   leader,
   open,
+  openDrawer,
   openEditor,
   playUntil,
   runText,
@@ -25,6 +26,12 @@ const SIZES = [
   [1920, 1080],
   [1100, 700],
 ] as const;
+
+/** Opens an embed, which has all views side by side. */
+async function openWorkbench(page: Page, run = '&view=workbench'): Promise<void> {
+  await page.goto(`./?embed${run}`);
+  await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
+}
 
 /** Elements that leave the page, or a box that cuts them off. Scrolling boxes may hide content below, but not beside them. */
 function elementsThatDoNotFit(page: Page): Promise<string[]> {
@@ -72,7 +79,7 @@ function overlappingParts(page: Page): Promise<string[]> {
   return page.locator('body > raft-playground').evaluate((host) => {
     const parts = [
       ...(host.shadowRoot?.querySelectorAll(
-        '.bar > *, .timeline-row > *, .foot .stage-controls > *, .control, .notes > *, .card, .divider, .foot',
+        '.bar > *, .timeline-row > *, .foot .stage-controls > *, .control, .notes > *, .card, .divider, .foot, .drawer, .drawer-head > *, .stage-cluster, .stage-text',
       ) ?? []),
     ].filter((part) => !part.matches('.spring, .visually-hidden') && !part.parentElement?.closest('.card'));
     const found: string[] = [];
@@ -97,15 +104,13 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'start';
   await playUntil(page, leader(page));
   yield 'leader';
-  const inTabs = (await page.getByRole('tab', { name: 'Logs', exact: true }).count()) > 0;
   for (const group of Object.values(GROUPS)) {
     await chooseControls(page, group);
     yield group;
   }
-  for (const tab of inTabs ? ['Events', 'Space-time', 'Logs', 'Cluster'] : []) {
-    const button = page.getByRole('tab', { name: tab, exact: true });
-    if ((await button.count()) === 0) continue;
-    await button.click();
+  await page.locator('[data-control=more]').click();
+  for (const tab of ['Timers', 'Events', 'Log details', 'Checks']) {
+    await openDrawer(page, tab);
     yield tab;
   }
   const editor = await openEditor(page);
@@ -115,8 +120,8 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await expect(page.getByRole('button', { name: 'Write @1s crash S1' })).toBeInViewport({ ratio: 0.9 });
   yield 'mistake';
   await page.getByRole('button', { name: 'Discard changes' }).click();
-  await page.getByRole('button', { name: 'Close the scenario' }).click();
-  await settled(page); // the cluster takes the room of the editor
+  await openDrawer(page, 'Space-time');
+  await settled(page);
   await leader(page).click();
   yield 'inspector';
   await page.keyboard.press('i');
@@ -131,9 +136,10 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('c');
   yield 'variations';
   expect((await scenarioTitle(page).locator('..').boundingBox())?.width).toBeGreaterThan(90);
-  for (const name of ['Help', /properties hold/, /variations/]) {
-    await page.getByRole('button', { name, exact: true }).click();
-    yield String(name);
+  for (const key of ['?', 'b']) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole('dialog')).toBeVisible();
+    yield `the dialog of ${key}`;
     await page.keyboard.press('Escape');
   }
   await page.keyboard.press('x');
@@ -150,8 +156,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('Escape');
   await chooseScenario(page, 'Five ways to read');
   await settled(page);
-  const reads = page.getByRole('tab', { name: 'Reads', exact: true });
-  if ((await reads.count()) > 0) await reads.click();
+  await openDrawer(page, 'Read statistics');
   await expect(page.getByRole('row', { name: /^ReadIndex/ })).toContainText('11.1');
   yield 'read modes';
   await page.getByRole('button', { name: '82 stale: list them' }).click();
@@ -182,7 +187,7 @@ for (const [width, height] of sample(SIZES, 4)) {
   });
 }
 
-test('the toolbar has room for all buttons at every width, and none moves when a property is violated', async ({
+test('an embed’s toolbar has room for all buttons at every width, and none moves when a property is violated', async ({
   page,
 }) => {
   const where = () =>
@@ -194,13 +199,12 @@ test('the toolbar has room for all buttons at every width, and none moves when a
       });
     });
   const oneVote = '#raft+1/servers+3/off+one-vote/100ms+timeout+S1/101ms+timeout+S2/180ms+end';
-  for (const [address, violated] of [
-    [`./${oneVote}`, /^[1-9] propert(y|ies) violated$/],
-    ['./?scenario=stale-read', 'Not linearizable'],
+  for (const [run, violated] of [
+    [oneVote, /^[1-9] propert(y|ies) violated$/],
+    ['&scenario=stale-read', 'Not linearizable'],
   ] as const) {
     await page.goto('about:blank');
-    await page.goto(address);
-    await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
+    await openWorkbench(page, run);
     for (const width of sample([1700, 1560, 1440, 1260, 1100, 800, 700, 640, 390, 320], 3)) {
       await page.setViewportSize({ width, height: 800 });
       await page.keyboard.press('Home');
@@ -237,11 +241,11 @@ test('nine servers and nine clients fit as well', async ({ page }) => {
 test('every view can be shown alone at every size', async ({ page }) => {
   for (const [width, height] of inTurn(SIZES, 3)) {
     await page.setViewportSize({ width, height });
-    await open(page);
+    await openWorkbench(page);
     await playUntil(page, leader(page));
     for (const view of ['Cluster', 'Logs', 'Space-time', 'Events', 'Reads', 'Controls', 'Scenario']) {
       await page.keyboard.press('v');
-      const main = page.getByRole('main');
+      const main = page.locator('.main');
       await expect(
         main
           .getByRole('region', { name: view, exact: true })
@@ -257,8 +261,6 @@ test('every view can be shown alone at every size', async ({ page }) => {
     }
     await page.keyboard.press('v');
     await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
-    await page.keyboard.press('v'); // leaves the stage, to which the next visit would return
-    await expect(page.getByRole('main').locator('.card').first()).toBeVisible();
   }
 });
 
@@ -276,12 +278,12 @@ test('the attribute view shows one view alone', async ({ page }) => {
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
 });
 
-test('dividers move with the pointer and with the keyboard, and nothing overlaps afterwards', async ({
+test('an embed’s dividers move with the pointer and with the keyboard, and nothing overlaps afterwards', async ({
   page,
 }) => {
   for (const [width, height] of inTurn(SIZES.slice(1), 1)) {
     await page.setViewportSize({ width, height });
-    await open(page);
+    await openWorkbench(page);
     await playUntil(page, leader(page));
     const lines = page.locator('.divider');
     await expect(lines).toHaveCount(width < 1100 ? 2 : 4);
@@ -358,12 +360,13 @@ test('the chosen tab is recognizable in a high-contrast mode', async ({ page }) 
   await open(page);
   const ground = (name: string) =>
     page.getByRole('tab', { name, exact: true }).evaluate((tab) => getComputedStyle(tab).backgroundColor);
-  expect(await ground('Faults')).not.toBe(await ground('Clients'));
+  expect(await ground('Space-time')).not.toBe(await ground('Events'));
 });
 
 test('the event at the playhead is completely visible', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
+  await openDrawer(page, 'Events');
   for (let n = 0; n < 6; n += 1) {
     await page.keyboard.press('n');
     await expect

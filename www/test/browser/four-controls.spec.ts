@@ -56,7 +56,7 @@ for (const [width, height, tag] of [
     await button(page, /^Crash/).click();
     await stepUntil(page, /x=1 survives/);
     await button(page, /^Undo/).click();
-    await button(page, 'Split').click();
+    await button(page, /^Split$/).click();
     await stepUntil(page, /is the leader in term 2/);
     await button(page, /^Undo/).click();
 

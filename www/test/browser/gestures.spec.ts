@@ -1,7 +1,7 @@
 // Gestures with mouse and fingers in the diagrams, and the page on a phone.
 
 import type { Locator, Page } from '@playwright/test';
-import { chooseControls, expect, leader, open, playUntil, server, test, timeMs } from './page.ts';
+import { chooseControls, expect, leader, open, openDrawer, playUntil, server, test, timeMs } from './page.ts';
 
 const box = async (part: Locator) => {
   const found = await part.boundingBox();
@@ -58,7 +58,7 @@ test('messages can be clicked and then dropped, held, duplicated and delivered a
 test('the space-time diagram pans and zooms with wheel, mouse and fingers', async ({ page }) => {
   await open(page);
   await playUntil(page, leader(page));
-  const diagram = page.locator('[data-picture=space-time] > svg');
+  const diagram = page.locator('[data-picture=drawer] > svg');
   const { x, y, width } = await box(diagram);
   const at = (part: number) => [x + width * part, y + 75] as const;
   const changesTicks = async (gesture: () => Promise<unknown>) => {
@@ -135,9 +135,7 @@ test('the focus stays on an action of the inspector, and in the inspector when t
   await expect(action('Crash')).toBeFocused();
 });
 
-test('the buttons for notable events and the divider between two views work with the mouse', async ({
-  page,
-}) => {
+test('the buttons for notable events work with the mouse', async ({ page }) => {
   await open(page);
   const next = page.getByRole('button', { name: 'Next notable event' });
   await next.click();
@@ -147,6 +145,10 @@ test('the buttons for notable events and the divider between two views work with
   await expect.poll(() => timeMs(page)).toBeGreaterThan(at);
   await page.getByRole('button', { name: 'Previous notable event' }).click();
   await expect.poll(() => timeMs(page)).toBe(at);
+});
+
+test('the divider between two views of an embed works with the mouse', async ({ page }) => {
+  await page.goto('./?embed&view=workbench');
   const divider = await box(page.locator('.divider[aria-orientation=vertical]').first());
   const cluster = page.locator('section.cluster');
   const { width } = await box(cluster);
@@ -160,6 +162,28 @@ test.describe('on a phone', () => {
 
   test('the tabs of the views, the controls and the help work', async ({ page }) => {
     await open(page);
+    const tabs = page.getByRole('group', { name: 'Second picture' });
+    for (const [tab, shown] of [
+      ['Logs', '[data-picture=logs] > svg'],
+      ['Details', 'svg.space-time'],
+    ] as const) {
+      await tabs.getByRole('button', { name: tab }).tap();
+      await expect(page.locator(shown)).toBeVisible();
+    }
+    await expect((await openDrawer(page, 'Events')).locator('#events')).toBeVisible();
+    await expect(server(page, /^S1, /)).toBeVisible();
+    await chooseControls(page, 'Rules');
+    await page.getByRole('switch', { name: 'One vote per term' }).tap();
+    await expect(page.getByTitle('off one-vote', { exact: true })).toBeVisible();
+    await page.keyboard.press('?');
+    const help = page.getByText('Go to the next notable event');
+    await expect(help).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(help).toHaveCount(0);
+  });
+
+  test('an embed has a tab for each view', async ({ page }) => {
+    await page.goto('./?embed&view=workbench');
     for (const [tab, shown] of [
       ['Logs', '[data-picture=logs] > svg'],
       ['Space-time', '[data-picture=space-time] > svg'],
@@ -169,13 +193,5 @@ test.describe('on a phone', () => {
       await page.getByRole('tab', { name: tab, exact: true }).tap();
       await expect(page.locator(shown).first()).toBeVisible();
     }
-    await chooseControls(page, 'Rules');
-    await page.getByRole('switch', { name: 'One vote per term' }).tap();
-    await expect(page.getByTitle('off one-vote', { exact: true })).toBeVisible();
-    await page.keyboard.press('?');
-    const help = page.getByText('Go to the next notable event');
-    await expect(help).toBeVisible();
-    await page.keyboard.press('Escape');
-    await expect(help).toHaveCount(0);
   });
 });

@@ -10,7 +10,9 @@ import {
   freshTest,
   goToPage,
   inTurn,
+  leader,
   open,
+  openDrawer,
   rendered,
   server,
   test,
@@ -141,10 +143,10 @@ test('a question is answered in the picture, is played, and counts in the list',
   );
 });
 
-test('a question can be answered on the workbench, and Tell me keeps the focus in the lesson', async ({
+test('a question can be answered on an embed’s workbench, and Tell me keeps the focus in the lesson', async ({
   page,
 }) => {
-  await openLesson(page, '02-elections');
+  await page.goto('./?embed&lesson=02-elections');
   await goToStep(page, 'A timer runs out too early');
   await button(page, 'Tell me').click();
   await expect(told(page).getByRole('heading')).toHaveText('The answer');
@@ -190,7 +192,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
   await expect(server(page, /crashed/)).toHaveCount(0);
 });
 
-test('the reader’s own run and the workbench lead back to the same screen @slow', async ({ page }) => {
+test('the reader’s own run and the drawer lead back to the same screen @slow', async ({ page }) => {
   await openLesson(page, '06-figure-8');
   await goToStep(page, '(c) S1 leads term 4');
   await expect(page.locator('.marked .entry, .marked.entry')).toHaveCount(3);
@@ -206,10 +208,10 @@ test('the reader’s own run and the workbench lead back to the same screen @slo
   await expect.poll(() => smallTexts(page)).toEqual([]);
   await button(page, 'Back to the lesson').click();
   await expect(server(page, /^S2, .*follower/)).toBeVisible();
-  await button(page, 'Workbench').click();
-  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('even entry 1 is dashed');
-  await expectAccessible(page, '.lesson-line');
-  await button(page, 'Stage').click();
+  await openDrawer(page, 'Events');
+  await expect(told(page)).toContainText('even entry 1 is dashed');
+  await expectAccessible(page, '.stage');
+  await button(page, 'Close the drawer').click();
   await expect(page.getByRole('main')).toContainText('even entry 1 is dashed');
   await goToStep(page, 'What if S1 had counted the copies?');
   await button(page, 'Replay without it ▸').click();
@@ -219,7 +221,7 @@ test('the reader’s own run and the workbench lead back to the same screen @slo
   await expect(page.getByRole('group', { name: 'Story' })).toBeVisible();
 });
 
-test('a reader chooses a lesson in the list, and completes a task on the workbench @main', async ({
+test('a reader chooses a lesson in the list, and completes a task with the drawer open @main', async ({
   page,
 }) => {
   await open(page);
@@ -229,8 +231,9 @@ test('a reader chooses a lesson in the list, and completes a task on the workben
   await page.getByRole('link', { name: /^Terms and leader election/ }).press('Enter');
   await expect(largeButton(page)).toBeFocused();
   await goToStep(page, 'Crash the leader');
-  await button(page, 'Workbench').click();
-  await page.getByRole('button', { name: 'Power off' }).click();
+  await openDrawer(page, 'Space-time');
+  await leader(page).click();
+  await chooseMore(page, 'Power off');
   await expect(largeButton(page)).toHaveText('Let time run ▸');
   await server(page, /^S1, /).focus();
   await page.keyboard.press('g');

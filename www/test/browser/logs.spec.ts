@@ -1,59 +1,62 @@
 // Long logs, the inspector for log entries, and the faults that the cluster and the inspector show.
 
 import type { Locator, Page } from '@playwright/test';
-import { expect, openText, rendered, test, timeMs } from './page.ts';
+import { expect, openDrawer, openText, rendered, test, timeMs } from './page.ts';
 
 const LONG = 'raft 1\nservers 3\n@0ms timeout S1\n@200ms load C1 put every 20ms\n@3s end\n';
 
-const overview = (page: Page): Locator => page.getByRole('slider', { name: 'First entry shown' });
-const follow = (page: Page): Locator => page.getByRole('switch', { name: 'Follow the end of the logs' });
-const first = async (page: Page): Promise<number> =>
-  Number(await overview(page).getAttribute('aria-valuenow'));
-const entry = (page: Page, name: RegExp | string): Locator =>
-  page.getByRole('group', { name: 'Logs' }).getByRole('button', { name });
+const overview = (within: Page | Locator): Locator => within.getByRole('slider', { name: 'First entry shown' });
+const follow = (drawer: Locator): Locator => drawer.getByRole('switch', { name: 'Follow the end of the logs' });
+const first = async (within: Page | Locator): Promise<number> =>
+  Number(await overview(within).getAttribute('aria-valuenow'));
+const entry = (within: Page | Locator, name: RegExp | string): Locator =>
+  within.getByRole('group', { name: 'Logs' }).getByRole('button', { name });
 
-const openLong = async (page: Page): Promise<void> => {
+/** Opens long logs in *Log details*, and returns the drawer. */
+async function openLong(page: Page): Promise<Locator> {
   await openText(page, LONG);
   await page.keyboard.press('End');
-  await expect(overview(page)).toBeVisible();
-};
+  const drawer = await openDrawer(page, 'Log details');
+  await expect(overview(drawer)).toBeVisible();
+  return drawer;
+}
 
 test('a long log scrolls with keys, wheel and pointer, and follows new entries again at its end', async ({
   page,
 }) => {
-  await openLong(page);
-  await expect(follow(page)).toBeChecked();
-  const end = await first(page);
+  const drawer = await openLong(page);
+  await expect(follow(drawer)).toBeChecked();
+  const end = await first(drawer);
   expect(end).toBeGreaterThan(30);
-  await overview(page).focus();
+  await overview(drawer).focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(follow(page)).not.toBeChecked();
-  expect(await first(page)).toBe(end - 1);
+  await expect(follow(drawer)).not.toBeChecked();
+  expect(await first(drawer)).toBe(end - 1);
   await page.keyboard.press('Home');
-  await expect(entry(page, /^S2 entry 1: no-op/)).toBeVisible();
-  await expect(entry(page, /^S2 entry 1: no-op/).getByText('no-op', { exact: true })).toBeVisible();
+  await expect(entry(drawer, /^S2 entry 1: no-op/)).toBeVisible();
+  await expect(entry(drawer, /^S2 entry 1: no-op/).getByText('no-op', { exact: true })).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(entry(page, /^S2 entry 1: no-op/)).toHaveCount(0);
+  await expect(entry(drawer, /^S2 entry 1: no-op/)).toHaveCount(0);
   // The wheel scrolls by fractions of a column.
-  const there = await first(page);
-  await entry(page, 'Log of S2').hover();
+  const there = await first(drawer);
+  await entry(drawer, 'Log of S2').hover();
   await page.mouse.wheel(0, 29);
-  await expect.poll(() => first(page)).toBeCloseTo(there + 0.5, 0);
+  await expect.poll(() => first(drawer)).toBeCloseTo(there + 0.5, 0);
   // Dragging scrolls the logs and selects nothing.
-  const box = await page.locator('[data-picture=logs]').boundingBox();
+  const box = await page.locator('[data-picture=drawer]').boundingBox();
   if (!box) throw new Error('no logs');
-  const before = await first(page);
+  const before = await first(drawer);
   const [x, y] = [box.x + box.width * 0.7, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x - 60, y, { steps: 4 });
   await page.mouse.move(x - 130, y, { steps: 4 });
   await page.mouse.up();
-  expect(await first(page)).toBeGreaterThan(before + 1);
+  expect(await first(drawer)).toBeGreaterThan(before + 1);
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toHaveCount(0);
-  await follow(page).click();
-  await expect(follow(page)).toBeChecked();
-  expect(await first(page)).toBe(end);
+  await follow(drawer).click();
+  await expect(follow(drawer)).toBeChecked();
+  expect(await first(drawer)).toBe(end);
 });
 
 for (const [width, height, entries, flow] of [
@@ -110,10 +113,10 @@ test('the lower edge of a leader’s card cuts no row', async ({ page }) => {
 });
 
 test('only the visible entries of long logs are drawn', async ({ page }) => {
-  await openLong(page);
-  const cells = page.locator('svg.logs .entry');
+  const drawer = await openLong(page);
+  const cells = drawer.locator('svg.logs .entry');
   expect(await cells.count()).toBeLessThan(60);
-  await overview(page).focus();
+  await overview(drawer).focus();
   for (const key of ['PageUp', 'PageUp', 'Home', 'End']) {
     await page.keyboard.press(key);
     await expect.poll(() => cells.count()).toBeLessThan(60);
@@ -123,14 +126,14 @@ test('only the visible entries of long logs are drawn', async ({ page }) => {
 test('the inspector shows which servers have an entry and since when it is committed, also if it is not visible', async ({
   page,
 }) => {
-  await openLong(page);
-  await overview(page).focus();
+  const drawer = await openLong(page);
+  await overview(drawer).focus();
   await page.keyboard.press('Home');
-  await entry(page, /^S1 entry 3: /).click();
+  await entry(drawer, /^S1 entry 3: /).click();
   const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
   await expect(inspector).toContainText('Confirmed by 2 of 3');
   await expect(inspector.getByRole('row', { name: /^S\d on disk/ })).toHaveCount(3);
-  await follow(page).click();
+  await follow(drawer).click();
   await expect(inspector.getByRole('row', { name: /^S3 on disk \d+/ })).toBeVisible();
   const end = await timeMs(page);
   await inspector.getByRole('row', { name: /^S3/ }).getByRole('button').click();
@@ -146,7 +149,8 @@ test('the inspector names the majorities that an uncommitted entry needs @slow',
     'raft 1\nservers 6\nvoters 3\n@0ms timeout S1\n@100ms C1 put x=1\n@190ms crash S3\n@200ms voters S1 S4 S5\n@201ms end\n',
   );
   await page.keyboard.press('End');
-  await entry(page, /^S1 entry 3: voters S1 S2 S3 → S1 S4 S5/).click();
+  const drawer = await openDrawer(page, 'Log details');
+  await entry(drawer, /^S1 entry 3: voters S1 S2 S3 → S1 S4 S5/).click();
   await expect(page.getByRole('region', { name: 'Inspector', exact: true })).toContainText(
     'It is on 1 of 3 new voters and 1 of 3 old voters; 2 and 2 are needed',
   );

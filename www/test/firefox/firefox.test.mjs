@@ -25,7 +25,7 @@ import {
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
 
 const LEADER = /^S\d, .*leader/;
-const SPACE_TIME = '[data-picture=space-time] > svg';
+const SPACE_TIME = '[data-picture=drawer] > svg';
 
 describe('Firefox', { skip: FIREFOX.skip }, () => {
   const { running, pageTest, slowPageTest } = browserSuite(FIREFOX);
@@ -191,7 +191,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
   pageTest(
     'the editor reports and corrects an error, and shows the commands given on the page',
     async (app) => {
-      await app.click('button', /^Edit the scenario$/);
+      await app.click('tab', /^Script$/);
       await app.typeOver(/^Scenario$/, 'raft 1\nservers 3\n@100ms crsh S1\n');
       await app.find('text', /line 3, column 8/i);
       await app.click('button', /^Write @100ms crash S1$/);
@@ -334,7 +334,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.click('button', LEADER);
     await app.click('button', /^Crash$/);
     await app.pressUntil('button', /^S\d, .*crashed/);
-    await app.click('button', /^Edit the scenario$/);
+    await app.click('tab', /^Script$/);
     await app.find('field', /^Scenario$/);
     await app.find('status', /^This text is running$/);
     assert.equal(await app.count('text', /could not be loaded/), 0);

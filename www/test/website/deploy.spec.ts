@@ -93,7 +93,7 @@ const ready = (page: Page) => expect(page.getByRole('button', { name: /^S1, / })
 
 /** The editor is a part that loads on first use. */
 async function openEditor(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Edit the scenario' }).click();
+  await page.getByRole('tab', { name: 'Script' }).click();
   await expect(page.locator('.cm-content')).toBeVisible();
 }
 
