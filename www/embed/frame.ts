@@ -45,6 +45,7 @@ export function embed(element: HTMLElement, query: URLSearchParams): void {
   }
   // The document's sheet makes the element a block, which would leave no room for its caption and links.
   element.style.display = 'flex';
+  element.style.boxSizing = 'border-box'; // otherwise its border would make the frame scroll
   defineEmbedded();
   const height = (): number => {
     if (element.shadowRoot?.querySelector('.figure:not(.fitted), .story-page')) return contentHeight(element);
