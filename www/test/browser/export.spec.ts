@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
-import { chooseScenario, expect, open, runText, test, timeMs } from './page.ts';
+import { chooseScenario, expect, open, openDrawer, runText, test, timeMs } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -240,6 +240,7 @@ test('the trace and the history can be saved as JSON Lines with the keyboard', a
 test('the comparison of the read modes can be saved as a picture @slow', async ({ page, browser }) => {
   await open(page);
   await chooseScenario(page, 'Five ways to read');
+  await openDrawer(page, 'Read statistics');
   await expect(page.getByRole('table', { name: 'Comparison of read modes' })).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Progress of the runs' })).toHaveCount(0);
   await openDialog(page);

@@ -46,8 +46,9 @@ function elementsThatDoNotFit(page: Page): Promise<string[]> {
       if (box.width === 0 || box.height === 0) continue;
       if (box.left < -0.5 || box.right > window.innerWidth + 0.5)
         found.push(`${name(element)} leaves the page`);
-      if (element.matches('.title span')) continue; // like a drop-down list, it shortens its text
+      if (element.matches('.title span, .drawer .standing')) continue; // like a drop-down list, they shorten their text
       const style = getComputedStyle(element);
+      if (style.clipPath === 'inset(50%)') continue; // only for screen readers
       if (style.overflowY === 'hidden' && element.scrollHeight > element.clientHeight + 1)
         found.push(`${name(element)} is cut off below: ${element.scrollHeight} > ${element.clientHeight}`);
       // A drop-down list shortens its text; fields and editors scroll horizontally.
@@ -126,9 +127,7 @@ async function* looks(page: Page): AsyncGenerator<string> {
   yield 'inspector';
   await page.keyboard.press('i');
   for (let i = 0; i < 3; i++) await page.keyboard.press('n');
-  await expect(
-    page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }),
-  ).toBeVisible();
+  await expect(page.locator('.inspect-card').getByRole('button', { name: 'Heal' })).toBeVisible();
   yield 'split';
   await page.keyboard.press('c');
   for (let i = 0; i < 6; i++) await page.keyboard.press('n');

@@ -31,10 +31,7 @@ async function touch(page: Page, ...steps: (readonly (readonly [number, number])
 }
 
 test('messages can be clicked and then dropped, held, duplicated and delivered at once', async ({ page }) => {
-  await open(page);
-  await page.keyboard.press('1');
-  await page.keyboard.press('t');
-  await playUntil(page, server(page, /^S1 to S5, /), 'ArrowRight');
+  await page.goto('./#raft+1/seed+1/set+latency+10ms/0ms+timeout+S1/at=8ms');
   const apply = async (to: string, action: string) => {
     const { x, y, width, height } = await box(server(page, new RegExp(`^S1 to ${to}, `)).locator('.hit'));
     await page.mouse.click(x + width / 2, y + height / 2);
@@ -52,7 +49,7 @@ test('messages can be clicked and then dropped, held, duplicated and delivered a
   await expect(server(page, /^S1 to S4, /)).toHaveCount(2);
   await apply('S5', 'Deliver now');
   await expect(server(page, /^S5, .*voted for S1/)).toBeVisible();
-  await expect(page.getByRole('button', { name: /^Undo deliver m/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Undo “Deliver / })).toBeVisible();
 });
 
 test('the space-time diagram pans and zooms with wheel, mouse and fingers', async ({ page }) => {
@@ -96,7 +93,7 @@ test('a finger cuts a link, drags a server into the water, and drags it back', a
   const [from, to] = [await centre('S1'), await centre('S3')];
   const between = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2] as const;
   await touch(page, [from], [[from[0], from[1] + 20]], [between], [to]);
-  await expect(page.getByRole('button', { name: 'Undo cut S1->S3' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Undo “Cut the link S1 → S3”' })).toBeVisible();
 
   // Records the parts that glide, because a busy machine may look too late.
   await page.evaluate(() => {
@@ -165,7 +162,7 @@ test.describe('on a phone', () => {
     const tabs = page.getByRole('group', { name: 'Second picture' });
     for (const [tab, shown] of [
       ['Logs', '[data-picture=logs] > svg'],
-      ['Details', 'svg.space-time'],
+      ['Details', '[data-picture=drawer] > svg'],
     ] as const) {
       await tabs.getByRole('button', { name: tab }).tap();
       await expect(page.locator(shown)).toBeVisible();

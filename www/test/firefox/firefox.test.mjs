@@ -118,7 +118,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
         ring.map(([right, down]) => ({ x: centre.x + right * radius, y: centre.y + down * radius })),
       );
       await app.find('button', /^S1, .*candidate/);
-      await app.pressUntil('button', /^S1 to S5, /);
+      await app.visit(`${running.server.address}#raft+1/seed+1/set+latency+10ms/0ms+timeout+S1/at=8ms`);
       const apply = async (to, action) => {
         const { centre } = await app.box(`[aria-label^="S1 to ${to}, "] .hit`);
         await app.page.mouse.click(centre.x, centre.y);
@@ -138,7 +138,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       );
       await apply('S5', /^Deliver now$/);
       await app.find('button', /^S5, .*voted for S1/);
-      await app.find('button', /^Undo deliver m/);
+      await app.find('button', /^Undo “Deliver /);
     },
   );
 
