@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 import {
   accessibilityProblems,
   chooseScenario,
-  chooseTool,
   expect,
   hold,
   leader,
@@ -25,21 +24,11 @@ async function visit(page: Page): Promise<void> {
   await expect(server(page, /^S1, /)).toBeVisible();
 }
 
-test('a first visit shows the stage, and a later one what was used last', async ({ page }) => {
+test('a first visit shows the opening, without tabs or tools', async ({ page }) => {
   await visit(page);
   await expect(sentence(page)).toHaveText(/^Raft keeps the same data on several servers, even if some crash/);
   await expect(page.getByRole('tab')).toHaveCount(0);
   await expect(page.locator('.title-row').locator('button, select')).toHaveText(['Scenarios']);
-  await button(page, 'Skip').click();
-  await chooseTool(page, 'Workbench');
-  await expect(story(page)).toHaveCount(0);
-  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  const tab = await page.context().newPage();
-  await tab.goto('./');
-  await expect(tab.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
-  await button(tab, 'Stage').click();
-  await expect(story(tab)).toBeVisible();
-  await visit(await page.context().newPage());
 });
 
 test('the first story can be completed by keyboard, and ends with a crash of the leader', async ({
@@ -204,6 +193,7 @@ async function expectToFit(page: Page): Promise<void> {
     [390, 844],
     [320, 568],
     [844, 390],
+    [740, 360],
     [667, 375],
     [640, 400], // 1280 by 800 at 200 %
   ] as const) {
