@@ -8,6 +8,8 @@ import type { ViewModel } from '../../state/view-model.ts';
 /** The shortest time between two announcements during playback. */
 const PAUSE_MS = 2_500;
 
+type Told = Pick<ViewModel, 'past' | 'frame' | 'trace' | 'narration' | 'violation' | 'ui'>;
+
 export class Announcer {
   readonly #say: (words: string) => void;
   #announced: { branch: number; seq: number; atUs: number } | null = null;
@@ -18,13 +20,10 @@ export class Announcer {
   }
 
   /** Announces the step or the last event before the playhead, unless it was announced already. `now` is real time in ms. */
-  tell(
-    { past, frame, trace, narration, ui }: Pick<ViewModel, 'past' | 'frame' | 'trace' | 'narration' | 'ui'>,
-    playing: boolean,
-    now: number,
-  ): void {
+  tell({ past, frame, trace, narration, violation, ui }: Told, playing: boolean, now: number): void {
     const step = narration?.steps[narration.at];
-    const event = step ?? past[past.length - 1];
+    // As in the stage's sentence, a violation takes the place of the step before it.
+    const event = step && violation && violation.seq > step.seq ? violation : (step ?? past[past.length - 1]);
     const { branch } = frame;
     const last = this.#announced;
     if (!event || (last?.seq === event.seq && last.atUs === event.atUs && last.branch === branch)) return;
