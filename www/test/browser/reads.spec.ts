@@ -1,11 +1,22 @@
 // The comparison of the read modes.
 
-import { expect, freshTest, leader, open, playUntil, scenarioTitle, test, timeMs } from './page.ts';
+import {
+  expect,
+  freshTest,
+  leader,
+  open,
+  openDrawer,
+  playUntil,
+  scenarioTitle,
+  test,
+  timeMs,
+} from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
 test('all read modes are compared, and a click on a stale read opens its run', async ({ page }) => {
   await open(page, 'four-ways-to-read');
+  await openDrawer(page, 'Read statistics');
   const table = page.getByRole('table', { name: 'Comparison of read modes' });
   await expect(
     table.getByRole('row', { name: /^ReadIndex 95\.7 % 76\.7 313 11\.1 linearizable/ }),
@@ -14,13 +25,15 @@ test('all read modes are compared, and a click on a stale read opens its run', a
   const first = table.getByRole('list', { name: 'Stale reads, Any server' }).getByRole('button').first();
   await expect(first).toContainText('C2 get x → nothing; put x=1 was acknowledged');
   await first.click();
-  await expect.poll(() => timeMs(page)).toBe(504);
+  await expect.poll(() => timeMs(page)).toBe(504.011);
   await expect(first).toHaveAttribute('aria-pressed', 'true');
+  await openDrawer(page, 'Space-time');
   await expect(page.locator('svg.space-time .op.selected')).toHaveAttribute(
     'aria-label',
     /^C2: get x → none ✗ stale/,
   );
   await expect(page.getByText('C2 wants to get x stale.').last()).toBeVisible();
+  await openDrawer(page, 'Read statistics');
   await expect(table.getByRole('button', { name: 'Any server', exact: true })).toHaveAttribute(
     'aria-pressed',
     'true',
@@ -37,7 +50,8 @@ test('the axis shows the share of reads that were answered within a time, with t
   page,
 }) => {
   await open(page, 'four-ways-to-read');
-  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
+  await openDrawer(page, 'Read statistics');
+  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.8/ })).toBeVisible();
   const axis = page.getByRole('slider', { name: 'Answered within' });
   await axis.focus();
   await expect(axis).toHaveAttribute('aria-valuetext', /^25\.1 ms: Any server \d/);
@@ -45,7 +59,8 @@ test('the axis shows the share of reads that were answered within a time, with t
   await expect(axis).toHaveAttribute('aria-valuetext', /^27\.6 ms: /);
   await expect(page.locator('.within')).toHaveCount(5);
   const histogram = page.locator('.way .took').last();
-  await histogram.hover({ position: { x: 100, y: 8 } });
+  const width = (await histogram.boundingBox())?.width ?? 0;
+  await histogram.hover({ position: { x: 0.7 * width, y: 8 } });
   await expect(axis).toHaveAttribute('aria-valuetext', /^1\d\d ms: Any server 9\d\.\d %, .*log 9\d\.\d %$/);
 });
 
@@ -55,7 +70,7 @@ test('a button adds reads to a scenario without them, and the comparison follows
   await open(page);
   await playUntil(page, leader(page));
   await expect(page.getByRole('table')).toHaveCount(0);
-  for (let n = 0; n < 5; n += 1) await page.keyboard.press('v');
+  await openDrawer(page, 'Read statistics');
   await expect(page.getByText('No client reads in this scenario.')).toBeVisible();
   await page.getByRole('button', { name: /load C1 mixed 80% every 20ms$/ }).click();
   const stale = page.getByRole('row', { name: /^Any server/ });
@@ -81,7 +96,8 @@ freshTest('nothing runs after the comparison is complete', async ({ page }) => {
     };
   });
   await open(page, 'four-ways-to-read');
-  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.9/ })).toBeVisible();
+  await openDrawer(page, 'Read statistics');
+  await expect(page.getByRole('row', { name: /^Through the log 96\.2 % 68\.7 366 5\.8/ })).toBeVisible();
   const asked = () => page.evaluate(() => (window as never as { counts: { idle: number } }).counts.idle);
   const before = await asked();
   expect(before).toBeGreaterThan(1);

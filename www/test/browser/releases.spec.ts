@@ -86,9 +86,9 @@ async function visit(page: Page): Promise<void> {
 
 const ready = (page: Page) => expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
 
-/** Opens the editor, which is fetched only when somebody opens it. */
+/** Opens the editor, which is fetched only when somebody opens it. The opening has no button for the drawer. */
 async function openEditor(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Edit the scenario' }).click();
+  await page.keyboard.press('e');
   await expect(page.getByRole('textbox', { name: 'Scenario' })).toBeVisible();
 }
 
@@ -266,7 +266,7 @@ test.describe('without a service worker', () => {
     await page.goto(server.address);
     await ready(page);
     publish(2);
-    await page.getByRole('button', { name: 'Edit the scenario' }).click();
+    await page.keyboard.press('e');
     await expect.poll(() => releases(page).catch(() => null)).toEqual([2]);
     expectProblems(page); // the browser reports the missing file
   });

@@ -2,7 +2,7 @@
 
 import { type Browser, expect } from '@playwright/test';
 import { freshTest as test } from './fixtures.ts';
-import { chooseTool, rendered } from './page.ts';
+import { rendered } from './page.ts';
 
 interface TraceEvent {
   readonly name: string;
@@ -24,9 +24,10 @@ test('a new shape in the cluster restyles nothing else', async ({ page, browser 
   await page.keyboard.press('Escape');
   await expect(page.locator('.inspect-card')).toBeHidden();
   // Chromium remembers which elements a :has() has looked at, so the stage must be new.
-  await chooseTool(page, 'Workbench');
-  await expect(page.locator('[data-picture=space-time]')).toBeVisible();
-  await page.getByRole('button', { name: 'Stage' }).click();
+  await page.keyboard.press('q');
+  await expect(page.locator('.ask-text')).toBeVisible();
+  await page.keyboard.press('q');
+  await expect(page.locator('.stage-grid')).toBeVisible();
   await browser.startTracing(page, { categories: ['devtools.timeline'] });
   await page.locator('.stage svg.cluster').evaluate((cluster) => {
     cluster.getBoundingClientRect();

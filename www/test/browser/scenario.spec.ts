@@ -10,6 +10,7 @@ import {
   freshTest,
   leader,
   open,
+  openDrawer,
   openText,
   playUntil,
   rendered,
@@ -57,10 +58,9 @@ test('preset scenarios have the recorded fingerprint @slow', async ({ page }) =>
     const [name = '', fingerprint = '', events = ''] = line.split(' ');
     await chooseScenario(page, new RegExp(`^${name} +(.*)`, 'm').exec(order)?.[1] ?? '');
     await page.keyboard.press('End');
-    await page.locator('button.badge').first().press('Enter');
+    const checks = await openDrawer(page, 'Checks');
     const told = `${events} events with the fingerprint ${fingerprint}`;
-    await expect.poll(() => page.getByRole('dialog').textContent(), soon).toContain(told);
-    await page.keyboard.press('Escape');
+    await expect.poll(() => checks.textContent(), soon).toContain(told);
   }
 });
 
@@ -98,7 +98,7 @@ freshTest('the page reports a failure of the engine and restarts the scenario', 
 
 test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await open(page);
-  const said = page.locator('p.said');
+  const said = page.locator('.stage-text');
   await playUntil(page, leader(page));
   await leader(page).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
@@ -123,6 +123,7 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await server(page, new RegExp(`^${old}, `)).click();
   await rendered(page);
   await chooseMore(page, 'Read x here');
+  await openDrawer(page, 'Checks');
   await playUntil(page, page.getByText('Not linearizable:'));
   await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: 'Heal' }).click();
   await playUntil(page, server(page, new RegExp(`^${old}, .*follower`)));
@@ -145,7 +146,7 @@ test('the keys lead to a stale read, and a command at the end of the run continu
   await page.keyboard.press('a');
   await expect(page.getByRole('button', { name: /^Client C1, put x=11 ✓/ })).toBeVisible();
   await page.keyboard.press('r');
-  await expect(page.getByText('Not linearizable:')).toBeVisible();
+  await expect(page.locator('.stage-text.bad')).toContainText(/answers 10, but x is already 11/);
   await page.keyboard.press('h');
   await expect(leader(page)).toHaveCount(1);
 });

@@ -1,7 +1,7 @@
 // What all pages share: the bar, and the browser's history.
 
 import type { Page } from '@playwright/test';
-import { chooseTool, expect, galleryButton, goToPage, scenarioTitle, server, test } from './page.ts';
+import { expect, galleryButton, goToPage, openDrawer, scenarioTitle, server, test } from './page.ts';
 
 const PAGES = [
   'Intro',
@@ -19,8 +19,6 @@ const PAGES = [
 
 const bar = (page: Page) => page.getByRole('banner');
 const current = (page: Page) => page.locator('.site-bar [aria-current=page]');
-const view = (page: Page, name: string) =>
-  page.getByRole('group', { name: 'View' }).getByRole('button', { name });
 
 test('every page has the same bar, which is a menu on a phone, and a frame has none', async ({ page }) => {
   await page.route('**/raft_worker_wasm_bg*', () => {}); // no search or experiment needs to run
@@ -52,15 +50,14 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
   await expect(page.locator('.site-bar')).toHaveCount(0);
 });
 
-test('Back and Forward lead through stage, workbench, lessons and other pages, and keep the run', async ({
+test('Back and Forward lead through the stage, lessons and other pages, and keep the run and the drawer', async ({
   page,
 }) => {
   const crashed = server(page, /^S2, .*crashed/);
   const lessons = page.getByRole('dialog', { name: 'Lessons' });
   await page.goto('./');
   await page.getByRole('button', { name: 'Skip' }).click();
-  await chooseTool(page, 'Workbench');
-  await expect(page.getByRole('combobox', { name: 'Views shown' })).toBeVisible();
+  const drawer = await openDrawer(page, 'Events');
   for (const key of ['n', '2', 'c']) await page.keyboard.press(key);
   await goToPage(page, 'Lessons');
   await lessons.getByRole('link', { name: /^Terms and leader election/ }).click();
@@ -74,13 +71,10 @@ test('Back and Forward lead through stage, workbench, lessons and other pages, a
   await expect(lessons).toBeVisible();
   await page.goBack();
   await expect(lessons).toHaveCount(0);
-  await expect(view(page, 'Workbench')).toHaveAttribute('aria-pressed', 'true');
-  await expect(crashed).toBeVisible();
-  await page.goBack();
-  await expect(page.locator('.page.stage')).toBeVisible();
+  await expect(drawer.getByRole('tab', { name: 'Events' })).toHaveAttribute('aria-selected', 'true');
   await expect(crashed).toBeVisible();
   await expect(current(page)).toHaveText('Play');
-  for (let n = 0; n < 3; n += 1) await page.goForward();
+  for (let n = 0; n < 2; n += 1) await page.goForward();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
   await expect(current(page)).toHaveText('Lessons');
 

@@ -12,7 +12,8 @@ test('the editor shows the result of each step, and the stage plays them one by 
 
   await line('start').click();
   await page.keyboard.press('ControlOrMeta+Enter');
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await page.getByRole('button', { name: 'Close the drawer' }).click();
+  await page.getByLabel('Speed').selectOption({ label: 'Auto speed' });
   const sentence = page.locator('.stage-text');
   await expect(sentence).toContainText('on 2 of 3 servers and is committed');
   await page.getByRole('button', { name: 'Continue' }).click();
