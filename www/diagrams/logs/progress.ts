@@ -35,13 +35,20 @@ export const progressLayer = (
     const { height } = grid.cell;
     // Two lines of text fill such a cell to its edges.
     const isFull = height >= STACKED_CELL && height < STACKED_CELL + 8;
-    const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5); // a clipped row has less room
+    // One line fills such a cell, so the triangles are flat and stay outside it.
+    const isLow = grid.scrolls && height < 19;
+    let top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5); // a clipped row has less room
+    let scale = height > 20 && !isFull ? '' : ' scale(0.72)';
+    if (isLow) {
+      top -= 1;
+      scale = ' scale(0.72 0.5)';
+    }
     // Between close rows, a triangle would cover the text above it. So it moves down, beside the term.
     const shift = isFull && !hasMatch && grid.row - height < 6 ? { x: -13, y: 3 } : { x: 0, y: 0 };
     const mark = (index: number, look: keyof typeof TRIANGLES, y: number, description: string) => {
       if (!isInView(index, grid)) return nothing;
       const x = columnCentre(index, grid) + shift.x;
-      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y: y + shift.y })}${height > 20 && !isFull ? '' : ' scale(0.72)'}"><title>${withNames(ui, description)}</title></path>`;
+      return svg`<path class=${look} d=${TRIANGLES[look]} transform="${translate({ x, y: y + shift.y })}${scale}"><title>${withNames(ui, description)}</title></path>`;
     };
     return svg`<g class="progress ${termClass(leader.term)}">
       ${nextIndex > lastIndex && !grid.scrolls && isInView(nextIndex, grid) ? emptyPlace(nextIndex, grid) : nothing}
