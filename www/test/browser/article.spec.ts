@@ -22,13 +22,15 @@ test('an article has one button and one link, which opens the same moment', asyn
   await expect(link).toHaveAttribute('href', /\/at=460ms$/);
 });
 
-test('the share dialog offers the stage for other pages, also from the workbench @slow', async ({ page }) => {
+test('the share dialog offers the stage for other pages, also with the drawer open @slow', async ({
+  page,
+}) => {
   await open(page);
   await page.keyboard.press('s');
   const text = page.getByRole('textbox', { name: 'Text to copy' });
   await page.getByRole('button', { name: 'Embed', exact: true }).click();
   await expect(text).toHaveValue(
-    /<raft-playground figure view="stage" show="cluster logs" .* replay Style="display:block;height:/,
+    /<raft-playground figure view="stage" show="cluster logs moves" .* replay Style="display:block;height:/,
   );
   await page.getByRole('button', { name: 'Copy iframe' }).click();
   await expect(text).toHaveValue(/^<iframe .*\/by=/);
