@@ -102,16 +102,16 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
   await playUntil(page, leader(page));
   await leader(page).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(said).toContainText('There is no leader. S3 is down.'); // a summary, because the author's caption no longer applies
+  await expect(said).toContainText('S3 crashed. It was the leader.'); // the author's caption no longer applies
   await playUntil(page, leader(page));
-  await expect(said).toHaveText(/^S\d is the leader in term 2\. S3 is down\./);
+  await expect(said).toContainText(/S\d .*term 2/);
   const old = (await leader(page).getAttribute('aria-label'))?.slice(0, 2) ?? '';
   await leader(page).click();
   await rendered(page);
   await page.getByRole('button', { name: 'Split off', exact: true }).click();
   const other = server(page, new RegExp(`^S[^3${old[1]}], .*leader`));
   await playUntil(page, other);
-  await expect(said).toContainText(`${old} believes it is the leader, but cannot commit new entries.`);
+  await expect(server(page, new RegExp(`^${old}, `))).toContainText('stale leader');
   await page.getByRole('button', { name: /^Client C1/ }).click();
   await rendered(page);
   await page
@@ -119,7 +119,7 @@ test('clicks lead from an election to a stale read @slow', async ({ page }) => {
     .first()
     .click();
   // The scenario's own write has stayed in the first variation.
-  await playUntil(page, page.getByRole('button', { name: /^Client C1, put x=1 ✓/ }));
+  await playUntil(page, page.getByRole('button', { name: /^Client C1, .*x=1\b.*written/ }));
   await server(page, new RegExp(`^${old}, `)).click();
   await rendered(page);
   await chooseMore(page, 'Read x here');
@@ -142,10 +142,12 @@ test('the keys lead to a stale read, and a command at the end of the run continu
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
   const at = await leader(page).getAttribute('aria-label');
   for (const key of [at?.[1] ?? '', 'i']) await page.keyboard.press(key);
-  await expect(leader(page)).toHaveCount(2); // a write is sent only once, to the newest leader
-  await page.keyboard.press('a');
-  await expect(page.getByRole('button', { name: /^Client C1, put x=11 ✓/ })).toBeVisible();
-  await page.keyboard.press('r');
+  await expect(leader(page)).toHaveCount(2);
+  // A write or a read goes to the selected server.
+  const successor = await server(page, new RegExp(`^S[^${at?.[1]}], .*leader`)).getAttribute('aria-label');
+  for (const key of [successor?.[1] ?? '', 'a']) await page.keyboard.press(key);
+  await expect(page.getByRole('button', { name: /^Client C1, .*x=11.*written/ })).toBeVisible();
+  for (const key of [at?.[1] ?? '', 'r']) await page.keyboard.press(key);
   await expect(page.locator('.stage-text.bad')).toContainText(/answers 10, but x is already 11/);
   await page.keyboard.press('h');
   await expect(leader(page)).toHaveCount(1);
