@@ -86,7 +86,7 @@ test('inlined files keep their look, and leave the page as it is', async ({ page
     ])),
   ];
   expect(new Set(files).size).toBe(files.length);
-  expect(files.join('')).toContain("url('#"); // the pattern of the paused server
+  expect(files.join('')).toMatch(/url\('?#/); // the window of the space-time diagram
   for (const file of files)
     for (const [, id] of file.matchAll(/(?:url\('?|href=")#([\w-]+)/g)) expect(file).toContain(` id="${id}"`);
 

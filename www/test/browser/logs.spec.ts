@@ -5,8 +5,10 @@ import { expect, openDrawer, openText, rendered, test, timeMs } from './page.ts'
 
 const LONG = 'raft 1\nservers 3\n@0ms timeout S1\n@200ms load C1 put every 20ms\n@3s end\n';
 
-const overview = (within: Page | Locator): Locator => within.getByRole('slider', { name: 'First entry shown' });
-const follow = (drawer: Locator): Locator => drawer.getByRole('switch', { name: 'Follow the end of the logs' });
+const overview = (within: Page | Locator): Locator =>
+  within.getByRole('slider', { name: 'First entry shown' });
+const follow = (drawer: Locator): Locator =>
+  drawer.getByRole('switch', { name: 'Follow the end of the logs' });
 const first = async (within: Page | Locator): Promise<number> =>
   Number(await overview(within).getAttribute('aria-valuenow'));
 const entry = (within: Page | Locator, name: RegExp | string): Locator =>
@@ -59,10 +61,11 @@ test('a long log scrolls with keys, wheel and pointer, and follows new entries a
   expect(await first(drawer)).toBe(end);
 });
 
-for (const [width, height, entries, flow] of [
-  [1366, 768, 10, 0],
-  [1366, 768, 6, 1],
-  [390, 844, 5, 0],
+// One page back is fewer entries where the oldest ones show only their terms, so that their texts come into view.
+for (const [width, height, entries, back, flow] of [
+  [1366, 768, 10, 9, 0],
+  [1366, 768, 8, 5, 1],
+  [390, 844, 8, 4, 0],
 ] as const)
   test(`the stage shows ${entries} entries at ${width} px, and scrolls to the earlier ones`, async ({
     page,
@@ -74,16 +77,18 @@ for (const [width, height, entries, flow] of [
     const cells = entry(page, /^S2 entry /);
     await expect(cells).toHaveCount(entries);
     const end = await first(page);
+    await page.locator('.paging .earlier').click();
+    await expect.poll(() => first(page)).toBe(end - back);
+    expect(await cells.count()).toBeGreaterThan(back);
     const place = await cells.first().boundingBox();
     if (!place) throw new Error('no entry');
-    await page.locator('.paging .earlier').click();
-    await expect.poll(() => first(page)).toBe(end - entries + 1);
     await overview(page).press('Home');
     await expect(entry(page, /^S2 entry 1, term 1: no-op/)).toBeVisible();
-    await expect(cells).toHaveCount(entries);
-    expect(await cells.first().boundingBox()).toEqual(place);
+    expect(await cells.count()).toBeGreaterThan(back);
+    expect(await cells.first().boundingBox()).toMatchObject({ x: place.x, y: place.y, height: place.height });
     // A drag by three columns selects nothing.
-    const pitch = ((await cells.nth(1).boundingBox())?.x ?? 0) - place.x;
+    const xOf = async (n: number) => (await cells.nth(n).boundingBox())?.x ?? 0;
+    const pitch = (await xOf(2)) - (await xOf(1));
     await page.mouse.move(place.x + 3.5 * pitch, place.y + 5);
     await page.mouse.down();
     await page.mouse.move(place.x + 0.5 * pitch, place.y + 5, { steps: 4 });

@@ -80,16 +80,15 @@ test.describe('on a first visit', () => {
     await expect(stage.locator('[data-control=crash]')).toBeFocused();
   });
 
-  test('the menu of a client loads before the first action', async ({ page, context }) => {
+  test('the card of a client loads before the first action', async ({ page, context }) => {
     // On a busy machine, the network is also idle while the engine starts.
-    const menu = page.waitForRequest(/\/menu-[\w-]{8}\.js/);
+    const cards = page.waitForRequest(/\/cards-[\w-]{8}\.js/);
     await page.goto('./?scenario=first-value&view=stage&at=500ms');
-    await page.evaluate(`import('${(await menu).url()}').then(() => {})`);
+    await page.evaluate(`import('${(await cards).url()}').then(() => {})`);
+    await page.waitForLoadState('networkidle');
     await context.setOffline(true);
     await page.getByRole('button', { name: /^Client C1/ }).click();
-    await expect(
-      page.getByRole('group', { name: 'Client C1' }).getByRole('button', { name: /^Write/ }),
-    ).toBeVisible();
+    await expect(page.locator('.inspect-card').getByRole('button', { name: /^Write/ })).toBeVisible();
     expectProblems(page);
   });
 });

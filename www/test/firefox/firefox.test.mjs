@@ -75,10 +75,10 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     for (let n = 0; n < 3; n += 1) await app.press('+');
     await app.click('button', /^Play$/);
     await app.find('button', /^Play again$/);
-    await app.find('text', /^The next heartbeat told the followers/);
+    await app.find('text', /All five servers have the same log/);
     await app.click('button', LEADER);
     await app.click('button', /^Crash$/);
-    await app.find('text', /^S\d is the leader in term \d\. S3 is down\.$/);
+    await app.find('text', /^S\d now leads, and x=10 survives/);
   });
 
   slowPageTest(
@@ -184,7 +184,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
       await until(app.page, () =>
         document.querySelector('raft-playground').shadowRoot.querySelector('.chain')?.getAttribute('d'),
       );
-      await app.find('text', /the votes of a majority/);
+      await app.find('text', /Elected with 3 of 5 votes, a majority/);
     },
   );
 
