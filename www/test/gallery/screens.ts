@@ -1,4 +1,4 @@
-// Takes screenshots of the stage and the workbench in `screenshots/`. Look at all of them after each change to the page.
+// Takes screenshots of the stage and its drawer in `screenshots/`. Look at all of them after each change to the page.
 // Also renews the pictures in docs/gallery, which the README and the previews of links show.
 
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -28,8 +28,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await chooseScenario(page, SCENARIO);
       for (let n = 0; n < 26; n += 1) await page.keyboard.press('n');
       for (let n = 0; n < 4; n += 1) await page.keyboard.press('ArrowRight');
-      await page.screenshot({ path: `screenshots/workbench-${name}.png` });
-      if (name === 'light-1440x900') await page.screenshot({ path: 'docs/gallery/workbench.png' });
+      await page.screenshot({ path: `screenshots/drawer-${name}.png` });
+      if (name === 'light-1440x900') await page.screenshot({ path: 'docs/gallery/drawer.png' });
     });
   }
 }
@@ -115,9 +115,6 @@ test('the first experiment of the guide, moving and still', async ({ page }) => 
   writeFileSync('docs/gallery/stage.gif', await film.finish());
 });
 
-/** The end of an address that opens a scenario. */
-const linkTo = (text: string): string => `#${encodeURIComponent(text.trim().replace(/\s*\n\s*/g, ';'))}`;
-
 async function edit(page: Page, text: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(editorUrl(text, ''));
@@ -157,9 +154,8 @@ test.describe('the examples of the manual', () => {
 
   test('the first scenario', async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
-    await page.goto(`./${linkTo(readFileSync('examples/first.raft', 'utf8'))}`);
+    await page.goto(`./${runUrl(readFileSync('examples/first.raft', 'utf8'), '')}/view=stage`);
     await page.getByRole('button', { name: /^S1, / }).waitFor();
-    await page.getByRole('button', { name: 'Stage', exact: true }).click();
     await page.keyboard.press('End');
     await page.getByRole('button', { name: 'Play again' }).waitFor();
     await page.screenshot({ path: 'docs/gallery/first.png' });
