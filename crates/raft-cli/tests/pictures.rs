@@ -9,7 +9,7 @@ use std::process::{Command, Output};
 fn every_view_is_a_picture_with_plain_colours() {
     for (view, scenario, text) in [
         ("cluster", "leader-crash", ">leader<"),
-        ("space-time", "leader-crash", ">leader of term 2<"),
+        ("space-time", "leader-crash", ">leader, term 2<"),
         ("logs", "leader-crash", ">no-op<"),
         ("terms", "leader-crash", "term 2<"),
         ("reads", "four-ways-to-read", ">ReadIndex<"),

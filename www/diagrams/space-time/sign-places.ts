@@ -19,11 +19,6 @@ const MIN_SIGN_DISTANCE = 15;
 /** An election has the words of the band that it begins. A figure's marks have them already. */
 function reworded(mark: LaneMark, { spans }: Lanes, ui: Ui): LaneMark {
   if (mark.kind === 'violation') return { ...mark, text: withSpaces(mark.text) };
-  // “removed 3” could be a count.
-  if (mark.kind === 'truncated') {
-    const text = mark.text.replace(/^removed (\d+)$/, 'removed entry $1');
-    return { ...mark, text: text.replace(/^removed (\d+–\d+)$/, 'removed entries $1') };
-  }
   if (mark.kind !== 'elected' || ui.appearance) return mark;
   const span = spans.find(
     ({ server, fromUs, role }) => server === mark.server && fromUs === mark.atUs && role === 'leader',

@@ -137,11 +137,11 @@ pub(crate) fn mark(event: &Event) -> String {
         Event::Noted {
             note: Note::Truncated { from, through },
             ..
-        } if from == through => format!("removed {}", from.0),
+        } if from == through => format!("removed entry {}", from.0),
         Event::Noted {
             note: Note::Truncated { from, through },
             ..
-        } => format!("removed {}–{}", from.0, through.0),
+        } => format!("removed entries {}–{}", from.0, through.0),
         Event::Partitioned { groups } => {
             let side = |group: &Vec<Endpoint>| {
                 group
