@@ -46,7 +46,7 @@ function elementsThatDoNotFit(page: Page): Promise<string[]> {
       if (box.width === 0 || box.height === 0) continue;
       if (box.left < -0.5 || box.right > window.innerWidth + 0.5)
         found.push(`${name(element)} leaves the page`);
-      if (element.matches('.title span, .drawer .standing')) continue; // like a drop-down list, they shorten their text
+      if (element.matches('.title span, div.title, .drawer .standing')) continue; // like a drop-down list, they shorten their text
       const style = getComputedStyle(element);
       if (style.clipPath === 'inset(50%)') continue; // only for screen readers
       if (style.overflowY === 'hidden' && element.scrollHeight > element.clientHeight + 1)
@@ -285,7 +285,7 @@ test('an embed’s dividers move with the pointer and with the keyboard, and not
     await openWorkbench(page);
     await playUntil(page, leader(page));
     const lines = page.locator('.divider');
-    await expect(lines).toHaveCount(width < 1100 ? 2 : 4);
+    await expect(lines).toHaveCount(width <= 1100 ? 2 : 4); // the embed's border takes 2 px
     for (const end of ['Home', 'End'])
       for (const line of await lines.all()) {
         await line.focus();
