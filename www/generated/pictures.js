@@ -2280,6 +2280,14 @@ var pictures = (function(exports) {
 		/** The class that sets a server's colour: the colour of its term. */
 		serverColour = (server) => termClass(server.twoPhase ? 1 : server.term);
 	}));
+	// www/diagrams/signs.ts
+	var BOLT, EXCLAMATION_MARK;
+	var init_signs = __esmMin((() => {
+		/** A crash. It is about 10 px wide and 14 px high. The button *Crash* has the same shape. */
+		BOLT = "m1.5 -7l-6.5 8h4.5l-1 6l7 -8.5h-4.5z";
+		/** On a red disc, a violation. It is drawn as a line. */
+		EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
+	}));
 	// www/diagrams/logs/grid.ts
 	/** The additional width of the columns from `from` up to `to`, without `to`. */
 	function extraWidth(widened, from, to) {
@@ -2314,7 +2322,7 @@ var pictures = (function(exports) {
 		const indexes = columns(grid);
 		const widest = textWidth(String(numberOf(indexes.at(-1) ?? 1)), 1);
 		const size = Math.min(grid.fontSize, Math.floor((grid.column - 4) / widest));
-		const labels = indexes.map((index) => label$1(String(numberOf(index)), {
+		const labels = indexes.map((index) => label(String(numberOf(index)), {
 			x: columnCentre(index, grid),
 			y
 		}, size, "log-index"));
@@ -2324,7 +2332,7 @@ var pictures = (function(exports) {
 	function rowHead(name, { row, fontSize }, note = "", badge) {
 		const hasNote = note !== "" && row >= TWO_LINES;
 		const y = row / 2 - (hasNote ? 5.5 : 0);
-		return b`${label$1(name, {
+		return b`${label(name, {
 			x: NAME_INSET,
 			y
 		}, nameSize(fontSize), "name start")}
@@ -2332,7 +2340,7 @@ var pictures = (function(exports) {
 			x: nameEnd(name, fontSize) + 8,
 			y
 		})}>${badge}</g>` : A$1}
-    ${hasNote ? label$1(note, {
+    ${hasNote ? label(note, {
 			x: NAME_INSET,
 			y: y + 13.5
 		}, fontSize, "in-term start") : A$1}`;
@@ -2380,21 +2388,22 @@ var pictures = (function(exports) {
 			y: isStacked ? y - rise - 1.1 * spread : y
 		};
 		const look = isProse ? "content prose" : "content";
-		const drawn = lines.map((line, i) => label$1(line, {
+		const drawn = lines.map((line, i) => label(line, {
 			x: (divider + width) / 2,
 			y: y - rise + .85 * spread + i * pitch
 		}, fontSize, look));
 		return b`<rect class="body" width=${width} height=${height} rx=${radius} />
-    ${term === void 0 ? A$1 : label$1(String(term), termAt, texts ? fontSize : termSize(term, grid), "of-term")}
+    ${term === void 0 ? A$1 : label(String(term), termAt, texts ? fontSize : termSize(term, grid), "of-term")}
     ${texts && divider > 0 ? b`<path class="term-divider" d="M${divider} ${round$1(.15 * height)}V${round$1(.85 * height)}" />` : A$1}
     ${drawn}
     <rect class="focus" x=${-margin} y=${-margin} width=${outer.width} height=${outer.height} rx=${round$1(radius + margin)} />
-    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}zm-3 -3l6 6m0 -6l-6 6" />` : A$1}`;
+    ${isWrong ? b`<path class="violation-mark" d="M${-margin} ${-margin}h${outer.width}v${outer.height}h${-outer.width}z" /><g class="violation-badge" transform="translate(${-margin + 1} ${-margin + 1}) scale(0.75)"><circle r="7" /><path d="M0 0${EXCLAMATION_MARK}" /></g>` : A$1}`;
 	}
-	var columnAt, columnCentre, cellAt, isInView, translate, label$1, OVERHANG$2, NAME_INSET, TWO_LINES, nameSize, nameEnd, TEXT_PADDING, dividerAt, cellWidth, termSize;
+	var columnAt, columnCentre, cellAt, isInView, translate, label, OVERHANG$2, NAME_INSET, TWO_LINES, nameSize, nameEnd, TEXT_PADDING, dividerAt, cellWidth, termSize;
 	var init_grid = __esmMin((() => {
 		init_lit_html();
 		init_geometry();
+		init_signs();
 		init_text_size();
 		init_cell_text();
 		columnAt = (index, { left, from, column, widened }) => round$1(left + (index - from) * column + extraWidth(widened, from, index));
@@ -2407,7 +2416,7 @@ var pictures = (function(exports) {
 		isInView = (index, { from, count }) => index > from - 1 && index < from + count;
 		translate = ({ x, y }) => `translate(${round$1(x)} ${round$1(y)})`;
 		/** A text whose middle is at the height of the point. */
-		label$1 = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
+		label = (text, { x, y }, size, look) => b`<text class=${look} x=${round$1(x)} y=${round$1(y + .36 * size)} font-size=${size}>${text}</text>`;
 		/** How far marks may extend beyond the columns. */
 		OVERHANG$2 = 3;
 		NAME_INSET = 5;
@@ -2421,7 +2430,7 @@ var pictures = (function(exports) {
 		/** The width that a cell needs for a text in at most this many lines, and for a term before it. */
 		cellWidth = (term, text, fontSize, lines = 1) => Math.ceil(dividerAt(term, fontSize) + wrappedWidth(text, lines, fontSize) + TEXT_PADDING);
 		/** The font size of a term that has the cell to itself. */
-		termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), 11, fontSize + 3));
+		termSize = (term, { cell, fontSize }) => Math.floor(clamp$1(Math.min(.58 * cell.height, .6 * cell.width / textWidth(String(term), 1, true)), fontSize, fontSize + 3));
 	}));
 	// www/explain/server-down.ts
 	/** Why a server is down. */
@@ -2434,22 +2443,28 @@ var pictures = (function(exports) {
 	function rowsIn(height, servers) {
 		const hasLegend = height >= minLogsHeight(servers) + 24;
 		const available = height - 34 - (hasLegend ? 24 : 2);
-		const row = clamp$1(available / Math.max(1, servers), 20, 76);
+		const row = clamp$1(available / Math.max(1, servers), 22, 76);
+		const stacked = 27;
 		return {
 			row,
-			cellHeight: round$1(clamp$1(row - 14, Math.min(row - 8, 24), 46)),
+			cellHeight: round$1(row - 8 >= stacked ? clamp$1(row - 14, stacked, 46) : Math.min(row - 8, 23)),
 			hasLegend
 		};
 	}
-	var MIN_COLUMN_WIDTH, MIN_STACKED_WIDTH, columnsOf, logColumns, workbenchColumns, lastIndexOf, firstIndexAtEnd, minLogsHeight;
+	var DETAILS_FONT, MIN_COLUMN_WIDTH, MIN_STACKED_WIDTH, columnsOf, logColumns, workbenchColumns, lastIndexOf, firstIndexAtEnd, minLogsHeight;
 	var init_layout = __esmMin((() => {
 		init_geometry();
 		init_grid();
+		/** The size of all texts in the logs that scroll, and what it adds to their row heads. */
+		DETAILS_FONT = {
+			size: 12,
+			widerHead: 6
+		};
 		/** A column has room for a term and seven letters. */
-		MIN_COLUMN_WIDTH = 68;
+		MIN_COLUMN_WIDTH = 72;
 		/** The same with the term above the letters. */
-		MIN_STACKED_WIDTH = 54;
-		columnsOf = (width, column) => Math.max(3, Math.floor((width - 58 - 6) / column));
+		MIN_STACKED_WIDTH = 58;
+		columnsOf = (width, column) => Math.max(3, Math.floor((width - 58 - DETAILS_FONT.widerHead - 6) / column));
 		logColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
 		/** How many columns the workbench shows. High rows allow more of them. */
 		workbenchColumns = ({ width, height }, servers) => columnsOf(width, rowsIn(height, servers).cellHeight >= 24 ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
@@ -2458,13 +2473,17 @@ var pictures = (function(exports) {
 		/** The first index to show so that the end of the logs is visible, followed by one empty column. */
 		firstIndexAtEnd = (frame, count) => Math.max(1, lastIndexOf(frame) + 2 - count);
 		/** The least height at which the logs are readable. */
-		minLogsHeight = (servers) => 34 + servers * 20 + 2;
+		minLogsHeight = (servers) => 34 + servers * 22 + 2;
 	}));
 	// www/diagrams/logs/rows.ts
 	function logRow(s, y, head, name, view) {
 		const drawn = view.layers.map((layer) => layer.draw(s, view));
 		return b`<g class=${classes("log-row", s.up ? s.role : "crashed", serverColour(s))} role="group" aria-label=${name}
     transform="translate(0 ${round$1(y)})">${view.ui.appearance ? b`<g data-name=${s.id}>${head}</g>` : head}${clipped(drawn, view.grid.row, view.grid)}</g>`;
+	}
+	function signOf({ up, role, removed, unpowered }) {
+		if (up) return role === "leader" ? CROWN : null;
+		return removed || unpowered ? null : CRASH;
 	}
 	function noteOf$1(s, ui) {
 		if (!s.up) return translated(ui, downReason(s));
@@ -2476,13 +2495,14 @@ var pictures = (function(exports) {
 		const notes = ui.appearance ? servers.map((s) => textWidth(noteOf$1(s, ui)) + 6) : [];
 		return isDetailed ? Math.max(names + 16, 58, ...notes) : names + 2;
 	}
-	var legendItems, styledLegend, CROWN, serverHead;
+	var legendItems, styledLegend, CROWN, CRASH, serverHead;
 	var init_rows$1 = __esmMin((() => {
 		init_lit_html();
 		init_appearance();
 		init_geometry();
 		init_large_clusters();
 		init_selectable();
+		init_signs();
 		init_text_size();
 		init_types();
 		init_grid();
@@ -2494,8 +2514,9 @@ var pictures = (function(exports) {
 			texts: item.texts.map((text) => translated(ui, text))
 		}));
 		CROWN = b`<path class="crown" d="M-6 4L-7 -3L-3 0L0 -4.5L3 0L7 -3L6 4Z" />`;
-		/** The name and term of a server. A leader has a crown in place of the badge. */
-		serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf$1(s, ui), s.up && s.role === "leader" ? CROWN : badge);
+		CRASH = b`<path class="bolt" d="M0 0${BOLT}" transform="scale(0.85)" />`;
+		/** The name and term of a server. A leader's crown and a crashed server's bolt take the place of the badge. */
+		serverHead = (s, grid, ui, badge) => rowHead(shownName(s, ui), grid, noteOf$1(s, ui), signOf(s) ?? badge);
 	}));
 	// www/diagrams/logs/copies.ts
 	/** What each leader has counted for its last entry, while that is uncommitted or in the spotlight. A stale leader counts too. */
@@ -2543,7 +2564,7 @@ var pictures = (function(exports) {
 			const lines = oldFraction ? [[labelOf(ui, "# old", oldFraction), oldFraction], [labelOf(ui, "# new", fraction), fraction]] : [[said, fraction]];
 			const isUncounted = ({ id: holder, log }) => sets.some(({ voters, counted }) => voters.includes(holder) && !counted.includes(holder)) && log.some(({ index, term }) => index === entry.index && term === entry.term);
 			if (!old && ui.appearance && !ui.motion && servers.some(isUncounted)) lines.push([labelOf(ui, "acked")]);
-			const texts = lines.map((ways, i) => label$1(fitted(ways, 45), {
+			const texts = lines.map((ways, i) => label(fitted(ways, 45), {
 				x: 0,
 				y: 11 * (i + .5 - lines.length / 2)
 			}, 11, "count"));
@@ -2704,12 +2725,12 @@ var pictures = (function(exports) {
 	}));
 	// www/diagrams/logs/legend.ts
 	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
-	function logLegend(items, width, lines) {
+	function logLegend(items, width, lines, size = 11) {
 		const flow = (way) => {
 			let [x, line] = [0, 0];
 			return items.map((item) => {
 				const text = item.texts.at(way) ?? "";
-				const length = MARK + textWidth(text, 11);
+				const length = MARK + textWidth(text, size);
 				if (x > 0 && x + length > width) [x, line] = [0, line + 1];
 				const place = {
 					item,
@@ -2731,10 +2752,10 @@ var pictures = (function(exports) {
 			draw: (transform) => b`<g class="log-legend term-none" aria-hidden="true" transform=${transform}>${kept.map(({ item, text, x, line }) => item.isShown === false ? A$1 : b`<g transform=${translate({
 				x: x + 8,
 				y: (line + .5) * 17
-			})}>${item.mark}${label$1(text, {
+			})}>${item.mark}${label(text, {
 				x: 11,
 				y: 0
-			}, 11, "soft start")}</g>`)}</g>`
+			}, size, "soft start")}</g>`)}</g>`
 		};
 	}
 	var MARK, sample;
@@ -2780,7 +2801,7 @@ var pictures = (function(exports) {
 	function entry$1(cell, s, view) {
 		const { ui, dispatch, settledIndex = 0 } = view;
 		const grid = sizedFor(cell.index, view.grid);
-		const hasOnlyTerms = view.hasOnlyTerms || ui.isOnStage && isInitialEntry(cell);
+		const hasOnlyTerms = view.hasOnlyTerms || grid.onlyTerms?.has(cell.index) || ui.isOnStage && isInitialEntry(cell);
 		const { index, term, text } = cell;
 		const storage = storageOf(index, s);
 		const isCommitted = s.twoPhase ? storage === "on-disk" : index <= (s.committedAtStop ?? s.commitIndex);
@@ -2972,7 +2993,13 @@ var pictures = (function(exports) {
 			const { nextIndex, matchIndex } = progress;
 			const { height } = grid.cell;
 			const isFull = height >= 24 && height < 32;
-			const top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
+			const isLow = grid.scrolls && height < 19;
+			let top = cellAt(1, grid).y - (grid.scrolls && !isFull ? 1 : 2.5);
+			let scale = height > 20 && !isFull ? "" : " scale(0.72)";
+			if (isLow) {
+				top -= 1;
+				scale = " scale(0.72 0.5)";
+			}
 			const shift = isFull && !hasMatch && grid.row - height < 6 ? {
 				x: -13,
 				y: 3
@@ -2986,7 +3013,7 @@ var pictures = (function(exports) {
 				return b`<path class=${look} d=${TRIANGLES$1[look]} transform="${translate({
 					x,
 					y: y + shift.y
-				})}${height > 20 && !isFull ? "" : " scale(0.72)"}"><title>${withNames(ui, description)}</title></path>`;
+				})}${scale}"><title>${withNames(ui, description)}</title></path>`;
 			};
 			return b`<g class="progress ${termClass(leader.term)}">
       ${nextIndex > lastIndex && !grid.scrolls && isInView(nextIndex, grid) ? emptyPlace(nextIndex, grid) : A$1}
@@ -3022,7 +3049,7 @@ var pictures = (function(exports) {
 		const text = `${word} ${index}`;
 		const half = textWidth(text, fontSize, true) / 2;
 		const x = clamp$1(columnCentre(index, grid), left + half, columnAt(from + count, grid) - half);
-		return label$1(text, {
+		return label(text, {
 			x,
 			y: top - 10.5
 		}, fontSize, "next-index");
@@ -3030,7 +3057,6 @@ var pictures = (function(exports) {
 	// www/diagrams/logs/removed.ts
 	init_lit_html();
 	init_appearance();
-	init_text_size();
 	init_types();
 	init_grid();
 	init_rows$1();
@@ -3080,9 +3106,6 @@ var pictures = (function(exports) {
 		const column = Math.min(room, 4 + Math.max(...texts.map((text) => cellWidth(void 0, { text }, 11))));
 		const firsts = indexes.slice(0, Math.max(NAMED, Math.floor(room / column)));
 		const width = firsts.length * column;
-		const range = indexes.length > 1 ? `${indexes[0]}–${indexes.at(-1)}` : `${indexes[0]}`;
-		const verb = indexes.length > 1 ? "were" : "was";
-		const heading = ui.isOwnStage ? "removed" : fitted([`${verb} ${range}`, range], width + DISTANCE);
 		const layer = (left) => ({ draw({ id }, { grid }) {
 			const sized = {
 				...grid,
@@ -3110,8 +3133,8 @@ var pictures = (function(exports) {
 		return {
 			width: DISTANCE + width,
 			layer,
-			heading: (left, y) => label$1(heading, {
-				x: left + DISTANCE + width / 2 - (ui.isOwnStage ? 2 : 0),
+			heading: (left, y) => label("removed", {
+				x: left + DISTANCE + width / 2 - 2,
 				y
 			}, 11, "removed-index")
 		};
@@ -3253,7 +3276,9 @@ var pictures = (function(exports) {
 			});
 			if (shared.from === 1 || !ui.logFollows) return shared;
 		}
-		return ui.isStill ? usedColumns(frame, demands) : fittingColumns(frame, demands);
+		if (ui.isStill) return usedColumns(frame, demands);
+		const usual = fittingColumns(frame, demands);
+		return demands.narrowed?.(frame, demands, usual) ?? usual;
 	}
 	/** Leaves out the empty columns, and widens the others. */
 	function usedColumns(frame, demands) {
@@ -3519,7 +3544,8 @@ var pictures = (function(exports) {
 			...grid,
 			from
 		});
-		const page = (direction, x, width, arrowX) => b`<g class=${direction < 0 ? "earlier" : "later"} @click=${() => scrollTo(from + direction * (count - 1), range, scrolled)}>
+		const step = count - 1 - (grid.onlyTerms?.size ?? 0);
+		const page = (direction, x, width, arrowX) => b`<g class=${direction < 0 ? "earlier" : "later"} @click=${() => scrollTo(from + direction * step, range, scrolled)}>
       <rect class="hit" x=${round$1(x)} y="-2" width=${round$1(width)} height=${round$1(bottom)} rx="5" />
       <path d="M${round$1(arrowX)} 3l${4 * direction} 4l${-4 * direction} 4" /><title>${direction < 0 ? "Earlier" : "Later"} entries</title></g>`;
 		const slider = b`<g class="paging" role="slider" tabindex="0" aria-label="First entry shown" aria-valuemin="1" aria-valuemax=${maxFrom}
@@ -3650,11 +3676,11 @@ var pictures = (function(exports) {
 			...grid,
 			count: used
 		}, 7)}${news?.removedHeading(grid, right, 7)}
-      ${look.title && grid.from === 1 ? label$1(look.title, {
+      ${look.title && grid.from === 1 ? label(look.title, {
 			x: 0,
 			y: 7
 		}, 11, "log-index start") : A$1}
-      ${aside ? label$1(fitted([labelOf(ui, aside.heading)], asideWidth), {
+      ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), {
 			x: right + (asideWidth + (aside.inset ?? 0)) / 2,
 			y: 7
 		}, 11, "log-index") : A$1}
@@ -3830,11 +3856,11 @@ var pictures = (function(exports) {
 		const compacted = s.snapshot?.lastIndex ?? 0;
 		const before = Math.min(s.lastIndex, from - 1) - compacted;
 		const after = s.lastIndex - Math.max(compacted, from + count - 1);
-		const hiddenSnapshot = compacted > 0 && before === 0 ? label$1("…", {
+		const hiddenSnapshot = compacted > 0 && before === 0 ? label("…", {
 			x: left - 2,
 			y: row / 2
 		}, 11, "soft end") : A$1;
-		const counter = (side, n, x) => n > 0 ? label$1(`+${n}`, {
+		const counter = (side, n, x) => n > 0 ? label(`+${n}`, {
 			x,
 			y: row / 2
 		}, 11, `${side} soft ${side === "before" ? "end" : "start"}`) : A$1;
@@ -3844,7 +3870,7 @@ var pictures = (function(exports) {
 	}
 	/** A digit as its mark would be read as the value of the item before it. */
 	var termItem = (ui, { isPlain, fills }) => ({
-		mark: b`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label$1("n", {
+		mark: b`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label("n", {
 			x: 0,
 			y: -1
 		}, 11, "term-sample soft strong")}`,
@@ -3996,7 +4022,7 @@ var pictures = (function(exports) {
 		];
 	}));
 	// www/diagrams/appearance/arrow-paths.ts
-	/** The crowns and crosses above the servers. */
+	/** The crowns and bolts above the servers. */
 	function marksAbove({ frame, layout }) {
 		return frame.servers.filter(({ up, role }) => !up || role === "leader").map(({ id }) => centreOf(id, layout)).map(({ x, y }) => boxAround({
 			x,
@@ -4184,6 +4210,8 @@ var pictures = (function(exports) {
 	var moving = e$1(Moving);
 	// www/diagrams/message-rows.ts
 	init_settings();
+	/** The fates of a message that was lost on its way, and on arrival. */
+	var LOST_FATES = [2, 3];
 	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
 	var [REFUSED, COPY, HEARTBEAT] = [
 		100,
@@ -4223,6 +4251,7 @@ var pictures = (function(exports) {
 	// www/diagrams/cluster/message-shapes.ts
 	init_lit_html();
 	init_engine$1();
+	init_signs();
 	var plain = {
 		entries: 1,
 		success: null,
@@ -4316,7 +4345,7 @@ var pictures = (function(exports) {
 				...plain,
 				kind: "ReadIndex"
 			},
-			text: "read index"
+			text: "ReadIndex"
 		}
 	];
 	var TWO_PHASE_LEGEND = [
@@ -4445,7 +4474,7 @@ var pictures = (function(exports) {
 			case "InstallSnapshot": return request(square(10), LETTER_S);
 			case "Prepare": return request(hexagon(8.5), QUESTION_MARK);
 			case "Vote": return reply(hexagon(8), success);
-			case "Decision": return request(hexagon(8.5), success ? TICK : CROSS$4);
+			case "Decision": return request(hexagon(8.5), success ? TICK : MINUS_SIGN);
 			case "Uncertain": return {
 				...request(circle(7), QUESTION_MARK),
 				solid: false
@@ -4468,7 +4497,7 @@ var pictures = (function(exports) {
 	var reply = (body, accepts) => ({
 		solid: false,
 		body,
-		signs: accepts === null ? [] : [[accepts ? TICK : CROSS$4, 0]]
+		signs: accepts === null ? [] : [[accepts ? TICK : MINUS_SIGN, 0]]
 	});
 	var diamond = (r) => `m${-r} 0l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
 	var circle = (r) => `m${-r} 0a${r} ${r} 0 1 1 ${2 * r} 0a${r} ${r} 0 1 1 ${-2 * r} 0z`;
@@ -4478,9 +4507,9 @@ var pictures = (function(exports) {
 	};
 	var square = (r) => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
 	var TICK = "m-3 0.2l2.1 2.2l4.1 -4.8";
-	var CROSS$4 = "m-2.5 -2.5l5 5m0 -5l-5 5";
+	/** A refusal. A cross would say that the message is lost. */
+	var MINUS_SIGN = "m-3 0h6";
 	var QUESTION_MARK = "m-2.2 -2c0 -3 4.6 -3 4.6 -0.2c0 1.6 -2.3 1.6 -2.3 3.4m0 2.2v0.4";
-	var EXCLAMATION_MARK = "m0 -4.2v5m0 2.8v0.4";
 	var LETTER_S = "m2.4 -2.9c-1.5 -1.3 -5 -1 -5 0.8c0 2.3 5 1.6 5 3.9c0 1.9 -3.6 2 -5 0.6";
 	var PLUS_SIGN = "m-3.5 0h7m-3.5 -3.5v7";
 	/** The digits 0 to 9, centred in a field of 4 by 7. */
@@ -4540,7 +4569,7 @@ var pictures = (function(exports) {
 	};
 	/** How long the cross of a lost message takes to fade, in µs of simulated time. */
 	var FADE_US = 3e4;
-	var CROSS$3 = {
+	var CROSS$4 = {
 		width: 11,
 		height: 11
 	};
@@ -4549,7 +4578,7 @@ var pictures = (function(exports) {
 	/** Draws a cross where a message was lost a moment ago. A trail leads from the sender to a cross at the shore. */
 	var lostMessage = (m, path, texts, { layout, ui, dispatch }, atUs) => {
 		const share = lossOf$1(m, path);
-		const at = freePlace(path, share, CROSS$3, texts, layout.size) ?? pointOnPath(path, share);
+		const at = freePlace(path, share, CROSS$4, texts, layout.size) ?? pointOnPath(path, share);
 		const trail = () => lineWithGaps([...[
 			0,
 			.25,
@@ -5320,10 +5349,10 @@ var pictures = (function(exports) {
 		const path = pathOf(layout, cut);
 		if (!back || !path || path.endsAtShore || isOfClient$1(cut)) return cutMark(path, layout, texts);
 		if (cut.from > cut.to || arrowOn(back, ui.spotlight)?.fate === "lost") return void 0;
-		return cross$2(linkPath(cut.from, cut.to, layout), layout, texts);
+		return cross$1(linkPath(cut.from, cut.to, layout), layout, texts);
 	});
 	var isOfClient$1 = ({ from, to }) => from.startsWith("C") || to.startsWith("C");
-	function cross$2(path, { size }, texts) {
+	function cross$1(path, { size }, texts) {
 		const at = freePlace(path, .5, CUT_SIGN, texts, size) ?? pointOnPath(path, .5);
 		return b`<g class="cut-mark"><path class="remains" d=${wireOf(path, [...texts, boxAround(at, CUT_SIGN)])} />
     <path d="M${round$1(at.x - 5)} ${round$1(at.y - 5)}l10 10m0 -10l-10 10" /></g>`;
@@ -5688,7 +5717,7 @@ var pictures = (function(exports) {
 				width: side,
 				height: side
 			}),
-			...signAbove(frame.servers[i], at, layout, ui),
+			...signAbove(frame.servers[i], at, layout),
 			...(labels[i]?.lines ?? []).map(({ x = 0, y, width }) => lineBox({
 				x: at.x + x,
 				y: at.y + y
@@ -5718,8 +5747,8 @@ var pictures = (function(exports) {
 		};
 	}
 	/** The crown, the votes or the bolt of a server. They are no text, but a message would hide what they say. */
-	function signAbove({ role, up }, { x, y }, { r }, ui) {
-		if (!up && ui.isOwnStage) return [boxAround({
+	function signAbove({ role, up }, { x, y }, { r }) {
+		if (!up) return [boxAround({
 			x,
 			y: y - r - 10
 		}, {
@@ -6049,6 +6078,7 @@ var pictures = (function(exports) {
 	init_geometry();
 	init_large_clusters();
 	init_selectable();
+	init_signs();
 	init_spotlight();
 	init_text_size();
 	init_types();
@@ -6094,7 +6124,7 @@ var pictures = (function(exports) {
     ${isNonVoter ? b`<circle class="border" r=${layout.r} />` : A$1}
     ${alikeOf(s).length > 1 ? pile(r) : A$1}
     <circle class="body" r=${r} />
-    ${s.up ? marksAround(props) : s.unpowered ? A$1 : crashSign(layout, ui.isOwnStage && !s.removed)}
+    ${s.up ? marksAround(props) : s.unpowered || s.removed ? A$1 : crashSign(layout)}
     ${inside.drawn}
     ${ui.isRecorded ? A$1 : badges(s, frame, layout, ui)}
     ${labels.lines.map(({ drawn }) => b` ${drawn}`)}
@@ -6155,7 +6185,7 @@ var pictures = (function(exports) {
 	/** More circles behind the first one, because it stands for many servers. */
 	var pile = (r) => b`<circle class="pile" r=${r} cx="9" cy="-5" /><circle class="pile" r=${r} cx="4.5" cy="-2.5" />`;
 	/** A sign in place of the crown. Across the circle, it would run through the name. */
-	var crashSign = ({ r }, isBolt = false) => isBolt ? b`<path class="bolt" d="M1.5 ${-r - 17}l-6.5 8h4.5l-1 6l7 -8.5h-4.5z" />` : b`<path class="crossed" d="M-4.5 ${-r - 14}l9 9m0 -9l-9 9" />`;
+	var crashSign = ({ r }) => b`<path class="bolt" d="M0 ${-r - 10}${BOLT}" />`;
 	/** The marks around the circle: crown, lock, election timer or votes. */
 	var marksAround = (props) => {
 		const { server: s, layout, frame, ui } = props;
@@ -6220,11 +6250,12 @@ var pictures = (function(exports) {
 	init_lit_html();
 	init_appearance();
 	init_geometry();
+	init_signs();
 	init_client();
 	var violationMarks = (frame, layout, ui, messages) => {
 		const { names, events } = ui.highlight;
 		if (events.size === 0) return [];
-		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${nameOf$1(ui, name)}: involved in the violation">${outline}<g transform="translate(${round$1(x)} ${round$1(y)})"><circle class="badge" r="7" /><path class="sign" d="M-3 -3L3 3M3 -3L-3 3" /></g></g>`;
+		const mark = (name, outline, x, y) => b`<g class="in-violation inert" role="img" aria-label="${nameOf$1(ui, name)}: involved in the violation">${outline}<g transform="translate(${round$1(x)} ${round$1(y)})"><circle class="badge" r="7" /><path class="sign" d="M0 0${EXCLAMATION_MARK}" /></g></g>`;
 		const r = layout.r + 9;
 		const [top, bottom] = [round$1(-r * .866), layout.r < 15 ? 2 : layout.r + 5];
 		const side = (sign) => `M${round$1(sign * r * .5)} ${top}A${r} ${r} 0 0 ${sign > 0 ? 1 : 0} ${round$1(sign * Math.sqrt(r * r - bottom * bottom))} ${bottom}`;
@@ -6491,7 +6522,7 @@ var pictures = (function(exports) {
 			height: height + 10
 		};
 	}
-	function planOf(zones, most, look, width, ui) {
+	function planOf$1(zones, most, look, width, ui) {
 		let head = HEADROOM$1;
 		if (zones.some(isLand)) head = HEADING_HEIGHT + (zones.some(({ title }) => title) ? TITLE$1.height : 4);
 		const margins = leftRoom(zones, width, ui) + 2;
@@ -6505,7 +6536,7 @@ var pictures = (function(exports) {
 			look,
 			bands,
 			scale: Math.max(1, (margins + Math.max(...bands.map(bandWidth))) / width),
-			height: sum$1(bands.map(bandHeight)) + (bands.length - 1) * 14 + 2 * roomFor$1(ui, "edge") + 2
+			height: sum$1(bands.map(bandHeight$1)) + (bands.length - 1) * 14 + 2 * roomFor$1(ui, "edge") + 2
 		};
 	}
 	/** The lowest plan. Small servers must save about a row to be chosen. */
@@ -6514,7 +6545,7 @@ var pictures = (function(exports) {
 		const looks = [serverLook(29, 2, zones, ui), serverLook(23, 1, zones, ui)];
 		const slim = slimLook(zones, (width - leftRoom(zones, width, ui) - 2 - 10) / longest - 2 * roomFor$1(ui, "beside"), ui);
 		if (!ui.isEnlarged) looks.push(slim);
-		const plans = looks.flatMap((look) => Array.from({ length: longest }, (_, i) => planOf(zones, longest - i, look, width, ui)));
+		const plans = looks.flatMap((look) => Array.from({ length: longest }, (_, i) => planOf$1(zones, longest - i, look, width, ui)));
 		const cost = ({ look, bands, scale, height }) => {
 			if (scale > overflowOf(ui)) return 1e6 * scale;
 			const isCrowded = roomFor$1(ui, "below") === 0 && bands.some((band) => sum$1(band.map(({ columns }) => columns)) > LONG_ROW);
@@ -6553,7 +6584,7 @@ var pictures = (function(exports) {
 					x,
 					y,
 					width: block.width * stretch,
-					height: bandHeight(band) + spare
+					height: bandHeight$1(band) + spare
 				};
 				const found = seatsOf(block, box, spare / 2);
 				grounds.push({
@@ -6564,7 +6595,7 @@ var pictures = (function(exports) {
 				seats.push(found);
 				x += box.width + 14;
 			}
-			y += bandHeight(band) + spare + 14;
+			y += bandHeight$1(band) + spare + 14;
 		}
 		const places = byNumber(zones, seats);
 		return {
@@ -6644,7 +6675,7 @@ var pictures = (function(exports) {
 			}
 		};
 	}
-	var PADDING$4, TITLE$1, HEADING_HEIGHT, CLIENT, WIDEST_CLIENT, HEADROOM$1, ARCH_ROOM, WIDEST_PITCH, sum$1, roomFor$1, NARROW$2, leftRoom, hasArrowLayer, bandWidth, bandHeight, overflowOf, LONG_ROW;
+	var PADDING$4, TITLE$1, HEADING_HEIGHT, CLIENT, WIDEST_CLIENT, HEADROOM$1, ARCH_ROOM, WIDEST_PITCH, sum$1, roomFor$1, NARROW$2, leftRoom, hasArrowLayer, bandWidth, bandHeight$1, overflowOf, LONG_ROW;
 	var init_rows = __esmMin((() => {
 		init_layout$1();
 		init_server_room();
@@ -6682,7 +6713,7 @@ var pictures = (function(exports) {
 		leftRoom = (zones, width, ui) => Math.min(roomFor$1(ui, "left"), width < NARROW$2.below && !zones.some(isLand) ? NARROW$2.legend : 1e400);
 		hasArrowLayer = ({ appearance }) => appearance?.layers.some((layer) => layer.drawsArrows) ?? false;
 		bandWidth = (band) => sum$1(band.map(({ width }) => width + 14)) - 14;
-		bandHeight = (band) => Math.max(...band.map(({ height }) => height));
+		bandHeight$1 = (band) => Math.max(...band.map(({ height }) => height));
 		/** An enlarged drawing may be wider than its picture, and so scaled down, if that saves a row. Any other would get text under 11 px. */
 		overflowOf = ({ isEnlarged }) => isEnlarged ? 1.18 : 1;
 		/** In a longer row, most messages and links would have to pass over other servers. */
@@ -6741,7 +6772,7 @@ var pictures = (function(exports) {
 	init_geometry();
 	init_keep_clear();
 	init_text_size();
-	var FONT_SIZE$8 = 12;
+	var FONT_SIZE$10 = 12;
 	var LINE_HEIGHT$4 = 15;
 	var PADDING$3 = {
 		x: 5,
@@ -6750,10 +6781,10 @@ var pictures = (function(exports) {
 	var CORNER$2 = 5;
 	/** Wraps the text, and never shortens it. */
 	function annotationLabel(text, maxWidth) {
-		const lines = balanced(text, maxWidth - 2 * PADDING$3.x, FONT_SIZE$8);
+		const lines = balanced(text, maxWidth - 2 * PADDING$3.x, FONT_SIZE$10);
 		return {
 			lines,
-			width: Math.ceil(Math.max(0, ...lines.map((line) => textWidth(line, FONT_SIZE$8)))) + 2 * PADDING$3.x,
+			width: Math.ceil(Math.max(0, ...lines.map((line) => textWidth(line, FONT_SIZE$10)))) + 2 * PADDING$3.x,
 			height: lines.length * LINE_HEIGHT$4 + 2 * PADDING$3.y
 		};
 	}
@@ -6772,11 +6803,11 @@ var pictures = (function(exports) {
 	/** `spoken` is for screen readers (spoken.ts), and `pointer` is path data. */
 	function drawAnnotation(label, spoken, pointer = "") {
 		const { x, y, width, height, lines } = label;
-		const baseline = y + PADDING$3.y + FONT_SIZE$8 - .3;
+		const baseline = y + PADDING$3.y + FONT_SIZE$10 - .3;
 		return b`<g class="annotation" role="img" aria-label=${spoken}>
     ${pointer ? b`<path d=${pointer} />` : A$1}
     <rect x=${round$1(x)} y=${round$1(y)} width=${width} height=${height} rx=${CORNER$2} />
-    ${lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(baseline + i * LINE_HEIGHT$4)} font-size=${FONT_SIZE$8}>${line}</text>`)}
+    ${lines.map((line, i) => b`<text x=${round$1(x + width / 2)} y=${round$1(baseline + i * LINE_HEIGHT$4)} font-size=${FONT_SIZE$10}>${line}</text>`)}
   </g>`;
 	}
 	// www/diagrams/annotations/spoken.ts
@@ -6951,7 +6982,7 @@ var pictures = (function(exports) {
 		turn: .08,
 		crossing: 18
 	};
-	var CLEARANCE = 3;
+	var CLEARANCE$1 = 3;
 	/** `labels` are the ways to wrap one text. */
 	function findPlace(labels, anchors, around) {
 		let best;
@@ -6960,7 +6991,7 @@ var pictures = (function(exports) {
 			const base = anchor.cost + Math.abs(turn) * COSTS.turn + (size.lines.length - 1) * COSTS.line;
 			if (base + distance >= least) continue;
 			const box = boxBeyond(anchor, anchor.turn + turn, distance, size, around.bounds);
-			const cost = base + costOf(box, anchor, around);
+			const cost = base + costOf$1(box, anchor, around);
 			if (cost < least) [best, least] = [{
 				label: {
 					...size,
@@ -6984,8 +7015,8 @@ var pictures = (function(exports) {
 		};
 	}
 	/** Infinite if the place is not free. */
-	function costOf(box, anchor, { area, solids, reserved, lines }) {
-		const padded = grown(box, CLEARANCE);
+	function costOf$1(box, anchor, { area, solids, reserved, lines }) {
+		const padded = grown(box, CLEARANCE$1);
 		const isCovered = (other) => overlap$2(padded, other);
 		if (solids.some(isCovered) || reserved.some(isCovered)) return 1e400;
 		const start = pointerStart(box, anchor);
@@ -7684,6 +7715,7 @@ var pictures = (function(exports) {
 	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario)));
 	// www/diagrams/space-time/layout.ts
 	init_geometry();
+	init_keep_clear();
 	/** Round times within the scale, far enough apart for labels of `labelWidth` pixels. */
 	var ticks$2 = (s, labelWidth) => {
 		const minStepUs = labelWidth / pixelsPerUs(s);
@@ -7701,26 +7733,43 @@ var pictures = (function(exports) {
 			at
 		};
 	};
-	var AXIS_HEIGHT = 22;
-	var FIRST_LANE = 46;
-	var NOTES_HEIGHT = 28;
-	var FOOTER_HEIGHT = 24;
-	var MIN_ROW_HEIGHT = 18;
-	var MAX_ROW_HEIGHT = 28;
-	/** The greatest distance between two servers. */
+	var AXIS_HEIGHT = 20;
+	/** The space above the first lane, and from the last one to the clients. With room to spare, it is enough for texts at these lanes. */
+	var ABOVE = {
+		least: 11,
+		most: 24
+	};
+	var BELOW = {
+		least: 27,
+		most: 42
+	};
+	var BOTTOM_MARGIN = 2;
+	var MIN_PITCH = 18;
 	var MAX_PITCH = 64;
+	var CLIENT_ROW = {
+		least: 18,
+		most: 28
+	};
+	var heightOf$1 = (servers, clients, pitch, limit) => AXIS_HEIGHT + ABOVE[limit] + (servers - 1) * pitch + BELOW[limit] + clients * CLIENT_ROW[limit] + BOTTOM_MARGIN;
 	/** The least height at which the diagram is readable. */
-	var minSpaceTimeHeight = (servers, clients) => FIRST_LANE + (servers - 1) * MIN_ROW_HEIGHT + NOTES_HEIGHT + clients * MIN_ROW_HEIGHT + FOOTER_HEIGHT;
+	var minSpaceTimeHeight = (servers, clients) => heightOf$1(servers, clients, MIN_PITCH, "least");
 	/** The height above which only empty space is added. */
-	var maxSpaceTimeHeight = (servers, clients) => FIRST_LANE + (servers - 1) * MAX_PITCH + NOTES_HEIGHT + clients * MAX_ROW_HEIGHT + FOOTER_HEIGHT;
+	var maxSpaceTimeHeight = (servers, clients) => heightOf$1(servers, clients, MAX_PITCH, "most");
 	var layOutSpaceTime = (servers, clients, size, fromUs, toUs, nameWidth = 0) => {
-		const left = Math.max(size.width < 500 ? 38 : 56, Math.ceil(Math.min(nameWidth + 14, .45 * size.width)));
-		const available = size.height - FIRST_LANE - NOTES_HEIGHT - FOOTER_HEIGHT;
-		const rowHeight = clamp$1((available - servers * 24) / Math.max(1, clients), MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
-		const pitch = clamp$1((available - clients * rowHeight) / Math.max(1, servers - 1), 8, MAX_PITCH);
-		const last = FIRST_LANE + (servers - 1) * pitch;
-		const serverLanes = Array.from({ length: servers }, (_, i) => FIRST_LANE + i * pitch);
-		const clientLanes = Array.from({ length: clients }, (_, i) => last + NOTES_HEIGHT + (i + .5) * rowHeight);
+		const left = Math.max(size.width < 500 ? 48 : 56, Math.ceil(Math.min(nameWidth + 14, .45 * size.width)));
+		const [tight, easy] = [heightOf$1(servers, clients, 24, "least"), heightOf$1(servers, clients, 36, "most")];
+		const ease = clamp$1((size.height - tight) / (easy - tight), 0, 1);
+		const eased = ({ least, most }) => Math.floor(least + ease * (most - least));
+		const [first, below, rowHeight] = [
+			AXIS_HEIGHT + eased(ABOVE),
+			eased(BELOW),
+			eased(CLIENT_ROW)
+		];
+		const available = size.height - first - below - clients * rowHeight - BOTTOM_MARGIN;
+		const pitch = clamp$1(available / Math.max(1, servers - 1), 8, MAX_PITCH);
+		const last = first + (servers - 1) * pitch;
+		const serverLanes = Array.from({ length: servers }, (_, i) => first + i * pitch);
+		const clientLanes = Array.from({ length: clients }, (_, i) => last + below + (i + .5) * rowHeight);
 		return {
 			scale: {
 				fromUs,
@@ -7729,13 +7778,76 @@ var pictures = (function(exports) {
 				right: Math.max(left + 1, size.width - 12)
 			},
 			lanes: [...serverLanes, ...clientLanes].map(round$1),
+			edgeAt: () => 0,
 			pitch,
-			barHeight: rowHeight - (rowHeight > 20 ? 6 : 3),
-			notesY: round$1(last + 20),
+			barHeight: rowHeight - (rowHeight > 22 ? 6 : 2),
+			notesY: round$1(last + below - 8 - 1 - 6 * ease),
 			top: AXIS_HEIGHT,
-			bottom: size.height - FOOTER_HEIGHT
+			bottom: size.height - BOTTOM_MARGIN
 		};
 	};
+	/** Where the servers' part of the diagram ends, above the notes. */
+	var serversBottom = ({ notesY }) => round$1(notesY - 8);
+	/** The x coordinate of a time, limited to the window. */
+	var xWithinWindow = ({ scale }, us) => round$1(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
+	/** The box of a text that begins at `x`, and has its middle at the height `y`. */
+	var textBox = (x, y, width) => ({
+		x,
+		y: y - 6,
+		width,
+		height: 12
+	});
+	var baselineOf = ({ y }) => round$1(y + 9.84);
+	/** A line stops this far before a text. */
+	var CLEARANCE = {
+		x: 3,
+		y: .5
+	};
+	var cleared = ({ x, y, width, height }) => ({
+		x: x - CLEARANCE.x,
+		y: y - CLEARANCE.y,
+		width: width + 2 * CLEARANCE.x,
+		height: height + 2 * CLEARANCE.y
+	});
+	/** Whether a line runs through a text. Lines run forwards in time, which settles most cases at once. */
+	function isCrossing(ends, text) {
+		if (ends[2] < text.x - CLEARANCE.x || ends[0] > text.x + text.width + CLEARANCE.x) return false;
+		return stretchIn(cleared(text), {
+			x: ends[0],
+			y: ends[1]
+		}, {
+			x: ends[2],
+			y: ends[3]
+		}) !== void 0;
+	}
+	/** The parts of a line that are outside all texts. */
+	function piecesAround(ends, texts) {
+		if (!texts.some((text) => isCrossing(ends, text))) return [ends];
+		const [x, y, dx, dy] = [
+			ends[0],
+			ends[1],
+			ends[2] - ends[0],
+			ends[3] - ends[1]
+		];
+		return freeStretches({
+			x,
+			y
+		}, {
+			x: ends[2],
+			y: ends[3]
+		}, texts.map(cleared)).map(([from, to]) => [
+			x + from * dx,
+			y + from * dy,
+			x + to * dx,
+			y + to * dy
+		]);
+	}
+	/** The path data of a line, with a gap at each text. */
+	function lineAround(ends, texts) {
+		let d = "";
+		for (const [x1, y1, x2, y2] of piecesAround(ends, texts)) d += `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
+		return d;
+	}
 	// www/engine/cluster-state.ts
 	/** The state at the playhead, without log entries and without the messages in flight. */
 	var clusterState = (session) => session.frame(1, 0, true);
@@ -8435,7 +8547,7 @@ var pictures = (function(exports) {
 			...options
 		};
 	}
-	var PANES, VIEWS$1, WAYS$1, OPERATION, WORKBENCH, EMBED, FIELDS;
+	var PANES, VIEWS$1, DRAWERS, WAYS$1, OPERATION, WORKBENCH, EMBED, FIELDS;
 	var init_fields = __esmMin((() => {
 		init_line();
 		init_control_groups();
@@ -8456,6 +8568,16 @@ var pictures = (function(exports) {
 			...PANES,
 			"stage"
 		];
+		DRAWERS = [
+			"none",
+			"timers",
+			"space-time",
+			"events",
+			"logs",
+			"reads",
+			"checks",
+			"script"
+		];
 		WAYS$1 = [
 			"log",
 			"read-index",
@@ -8473,7 +8595,7 @@ var pictures = (function(exports) {
 		FIELDS = {
 			/** In every mode */
 			common: {
-				/** Shows the stage, the workbench, or one view of the workbench. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+				/** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
 				view: field("view", oneOf(VIEWS$1), "workbench"),
 				/** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
 				pictures: optional("show", PICTURES$1),
@@ -8530,7 +8652,9 @@ var pictures = (function(exports) {
 					"all",
 					"none"
 				]), "auto"),
-				/** Opens the timeline of the playground's own stage into a lane for each server. */
+				/** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+				drawer: field("drawer", oneOf(DRAWERS), "none"),
+				/** The same as `drawer=timers`. */
 				hasLanes: field("lanes", FLAG, false),
 				/** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
 				isPresenting: field("present", FLAG, false),
@@ -8559,7 +8683,7 @@ var pictures = (function(exports) {
 					"scenarios",
 					"why"
 				])),
-				/** Opens the scenario editor of the workbench. */
+				/** Opens the scenario editor of the workbench, or *Script* in the drawer. */
 				editing: field("edit", FLAG, false, WORKBENCH),
 				/** The selected tab, in a panel of the workbench that holds several views. */
 				tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
@@ -8571,8 +8695,8 @@ var pictures = (function(exports) {
 					"controls",
 					"inspector"
 				]), "none", WORKBENCH),
-				/** The open group of controls. */
-				group: field("group", oneOf(Object.keys(GROUPS$1)), "faults", WORKBENCH),
+				/** The open group of *More…*, or of an embed's controls. */
+				group: optional("group", oneOf(Object.keys(GROUPS$1)), WORKBENCH),
 				/** The level of detail of the event list. */
 				level: field("detail", oneOf([
 					"story",
@@ -8644,8 +8768,12 @@ isOn: optional("figure", FLAG) },
 			},
 			/** In free play, the default mode */
 			play: {
-				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls. */
-				panel: optional("panel", oneOf(["timeouts", "reads"])),
+				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+				panel: optional("panel", oneOf([
+					"timeouts",
+					"reads",
+					"more"
+				])),
 				/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
 				read: field("read", READ, {}, { inFragment: "ask" }),
 				/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
@@ -8973,7 +9101,7 @@ isOn: optional("figure", FLAG) },
 	init_segments();
 	init_text_size();
 	init_arrow_paths();
-	var FONT_SIZE$7 = 11.5;
+	var FONT_SIZE$8 = 11.5;
 	var NARROWEST_LINE = 56;
 	/** How far a near label may be from its arrow. One that is lost at a shore is too short to have room beside it. */
 	var REACH = {
@@ -8990,7 +9118,7 @@ isOn: optional("figure", FLAG) },
 		x: box.x - WORD_GAP,
 		width: box.width + 24
 	});
-	var widthOf = (text) => textWidth(text, FONT_SIZE$7, true);
+	var widthOf = (text) => textWidth(text, FONT_SIZE$8, true);
 	/** A text on one line, and then on more. */
 	function waysToWrap(text) {
 		const ways = [[text]];
@@ -8999,7 +9127,7 @@ isOn: optional("figure", FLAG) },
 			.45,
 			.3
 		]) {
-			const lines = balanced(text, Math.max(share * textWidth(text, FONT_SIZE$7), NARROWEST_LINE), FONT_SIZE$7);
+			const lines = balanced(text, Math.max(share * textWidth(text, FONT_SIZE$8), NARROWEST_LINE), FONT_SIZE$8);
 			if (lines.length > (ways.at(-1)?.length ?? 0) && !breaksWord({ lines }, text)) ways.push(lines);
 		}
 		return ways;
@@ -9105,7 +9233,7 @@ isOn: optional("figure", FLAG) },
 	var BOW = 26;
 	var KEY_GAP = 14;
 	/** The share of its way that the arrow of a message in flight covers. */
-	var IN_FLIGHT$2 = .85;
+	var IN_FLIGHT$1 = .85;
 	var ringHeight$1 = (servers) => servers < 4 ? 165 : 240;
 	/** Draws nothing, and makes the links long enough for many notes. */
 	var LONG_LINKS = {
@@ -9170,7 +9298,7 @@ isOn: optional("figure", FLAG) },
 		}))),
 		flaws: unsaidRounds(arrows, labels),
 		labels,
-		draw: (texts) => [...arrows.map((arrow) => drawArrow$1(arrow, texts)), ...[...key, ...labels].flatMap(({ lines, box, round: one }) => lines.map((line, i) => b`<text class="round-label ${colourOf$1(one)}" x=${round$1(box.x + box.width / 2)} y=${round$1(box.y + 12 + i * 13)} font-size=${FONT_SIZE$7}>${line}</text>`))]
+		draw: (texts) => [...arrows.map((arrow) => drawArrow$1(arrow, texts)), ...[...key, ...labels].flatMap(({ lines, box, round: one }) => lines.map((line, i) => b`<text class="round-label ${colourOf(one)}" x=${round$1(box.x + box.width / 2)} y=${round$1(box.y + 12 + i * 13)} font-size=${FONT_SIZE$8}>${line}</text>`))]
 	});
 	/** Words are clear if each link has one arrow, or if there is only a request and its reply. */
 	function needsNumbers(rounds) {
@@ -9189,7 +9317,7 @@ isOn: optional("figure", FLAG) },
 	function flowedKey(rounds, width, widestItem) {
 		const lines = [];
 		for (const [i, one] of rounds.entries()) {
-			const text = fitted([`${i + 1}. ${one.text}`, `${i + 1}. ${one.brief}`], widestItem, FONT_SIZE$7, true);
+			const text = fitted([`${i + 1}. ${one.text}`, `${i + 1}. ${one.brief}`], widestItem, FONT_SIZE$8, true);
 			const item = {
 				text,
 				x: 0,
@@ -9223,7 +9351,7 @@ isOn: optional("figure", FLAG) },
 			}
 		})));
 	}
-	var colourOf$1 = ({ kind, term }) => kind === "granted" || kind === "refused" ? kind : termClass(term ?? 0);
+	var colourOf = ({ kind, term }) => kind === "granted" || kind === "refused" ? kind : termClass(term ?? 0);
 	/** Messages keep to the right, but a request is read before its answer, so the two swap lanes if it would be the lower one. */
 	function laneOf$1(link, rounds, noted, layout) {
 		const back = {
@@ -9282,7 +9410,7 @@ isOn: optional("figure", FLAG) },
 			const isShared = all.some(({ path }) => meet(path.start, arrow.path.end) && meet(path.end, arrow.path.start));
 			const { length } = arrow.points;
 			const headAt = (at) => grown(boxAround(at, TIP), arrow.round.kind === "snapshot" ? 6 : 0);
-			const early = arrow.points.findIndex((at, i) => i + 1 >= IN_FLIGHT$2 * length && !texts.some((box) => overlap$2(box, headAt(at))));
+			const early = arrow.points.findIndex((at, i) => i + 1 >= IN_FLIGHT$1 * length && !texts.some((box) => overlap$2(box, headAt(at))));
 			const isOnItsWay = arrow.fate === "flying" && arrow.numbers.length === 1 && early >= 0;
 			return {
 				...arrow,
@@ -9301,7 +9429,7 @@ isOn: optional("figure", FLAG) },
 			height: 12
 		}));
 		const head = isBulky ? "M7 0L-6 -7V7Z" : "M3 0L-6 -4V4Z";
-		return b`<g class=${classes("round", colourOf$1(one), one.kind === "reply" && "answer", isBulky && "bulky", `is-${fate}`)}>
+		return b`<g class=${classes("round", colourOf(one), one.kind === "reply" && "answer", isBulky && "bulky", `is-${fate}`)}>
     <path class="shaft" d=${lineWithGaps(shaft, gaps)} />
     <path class="tip" d=${fate === "lost" ? "M-4 -4l8 8m0 -8l-8 8" : head} transform="translate(${round$1(tip.x)} ${round$1(tip.y)}) rotate(${fate === "lost" ? 0 : round$1(tip.turn)})" /></g>`;
 	}
@@ -9539,10 +9667,10 @@ isOn: optional("figure", FLAG) },
 		const item = (title, note, top) => {
 			const lines = wrapped(note, box.width - 2, NOTE_SIZE).slice(0, 3);
 			const y = top + STORE.height / 2 - 6.5 * lines.length;
-			return [label$1(fitted([title, title.split(" ").at(-1) ?? ""], box.width + 2, size, true), {
+			return [label(fitted([title, title.split(" ").at(-1) ?? ""], box.width + 2, size, true), {
 				x: 0,
 				y
-			}, size, "heading"), lines.map((line, i) => label$1(line, {
+			}, size, "heading"), lines.map((line, i) => label(line, {
 				x: 0,
 				y: y + 14 + 12 * i
 			}, NOTE_SIZE, "note"))];
@@ -9562,7 +9690,7 @@ isOn: optional("figure", FLAG) },
 		return b`<g class="stores" role="img" transform=${translate(box)}
       aria-label="Entries of ${nameOf$1(ui, s.id)}: ${inMemory} in ${isCache ? "the page cache" : "memory"}, ${s.syncedIndex} on disk">
     ${store(classes("volatile", !hasMemory && "wiped"), 0, hasMemory ? contents(s, inMemory, s, ui) : A$1)}
-    ${label$1(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
+    ${label(fitted([`↓ ${labelOf(ui, "fsync")}`], STORE.width, NOTE_SIZE, true), {
 			x: STORE.width / 2,
 			y: DISK_TOP - 9
 		}, NOTE_SIZE, isSyncing && s.up ? "syncing" : "note")}
@@ -9594,12 +9722,12 @@ isOn: optional("figure", FLAG) },
 			term: hasTerm ? cell.term : void 0,
 			texts: entryTexts(cell, ui)
 		}, GRID)}</g>`;
-		return b`${earlier > 0 ? label$1(count, {
+		return b`${earlier > 0 ? label(count, {
 			x: countX,
 			y: y + CELL.height / 2
 		}, NOTE_SIZE, "note") : A$1}
     ${cells.map(entry)}
-    ${hasTerm ? label$1(state, {
+    ${hasTerm ? label(state, {
 			x: STORE.width / 2,
 			y: STORE.height - 9
 		}, NOTE_SIZE, "note") : A$1}`;
@@ -9687,7 +9815,7 @@ isOn: optional("figure", FLAG) },
 		const isLed = state === "works" && (leads(a, b$1) || leads(b$1, a));
 		const middle = frame.servers.length % 2 === 0 && frame.servers.length > 2 ? .38 : .5;
 		const hasSign = state === "broken" || state === "one-way";
-		const placeBeside = (boxes) => freePlace(path, state === "broken" ? middle : .9, SIGN, boxes, layout.size);
+		const placeBeside = (boxes) => freePlace(path, state === "broken" ? middle : .9, SIGN$1, boxes, layout.size);
 		function signPlace() {
 			const taken = [...texts, ...arrowBoxes(view, joins)];
 			return state === "broken" && uncrossedPlace(path, taken, view, joins) || (placeBeside(taken) ?? placeBeside(texts));
@@ -9695,7 +9823,7 @@ isOn: optional("figure", FLAG) },
 		const at = hasSign && signPlace();
 		return b`<g class=${classes("connection", state, isLed && `led ${serverColour(a)}`, linkEmphasis(a.id, b$1.id, ui))}>
     <path class="wire" d=${wireOf(path, texts)} />
-    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$2 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
+    ${at ? b`<path class="sign" d=${state === "broken" ? CROSS$3 : ARROWHEAD} transform="translate(${round$1(at.x)} ${round$1(at.y)}) rotate(${state === "broken" ? 0 : round$1(at.turn)})" />` : A$1}
   </g>`;
 	}
 	/** The place nearest to the middle of a link at which no other link passes. */
@@ -9706,7 +9834,7 @@ isOn: optional("figure", FLAG) },
 			to
 		}) && !areApart(from, to, layout)) others.push(...segmentsOf(linkPath(from, to, layout)));
 		return SAMPLES$1.toSorted((a, b) => Math.abs(a - .5) - Math.abs(b - .5)).map((share) => pointOnPath(path, share)).find((at) => {
-			const box = boxAround(at, SIGN);
+			const box = boxAround(at, SIGN$1);
 			return !taken.some((other) => overlap$2(box, other)) && !others.some((line) => crosses(line, grown(box, 2)));
 		});
 	}
@@ -9717,7 +9845,7 @@ isOn: optional("figure", FLAG) },
 			height: 6
 		})));
 	}
-	var LINKS, SIGN, CROSS$2, ARROWHEAD;
+	var LINKS, SIGN$1, CROSS$3, ARROWHEAD;
 	var init_links = __esmMin((() => {
 		init_lit_html();
 		init_layout$1();
@@ -9737,11 +9865,11 @@ isOn: optional("figure", FLAG) },
 				draw: (texts) => view.frame.servers.flatMap((one, i, all) => all.slice(i + 1).map((other) => connection(one, other, texts, view)))
 			})
 		};
-		SIGN = {
+		SIGN$1 = {
 			width: 13,
 			height: 13
 		};
-		CROSS$2 = "M-4.5 -4.5l9 9m0 -9l-9 9";
+		CROSS$3 = "M-4.5 -4.5l9 9m0 -9l-9 9";
 		ARROWHEAD = "M-4 -5L4 0L-4 5";
 	}));
 	// www/diagrams/members.ts
@@ -10436,7 +10564,7 @@ isOn: optional("figure", FLAG) },
 		CORNER$1 = 22;
 	}));
 	// www/diagrams/appearance/quorums.ts
-	function textsOf$1(quorums, ui) {
+	function textsOf$3(quorums, ui) {
 		const { commit, election } = quorums;
 		const shared = inBoth(quorums).map((id) => nameOf$1(ui, id));
 		return {
@@ -10453,8 +10581,8 @@ isOn: optional("figure", FLAG) },
 	/** A text above or below some servers, within a range of x. `share` says where among them, from 0 at the left to 1. */
 	function caption$1(ways, members, isBelow, [left, right], view, share = .5) {
 		const { layout } = view;
-		const text = fitted(ways, right - left, FONT_SIZE$6, true);
-		const half = textWidth(text, FONT_SIZE$6, true) / 2;
+		const text = fitted(ways, right - left, FONT_SIZE$7, true);
+		const half = textWidth(text, FONT_SIZE$7, true) / 2;
 		const xs = members.filter((id) => layout.names.includes(id)).map((id) => centreOf(id, layout).x);
 		const wanted = xs.length > 0 ? Math.min(...xs) + share * (Math.max(...xs) - Math.min(...xs)) : left;
 		const at = {
@@ -10463,12 +10591,12 @@ isOn: optional("figure", FLAG) },
 		};
 		return {
 			box: lineBox(at, 2 * half),
-			drawn: b`<text x=${at.x} y=${at.y} font-size=${FONT_SIZE$6}>${text}</text>`
+			drawn: b`<text x=${at.x} y=${at.y} font-size=${FONT_SIZE$7}>${text}</text>`
 		};
 	}
 	/** The sets for a screen reader. */
 	function spokenQuorums(quorums, ui) {
-		const { commit, election, both } = textsOf$1(quorums, ui);
+		const { commit, election, both } = textsOf$3(quorums, ui);
 		const names = (quorum) => membersOf(quorum).map((id) => nameOf$1(ui, id)).join(", ");
 		return [
 			commit && `${commit} (${names(quorums.commit)})`,
@@ -10476,7 +10604,7 @@ isOn: optional("figure", FLAG) },
 			both
 		].filter((text) => text !== null);
 	}
-	var FONT_SIZE$6, NONE$1, membersOf, inBoth, QUORUMS;
+	var FONT_SIZE$7, NONE$1, membersOf, inBoth, QUORUMS;
 	var init_quorums = __esmMin((() => {
 		init_lit_html();
 		init_appearance();
@@ -10489,7 +10617,7 @@ isOn: optional("figure", FLAG) },
 		init_text_size();
 		init_types();
 		init_voters();
-		FONT_SIZE$6 = 11.5;
+		FONT_SIZE$7 = 11.5;
 		NONE$1 = {
 			commit: null,
 			election: null
@@ -10520,11 +10648,11 @@ isOn: optional("figure", FLAG) },
 			place(view) {
 				const { layout, ui } = view;
 				const quorums = ui.spotlight?.quorums ?? NONE$1;
-				const texts = textsOf$1(quorums, ui);
+				const texts = textsOf$3(quorums, ui);
 				const right = layout.size.width - 4;
 				const shared = texts.both ? [texts.both, labelOf(ui, "# in both", inBoth(quorums).length)] : [];
-				const spare = right - 20 - textWidth(texts.election ?? "", FONT_SIZE$6, true);
-				const least = shared.length > 0 ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE$6, true), FONT_SIZE$6, true) + 16 : 0;
+				const spare = right - 20 - textWidth(texts.election ?? "", FONT_SIZE$7, true);
+				const least = shared.length > 0 ? textWidth(fitted(shared, Math.max(spare, 70), FONT_SIZE$7, true), FONT_SIZE$7, true) + 16 : 0;
 				const commit = texts.commit && caption$1([texts.commit], membersOf(quorums.commit), false, [4, right], view);
 				const election = texts.election && caption$1([texts.election], membersOf(quorums.election), true, [4 + least, right], view, 1);
 				const both = election && texts.both && caption$1(shared, inBoth(quorums), true, [4, election.box.x - 10], view);
@@ -12022,9 +12150,9 @@ isOn: optional("figure", FLAG) },
 	};
 	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
 	// www/scene/screen.ts
-	function layoutOf$1({ mode, view, controls }) {
+	function layoutOf$1({ mode, view, controls }, isWholePage = false) {
 		if (mode.type === "logs") return "question";
-		if (view !== "stage") return "workbench";
+		if (view !== "stage" && !(isWholePage && view === "workbench")) return "workbench";
 		if (mode.type !== "play") return mode.type;
 		return controls === "play" && mode.question === null ? "figure" : "stage";
 	}
@@ -12695,14 +12823,14 @@ isOn: optional("figure", FLAG) },
 			looks.add(JSON.stringify([
 				captionKey(stop),
 				notes,
-				lookOf$4(frame, scene),
+				lookOf$5(frame, scene),
 				showsTime && stop.atUs
 			]));
 		}
 		return looks.size === 1;
 	}
 	/** What a picture at rest shows of a frame. Timers and the ids of events may differ. */
-	function lookOf$4({ servers, clients, groups, cuts, saidHolds }, { pictures }) {
+	function lookOf$5({ servers, clients, groups, cuts, saidHolds }, { pictures }) {
 		return [
 			servers.map((one) => [
 				[
@@ -13527,7 +13655,7 @@ isOn: optional("figure", FLAG) },
 			divergence,
 			lockstepRange
 		}, request);
-		const times = lockstepRange ? lockstepTimes(scene, paintings, lockstepRange) : timesOf(scene, scenarios, paintings, statedClip, frame);
+		const times = lockstepRange ? lockstepTimes(scene, paintings, lockstepRange) : timesOf$1(scene, scenarios, paintings, statedClip, frame);
 		const partitions = stills.length > 0 ? stills.map((still) => still.frame.groups) : partitionsIn(scenarios, divergence ? range : times);
 		const rules = rulesOffTexts(scenarios, statedClip, appearance);
 		return {
@@ -13606,7 +13734,7 @@ isOn: optional("figure", FLAG) },
 			hasOwnMoment: atUs > 0
 		};
 	}
-	function timesOf(scene, scenarios, paintings, statedClip, { scenarioEndUs }) {
+	function timesOf$1(scene, scenarios, paintings, statedClip, { scenarioEndUs }) {
 		const [scenario] = scenarios;
 		const ofClip = paintings.find(({ name }) => timeOf$2(name) === "clip");
 		const showsEnd = scenarios.some(hasSteps) && !hasPlayButton(scene);
@@ -14020,7 +14148,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_text_size();
 	init_scene();
-	var FONT_SIZE$5 = 14;
+	var FONT_SIZE$6 = 14;
 	var LINE_HEIGHT$3 = 20;
 	var CaptionRenderer = class extends PictureRenderer {
 		#caption;
@@ -14036,12 +14164,12 @@ ${[...lines, ...below].join("\n")}
 				...texts,
 				description: this.#alt || texts.description
 			};
-			const caption = wrapped(this.#caption, width - 24, FONT_SIZE$5);
+			const caption = wrapped(this.#caption, width - 24, FONT_SIZE$6);
 			if (caption.length === 0) return super.document({
 				width,
 				height
 			}, described, lines, css);
-			const drawn = this.draw(b`<svg class="picture">${caption.map((line, i) => b`<text class="export-caption" font-size=${FONT_SIZE$5} x=${12} y=${height + FONT_SIZE$5 + i * LINE_HEIGHT$3}>${line}</text>`)}</svg>`);
+			const drawn = this.draw(b`<svg class="picture">${caption.map((line, i) => b`<text class="export-caption" font-size=${FONT_SIZE$6} x=${12} y=${height + FONT_SIZE$6 + i * LINE_HEIGHT$3}>${line}</text>`)}</svg>`);
 			const size = {
 				width,
 				height: height + caption.length * LINE_HEIGHT$3 + 12
@@ -14878,11 +15006,11 @@ ${[...lines, ...below].join("\n")}
 				this.#search = null;
 			}
 			/** The events around the playhead while time stands still. Contains the selected event and the `evidence` of a violation at every level. */
-			whilePaused({ extraEvents, scene: { level, selection } }, { seq, version }, evidence, trace) {
+			whilePaused({ extraEvents, scene: { level, selection } }, { seq, version }, evidence, trace, reachedUs) {
 				this.reset();
 				const futureCount = FUTURE_COUNT + extraEvents.after;
 				const past = trace.before(seq, level, PAST_COUNT + extraEvents.before);
-				const future = trace.from(seq, level, futureCount);
+				const future = trace.from(seq, level, futureCount).filter(({ atUs }) => atUs <= reachedUs);
 				const first = past[0]?.seq ?? seq;
 				for (const always of [...selection?.type === "event" ? [selection.seq] : [], ...evidence]) {
 					const event = always >= first ? trace.event(always) : null;
@@ -15908,7 +16036,7 @@ ${[...lines, ...below].join("\n")}
 	init_legend();
 	init_selectable();
 	init_text_size();
-	var FONT_SIZE$4 = 15;
+	var FONT_SIZE$5 = 15;
 	/** Bold letters are about as wide as plain ones of this size. */
 	var BOLD_SIZE = 16.5;
 	var LINE_HEIGHT$2 = 20;
@@ -15922,13 +16050,13 @@ ${[...lines, ...below].join("\n")}
 	};
 	function block(look, lines, width, { x = 0, y = 0 }, ornament) {
 		const height = y + Math.max(1, lines.length) * LINE_HEIGHT$2 + 4;
-		const texts = lines.map((line, i) => b`<text class=${look} x=${x} y=${y + FONT_SIZE$4 + i * LINE_HEIGHT$2}>${line}</text>`);
+		const texts = lines.map((line, i) => b`<text class=${look} x=${x} y=${y + FONT_SIZE$5 + i * LINE_HEIGHT$2}>${line}</text>`);
 		return {
 			height,
 			svg: b`<svg class="lettering" width=${width} height=${height} overflow="visible">${ornament ?? A$1}${texts}</svg>`
 		};
 	}
-	var drawRules = (text, width) => block("disabled-rules", balanced(text, width, FONT_SIZE$4), width, {});
+	var drawRules = (text, width) => block("disabled-rules", balanced(text, width, FONT_SIZE$5), width, {});
 	function drawHeading$1({ label, verdict }, width) {
 		const look = verdict !== null && `is-${verdict}`;
 		const bar = b`<rect class=${classes("case-bar", look)} width=${width} height="2.5" />`;
@@ -15936,7 +16064,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	function drawCaption({ mark, text, colours }, width, isCentred = false) {
 		const indent = mark ? MARK_WIDTH : 0;
-		const lines = colouredLines(text, balanced(text, width - indent, FONT_SIZE$4), colours);
+		const lines = colouredLines(text, balanced(text, width - indent, FONT_SIZE$5), colours);
 		if (isCentred) return block("still-caption middle", lines, width, {
 			x: width / 2,
 			y: 3
@@ -16178,14 +16306,14 @@ ${[...lines, ...below].join("\n")}
 			"reads",
 			"leader-local",
 			"Reads use #.",
-			"the leader’s state, unchecked",
+			"the mode “Leader alone”",
 			"stale-read"
 		],
 		[
 			"reads",
 			"stale",
 			"Reads use #.",
-			"any server’s state, unchecked",
+			"the mode “Any server”",
 			"stale-read"
 		]
 	];
@@ -16305,7 +16433,7 @@ ${[...lines, ...below].join("\n")}
 	// www/export/figure.ts
 	init_lit_html();
 	init_text_size();
-	var FONT_SIZE$3 = 17;
+	var FONT_SIZE$4 = 17;
 	var DETAILS_SIZE = 15;
 	var LINE_HEIGHT$1 = 24;
 	function figureSentence({ plan, scene }, moment) {
@@ -16314,7 +16442,7 @@ ${[...lines, ...below].join("\n")}
 		if (plan.pictures.includes("sequence") && plan.sentences.includes(sentence.text)) return "";
 		return withHeadline(sentence);
 	}
-	var sentenceLines = (text, width) => text.split("\n").flatMap((part) => balanced(part, width - 24, FONT_SIZE$3));
+	var sentenceLines = (text, width) => text.split("\n").flatMap((part) => balanced(part, width - 24, FONT_SIZE$4));
 	/** An SVG document. */
 	function figureSvg(renderer, ...request) {
 		const { template, texts } = figurePicture(...request);
@@ -16343,7 +16471,7 @@ ${[...lines, ...below].join("\n")}
 		const wholeHeight = Math.ceil(height + room + (room > 0 ? 12 : 0));
 		const template = b`<svg class="picture" width=${width} height=${wholeHeight}>${story?.around}
     ${pictures.map(({ box, svg: picture }) => b`<g transform="translate(${box.x} ${box.y})">${picture}</g>`)}
-    ${colouredLines(text, lines, sentence.colours).map((line, i) => b`<text class="export-sentence ${i < headlines ? look : "details"}" font-size=${i < headlines ? FONT_SIZE$3 : DETAILS_SIZE} x=${12} y=${height + FONT_SIZE$3 + i * LINE_HEIGHT$1}>${line}</text>`)}
+    ${colouredLines(text, lines, sentence.colours).map((line, i) => b`<text class="export-sentence ${i < headlines ? look : "details"}" font-size=${i < headlines ? FONT_SIZE$4 : DETAILS_SIZE} x=${12} y=${height + FONT_SIZE$4 + i * LINE_HEIGHT$1}>${line}</text>`)}
   </svg>`;
 		const title = scene.asked || moment.frame.title;
 		const ofPicture = plan.paintings.find((one) => one.description)?.description;
@@ -16493,7 +16621,7 @@ ${[...lines, ...below].join("\n")}
 		const byColour = /* @__PURE__ */ new Map();
 		forEachMessage(flights, layout, atUs, (flight, x, y, turn, covered) => {
 			const { term, kind, refused, entries } = flight;
-			const look = lookOf$3(term, kind, Math.min(entries, 100), refused ? 1 : 0);
+			const look = lookOf$4(term, kind, Math.min(entries, 100), refused ? 1 : 0);
 			const parts = byColour.get(look.colour) ?? noParts();
 			byColour.set(look.colour, parts);
 			const tailLength = Math.round(Math.min(covered, look.tailLength));
@@ -16530,7 +16658,7 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	/** How a message looks. `halfWidth` is half the width of its tail, in tenths of a pixel. */
-	var lookOf$3 = memoize((term, kindNumber, entries, refused) => {
+	var lookOf$4 = memoize((term, kindNumber, entries, refused) => {
 		const kind = KINDS[kindNumber];
 		return {
 			glyph: glyphOf({
@@ -16665,7 +16793,7 @@ ${[...lines, ...below].join("\n")}
 		return b`<g class=${classes("follow", ui.logFollows && "on")} role="switch" tabindex="0" aria-checked=${ui.logFollows}
       aria-label="Follow the end of the logs" transform="translate(3 5)" @click=${toggle} @keydown=${toggle}>
     <rect class="hit" x="-3" y="-5" width=${width + 6} height="24" /><rect class="body" width=${width} height="17" rx="8.5" y="-2" /><rect class="focus" x="-2" y="-4" width=${width + 4} height="21" rx="10" />
-    <text x=${width / 2} y="10">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
+    <text x=${width / 2} y="10.7">follow</text><title>${ui.logFollows ? "The view follows the end of the logs" : "Go to the end of the logs and follow it"}</title>
   </g>`;
 	};
 	// www/diagrams/logs/logs.ts
@@ -16684,11 +16812,12 @@ ${[...lines, ...below].join("\n")}
 	init_legend();
 	init_rows$1();
 	var MAX_COLUMN_WIDTH = 84;
+	var FONT_SIZE$3 = DETAILS_FONT.size;
 	var logsDiagram = (whole, ui, dispatch) => {
 		const frame = summarize(whole, ui);
 		const { width, height } = ui.size.logs;
 		const { logFrom: from, logCount: count, selection } = ui;
-		const left = headWidth(frame, true, ui);
+		const left = headWidth(frame, true, ui) + DETAILS_FONT.widerHead;
 		const column = Math.min(MAX_COLUMN_WIDTH, (width - left - 6) / Math.max(1, count));
 		const { row, cellHeight, hasLegend } = rowsIn(height, frame.servers.length);
 		const grid = {
@@ -16701,7 +16830,7 @@ ${[...lines, ...below].join("\n")}
 				width: round$1(column - 4),
 				height: cellHeight
 			},
-			fontSize: 11,
+			fontSize: FONT_SIZE$3,
 			scrolls: true
 		};
 		const range = {
@@ -16728,7 +16857,7 @@ ${[...lines, ...below].join("\n")}
 		const items = legendItems(selected ? [...progress, ...state] : view.layers, frame, ui);
 		if (!ui.isRecorded) items.push(...rareItems(frame, leader));
 		const shownItems = items.map(({ texts, isShown = true }) => isShown && texts[0]).join();
-		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1).draw(translate({
+		const legend = () => logLegend(styledLegend(items, ui), width - 8, 1, FONT_SIZE$3).draw(translate({
 			x: 4,
 			y: height - 24 + 3
 		}));
@@ -16758,12 +16887,12 @@ ${[...lines, ...below].join("\n")}
 		let badge;
 		if (leader && progress) {
 			const { state, flying } = progress;
-			const hasCount = flying > 0 && nameEnd(shownName(s, ui), 11) + 15 + textWidth(String(flying), 9.5) < grid.left;
+			const hasCount = flying > 0 && nameEnd(shownName(s, ui), FONT_SIZE$3) + 15 + textWidth(String(flying), FONT_SIZE$3) < grid.left;
 			sending = `${nameOf$1(ui, leader.id)} ${PROGRESS_SHAPES[state].text}, ${flying === 1 ? "1 message" : `${flying} messages`} in flight`;
-			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label$1(String(flying), {
+			badge = b`<g class=${termClass(leader.term)}>${sendingMark(state)}${hasCount ? label(String(flying), {
 				x: 7,
 				y: 0
-			}, 9.5, "in-flight start") : A$1}</g>`;
+			}, FONT_SIZE$3, "in-flight start") : A$1}</g>`;
 		}
 		const name = [
 			`Log of ${spokenName(s, ui)}`,
@@ -16999,13 +17128,11 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/arrows.ts
 	init_lit_html();
 	init_engine$1();
-	init_appearance();
 	init_geometry();
+	init_segments();
 	init_selectable();
 	init_types();
-	var LOST$2 = 2;
-	var LOST_ON_ARRIVAL$1 = 3;
-	var IN_FLIGHT$1 = 0;
+	var [LOST$2, LOST_ON_ARRIVAL$1] = LOST_FATES;
 	/** The largest number of arrows that a browser draws smoothly. */
 	var MAX_ARROWS = 1500;
 	var [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
@@ -17031,81 +17158,120 @@ ${[...lines, ...below].join("\n")}
 			hint: informative.length < all.length ? "zoom in to see heartbeats" : null
 		};
 	};
-	/**
-	* The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last.
-	*/
+	/** Half the size of the cross of a lost message, and of a lost heartbeat. */
+	var CROSS$2 = {
+		strong: 3.5,
+		calm: 2.5
+	};
+	/** The ends of an arrow in pixels. The arrow of a lost message, or of one in flight, ends where the message was last. */
 	var arrowEnds = (a, layout, endUs) => {
-		const { scale, lanes } = layout;
+		const { scale, lanes, edgeAt } = layout;
 		const perUs = pixelsPerUs(scale);
 		const x = (us) => scale.left + (us - scale.fromUs) * perUs;
-		const [y1, y2] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
-		if (a.fate === LOST$2) return [
+		const [from, to] = [lanes[a.from] ?? 0, lanes[a.to] ?? 0];
+		const [x1, x2, down] = [
 			x(a.sentUs),
-			y1,
 			x(a.endUs),
-			(y1 + y2) / 2
+			Math.sign(to - from)
 		];
-		if (a.fate === 4) return [
-			x(a.sentUs),
+		const y1 = from + down * edgeAt(a.from, x1);
+		if (a.fate === LOST$2 || a.fate === 4) {
+			const end = a.fate === LOST$2 ? x2 : (x1 + x2) / 2;
+			const middle = (from + to) / 2;
+			const lane = lanes.findIndex((y, i) => Math.abs(y - middle) < edgeAt(i, end));
+			return [
+				x1,
+				y1,
+				end,
+				lane < 0 ? middle : lanes[lane] - down * (edgeAt(lane, end) + CROSS$2.strong)
+			];
+		}
+		const edge = edgeAt(a.to, x2);
+		const y2 = to - down * (edge > 0 && a.fate === LOST_ON_ARRIVAL$1 ? edge + CROSS$2.strong : edge);
+		if (a.fate !== 0) return [
+			x1,
 			y1,
-			x((a.sentUs + a.endUs) / 2),
-			(y1 + y2) / 2
-		];
-		if (a.fate !== IN_FLIGHT$1) return [
-			x(a.sentUs),
-			y1,
-			x(a.endUs),
+			x2,
 			y2
 		];
 		const covered = Math.min(1, (endUs - a.sentUs) / Math.max(1, a.endUs - a.sentUs));
 		return [
-			x(a.sentUs),
+			x1,
 			y1,
-			x(a.sentUs + (a.endUs - a.sentUs) * covered),
+			x1 + (x2 - x1) * covered,
 			y1 + (y2 - y1) * covered
 		];
 	};
-	var drawArrows = ({ arrows: rows, frame, lacksLatency }, layout, ui = {}) => {
-		const shown = visibleArrows(rows, layout);
+	function drawnArrows({ arrows: rows, frame, lacksLatency }, layout) {
 		const { left, right } = layout.scale;
-		const { arrows } = shown;
-		const hint = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings) ? shown.hint : ZOOM_HINT;
+		const shown = visibleArrows(rows, layout);
+		const isWideEnough = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings);
+		return {
+			arrows: shown.arrows.map((arrow) => ({
+				arrow,
+				ends: arrowEnds(arrow, layout, frame.endUs),
+				isCalm: isFaint(arrow)
+			})),
+			hint: isWideEnough ? shown.hint : ZOOM_HINT
+		};
+	}
+	/** A head, cross or bar reaches about this far from its middle. */
+	var TIP_RADIUS = 4.4;
+	/** The middle of an arrow's head, cross or bar. */
+	function tipOf$1({ arrow, ends }) {
+		const [dx, dy] = [ends[2] - ends[0], ends[3] - ends[1]];
+		const back = isStopped(arrow) ? 0 : 4 / (Math.sqrt(dx * dx + dy * dy) || 1);
+		return {
+			x: ends[2] - dx * back,
+			y: ends[3] - dy * back
+		};
+	}
+	var drawArrows = (arrows, texts) => {
 		const looks = /* @__PURE__ */ new Map();
-		let [crosses, bars] = ["", ""];
-		for (const arrow of arrows) {
-			const ends = arrowEnds(arrow, layout, frame.endUs);
-			const classNames = lookOf$2(arrow.term, arrow.kind, (isFaint(arrow) ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
+		const nearTexts = texts.map((text) => grown(text, TIP_RADIUS));
+		let [crosses, calmCrosses, bars] = [
+			"",
+			"",
+			""
+		];
+		for (const drawn of arrows) {
+			const { arrow, ends, isCalm } = drawn;
+			const classNames = lookOf$3(arrow.term, arrow.kind, (isCalm ? ROUTINE_FLAG : 0) + (arrow.refused ? REFUSED_FLAG : 0) + (isLost(arrow) ? LOST_FLAG : 0));
 			const strokes = looks.get(classNames) ?? {
 				lines: "",
 				heads: ""
 			};
 			looks.set(classNames, strokes);
-			strokes.lines += arrow.fate === 5 ? wave(ends) : line$2(ends);
-			if (isLost(arrow)) crosses += cross$1(ends[2], ends[3]);
-			else if (arrow.fate === 4) bars += bar(ends[2], ends[3]);
-			else if (arrow.fate !== IN_FLIGHT$1) strokes.heads += head(ends);
+			strokes.lines += arrow.fate === 5 ? piecesAround(ends, texts).map(wave).join("") : lineAround(ends, texts);
+			if (!isStopped(arrow) && (isCalm || arrow.fate === 0)) continue;
+			const tip = tipOf$1(drawn);
+			if (nearTexts.some((text) => isInBox(tip, text))) continue;
+			if (!isStopped(arrow)) strokes.heads += head(ends);
+			else if (arrow.fate === 4) bars += bar(tip.x, tip.y);
+			else if (isCalm) calmCrosses += cross(tip.x, tip.y, CROSS$2.calm);
+			else crosses += cross(tip.x, tip.y, CROSS$2.strong);
 		}
 		return b`<g clip-path="url(#space-time-window)">
-      ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
-      <path class="lost-mark" d=${crosses} />${bars === "" ? A$1 : b`<path class="held-mark" d=${bars} />`}
-    </g>
-    ${hint === null ? A$1 : b`<text class="caption zoom-hint" x=${layout.scale.left} y=${layout.bottom + 16}>${translated(ui, hint)}</text>`}`;
+    ${sortedByLook(looks).map(([classNames, { lines, heads }]) => b`<path class="arrow ${classNames}" d=${lines} /><path class="arrow-head ${classNames}" d=${heads} />`)}
+    <path class="lost-mark" d=${crosses} /><path class="lost-mark faint" d=${calmCrosses} />${bars === "" ? A$1 : b`<path class="held-mark" d=${bars} />`}
+  </g>`;
 	};
 	var isLost = ({ fate }) => fate === LOST$2 || fate === LOST_ON_ARRIVAL$1;
+	/** Whether an arrow ends in a cross or a bar. */
+	var isStopped = (arrow) => isLost(arrow) || arrow.fate === 4;
 	var [ROUTINE_FLAG, REFUSED_FLAG, LOST_FLAG] = [
 		1,
 		2,
 		4
 	];
 	/** The classes of an arrow: the colour of its term, faint or strong, solid or dashed. */
-	var lookOf$2 = memoize((term, kindNumber, flags) => {
+	var lookOf$3 = memoize((term, kindNumber, flags) => {
 		const kind = KINDS[kindNumber];
 		return classes(messageColour({
 			kind,
 			term
 		}), flags & ROUTINE_FLAG ? "faint" : "strong", MESSAGES[kind].isReply ? "answer" : "ask", (flags & REFUSED_FLAG) > 0 && "refused", (flags & LOST_FLAG) > 0 && "lost");
 	});
-	var line$2 = ([x1, y1, x2, y2]) => `M${round$1(x1)} ${round$1(y1)}L${round$1(x2)} ${round$1(y2)}`;
 	/** A wavy line, for an arrow that is guessed. */
 	var wave = ([x1, y1, x2, y2]) => {
 		const bends = clamp$1(Math.round(Math.hypot(x2 - x1, y2 - y1) / 6), 2, 200);
@@ -17125,15 +17291,7 @@ ${[...lines, ...below].join("\n")}
 		];
 		return `m${round$1(-ux * 1.5)} ${round$1(-uy * 1.5)}l${round$1(-bx - uy * half)} ${round$1(-by + ux * half)}l${round$1(2 * uy * half)} ${round$1(-2 * ux * half)}z`;
 	});
-	var cross$1 = (x, y) => {
-		const [l, r, t, b] = [
-			round$1(x - 3.5),
-			round$1(x + 3.5),
-			round$1(y - 3.5),
-			round$1(y + 3.5)
-		];
-		return `M${l} ${t}L${r} ${b}M${r} ${t}L${l} ${b}`;
-	};
+	var cross = (x, y, half) => `M${round$1(x - half)} ${round$1(y - half)}l${2 * half} ${2 * half}m0 ${-2 * half}l${-2 * half} ${2 * half}`;
 	var bar = (x, y) => `M${round$1(x)} ${round$1(y - 5)}V${round$1(y + 5)}`;
 	// www/diagrams/operation-rows.ts
 	/** Operations of a client that are under way at once share its lane: for each operation its row, and for each client the number of rows. */
@@ -17162,11 +17320,10 @@ ${[...lines, ...below].join("\n")}
 	init_text_size();
 	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
 	var MIN_BAR_WIDTH = 7;
-	var labelWidth$2 = (text) => monospaceWidth(text, 11);
+	var labelWidth$1 = (text) => monospaceWidth(text, 12);
 	/** How far bars extend beyond the visible window, in pixels. */
 	var OVERHANG$1 = 12;
-	var drawOperations = (data, layout, ui, dispatch) => {
-		const bars = barsOf$1(data, layout, ui.highlight);
+	var drawOperations = (bars, ui, dispatch) => {
 		const narrow = /* @__PURE__ */ new Map();
 		for (const { op, from, to, y, height } of bars.filter(isNarrow)) {
 			const bar = `M${round$1(from)} ${round$1(y)}H${round$1(to)}V${round$1(y + height)}H${round$1(from)}Z`;
@@ -17174,13 +17331,14 @@ ${[...lines, ...below].join("\n")}
 		}
 		const wide = bars.filter((bar) => !isNarrow(bar));
 		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
-    ${c$1(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, layout, ui, dispatch))}`;
+    ${c$1(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, ui, dispatch))}`;
 	};
 	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
-	var barsOf$1 = ({ lanes, frame }, layout, highlight) => {
+	/** `rings` are the places of the circles around the events of a violation. */
+	var barsOf$1 = ({ lanes, frame }, layout, ui, rings) => {
 		const { scale, barHeight } = layout;
 		const rows = rowsOf$3(lanes.ops);
-		return lanes.ops.map((op, i) => {
+		const bars = lanes.ops.map((op, i) => {
 			const lane = frame.servers.length + frame.clients.findIndex((c) => c.id === op.client);
 			const from = Math.max(scale.left - OVERHANG$1, xOf(scale, op.invokedUs));
 			const end = Math.min(scale.right + OVERHANG$1, xOf(scale, op.returnedUs ?? frame.endUs));
@@ -17188,38 +17346,71 @@ ${[...lines, ...below].join("\n")}
 			const to = end < scale.left ? end : Math.max(from + 2, end);
 			return {
 				op,
-				inViolation: highlight.ops.has(op.op),
+				inViolation: ui.highlight.ops.has(op.op),
 				from,
 				to,
 				y: layout.lanes[lane] - barHeight / 2 + rows.of[i] * height,
 				height
 			};
 		}).filter(({ from, to }) => to >= scale.left && from <= scale.right);
+		for (const bar of bars) if (!isNarrow(bar)) bar.label = labelFor(bar, bars, rings, layout, ui);
+		return bars;
 	};
-	/** In lower bars there is no room for text. */
-	var MIN_TEXT_HEIGHT = 11;
-	var drawBar = ({ op, inViolation, from, to, y, height }, layout, ui, dispatch) => {
-		const { scale } = layout;
-		const start = Math.max(scale.left, from);
-		const room = Math.min(scale.right, to) - start - 10;
-		const isStale = op.stale || ui.highlight.stale === op.op;
-		const result = isStale ? `${operationResult({
+	var isStale = (op, { highlight }) => op.stale || highlight.stale === op.op;
+	function resultOf(op, ui) {
+		if (!isStale(op, ui)) return operationResult(op, labelOf(ui, "none"));
+		const text = op.operation.words ?? labelOf(ui, "get #", op.operation.key);
+		return `${operationResult({
 			...op,
-			text: op.operation.words ?? labelOf(ui, "get #", op.operation.key)
-		}, labelOf(ui, "none"))} ✗ ${labelOf(ui, staleWord(op, ui.spotlight?.lostWrites))}` : operationResult(op, labelOf(ui, "none"));
-		const fits = labelWidth$2(result) <= room && height >= MIN_TEXT_HEIGHT;
-		const shownText = fits || inViolation ? result : room >= labelWidth$2("put …") && height >= MIN_TEXT_HEIGHT ? fittedBy(labelWidth$2, [result], room) : "";
-		const x = round$1(fits || !inViolation ? start + 6 : Math.min(scale.right, to) + 6);
+			text
+		}, labelOf(ui, "none"))} ✗ ${labelOf(ui, staleWord(op, ui.spotlight?.lostWrites))}`;
+	}
+	/** Among more bars than this, nobody could tell which one a text beside them belongs to. */
+	var FEW_BARS = 20;
+	/** A text that is too long for its bar stands beside it if there is room, and is shortened otherwise. */
+	function labelFor(bar, bars, rings, { scale }, ui) {
+		const { op, inViolation, from, to, y, height } = bar;
+		const middle = y + height / 2;
+		const hasRing = (x) => rings.some((ring) => overlap$2(ring, textBox(x - 1, middle, 2)));
+		const start = Math.max(scale.left, from) + (hasRing(from) ? 11 : 5);
+		const room = Math.min(scale.right, to) - (hasRing(to) ? 10 : 4) - start;
+		const mayStandBeside = inViolation || op.returnedUs !== null && to > scale.left && bars.length <= FEW_BARS;
+		if (height < 13 || room < labelWidth$1("put …") && !mayStandBeside) return void 0;
+		const result = resultOf(op, ui);
+		const width = labelWidth$1(result);
+		if (width > room && mayStandBeside) {
+			const taken = [...rings, ...bars.flatMap((one) => [textBox(one.from, one.y + one.height / 2, one.to - one.from), ...one.label ? [one.label.box] : []])];
+			const distance = inViolation ? 11 : 5;
+			for (const x of [to + distance, from - distance - width]) {
+				const box = textBox(x, middle, width);
+				if (x >= scale.left && x + width <= scale.right && !taken.some((other) => overlap$2(box, other))) return {
+					text: result,
+					box,
+					isBeside: true
+				};
+			}
+		}
+		if (room < labelWidth$1("put …")) return void 0;
+		const text = fittedBy(labelWidth$1, [result], room);
+		const box = textBox(start, middle, labelWidth$1(text));
+		return rings.some((ring) => overlap$2(ring, box)) ? void 0 : {
+			text,
+			box,
+			isBeside: false
+		};
+	}
+	var drawBar = ({ op, inViolation, from, to, y, height, label }, ui, dispatch) => {
+		const result = resultOf(op, ui);
 		const isSelected = ui.selection?.type === "event" && ui.selection.seq === op.seq;
 		const select = dispatching(dispatch, {
 			type: "eventSelected",
 			seq: op.seq
 		});
-		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale && "stale", isSelected && "selected")} role="button" tabindex=${shownText ? 0 : -1} aria-label=${`${nameOf$1(ui, op.client)}: ${result}${inViolation ? ", involved in the violation" : ""}`}
+		return b`<g class=${classes("op", op.outcome, inViolation && "in-violation", isStale(op, ui) && "stale", isSelected && "selected")} role="button" tabindex=${label || inViolation ? 0 : -1} aria-label=${`${nameOf$1(ui, op.client)}: ${result}${inViolation ? ", involved in the violation" : ""}`}
       transform="translate(${round$1(from)} ${round$1(y)})" @click=${select} @keydown=${select}>
     <rect class="focus" x="-2.5" y="-2.5" width=${round$1(to - from + 5)} height=${round$1(height + 5)} rx="6" />
     <rect class="body" width=${round$1(to - from)} height=${round$1(height)} rx="4" />
-    ${shownText ? b`<text class=${classes("label", x > to && "beside")} x=${round$1(x - from)} y=${round$1(height / 2 + 3.8)}>${shownText}</text>` : A$1}
+    ${label ? b`<text class="label" x=${round$1(label.box.x - from)} y=${round$1(baselineOf(label.box) - y)}>${label.text}</text>` : A$1}
     <title>${`${result}${inViolation ? ": not linearizable together with the other marked operations" : ""}`}</title>
   </g>`;
 	};
@@ -17227,14 +17418,16 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_settings();
 	init_selectable();
+	init_signs();
 	var SIGNS = {
 		timeout: {
 			path: "M0 -5L5 0L0 5L-5 0Z",
 			text: "election timeout"
 		},
 		elected: {
-			path: "M-7 4L-8 -5L-3.5 -1.5L0 -7L3.5 -1.5L8 -5L7 4Z",
-			text: "leader"
+			path: "M-4.6 3.4L-5.4 -3L-2.4 -.6L0 -4.6L2.4 -.6L5.4 -3L4.6 3.4Z",
+			text: "leader",
+			hasDisc: true
 		},
 		steppedDown: {
 			path: "M-4.5 -3H4.5L0 4Z",
@@ -17246,19 +17439,26 @@ ${[...lines, ...below].join("\n")}
 			isHollow: true
 		},
 		truncated: {
-			path: "M5.5 -4H-1L-5.5 0L-1 4H5.5ZM.5 -1.8L4 1.8M4 -1.8L.5 1.8",
+			path: "M-5.5 -4.5H5.5V4.5H-5.5ZM-5.5 4.5L5.5 -4.5",
 			text: "removes entries",
 			isHollow: true
 		},
 		crashed: {
-			path: "M-5 -5L5 5M5 -5L-5 5",
+			path: `M0 0${BOLT}`,
 			text: "crash",
-			isHollow: true
+			hasDisc: true
+		},
+		removed: {
+			path: "M-4 0H4",
+			text: "removed",
+			isHollow: true,
+			hasDisc: true
 		},
 		poweredOff: {
-			path: "M-3 -3.5A4.8 4.8 0 1 0 3 -3.5M0 -6.5V-.5",
+			path: "M-2.6 -2.8A4.1 4.1 0 1 0 2.6 -2.8M0 -5V0",
 			text: "no power",
-			isHollow: true
+			isHollow: true,
+			hasDisc: true
 		},
 		restarted: {
 			path: "M-4.5 0A4.5 4.5 0 1 1 4.5 0A4.5 4.5 0 1 1 -4.5 0Z",
@@ -17266,9 +17466,10 @@ ${[...lines, ...below].join("\n")}
 			isHollow: true
 		},
 		paused: {
-			path: "M-2.8 -5V5M2.8 -5V5",
+			path: "M-2.2 -4V4M2.2 -4V4",
 			text: "pause",
-			isHollow: true
+			isHollow: true,
+			hasDisc: true
 		},
 		resumed: {
 			path: "M-3.5 -5L5 0L-3.5 5Z",
@@ -17318,9 +17519,10 @@ ${[...lines, ...below].join("\n")}
 			text: "comment"
 		},
 		violation: {
-			path: "M0 -6.5L7 5.5H-7ZM0 -2.5V1.5M0 3.2V3.5",
+			path: `M0 0${EXCLAMATION_MARK}`,
 			text: "violation",
-			isHollow: true
+			isHollow: true,
+			hasDisc: true
 		},
 		decided: {
 			path: "M-5 0L-1.5 4L5 -4.5",
@@ -17328,49 +17530,72 @@ ${[...lines, ...below].join("\n")}
 			isHollow: true
 		},
 		blocked: {
-			path: "M-4 -1H4V5H-4ZM-2.5 -1V-3A2.5 2.5 0 0 1 2.5 -3V-1",
-			text: "blocked"
+			path: "M-3.5 -1H3.5V4.5H-3.5ZM-2.2 -1V-2.8A2.2 2.2 0 0 1 2.2 -2.8V-1H1V-2.8A1 1 0 0 0 -1 -2.8V-1Z",
+			text: "blocked",
+			hasDisc: true
 		}
 	};
-	var drawSign = (mark) => drawShape(SIGNS[mark.kind]);
-	var drawShape = ({ path, isHollow }) => b`<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
+	/** The engine marks the end of a removed server as a crash, but it is no fault. */
+	var signKindOf = ({ kind, server, atUs }, spans) => kind === "crashed" && spans.some((span) => span.removed && span.server === server && span.fromUs === atUs) ? "removed" : kind;
+	function drawSign(kind) {
+		const { path, isHollow, hasDisc } = SIGNS[kind];
+		return b`${hasDisc ? b`<circle class="disc" r="8" />` : A$1}<path class=${classes("sign", isHollow && "hollow")} d=${path} />`;
+	}
 	var OUTAGES = {
 		paused: "paused",
 		unpowered: "no power",
 		prepared: "in doubt",
 		blocked: "blocked"
 	};
-	var outageLabel = (outage) => OUTAGES[outage];
 	/** Whether writes are long enough to be visible. */
 	var areWritesVisible = ({ settings }, pixelsPerUs) => (settingValue(settings, "fsync").maxUs + settingValue(settings, "write").maxUs) * pixelsPerUs >= 3;
 	// www/diagrams/space-time/disk-writes.ts
 	init_lit_html();
 	init_geometry();
-	/** The x coordinate of a time, limited to the window. */
-	var xWithinWindow = ({ scale }, us) => round$1(Math.min(scale.right, Math.max(scale.left, xOf(scale, us))));
-	/**
-	* Draws a thin line from each write to the drum that marks its sync. The line is dotted while the write is not on disk.
-	*/
-	var drawWrites = (data, layout) => {
-		const { lanes, frame } = data;
-		if (lanes.writes.length === 0 || !areWritesVisible(frame, pixelsPerUs(layout.scale))) return A$1;
+	function writesOf({ lanes, frame }, layout) {
+		if (!areWritesVisible(frame, pixelsPerUs(layout.scale))) return [];
+		const writes = [];
+		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
+			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
+			if (to < from || to === layout.scale.left || syncedUs && to - from < 3) continue;
+			const y = round$1(layout.lanes[lane] + Math.max(4, layout.edgeAt(lane, to) + 2.5));
+			const state = !syncedUs ? "waiting" : syncedUs <= layout.scale.toUs ? "synced" : "synced later";
+			writes.push({
+				from,
+				to,
+				y,
+				state,
+				box: {
+					x: round$1(to - 1.5),
+					y: round$1(y - 1.5),
+					width: 3,
+					height: 3
+				}
+			});
+		}
+		return writes;
+	}
+	/** Draws a thin line from each write to the square that marks its sync. The line is dotted while the write is not on disk. */
+	function drawWrites(writes, texts) {
+		if (writes.length === 0) return A$1;
 		let [lines, unsynced, synced] = [
 			"",
 			"",
 			""
 		];
-		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
-			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
-			if (to < from || to === layout.scale.left) continue;
-			const y = layout.lanes[lane] + 6;
-			if (!syncedUs) unsynced += `M${from} ${y}H${to}`;
-			else if (to - from >= 3) {
-				lines += `M${from} ${y}H${to}`;
-				if (syncedUs <= layout.scale.toUs) synced += `M${to - 2} ${y - 2.2}h4v4.4h-4z`;
-			}
+		for (const { from, to, y, state, box } of writes) {
+			const line = lineAround([
+				from,
+				y,
+				to,
+				y
+			], texts);
+			if (state === "waiting") unsynced += line;
+			else lines += line;
+			if (state === "synced") synced += `M${box.x} ${box.y}h3v3h-3z`;
 		}
 		return b`<path class="write" d=${lines} /><path class="write waiting" d=${unsynced} /><path class="synced" d=${synced} />`;
-	};
+	}
 	// www/diagrams/space-time/gestures.ts
 	init_geometry();
 	var drags = /* @__PURE__ */ new WeakMap();
@@ -17545,6 +17770,50 @@ ${[...lines, ...below].join("\n")}
 		}
 		return found;
 	};
+	// www/diagrams/space-time/partitions.ts
+	init_lit_html();
+	init_quorum();
+	init_geometry();
+	function partitionsOf({ lanes, frame }, layout) {
+		const partitions = [];
+		for (const { fromUs, toUs, groups } of lanes.walls) {
+			const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
+			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isStanding ? frame.endUs : toUs)];
+			if (to <= from) continue;
+			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
+			const walls = [];
+			for (const [i, side] of sides.entries()) {
+				const next = sides[i + 1] ?? -1;
+				if (side < 0 || next < 0 || side === next) continue;
+				walls.push(round$1((layout.lanes[i] + layout.lanes[i + 1]) / 2));
+			}
+			const [width, height] = [round$1(to - from), round$1(serversBottom(layout) - layout.top)];
+			partitions.push({
+				box: {
+					x: from,
+					y: layout.top,
+					width,
+					height
+				},
+				walls
+			});
+		}
+		return partitions;
+	}
+	function drawPartitions(partitions, texts) {
+		if (partitions.length === 0) return A$1;
+		let [lines, tint] = ["", ""];
+		for (const { box, walls } of partitions) {
+			for (const y of walls) lines += lineAround([
+				box.x,
+				y,
+				box.x + box.width,
+				y
+			], texts);
+			tint += `M${box.x} ${box.y}h${box.width}v${box.height}h${-box.width}z`;
+		}
+		return b`<path class="partitioned" d=${tint} /><path class="wall" d=${lines} />`;
+	}
 	// www/diagrams/open-spans.ts
 	/** The spans, with the last span of each server extended to `endUs`: its state has not changed since. */
 	var openSpans = (spans, endUs) => {
@@ -17555,145 +17824,421 @@ ${[...lines, ...below].join("\n")}
 			toUs: endUs
 		} : span);
 	};
-	// www/diagrams/space-time/outages.ts
+	// www/diagrams/timeline/words.ts
+	init_format();
+	init_operation();
+	init_appearance();
+	init_text_size();
+	/** A role with its term, as far as the author shows them. */
+	function roleTexts(ui, role, term) {
+		const [hasRole, hasTerm] = [!isHidden(ui, "roles"), !isHidden(ui, "term-numbers")];
+		if (!hasTerm) return hasRole ? [role] : [];
+		const ofTerm = labelOf(ui, "term #", term);
+		const both = [labelOf(ui, "#, #", role, ofTerm), labelOf(ui, "#, #", role, term)];
+		return [
+			...hasRole ? both : [],
+			ofTerm,
+			String(term)
+		];
+	}
+	function spanTexts(ui, { up, removed, outage, role, term }) {
+		if (removed) return [labelOf(ui, "removed")];
+		if (!up) return [labelOf(ui, outage === "unpowered" ? "no power" : "crashed")];
+		const name = labelOf(ui, role === "preCandidate" ? "pre-candidate" : role);
+		if (outage === "paused") return [labelOf(ui, "#, #", name, labelOf(ui, "paused")), labelOf(ui, "paused")];
+		const texts = roleTexts(ui, name, term);
+		if (role !== "preCandidate" || texts.length < 3) return texts;
+		return [
+			labelOf(ui, "#, #", name, labelOf(ui, "stays in term #", term)),
+			name,
+			labelOf(ui, "pre-vote")
+		];
+	}
+	/** Where the author's words do not fit, they are shortened to this width. */
+	var SHORT_WORDS = 64;
+	/** `isLost`: the term ends without having had a working leader. */
+	function termTexts(ui, { leader, term }, isLost, withTerm) {
+		const plain = leader === null ? (isLost ? ["no leader"] : ["election", "vote"]).map((label) => labelOf(ui, label)) : [labelOf(ui, "# leads", nameOf$1(ui, leader)), nameOf$1(ui, leader)];
+		if (!withTerm || isHidden(ui, "term-numbers")) return plain;
+		const [full = ""] = plain;
+		return [labelOf(ui, "#, #", full, labelOf(ui, "term #", term)), ...plain];
+	}
+	/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
+	function outageTexts(ui, outage, hasStaleLeader) {
+		const length = lengthText(outage.toUs - outage.fromUs);
+		const said = outage.continues ? labelOf(ui, "at least #", length) : length;
+		return [labelOf(ui, hasStaleLeader ? "no working leader for #" : "no leader for #", said), outage.continues ? `≥ ${length}` : length];
+	}
+	/** `lost`: the writes that were acknowledged, but are no longer in the log. */
+	function operationTexts(ui, op, lost) {
+		const isLost = lost.includes(op);
+		const { operation, outcome, value, stale } = op;
+		const { key } = operation;
+		const written = writtenValue(operation);
+		const reads = isRead(operation);
+		const hasRead = reads && outcome === "ok";
+		const shown = hasRead ? value : written;
+		const pair = shown !== null ? `${key}=${shown}` : hasRead ? labelOf(ui, "no #", key) : key;
+		const { words } = operation;
+		const plain = labelOf(ui, reads ? "reads #" : written === null ? "deletes #" : "writes #", pair);
+		const full = words && hasRead ? labelOf(ui, "#: #", words, pair) : words ?? plain;
+		const short = words && !hasRead ? fitted([words], SHORT_WORDS) : pair;
+		if (outcome === "ok" && !stale && !isLost) return shown === null && !words ? [full] : [full, short];
+		const result = labelOf(ui, isLost ? "lost" : stale ? staleWord(op, lost) : outcome === "failed" ? "failed" : "no answer");
+		const texts = [
+			labelOf(ui, "#: #", full, result),
+			labelOf(ui, "#: #", short, result),
+			result
+		];
+		return isLost ? [labelOf(ui, "#: #", full, labelOf(ui, "acknowledged, then lost")), ...texts] : texts;
+	}
+	// www/diagrams/space-time/bands.ts
 	init_lit_html();
-	init_quorum();
 	init_appearance();
 	init_geometry();
+	init_selectable();
 	init_text_size();
-	/** Half the height of a band, so that neighbouring bands never touch. */
-	var halfBandHeight = ({ pitch }) => Math.min(7, pitch / 2 - 1);
-	/** The least distance between lanes that leaves room for text below them. */
-	var MIN_TEXT_PITCH = 44;
-	/** A hatching for each kind of outage. */
-	var hatchings = b`<pattern id="bars" width="7" height="7" patternUnits="userSpaceOnUse"><path class="hatching paused" d="M1.5 0V7M4 0V7" /></pattern>
-  <pattern id="doubt" width="8" height="8" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M-1 9L9 -1" /></pattern>
-  <pattern id="stuck" width="5" height="5" patternUnits="userSpaceOnUse"><path class="hatching doubt" d="M0 0L5 5M0 5L5 0" /></pattern>`;
-	/** Draws bands over the lanes of servers that are paused, have no power, or wait for a decision. */
-	var drawOutages$1 = ({ lanes, frame }, layout) => {
-		const bands = /* @__PURE__ */ new Map();
-		for (const { server, outage, fromUs, toUs } of openSpans(lanes.spans, frame.endUs)) {
-			if (outage === null) continue;
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, toUs)];
-			if (to <= from) continue;
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)];
-			const box = `M${from} ${round$1(y - halfBandHeight(layout))}H${to}V${round$1(y + halfBandHeight(layout))}H${from}Z`;
-			bands.set(outage, (bands.get(outage) ?? "") + box);
+	init_types();
+	/** Neighbouring bands never touch. */
+	var bandHeight = ({ pitch }) => Math.min(pitch >= 36 ? 18 : 14, pitch - 2);
+	function lookOf$2({ up, removed, outage, role, term }) {
+		if (outage !== null) return `${outage} ${termClass(up && role === "leader" ? term : 0)}`;
+		if (!up) return removed ? "down removed" : "down";
+		return role === "follower" ? null : `${role} ${termClass(term)}`;
+	}
+	function bandsOf({ lanes, frame }, layout) {
+		const height = bandHeight(layout);
+		const bands = [];
+		for (const span of openSpans(lanes.spans, frame.endUs)) {
+			const look = lookOf$2(span);
+			const [from, to] = [xWithinWindow(layout, span.fromUs), xWithinWindow(layout, span.toUs)];
+			if (look === null || to <= from) continue;
+			const lane = frame.servers.findIndex(({ id }) => id === span.server);
+			const y = round$1(layout.lanes[lane] - height / 2);
+			bands.push({
+				span,
+				lane,
+				look,
+				box: {
+					x: from,
+					y,
+					width: round$1(to - from),
+					height
+				}
+			});
 		}
-		return b`${[...bands].map(([outage, d]) => b`<path class="outage ${outage}" d=${d} />`)}`;
+		return bands;
+	}
+	/** The layout with lanes that are as thick as their bands, and as the bars of the clients. */
+	function withBands(layout, bands) {
+		const byLane = layout.lanes.map(() => []);
+		for (const { lane, box } of bands) byLane[lane]?.push(box);
+		const edgeAt = (lane, x) => {
+			if (layout.lanes[lane] > layout.notesY) return layout.barHeight / 2;
+			for (const box of byLane[lane] ?? []) if (x >= box.x - .1 && x <= box.x + box.width + .1) return box.height / 2;
+			return 0;
+		};
+		return {
+			...layout,
+			edgeAt
+		};
+	}
+	function textsOf$2(span, ui) {
+		if (span.outage === "prepared" || span.outage === "blocked") return [translated(ui, OUTAGES[span.outage])];
+		const texts = spanTexts(ui, span);
+		if (texts.length < 4) return texts;
+		const [full = "", , ofTerm = ""] = texts;
+		return [span.role === "leader" ? labelOf(ui, "leader, term #", span.term) : full, ofTerm];
+	}
+	/** A band's text moves at most this far from the band's start, to clear the messages that began it. */
+	var FARTHEST_START = 90;
+	/** Where messages cross the beginning of a band, from left to right. */
+	function earlyCrossings({ span, box }, arrows, { scale }) {
+		const farthest = xOf(scale, span.fromUs) + FARTHEST_START;
+		const y = box.y + box.height / 2;
+		const crossings = [];
+		if (farthest < box.x) return crossings;
+		for (const { ends, isCalm } of arrows) {
+			if (isCalm || (ends[1] - y) * (ends[3] - y) >= 0) continue;
+			const x = ends[0] + (ends[2] - ends[0]) * (y - ends[1]) / (ends[3] - ends[1]);
+			if (x < farthest) crossings.push(x);
+		}
+		return crossings.sort((a, b) => a - b);
+	}
+	/** Names each band in its first stretch that has room between the signs. A text ends before the time `toldUs`. */
+	function bandLabels(bands, signs, arrows, layout, toldUs, ui) {
+		const labels = [];
+		for (const band of bands) {
+			const { x, y, width, height } = band.box;
+			if (height < 12 || width < 36) continue;
+			const end = Math.min(xOf(layout.scale, toldUs), x + width) - 2;
+			const stretches = [];
+			let from = x + 6;
+			for (const sign of signs) {
+				if (sign.lane !== band.lane || sign.x > end + 8) continue;
+				stretches.push({
+					from,
+					to: sign.x - 8 - 1
+				});
+				from = Math.max(from, sign.x + 8 + 3);
+			}
+			stretches.push({
+				from,
+				to: end
+			});
+			const crossings = earlyCrossings(band, arrows, layout);
+			for (const text of textsOf$2(band.span, ui)) {
+				const needed = textWidth(text, 12, true);
+				const free = [...stretches.map(({ from, to }) => {
+					let start = from;
+					for (const crossing of crossings) if (crossing < start + needed) start = Math.max(start, crossing + 8);
+					return {
+						from: start,
+						to
+					};
+				}), ...stretches].find((one) => one.to - one.from >= needed);
+				if (!free) continue;
+				labels.push({
+					band,
+					text,
+					box: textBox(free.from, y + height / 2, needed)
+				});
+				break;
+			}
+		}
+		return labels;
+	}
+	/** All bands of one look are one path, because a long window can have hundreds. */
+	function drawBands(bands) {
+		const byLook = /* @__PURE__ */ new Map();
+		for (const { look, box } of bands) {
+			const { x, y, width, height } = box;
+			const r = round$1(Math.min(3, width / 2));
+			const [across, down] = [round$1(width - 2 * r), round$1(height - 2 * r)];
+			const d = `M${round$1(x + r)} ${y}h${across}q${r} 0 ${r} ${r}v${down}q0 ${r} ${-r} ${r}h${-across}q${-r} 0 ${-r} ${-r}v${-down}q0 ${-r} ${r} ${-r}z`;
+			byLook.set(look, (byLook.get(look) ?? "") + d);
+		}
+		return sortedByLook(byLook).map(([look, d]) => b`<path class="period ${look}" d=${d} />`);
+	}
+	// www/diagrams/space-time/labels.ts
+	init_geometry();
+	init_segments();
+	init_text_size();
+	/** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
+	var MAJOR = [
+		"violation",
+		"elected",
+		"crashed",
+		"poweredOff"
+	];
+	/** These may interrupt any number of lines too. */
+	var FAULTS = [
+		"paused",
+		"disk",
+		"clockJumped",
+		"truncated"
+	];
+	/** If their labels have no room, the first word says enough. */
+	var NAMED_BY_FIRST_WORD = [
+		"steppedDown",
+		"configuration",
+		"snapshot",
+		"clockJumped",
+		"disk",
+		"cut",
+		"healed",
+		"setting"
+	];
+	/** What it costs to interrupt a line or to displace its head, and the most that another label may cost. */
+	var COST = {
+		heartbeat: 1,
+		message: 4,
+		head: 3,
+		most: 18
 	};
-	/** Names each outage below its lane and above the arrows. */
-	var drawOutageLabels = ({ lanes, frame }, layout, ui) => {
-		if (layout.pitch < MIN_TEXT_PITCH) return [];
-		return openSpans(lanes.spans, frame.endUs).flatMap(({ server, outage, fromUs, toUs }) => {
-			const [from, text] = [xWithinWindow(layout, fromUs), outage === null ? "" : translated(ui, outageLabel(outage))];
-			if (outage === null || xWithinWindow(layout, toUs) - from < textWidth(text, 11) + 8) return [];
-			const y = layout.lanes[frame.servers.findIndex(({ id }) => id === server)] + halfBandHeight(layout) + 11;
-			return b`<text class="outage-label ${outage}" x=${from + 5} y=${y}>${text}</text>`;
-		});
+	/** A comment is not shortened to less than this. */
+	var LEAST_COMMENT_WIDTH = 90;
+	var isMajor = ({ mark }) => MAJOR.includes(mark.kind);
+	/** The choices of the previous drawing, by event. `null` if there was no room. */
+	var previous = {
+		scale: "",
+		choices: /* @__PURE__ */ new Map()
 	};
 	/**
-	* Draws a wall between neighbouring lanes that cannot reach each other, and a line below all lanes while any link is
-	* cut.
+	* While the run plays, a label keeps its place for as long as that is free. So labels do not jump as messages arrive, and the search runs
+	* only for new events.
 	*/
-	var drawWalls = ({ lanes, frame }, layout) => {
-		if (lanes.walls.length === 0) return A$1;
-		let [walls, lowerLine] = ["", ""];
-		for (const { fromUs, toUs, groups } of lanes.walls) {
-			const isStanding = isPartitioned(frame) && lanes.spans.every((span) => span.toUs <= toUs);
-			const [from, to] = [xWithinWindow(layout, fromUs), xWithinWindow(layout, isStanding ? frame.endUs : toUs)];
-			if (to <= from) continue;
-			const sides = frame.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-			for (const [i, side] of sides.entries()) {
-				const next = sides[i + 1] ?? -1;
-				if (side < 0 || next < 0 || side === next) continue;
-				walls += `M${from} ${round$1((layout.lanes[i] + layout.lanes[i + 1]) / 2)}H${to}`;
-			}
-			lowerLine += `M${from} ${layout.notesY - 12}H${to}`;
+	function placeLabels$1(signs, around, isPlaying) {
+		const { scale, pitch } = around.layout;
+		const key = `${scale.toUs - scale.fromUs} ${scale.right} ${pitch}`;
+		const known = isPlaying && previous.scale === key ? previous.choices : null;
+		const choices = /* @__PURE__ */ new Map();
+		const solids = [...around.solids];
+		const room = {
+			...around,
+			solids
+		};
+		const labels = [];
+		for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
+			const name = `${sign.mark.seq} ${sign.mark.text}`;
+			let choice = known?.get(name);
+			const former = choice && boxOf(sign, choice, room.layout);
+			if (former && !isFree(former, room)) choice = former.x < scale.left ? null : void 0;
+			if (choice === void 0) choice = bestChoice(sign, room);
+			if (choice || sign.x < scale.right - textWidth(sign.mark.text, 12)) choices.set(name, choice);
+			if (!choice) continue;
+			const box = boxOf(sign, choice, room.layout);
+			labels.push({
+				sign,
+				box,
+				text: choice.text,
+				isLeft: choice.isLeft
+			});
+			solids.push({
+				...box,
+				x: box.x - 4,
+				width: box.width + 8
+			});
 		}
-		return b`<path class="wall" d=${walls} /><path class="wall below" d=${lowerLine} />`;
-	};
+		previous = {
+			scale: key,
+			choices
+		};
+		return labels;
+	}
+	function boxOf(sign, { text, isLeft, isBelow }, layout) {
+		const width = textWidth(text, 12, isMajor(sign));
+		const distance = 10;
+		const x = isLeft ? sign.x - distance - width : sign.x + distance;
+		if (sign.lane < 0) return textBox(x, sign.y, width);
+		const edge = Math.max(layout.edgeAt(sign.lane, x), layout.edgeAt(sign.lane, x + width));
+		const rise = Math.max(clamp$1(layout.pitch / 2, 9, 13), edge + 6 + 1);
+		return textBox(x, sign.y + (isBelow ? rise : -rise), width);
+	}
+	function isFree(box, { layout, arrows, solids }) {
+		const { scale, top, lanes, notesY } = layout;
+		if (box.x < scale.left || box.x + box.width > scale.right || box.y < top) return false;
+		if (lanes.some((y) => y < notesY && y > box.y - 2 && y < box.y + box.height + 2)) return false;
+		if (solids.some((solid) => overlap$2(box, solid))) return false;
+		const near = grown(box, TIP_RADIUS);
+		return box.y + box.height > notesY || !arrows.some((arrow) => !arrow.isCalm && isStopped(arrow.arrow) && isInBox(tipOf$1(arrow), near));
+	}
+	function costOf(box, arrows) {
+		let cost = 0;
+		const near = grown(box, TIP_RADIUS);
+		for (const arrow of arrows) {
+			if (!isCrossing(arrow.ends, near)) continue;
+			if (isCrossing(arrow.ends, box)) cost += arrow.isCalm ? COST.heartbeat : COST.message;
+			if (!arrow.isCalm && isInBox(tipOf$1(arrow), near)) cost += COST.head;
+		}
+		return cost;
+	}
+	/** The ways to write a label, the fullest first. */
+	function textsOf$1({ mark, x }, { layout, solids }) {
+		if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ""];
+		if (mark.kind !== "said") return [mark.text];
+		const later = solids.filter((one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY);
+		const room = Math.min(layout.scale.right, ...later.map((one) => one.x)) - x - 8 - 6;
+		return room < LEAST_COMMENT_WIDTH ? [mark.text] : [fitted([mark.text], room, 12)];
+	}
+	function bestChoice(sign, room) {
+		const { kind } = sign.mark;
+		const sides = kind === "timeout" ? [true, false] : kind === "said" ? [false] : [false, true];
+		for (const text of textsOf$1(sign, room)) {
+			let best = null;
+			let least = isMajor(sign) || FAULTS.includes(kind) || sign.lane < 0 ? 1e400 : COST.most + 1;
+			for (const isBelow of sign.lane < 0 ? [false] : [false, true]) for (const isLeft of sides) {
+				const choice = {
+					text,
+					isLeft,
+					isBelow
+				};
+				const box = boxOf(sign, choice, room.layout);
+				const cost = isFree(box, room) ? costOf(box, room.arrows) : 1e400;
+				if (cost < least) [best, least] = [choice, cost];
+			}
+			if (best) return best;
+		}
+		return null;
+	}
 	// www/diagrams/space-time/selection.ts
 	init_lit_html();
 	init_appearance();
 	init_geometry();
 	init_selectable();
 	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
-	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection) => {
+	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection, texts) => {
 		if (chain.size === 0 || selection?.type !== "message" && selection?.type !== "event") return A$1;
 		const causes = [];
 		for (let i = 0; i < arrowCount(rows); i += 1) if (chain.has(rows[i * 10])) causes.push(arrowAt(rows, i));
 		const isSelected = (arrow) => selection.type === "message" && arrow.id === selection.id;
 		const [selected] = causes.filter(isSelected);
 		const others = causes.filter((arrow) => !isSelected(arrow)).map((arrow) => arrowEnds(arrow, layout, frame.endUs));
-		const pauses = causes.slice(1).map((arrow, i) => pauseBetween(causes[i], arrow, layout));
+		const pauses = causes.slice(1).flatMap((arrow, i) => pauseBetween(causes[i], arrow, layout));
 		const ends = selected && arrowEnds(selected, layout, frame.endUs);
 		return b`<g class="inert" clip-path="url(#space-time-window)">
-    <path class="chain" d=${others.map(line$2).join("") + pauses.join("")} />
+    <path class="chain" d=${[...others, ...pauses].map((one) => lineAround(one, texts)).join("")} />
     <path class="selected-head" d=${others.map((other) => head(other, 7)).join("")} />
-    ${ends ? b`<path class="selected-arrow" d=${line$2(ends)} /><path class="selected-head" d=${head(ends, 9)} />` : A$1}</g>`;
+    ${ends ? b`<path class="selected-arrow" d=${lineAround(ends, texts)} /><path class="selected-head" d=${head(ends, 9)} />` : A$1}</g>`;
 	};
 	/** The line along a lane from one message's arrival to the sending of the next. */
-	var pauseBetween = (previous, next, { scale, lanes }) => previous.to === next.from && previous.endUs <= next.sentUs ? `M${round$1(xOf(scale, previous.endUs))} ${lanes[next.from]}H${round$1(xOf(scale, next.sentUs))}` : "";
-	/** Circles the events involved in a violation. */
-	var drawViolationEvents = ({ servers, clients }, { scale, lanes, notesY }, { highlight, selection, appearance }, dispatch) => {
+	function pauseBetween(previous, next, { scale, lanes }) {
+		if (previous.to !== next.from || previous.endUs > next.sentUs) return [];
+		const y = lanes[next.from];
+		return [[
+			xOf(scale, previous.endUs),
+			y,
+			xOf(scale, next.sentUs),
+			y
+		]];
+	}
+	/** The events in the window that are involved in a violation. */
+	function violationPlaces({ servers, clients }, layout, { places }) {
+		const { scale, lanes, notesY } = layout;
 		const names = [...servers, ...clients].map(({ id }) => id);
-		return highlight.places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
-			const select = dispatching(dispatch, {
-				type: "eventSelected",
-				seq
-			});
-			const isSelected = selection?.type === "event" && selection.seq === seq;
-			const y = name === null ? notesY : lanes[names.indexOf(name)] ?? notesY;
-			return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ? nameOf$1({ appearance }, name) : "Cluster"}: involved in the violation" transform="translate(${round$1(xOf(scale, atUs))} ${y})"
-        @click=${select} @keydown=${select}><circle class="outline" r="9" /><circle class="focus" r="12" /><title>Evidence of the violation</title></g>`;
+		return places.filter(({ atUs }) => atUs >= scale.fromUs && atUs <= scale.toUs).map(({ seq, atUs, name }) => {
+			const lane = name === null ? -1 : names.indexOf(name);
+			return {
+				seq,
+				name,
+				lane,
+				x: round$1(xOf(scale, atUs)),
+				y: lanes[lane] ?? notesY
+			};
 		});
-	};
-	// www/diagrams/space-time/server-lanes.ts
-	init_lit_html();
-	init_repeat();
+	}
+	/** Circles the events involved in a violation. */
+	var drawViolationEvents = (places, { selection, appearance }, dispatch) => places.map(({ seq, name, x, y }) => {
+		const select = dispatching(dispatch, {
+			type: "eventSelected",
+			seq
+		});
+		const isSelected = selection?.type === "event" && selection.seq === seq;
+		return b`<g class=${classes("violation-event", isSelected && "selected")} role="button" tabindex="0" aria-label="${name ? nameOf$1({ appearance }, name) : "Cluster"}: involved in the violation" transform="translate(${x} ${y})"
+        @click=${select} @keydown=${select}><circle class="outline" r="8" /><circle class="focus" r="11" /><title>Evidence of the violation</title></g>`;
+	});
+	// www/diagrams/space-time/sign-places.ts
 	init_appearance();
 	init_geometry();
-	init_selectable();
-	init_text_size();
-	init_types();
-	/**
-	* Draws a thin line for a follower, a thick one for a leader, a dotted one for a candidate, and a gap while a server is
-	* down.
-	*/
-	var drawLanes = ({ lanes, frame }, layout) => {
-		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
-		const byLook = /* @__PURE__ */ new Map();
-		for (const span of openSpans(lanes.spans, frame.endUs)) {
-			const look = span.up ? `${span.role} ${termClass(span.term)}` : "down";
-			const from = Math.max(layout.scale.left, xOf(layout.scale, span.fromUs));
-			const to = Math.min(layout.scale.right, xOf(layout.scale, span.toUs));
-			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${round$1(from)} ${y.get(span.server)}H${round$1(to)}`);
-		}
-		const commits = lanes.commits.map(([lane, atUs]) => `M${round$1(xOf(layout.scale, atUs))} ${layout.lanes[lane]}m0 -3.5v7`);
-		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
-    <path class="commits" clip-path="url(#space-time-window)" d=${commits.join("")} />`;
-	};
-	/** The marks whose labels are bold in space-time.css. */
-	var BOLD_MARKS = [
-		"elected",
-		"crashed",
-		"poweredOff",
-		"violation"
-	];
-	var labelWidth$1 = ({ kind, text }) => textWidth(text, 11, BOLD_MARKS.includes(kind));
 	/** The least distance between signs that do not touch. */
 	var MIN_SIGN_DISTANCE = 15;
-	/**
-	* Places the text of each mark to the right of its sign, otherwise to its left, otherwise nowhere: it must not hide
-	* other signs or text.
-	*/
-	var placeMarks = ({ lanes, frame }, { scale }, { isOnStage }) => {
-		let nextFree = -1e400;
-		const signs = lanes.marks.map((mark) => mark.kind === "violation" ? {
+	/** An election has the words of the band that it begins. A figure's marks have them already. */
+	function reworded(mark, { spans }, ui) {
+		if (mark.kind === "violation") return {
 			...mark,
 			text: withSpaces(mark.text)
-		} : mark).map((mark) => {
+		};
+		if (mark.kind !== "elected" || ui.appearance) return mark;
+		const span = spans.find(({ server, fromUs, role }) => server === mark.server && fromUs === mark.atUs && role === "leader");
+		return span ? {
+			...mark,
+			text: labelOf(ui, "leader, term #", span.term)
+		} : mark;
+	}
+	function placeSigns({ lanes, frame }, layout, ui) {
+		const { scale } = layout;
+		let nextFree = -1e400;
+		return lanes.marks.map((mark) => reworded(mark, lanes, ui)).map((mark) => {
 			const lane = frame.servers.findIndex(({ id }) => id === mark.server);
 			const at = round$1(xOf(scale, mark.atUs));
 			const x = lane < 0 && at < nextFree && nextFree <= Math.min(at + MIN_SIGN_DISTANCE, scale.right) ? nextFree : at;
@@ -17702,70 +18247,189 @@ ${[...lines, ...below].join("\n")}
 				mark,
 				lane,
 				x,
-				offset: round$1(x - at)
+				y: layout.lanes[lane] ?? layout.notesY
 			};
 		}).filter(({ x }) => x >= scale.left - 1 && x <= scale.right + 1);
-		const next = /* @__PURE__ */ new Map();
-		const ends = signs.map(() => 0);
-		for (const [i, { lane, x }] of [...signs.entries()].reverse()) {
-			ends[i] = Math.min(scale.right, (next.get(lane) ?? 1e400) - 4);
-			next.set(lane, x);
+	}
+	/** The tick of each commit. It stands out on both sides of its lane. */
+	function commitsOf({ lanes }, layout) {
+		const ticks = [];
+		for (const [lane, atUs] of lanes.commits) {
+			const x = round$1(xOf(layout.scale, atUs));
+			if (x < layout.scale.left || x > layout.scale.right) continue;
+			const reach = layout.edgeAt(lane, x) + 3.5;
+			ticks.push({
+				x,
+				y: round$1(layout.lanes[lane] - reach),
+				width: 1,
+				height: 2 * reach
+			});
 		}
-		const named = /* @__PURE__ */ new Set();
-		const covered = /* @__PURE__ */ new Map();
-		return signs.map((sign, i) => {
-			const { mark, lane, x } = sign;
-			const width = (isOnStage ? groundWidth(mark) : labelWidth$1(mark)) + 14;
-			const from = covered.get(lane) ?? scale.left;
-			const right = x >= from - 8 && x + width <= ends[i];
-			const left = x - width >= from;
-			const isRepeated = mark.kind === "configuration" && named.has(mark.text);
-			named.add(mark.text);
-			const textSide = isRepeated ? "none" : left && (mark.kind === "timeout" || !right) ? "left" : right ? "right" : "none";
-			covered.set(lane, Math.max(from, textSide === "right" ? x + width : x + 8));
-			return {
-				...sign,
-				textSide
-			};
-		});
+		return ticks;
+	}
+	// www/diagrams/space-time/plan.ts
+	init_appearance();
+	init_geometry();
+	init_keep_clear();
+	init_segments();
+	init_text_size();
+	/** A band that begins at one of these events says the same as its label. */
+	var BEGIN_BANDS = [
+		"timeout",
+		"elected",
+		"crashed",
+		"poweredOff",
+		"paused",
+		"blocked"
+	];
+	var SIGN = {
+		width: 16,
+		height: 16
 	};
-	var colourOf = ({ server, atUs }, { lanes }) => termClass(lanes.spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term ?? 0);
-	var label = ({ mark, lane, textSide }) => b`<text class="label ${textSide}" x=${textSide === "left" ? -8 : 8} y=${lane < 0 ? 4 : -6}>${mark.text}</text>`;
-	var groundWidth = ({ kind, text }) => round$1(textWidth(text, 11, kind !== "said") + 3);
-	/** On a stage, the texts of the events so far are drawn last, each on a ground that hides the lines behind it. */
-	function drawStagedLabels(data, layout, ui, atUs) {
-		return placeMarks(data, layout, ui).filter(({ mark, textSide }) => textSide !== "none" && mark.atUs <= atUs).map((placed) => {
-			const { mark, lane, x, textSide } = placed;
-			const width = groundWidth(mark);
-			return b`<g class=${classes("mark inert", mark.kind, colourOf(mark, data))} aria-hidden="true" transform="translate(${x} ${layout.lanes[lane] ?? layout.notesY})">
-      <rect class="paper" x=${textSide === "left" ? -6.5 - width : 6.5} y=${lane < 0 ? -6 : -16} width=${width} height="13" />${label(placed)}</g>`;
+	/** Only the events up to `toldUs` get texts. */
+	function planOf(data, plain, ui, toldUs) {
+		const bands = bandsOf(data, plain);
+		const layout = withBands(plain, bands);
+		const { arrows, hint: hintText } = drawnArrows(data, layout);
+		const signs = placeSigns(data, layout, ui);
+		const rings = violationPlaces(data.frame, layout, ui.highlight);
+		const [commits, writes] = [commitsOf(data, layout), writesOf(data, layout)];
+		const bars = barsOf$1(data, layout, ui, rings.map((at) => boxAround(at, SIGN)));
+		const circles = [...signs, ...rings].sort((a, b) => a.x - b.x);
+		const inBands = bandLabels(bands, circles, arrows, layout, toldUs, ui);
+		const discs = circles.map((at) => boxAround(at, SIGN));
+		const hint = hintText === null ? null : hintLabel(translated(ui, hintText), layout, discs);
+		const fixed = [...inBands, ...hint ? [hint] : []].map(({ box }) => box);
+		const partitions = partitionsOf(data, layout);
+		const edges = partitions.flatMap(({ box }) => sidesOf$2(box));
+		const solids = [
+			...discs,
+			...fixed,
+			...commits,
+			...edges,
+			...[...bands, ...writes].map(({ box }) => box)
+		];
+		const isPlaying = ui.flights !== null;
+		const labels = placeLabels$1(needingLabels(signs.filter(({ mark }) => mark.atUs <= toldUs), inBands, isPlaying), {
+			layout,
+			arrows,
+			solids
+		}, isPlaying);
+		const ofBars = bars.flatMap(({ label }) => label ?? []);
+		/** Lines that are drawn before the bars pass behind them, so they need no gap there. */
+		const texts = [...fixed, ...[...labels, ...ofBars.filter((one) => one.isBeside)].map(({ box }) => box)];
+		return {
+			layout,
+			partitions,
+			bands,
+			inBands,
+			arrows,
+			hint,
+			signs,
+			rings,
+			commits,
+			writes,
+			bars,
+			labels,
+			texts,
+			allTexts: [...texts, ...ofBars.map(({ box }) => box)]
+		};
+	}
+	function needingLabels(signs, inBands, isPlaying) {
+		const configurations = /* @__PURE__ */ new Set();
+		return signs.filter(({ mark, lane }) => {
+			if (mark.kind === "configuration") {
+				if (configurations.has(mark.text)) return false;
+				configurations.add(mark.text);
+			}
+			if (!BEGIN_BANDS.includes(mark.kind)) return mark.text !== "";
+			return !isPlaying && !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
 		});
 	}
-	/** Draws events as signs on the lanes, with text where there is room. */
-	var drawMarks = (data, layout, ui, dispatch) => {
-		const draw = ({ mark, lane, x, offset, textSide }) => {
+	/** The hint stands among the notes on the cluster, as far right as their signs allow. */
+	function hintLabel(text, { scale, notesY }, signs) {
+		const width = textWidth(text, 12);
+		for (const end of [scale.right, ...signs.map(({ x }) => x).reverse()]) {
+			const box = textBox(end - width - 4, notesY, width);
+			if (box.x >= scale.left && !signs.some((sign) => overlap$2(box, sign))) return {
+				text,
+				box
+			};
+		}
+		return null;
+	}
+	// www/diagrams/space-time/server-lanes.ts
+	init_lit_html();
+	init_repeat();
+	init_appearance();
+	init_geometry();
+	init_selectable();
+	init_types();
+	/** Draws a line in the colour of its term for a follower, and a band for any other state. */
+	var drawLanes = ({ lanes, frame }, plan) => {
+		const { layout } = plan;
+		const y = new Map(frame.servers.map((s, i) => [s.id, layout.lanes[i]]));
+		const byLook = /* @__PURE__ */ new Map();
+		for (const span of openSpans(lanes.spans, frame.endUs)) {
+			if (!span.up || span.role !== "follower" || span.outage !== null) continue;
+			const look = termClass(span.term);
+			const [from, to] = [xWithinWindow(layout, span.fromUs), xWithinWindow(layout, span.toUs)];
+			if (to > from) byLook.set(look, `${byLook.get(look) ?? ""}M${from} ${y.get(span.server)}H${to}`);
+		}
+		const commits = plan.commits.map(({ x, y, height }) => `M${x} ${y}v3.5m0 ${round$1(height - 7)}v3.5`);
+		return b`${sortedByLook(byLook).map(([look, d]) => b`<path class="lane ${look}" d=${d} />`)}
+    ${drawBands(plan.bands)}<path class="commits" d=${commits.join("")} />
+    ${plan.inBands.map(({ band, text, box }) => b`<text class="period-label ${band.look}" x=${round$1(box.x)} y=${baselineOf(box)}>${text}</text>`)}`;
+	};
+	/** Draws a line across the lanes at each event of the whole cluster. A comment changes nothing there, so it has none. */
+	function drawMoments({ signs, layout, texts }) {
+		const byKind = /* @__PURE__ */ new Map();
+		for (const { mark, lane } of signs) {
+			if (lane >= 0 || mark.kind === "said") continue;
+			const x = xWithinWindow(layout, mark.atUs);
+			const line = lineAround([
+				x,
+				layout.top,
+				x,
+				layout.notesY - 8
+			], texts);
+			byKind.set(mark.kind, (byKind.get(mark.kind) ?? "") + line);
+		}
+		return sortedByLook(byKind).map(([kind, d]) => b`<path class="across ${kind}" d=${d} />`);
+	}
+	/** The kind of a mark's sign, and its colour. */
+	function lookOfMark(mark, { lanes: { spans } }) {
+		const span = spans.findLast(({ server, fromUs }) => server === mark.server && fromUs <= mark.atUs);
+		return [signKindOf(mark, spans), termClass(span?.term ?? 0)];
+	}
+	/** The texts lie above the veil of the future, which would otherwise cut one that the playhead passes. */
+	var drawLabels = (data, { labels }, atUs, dispatch) => b`<g aria-hidden="true">${labels.map(({ sign: { mark }, text, box, isLeft }) => {
+		const look = classes("mark-label", ...lookOfMark(mark, data), isLeft && "left", mark.atUs > atUs && "later");
+		return b`<text class=${look} x=${round$1(isLeft ? box.x + box.width : box.x)} y=${baselineOf(box)} @click=${dispatching(dispatch, {
+			type: "eventSelected",
+			seq: mark.seq
+		})}>${text}</text>`;
+	})}</g>`;
+	/** Draws events as signs on the lanes. Of many, the keyboard reaches those that have a text. */
+	var drawMarks = (data, plan, ui, dispatch) => {
+		const draw = (sign) => {
+			const { mark, lane, x, y } = sign;
 			const isSelected = ui.selection?.type === "event" && ui.selection.seq === mark.seq;
 			const select = dispatching(dispatch, {
 				type: "eventSelected",
 				seq: mark.seq
 			});
-			const y = lane < 0 ? layout.notesY : layout.lanes[lane];
-			const width = textSide === "right" ? labelWidth$1(mark) + 20 : 16;
-			return b`<g class=${classes("mark", mark.kind, colourOf(mark, data), isSelected && "selected")} role="button" tabindex=${textSide === "none" ? -1 : 0}
+			const isNamed = plan.labels.some((one) => one.sign === sign) || plan.inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
+			const [kind, colour] = lookOfMark(mark, data);
+			return b`<g class=${classes("mark", kind, colour, isSelected && "selected")} role="button" tabindex=${isNamed ? 0 : -1}
         aria-label="${mark.server ? nameOf$1(ui, mark.server) : "Cluster"}: ${mark.text}" transform="translate(${x} ${y})" @click=${select} @keydown=${select}>
-      ${lane < 0 ? b`<path class="across" d="M${-offset} -14V${round$1(layout.lanes[0] - layout.notesY - 12)}" />` : A$1}
-      <rect class="hit" x="-8" y=${lane < 0 ? -14 : -12} width=${round$1(width)} height="24" />
-      <circle class="focus" r="8" />
-      ${drawSign(mark)}
-      ${textSide === "none" || ui.isOnStage ? A$1 : label({
-				mark,
-				lane,
-				textSide
-			})}
+      <rect class="hit" x="-9" y="-12" width="18" height="24" />
+      ${drawSign(kind)}
+      <circle class="focus" r="10" />
       <title>${mark.text}</title>
     </g>`;
 		};
-		return b`${c$1(placeMarks(data, layout, ui), ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
+		return b`${c$1(plan.signs, ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
 	};
 	// www/diagrams/space-time/styled.ts
 	init_operation();
@@ -17808,7 +18472,7 @@ ${[...lines, ...below].join("\n")}
 		const term = spans.findLast((span) => span.server === server && span.fromUs <= atUs)?.term;
 		if (term === void 0 || isHidden(ui, "term-numbers")) return labelOf(ui, kind === "elected" ? "leader" : "follower");
 		if (isHidden(ui, "roles")) return labelOf(ui, "term #", term);
-		return labelOf(ui, kind === "elected" ? "leader of term #" : "follower, term #", term);
+		return labelOf(ui, kind === "elected" ? "leader, term #" : "follower, term #", term);
 	}
 	function opText({ operation, text }, ui) {
 		if (operation.words || ![
@@ -17889,6 +18553,7 @@ ${[...lines, ...below].join("\n")}
 	init_large_clusters();
 	init_selectable();
 	init_text_size();
+	var plans = memo();
 	var spaceTimeDiagram = (whole, ui, dispatch) => {
 		const summary = summarizeWindow(whole, ui);
 		const data = styledWindow(summary, ui);
@@ -17896,40 +18561,59 @@ ${[...lines, ...below].join("\n")}
 		const atUs = data.atUs ?? ui.atUs;
 		const endUs = Math.max(frame.endUs, atUs);
 		const { width, height } = ui.size["space-time"];
-		const layout = layOutSpaceTime(frame.servers.length, frame.clients.length, ui.size["space-time"], ui.window.fromUs, ui.window.toUs, Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui))));
-		const { left, right } = layout.scale;
-		const listeners = gestureListeners(layout, data, ui, dispatch);
+		const { fromUs, toUs } = ui.window;
+		const past = data.lanes.marks.findLastIndex((mark) => mark.atUs <= atUs);
+		const toldUs = ui.isOnStage ? Math.max(frame.atUs, data.lanes.marks[past]?.atUs ?? 0) : 1e400;
 		const inputs = [
 			summary.arrows,
-			summary.lanes,
 			ui.appearance,
-			ui.window.fromUs,
-			ui.window.toUs,
+			ui.highlight,
+			fromUs,
+			toUs,
 			width,
 			height,
-			frame.endUs
+			frame.endUs,
+			frame.clients.length,
+			toldUs,
+			ui.flights === null
 		];
+		const plan = plans(summary.lanes, inputs, () => {
+			const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));
+			const rows = layOutSpaceTime(frame.servers.length, frame.clients.length, {
+				width,
+				height
+			}, fromUs, toUs, nameWidth);
+			return {
+				...planOf(data, rows, ui, toldUs),
+				times: timesOf(rows, ui)
+			};
+		});
+		const { layout, texts, allTexts, times } = plan;
+		const { left, right } = layout.scale;
+		const listeners = gestureListeners(layout, data, ui, dispatch);
+		const flag = ui.isStill ? null : flagOf(atUs, layout, ui);
+		const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
 		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
     <defs>
-      ${hatchings}
       <clipPath id="space-time-window"><rect x=${left} y="0" width=${right - left} height=${height} /></clipPath>
       <clipPath id="space-time-signs"><rect x=${left - 9} y="0" width=${right - left + 18} height=${height} /></clipPath>
     </defs>
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    ${unknownFuture(endUs, layout)}
-    <g class="inert">${i$2(inputs, () => b`${axis(layout, ui)}${drawWalls(data, layout)}${drawLanes(data, layout)}${drawOutages$1(data, layout)}${drawWrites(data, layout)}${drawArrows(data, layout, ui)}${drawOutageLabels(data, layout, ui)}`)}</g>
-    ${i$2([
-			...inputs,
-			ui.selection,
-			ui.highlight
-		], () => {
-			return b`<g clip-path="url(#space-time-window)">${drawOperations(data, layout, ui, dispatch)}</g>
-        <g clip-path="url(#space-time-signs)">${drawMarks(data, layout, ui, dispatch)}${drawViolationEvents(frame, layout, ui, dispatch)}</g>`;
+    <g class="inert">${i$2([plan], () => b`${drawPartitions(plan.partitions, texts)}${grid$1(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
+      ${i$2([
+			plan,
+			shownTimes.length,
+			times.findIndex((one, i) => one !== shownTimes[i])
+		], () => axis(shownTimes, layout))}</g>
+    ${i$2([plan, ui.selection], () => {
+			return b`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
+        <g clip-path="url(#space-time-signs)">${drawMarks(data, plan, ui, dispatch)}${drawViolationEvents(plan.rings, ui, dispatch)}</g>`;
 		})}
-    ${selectedArrows(data, layout, ui.selection)}${ui.labels?.spaceTime(data, layout)}
+    ${selectedArrows(data, layout, ui.selection, allTexts)}${ui.labels?.spaceTime(data, layout, allTexts)}
     ${knownFuture(atUs, endUs, layout)}
+    ${i$2([plan, past], () => b`${drawLabels(data, plan, atUs, dispatch)}${zoomHint(plan)}`)}
     ${i$2([
 			frame.servers.map((s) => shownName(s)).join(),
 			ui.appearance,
@@ -17938,26 +18622,45 @@ ${[...lines, ...below].join("\n")}
 			height,
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
-    ${ui.appearance && ui.isOnStage ? A$1 : i$2(inputs, () => zoomButtons(layout, ui, dispatch))}
-    ${ui.isStill ? A$1 : playhead(atUs, endUs, lineLabel(atUs, ui) ?? time(atUs), layout, listeners)}${ui.isOnStage ? drawStagedLabels(data, layout, ui, atUs) : A$1}
+    ${ui.appearance && ui.isOnStage ? A$1 : i$2([plan], () => zoomButtons(layout, ui, dispatch))}
+    ${ui.isStill ? A$1 : playhead(flag, atUs, endUs, layout, allTexts, listeners)}
   </svg>`;
 	};
-	/** The number of axis steps that share one origin. */
-	var STEPS_PER_ORIGIN = 64;
-	/** Draws the times at the top, and faint lines below them. */
-	var axis = (layout, ui) => {
-		const hasLongLabels = pixelsPerUs(layout.scale) > .02 || layout.scale.toUs >= 1e8;
-		const { stepUs, at } = ticks$2(layout.scale, hasLongLabels ? 112 : 84);
-		const first = Math.floor((at[0] ?? 0) / stepUs / STEPS_PER_ORIGIN) * STEPS_PER_ORIGIN * stepUs;
-		const x = (us) => round$1((us - first) * pixelsPerUs(layout.scale));
-		const from = round$1(xOf(layout.scale, first));
-		return b`<g transform="translate(${from} 0)"><path class="grid" d=${at.map((us) => `M${x(us)} ${layout.top}V${layout.bottom}`).join("")} />
-    ${c$1(at, Number, (us) => {
-			const position = from + x(us);
-			if (position > layout.scale.right - 24) return A$1;
-			return b`<text class=${classes("tick", position < layout.scale.left + 24 && "start")} x=${x(us)} y="14">${lineLabel(us, ui) ?? tickLabel(us, stepUs, layout.scale.toUs)}</text>`;
-		})}</g>`;
-	};
+	/** The round times in the window. One whose label would reach beyond the window has only its line. */
+	function timesOf({ scale }, ui) {
+		const { stepUs, at } = ticks$2(scale, pixelsPerUs(scale) > .02 || scale.toUs >= 1e8 ? 112 : 84);
+		return at.map((us) => {
+			const x = round$1(xOf(scale, us));
+			const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
+			const width = textWidth(text, 12);
+			const from = Math.max(scale.left - 2, x - width / 2);
+			return {
+				us,
+				x,
+				text: from + width > scale.right + 10 ? "" : text,
+				from,
+				to: from + width
+			};
+		});
+	}
+	var grid$1 = ({ times, layout, texts }) => b`<path class="grid" d=${times.map(({ x }) => lineAround([
+		x,
+		layout.top,
+		x,
+		serversBottom(layout)
+	], texts)).join("")} />`;
+	/** The number of pixels after which the labels of the axis get a new origin. */
+	var ORIGIN_DISTANCE = 8192;
+	/** Draws the times at the top. They are placed relative to a common origin, so that only the group moves as time goes on. */
+	function axis(times, { scale }) {
+		const origin = scale.left - scale.fromUs * pixelsPerUs(scale) % ORIGIN_DISTANCE;
+		const label = ({ us, x, text, from, to }) => {
+			const isMoved = from + to > 2 * x + 1;
+			return b`<text class="tick" x=${round$1((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${text}</text>`;
+		};
+		return b`<g transform="translate(${round$1(origin)} 0)">${c$1(times.filter(({ text }) => text !== ""), ({ us }) => us, label)}</g>`;
+	}
+	var zoomHint = ({ hint }) => hint ? b`<text class="zoom-hint" x=${round$1(hint.box.x + hint.box.width)} y=${baselineOf(hint.box)}>${hint.text}</text>` : A$1;
 	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
 	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
 	var THIN_SPACE = " ";
@@ -17969,8 +18672,8 @@ ${[...lines, ...below].join("\n")}
 		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
 	};
 	var ownNameWidth = (id, { appearance }) => textWidth(appearance?.names.get(id) ?? "", 13, true);
-	/** At a smaller zoom, a client's name would be under 11 px. */
-	var SMALLEST_NAME_ZOOM = 11 / 12;
+	/** At a smaller zoom, a name would be smaller than the other texts. */
+	var SMALLEST_NAME_ZOOM = 12 / 13;
 	/** Draws the names at the left. Clicking one selects its server or client. */
 	var laneNames = (frame, layout, ui, dispatch) => {
 		const name = (id, i, type, text = nameOf$1(ui, id), spoken = text) => {
@@ -17995,8 +18698,8 @@ ${[...lines, ...below].join("\n")}
 		return b`${frame.servers.map((s, i) => name(s.id, i, "serverSelected", shownName(s, ui), spokenName(s, ui)))}
     ${frame.clients.map((c, i) => name(c.id, frame.servers.length + i, "clientSelected"))}`;
 	};
-	/** Draws the zoom buttons below the lanes. */
-	var zoomButtons = ({ scale, bottom }, ui, dispatch) => [{
+	/** Draws the zoom buttons above the names. */
+	var zoomButtons = ({ scale }, ui, dispatch) => [{
 		label: "Zoom out",
 		x: scale.left - 37,
 		sign: "M-4 0H4",
@@ -18012,7 +18715,7 @@ ${[...lines, ...below].join("\n")}
 			type: "windowMoved",
 			...zoomWindow(ui.window, factor, middle)
 		});
-		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} ${bottom + 12})" @click=${zoom} @keydown=${zoom}>
+		return b`<g class="zoom" role="button" tabindex="0" aria-label=${label} transform="translate(${x} 10)" @click=${zoom} @keydown=${zoom}>
       <rect class="body" x="-9" y="-9" width="18" height="18" rx="5" /><path class="sign" d=${sign} /><rect class="focus" x="-9" y="-9" width="18" height="18" rx="5" />
       <title>${label}</title></g>`;
 	});
@@ -18022,32 +18725,43 @@ ${[...lines, ...below].join("\n")}
 		if (to <= from) return A$1;
 		return b`<rect class="known" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
 	};
-	/** Marks the time of which nothing is known yet. */
-	var unknownFuture = (endUs, layout) => {
-		const [from, to] = [xWithinWindow(layout, endUs), layout.scale.right];
-		if (to <= from) return A$1;
-		return b`<rect class="not-yet" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
-	};
-	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
-	var playhead = (atUs, endUs, label, layout, listeners) => {
-		const { scale, top, bottom } = layout;
+	/** The playhead's time, which takes the place of the axis' labels around it. `null` if the playhead is outside the window. */
+	function flagOf(atUs, { scale }, ui) {
 		const x = round$1(xOf(scale, atUs));
-		const halfWidth = round$1(monospaceWidth(label, 11) / 2 + 9);
-		const labelOffset = round$1(clamp$1(x, scale.left + halfWidth, scale.right - halfWidth) - x);
-		const isVisible = x >= scale.left - .5 && x <= scale.right + .5;
+		if (x < scale.left - .5 || x > scale.right + .5) return null;
+		const text = lineLabel(atUs, ui) ?? time(atUs);
+		const half = round$1(monospaceWidth(text, 12) / 2 + 7);
+		const middle = clamp$1(x, scale.left - 6 + half, scale.right + 8 - half);
+		return {
+			x,
+			text,
+			from: middle - half,
+			to: middle + half
+		};
+	}
+	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
+	var playhead = (flag, atUs, endUs, { scale, top, bottom }, texts, listeners) => {
+		const draw = ({ x, text, from, to }) => {
+			const half = round$1((to - from) / 2);
+			const line = piecesAround([
+				x,
+				top - 1,
+				x,
+				bottom
+			], texts).map(([, y1, , y2]) => `M0 ${round$1(y1)}V${round$1(y2)}`);
+			return b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
+        aria-valuenow=${atUs} aria-valuetext=${text} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+      <rect class="hit" x="-5" y=${top} width="10" height=${bottom - top} />
+      <path class="line" d=${line.join("")} />
+      <g transform="translate(${round$1(from + half - x)} 0)">
+        <rect class="flag" x=${-half} y="2" width=${2 * half} height="17" rx="8.5" />
+        <text class="flag-text" y="14.6">${text}</text>
+        <rect class="focus" x=${round$1(-half - 1.5)} y="1" width=${round$1(2 * half + 3)} height="19.5" rx="10" />
+      </g>
+    </g>`;
+		};
 		return b`<rect class="axis-hit" x=${scale.left} y="0" width=${scale.right - scale.left} height=${top} @pointerdown=${listeners.scrub}
-      @pointermove=${listeners.scrub} />
-    ${isVisible ? b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-          aria-valuenow=${atUs} aria-valuetext=${label} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
-        <rect class="hit" x="-5" y=${top} width="10" height=${bottom + 20 - top} />
-        <path class="line" d="M0 ${top}V${bottom + 4}" />
-        <path class="grip" d="M-5 ${top - 3}H5V${top + 1}L0 ${top + 7}L-5 ${top + 1}Z" />
-        <g transform="translate(${labelOffset} ${bottom})">
-          <rect class="flag" x=${round$1(-halfWidth)} y="3" width=${round$1(2 * halfWidth)} height="18" rx="9" />
-          <text class="flag-text" y="16">${label}</text>
-          <rect class="focus" x=${round$1(-halfWidth - 2.5)} y="0.5" width=${round$1(2 * halfWidth + 5)} height="23" rx="11.5" />
-        </g>
-      </g>` : A$1}`;
+      @pointermove=${listeners.scrub} />${flag ? draw(flag) : A$1}`;
 	};
 	// www/diagrams/timeline/band.ts
 	init_lit_html();
@@ -18246,9 +18960,12 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/timeline/stretches.ts
 	init_lit_html();
 	init_appearance();
+	init_geometry();
+	init_signs();
 	init_types();
 	/** A narrower band has no room for its dashes. */
 	var SHORT_WIDTH = 6;
+	var BOLT_WIDTH = 13;
 	/** An election is a few short stretches, and should stay visible as such. */
 	var MOST_SHORT = 3;
 	/** A gap between two stretches stands for short ones that the engine has left out. */
@@ -18325,81 +19042,24 @@ ${[...lines, ...below].join("\n")}
 		for (const stretch of shown) {
 			if (stretch.look !== "down") continue;
 			const { x, width } = sheet.box(stretch, row);
-			const texts = stretch.removed || sheet.ui.isOwnStage ? stretch.texts : [...stretch.texts.map((text) => `✗ ${text}`), "✗"];
-			sheet.label(texts, [{
-				x: x + 5,
+			const bolt = {
+				x,
+				y: row.y + row.height / 2 - 7,
+				width: BOLT_WIDTH,
+				height: 14
+			};
+			const hasBolt = !stretch.removed && stretch.outage !== "unpowered" && width >= BOLT_WIDTH && row.height >= 12 && sheet.isFree(bolt);
+			if (hasBolt) {
+				sheet.occupy(bolt);
+				sheet.shapes.push(b`<path class="bolt" d="M${round$1(x + 7)} ${round$1(bolt.y + 6.5)}${BOLT}" />`);
+			}
+			const start = x + (hasBolt ? 16 : 5);
+			sheet.label(stretch.texts, [{
+				x: start,
 				side: "start",
 				within: [x, x + width]
 			}], row, { look: stretch.removed ? "plain" : "bad" });
 		}
-	}
-	// www/diagrams/timeline/words.ts
-	init_format();
-	init_operation();
-	init_appearance();
-	init_text_size();
-	/** A role with its term, as far as the author shows them. */
-	function roleTexts(ui, role, term) {
-		const [hasRole, hasTerm] = [!isHidden(ui, "roles"), !isHidden(ui, "term-numbers")];
-		if (!hasTerm) return hasRole ? [role] : [];
-		const ofTerm = labelOf(ui, "term #", term);
-		const both = [labelOf(ui, "#, #", role, ofTerm), labelOf(ui, "#, #", role, term)];
-		return [
-			...hasRole ? both : [],
-			ofTerm,
-			String(term)
-		];
-	}
-	function spanTexts(ui, { up, removed, outage, role, term }) {
-		if (removed) return [labelOf(ui, "removed")];
-		if (!up) return [labelOf(ui, outage === "unpowered" ? "no power" : "crashed")];
-		const name = labelOf(ui, role === "preCandidate" ? "pre-candidate" : role);
-		if (outage === "paused") return [labelOf(ui, "#, #", name, labelOf(ui, "paused")), labelOf(ui, "paused")];
-		const texts = roleTexts(ui, name, term);
-		if (role !== "preCandidate" || texts.length < 3) return texts;
-		return [
-			labelOf(ui, "#, #", name, labelOf(ui, "stays in term #", term)),
-			name,
-			labelOf(ui, "pre-vote")
-		];
-	}
-	/** Where the author's words do not fit, they are shortened to this width. */
-	var SHORT_WORDS = 64;
-	/** `isLost`: the term ends without having had a working leader. */
-	function termTexts(ui, { leader, term }, isLost, withTerm) {
-		const plain = leader === null ? (isLost ? ["no leader"] : ["election", "vote"]).map((label) => labelOf(ui, label)) : [labelOf(ui, "# leads", nameOf$1(ui, leader)), nameOf$1(ui, leader)];
-		if (!withTerm || isHidden(ui, "term-numbers")) return plain;
-		const [full = ""] = plain;
-		return [labelOf(ui, "#, #", full, labelOf(ui, "term #", term)), ...plain];
-	}
-	/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
-	function outageTexts(ui, outage, hasStaleLeader) {
-		const length = lengthText(outage.toUs - outage.fromUs);
-		const said = outage.continues ? labelOf(ui, "at least #", length) : length;
-		return [labelOf(ui, hasStaleLeader ? "no working leader for #" : "no leader for #", said), outage.continues ? `≥ ${length}` : length];
-	}
-	/** `lost`: the writes that were acknowledged, but are no longer in the log. */
-	function operationTexts(ui, op, lost) {
-		const isLost = lost.includes(op);
-		const { operation, outcome, value, stale } = op;
-		const { key } = operation;
-		const written = writtenValue(operation);
-		const reads = isRead(operation);
-		const hasRead = reads && outcome === "ok";
-		const shown = hasRead ? value : written;
-		const pair = shown !== null ? `${key}=${shown}` : hasRead ? labelOf(ui, "no #", key) : key;
-		const { words } = operation;
-		const plain = labelOf(ui, reads ? "reads #" : written === null ? "deletes #" : "writes #", pair);
-		const full = words && hasRead ? labelOf(ui, "#: #", words, pair) : words ?? plain;
-		const short = words && !hasRead ? fitted([words], SHORT_WORDS) : pair;
-		if (outcome === "ok" && !stale && !isLost) return shown === null && !words ? [full] : [full, short];
-		const result = labelOf(ui, isLost ? "lost" : stale ? staleWord(op, lost) : outcome === "failed" ? "failed" : "no answer");
-		const texts = [
-			labelOf(ui, "#: #", full, result),
-			labelOf(ui, "#: #", short, result),
-			result
-		];
-		return isLost ? [labelOf(ui, "#: #", full, labelOf(ui, "acknowledged, then lost")), ...texts] : texts;
 	}
 	// www/diagrams/timeline/leaders.ts
 	init_lit_html();
@@ -18583,7 +19243,7 @@ ${[...lines, ...below].join("\n")}
 				x: box.x + 3,
 				side: "start"
 			}]];
-			if (sheet.label(sheet.ui.isOwnStage ? withNamedOutage(texts) : texts, spots.map((spot) => ({
+			if (sheet.label(sheet.ui.appearance ? texts : withNamedOutage(texts), spots.map((spot) => ({
 				...spot,
 				within: inside
 			})), lane, STYLE)) continue;
@@ -19129,7 +19789,7 @@ ${[...lines, ...below].join("\n")}
 			if (data.timers.some((timer) => sheet.shows(timer))) drawTimerKey(sheet, notes, fontSize);
 		} else if (data) {
 			drawLeaders(sheet, body, data, true);
-			if (ui.isOwnStage) drawStaleLeaders(sheet, body, data);
+			drawStaleLeaders(sheet, body, data);
 			drawGaps(sheet, body, null, data);
 		}
 		const [from, to] = [sheet.x(atUs), sheet.x(reachedUs)];
@@ -23492,7 +24152,7 @@ ${[...lines, ...below].join("\n")}
 					x: left + 8,
 					y: grid.row / 2 + VALUE_LINE * (i + .5 - lines.length / 2)
 				};
-				return label$1(fittedBy(valueWidth, [line], 38), at, VALUE_SIZE, "value start");
+				return label(fittedBy(valueWidth, [line], 38), at, VALUE_SIZE, "value start");
 			});
 		}
 	};
@@ -23519,7 +24179,7 @@ ${[...lines, ...below].join("\n")}
 				y: box.y + box.height / 2
 			};
 			return b`<rect class="machine" x=${round$1(box.x)} y=${box.y} width=${round$1(box.width)} height=${round$1(box.height)} rx="7" />
-      ${lines.map((line, i) => label$1(line, {
+      ${lines.map((line, i) => label(line, {
 				...middle,
 				y: middle.y + VALUE_LINE * (i + .5 - lines.length / 2)
 			}, VALUE_SIZE, "value strong"))}
@@ -24368,13 +25028,13 @@ ${[...lines, ...below].join("\n")}
 	};
 	// www/explain/analysis/write-fate.ts
 	init_format();
-	/** In the order in which they are shown. */
+	/** The sentences about one write and about several, in the order in which the groups are shown. */
 	var SUMMARIES = /* @__PURE__ */ new Map([
-		["AlreadyLost", "Acknowledged, then lost: #."],
-		["CanBeLost", "Can go either way: #."],
-		[null, "No verdict: #."],
-		["WillBeLost", "Lost, unless sent again: #."],
-		["Safe", "Safe: #."]
+		["AlreadyLost", ["# was acknowledged, then lost.", "# were acknowledged, then lost."]],
+		["CanBeLost", ["# can still go either way.", "# can still go either way."]],
+		[null, ["There is no verdict on #.", "There is no verdict on #."]],
+		["WillBeLost", ["# will be lost unless it is sent again.", "# will be lost unless they are sent again."]],
+		["Safe", ["# is safe.", "# are safe."]]
 	]);
 	var ASSUMPTION = phrase$1("This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.");
 	var BROKEN_GUARANTEES = [
@@ -24561,19 +25221,19 @@ ${[...lines, ...below].join("\n")}
 	/** A sentence for each fate that some of the other writes have. */
 	function summariesAfter(first, all, { unlisted }) {
 		const sentences = [];
-		for (const [group, label] of SUMMARIES) {
+		for (const [group, [ofOne, ofSeveral]] of SUMMARIES) {
 			const members = all.filter((one) => one !== first && !isOnItsWay(one) && groupOf(one.write) === group);
 			if (members.length === 0) continue;
 			const count = members.length + unlisted[group === null ? "noVerdict" : UNLISTED[group]];
 			const names = count > MOST_NAMED$2 ? phrase$1("# other writes", count) : namesOf(members);
-			if (group === "Safe") sentences.push(phrase$1(count === 1 ? "# is safe." : "# are safe.", names));
-			else if (group === "CanBeLost" && group === groupOf(first.write)) sentences.push(phrase$1("# can go either way too.", names));
-			else if (group === "CanBeLost") sentences.push(phrase$1("# can still go either way.", names));
-			else sentences.push(phrase$1(label, names));
+			if (group === "CanBeLost" && group === groupOf(first.write)) sentences.push(phrase$1("# can go either way too.", names));
+			else sentences.push(phrase$1(count === 1 ? ofOne : ofSeveral, names));
 		}
 		const waiting = all.filter((one) => one !== first && isOnItsWay(one));
-		if (waiting.length > MOST_NAMED$2) sentences.push(phrase$1("Not written yet: #.", phrase$1("# other writes", waiting.length)));
-		else if (waiting.length > 0) sentences.push(phrase$1("Not written yet: #.", namesOf(waiting)));
+		if (waiting.length > 0) {
+			const names = waiting.length > MOST_NAMED$2 ? phrase$1("# other writes", waiting.length) : namesOf(waiting);
+			sentences.push(phrase$1(waiting.length === 1 ? "# is not written yet." : "# are not written yet.", names));
+		}
 		return sentences;
 	}
 	/** Whether the first two lines name no leader for one of the two endings of an undecided write. */
@@ -25740,7 +26400,7 @@ ${[...lines, ...below].join("\n")}
 		replicate: "it has not acknowledged earlier entries",
 		snapshot: "it is waiting for a snapshot"
 	};
-	var unsentText = (ui, state) => labelOf(ui, "# (#)", labelOf(ui, "not sent"), labelOf(ui, WHY_UNSENT[state]));
+	var unsentText = (ui, state) => labelOf(ui, "# (#)", labelOf(ui, "must wait"), labelOf(ui, WHY_UNSENT[state]));
 	var countsItself = (round, seq) => tallyAt(round, seq).some(({ counted }) => counted.includes(round.first.from));
 	/** What a round says of the servers that it does not ask: they lack new entries, or their copies count from an earlier round. */
 	function bystanders(round, seq) {
@@ -25811,7 +26471,7 @@ ${[...lines, ...below].join("\n")}
 			const count = counts[`${noun}s`];
 			if (count > 0) parts.push(labelOf(ui, count === 1 ? `1 more ${noun}` : `# more ${noun}s`, count));
 		}
-		return parts.length > 0 ? joined$1(ui, parts) : labelOf(ui, "# more rounds", rows.length);
+		return parts.length > 0 ? joined$1(ui, parts) : labelOf(ui, "# more requests", rows.length);
 	}
 	/** All that a line says. For a round, this is the sentence for screen readers. */
 	function lineText(ui, line, seq) {
@@ -25915,7 +26575,7 @@ ${[...lines, ...below].join("\n")}
 	init_selectable();
 	init_text_size();
 	var [TEXT_SIZE, SMALL_SIZE] = [12, 11];
-	var MARK_HEIGHT$1 = 16;
+	var MARK_HEIGHT = 16;
 	var CROSS = "M-4.5 -4.5l9 9m0 -9l-9 9";
 	var BARS = "M-2.5 -4v8m5 -8v8";
 	var text = (look, x, y, words, size = TEXT_SIZE) => b`<text class=${look} x=${round$1(x)} y=${round$1(y)} font-size=${size}>${words}</text>`;
@@ -25928,12 +26588,12 @@ ${[...lines, ...below].join("\n")}
 		const marks = placedMarks(row, layout, seenSeq);
 		const others = bystanders(row, seenSeq);
 		const unasked = [...layout.lanes].filter(([id, x]) => others.has(id) && !marks.some((one) => one.x === x));
-		const arcs = marks.map(({ x }) => arc(from, x, y - MARK_HEIGHT$1 / 2, layout));
+		const arcs = marks.map(({ x }) => arc(from, x, y - MARK_HEIGHT / 2, layout));
 		const sender = countsItself(row, seq) ? pill(answerText(ui, row, false), layout) : b`<circle r="5" cy="-4" />`;
 		return b`<path class="flow-arcs" d=${arcs.join("")} />
-    <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT$1 / 2}l-3 -5h6z`).join("")} />
+    <path class="flow-tips" d=${marks.map(({ x }) => `M${x} ${y - MARK_HEIGHT / 2}l-3 -5h6z`).join("")} />
     <g class="flow-sender" transform="translate(${from} ${y})">${sender}</g>
-    ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === "counted" ? "has it" : "not sent"), x, y, layout))}
+    ${unasked.map(([id, x]) => finePrint(labelOf(ui, others.get(id) === "counted" ? "has it" : "must wait"), x, y, layout))}
     ${marks.map((placed) => drawMark(row, placed, y, view))}
     ${layout.isStacked ? textsAbove(row, labelOf(ui, "# (#)", roundLabels(ui, row)[0] ?? "", senderText(ui, row)), view) : textsBeside(row, view)}`;
 	}
@@ -25947,7 +26607,7 @@ ${[...lines, ...below].join("\n")}
 	function pill(words, { laneWidth }) {
 		const shown = fitted([words], laneWidth - 4, SMALL_SIZE);
 		const width = round$1(Math.min(Math.max(25, textWidth(shown, SMALL_SIZE) + 8), laneWidth - 2));
-		return b`<rect x=${-width / 2} y=${-8} width=${width} height=${MARK_HEIGHT$1} rx="8" />${text("", 0, 3.5, shown, SMALL_SIZE)}`;
+		return b`<rect x=${-width / 2} y=${-8} width=${width} height=${MARK_HEIGHT} rx="8" />${text("", 0, 3.5, shown, SMALL_SIZE)}`;
 	}
 	function finePrint(words, x, y, layout) {
 		const lines = wrapped(words, Math.max(26, layout.laneWidth - 4), SMALL_SIZE).slice(0, 2);
@@ -26045,13 +26705,14 @@ ${[...lines, ...below].join("\n")}
 		const { state, isAhead } = shownState(row, placed, view);
 		const isRequest = row.kind === "request";
 		const server = isRequest ? placed.x : laneOf(row.first.from, layout);
-		const label = labelOf(ui, "#: #", nameOf$1(ui, client), roundLabels(ui, row)[0] ?? "");
+		const [name, words] = [nameOf$1(ui, client), roundLabels(ui, row)[0] ?? ""];
+		const label = layout.isStacked ? labelOf(ui, "# → #: #", nameOf$1(ui, row.first.from), nameOf$1(ui, row.first.to), words) : labelOf(ui, isRequest ? "#: #" : "to #: #", name, words);
 		const room = server - 18 - 14;
 		let shown = fitted([label], room, TEXT_SIZE);
 		let remarks = remarksOf(row, view).slice(0, 1);
 		const answer = answerWords(ui, row);
 		if (answer && shown !== label && answer.whole !== answer.reply) {
-			shown = fitted([labelOf(ui, "#: #", nameOf$1(ui, client), answer.reply)], room, TEXT_SIZE);
+			shown = fitted([labelOf(ui, "to #: #", name, answer.reply)], room, TEXT_SIZE);
 			const [remark = {
 				text: "",
 				tone: "plain",
@@ -28799,8 +29460,8 @@ ${[...lines, ...below].join("\n")}
 		read: step("# reads #", ["client", "key"], (client, key) => `${client} ${getLine(key)}`),
 		readFrom: read("# reads # from #", ""),
 		logRead: prepared(() => ["set reads log"], read("# reads # from # through the log", "")),
-		stale: read("# reads # from # alone", "stale"),
-		"leader-local": read("# reads # from # alone", "leader-local"),
+		stale: read("# reads # from # (Any server)", "stale"),
+		"leader-local": read("# reads # from # (Leader alone)", "leader-local"),
 		"read-index": read("# reads # from # with ReadIndex", "read-index"),
 		lease: read("# reads # under #’s lease", "lease")
 	};
@@ -28913,12 +29574,15 @@ ${[...lines, ...below].join("\n")}
 		resume: ["resume #"],
 		backup: ["back up #"],
 		"restore-backup": ["restore the backup of #"],
+		clockBack: ["set #’s clock back by #"],
+		clockForward: ["set #’s clock forward by #"],
 		timeout: ["let # time out", "time out"],
 		transfer: ["transfer leadership to #", "transfer leadership here"],
 		add: ["add # as a voter"],
 		learner: ["add # as a learner"],
 		remove: ["remove #"],
 		voters: ["change the voters to #"],
+		recover: ["force a new cluster of #"],
 		split: ["split into #", "split"],
 		splitOff: ["split off #"],
 		moveTo: ["move # to #", "move to #"],
@@ -29059,8 +29723,8 @@ ${[...lines, ...below].join("\n")}
 		failover: "crash"
 	};
 	var READ_MODES = {
-		stale: "# locally",
-		"leader-local": "# locally",
+		stale: "# (Any server)",
+		"leader-local": "# (Leader alone)",
 		lease: "# with a lease",
 		"read-index": "# with ReadIndex"
 	};
@@ -29075,11 +29739,7 @@ ${[...lines, ...below].join("\n")}
 				named$1(command.server),
 				length(command.us)
 			];
-			case "clockJump": return [
-				command.us < 0 ? "set #’s clock back by #" : "set #’s clock forward by #",
-				named$1(command.server),
-				length(Math.abs(command.us))
-			];
+			case "clockJump": return say(command.us < 0 ? "clockBack" : "clockForward", named$1(command.server), length(Math.abs(command.us)));
 			case "timeout": return say("timeout", named$1(command.server));
 			case "transfer": return say("transfer", named$1(command.to));
 			case "change":
@@ -29087,7 +29747,7 @@ ${[...lines, ...below].join("\n")}
 				return say(command.change, listed(command.servers.map(named$1)));
 			case "procedure": return procedurePart(command.procedure);
 			case "cancel": return ["cancel “#”", phrase(...procedurePart(command.procedure))];
-			case "recover": return ["force a new cluster of #", listed(command.servers.map(named$1))];
+			case "recover": return say("recover", listed(command.servers.map(named$1)));
 			case "snapshot": return ["take a snapshot on #", named$1(command.server)];
 			case "partition": return partitionPart(command.groups, situation);
 			case "isolate": return say("splitOff", targets(command.servers, situation));
@@ -30796,7 +31456,7 @@ ${[...lines, ...below].join("\n")}
 	var lifelineName = (ui, id) => id === "others" ? labelOf(ui, "others") : nameOf$1(ui, id);
 	function arrowText(ui, arrow) {
 		const { message, isOvertaken, isEarlier, count, rounds, reply } = arrow;
-		if (rounds) return labelOf(ui, "catches up: # rounds", rounds);
+		if (rounds) return labelOf(ui, "catches up: # round trips", rounds);
 		let text = messageText(ui, message);
 		if (reply) text = `${text} → ${messageText(ui, reply)}`;
 		if (message.isHeld) text = labelOf(ui, "# (held)", text);
@@ -30853,7 +31513,7 @@ ${[...lines, ...below].join("\n")}
 	function noteText(ui, note) {
 		const hidesTerms = isHidden({ appearance: ui.appearance }, "term-numbers");
 		switch (note.kind) {
-			case "crashes": return labelOf(ui, note.isRemoved ? "removed" : "crashed");
+			case "crashes": return labelOf(ui, note.isRemoved ? "removed" : note.isUnpowered ? "no power" : "crashed");
 			case "starts-election": return hidesTerms ? labelOf(ui, "candidate") : labelOf(ui, "candidate in term #", note.term);
 			case "elected": return hidesTerms ? labelOf(ui, "leader") : labelOf(ui, "leader of term #", note.term);
 			case "truncates": return labelOf(ui, "truncates from entry #", note.index);
@@ -31393,6 +32053,7 @@ ${[...lines, ...below].join("\n")}
 	init_geometry();
 	init_keep_clear();
 	init_selectable();
+	init_signs();
 	init_transmission();
 	init_types();
 	var layouts = /* @__PURE__ */ new WeakMap();
@@ -31440,8 +32101,9 @@ ${[...lines, ...below].join("\n")}
 			width: 0
 		}, size)}</g>`;
 		return b`<g class=${classes("lifeline-note", NOTE_LOOKS[note.kind])}>
-    ${anchor ? b`<circle cx=${anchor.x} cy=${anchor.y} r="3.5" />` : A$1}${boxed(block, size)}</g>`;
+    ${anchor ? anchorSign(note, anchor) : A$1}${boxed(block, size)}</g>`;
 	}
+	var anchorSign = (note, { x, y }) => note.kind === "crashes" && !note.isRemoved && !note.isUnpowered ? b`<path class="bolt" d="M${x} ${y}${BOLT}" />` : b`<circle cx=${x} cy=${y} r="3.5" />`;
 	/** A vertical line with a gap for each label that crosses it. The labels are sorted from the top. */
 	function lifelinePath(x, top, bottom, labels) {
 		let path = `M${x} ${round$1(top)}`;
@@ -31534,7 +32196,7 @@ ${[...lines, ...below].join("\n")}
 		return back === 0 ? `${start}m-4 -7l4 7l4 -7` : `${start}m${back} -4l${-back} 4l${back} 4`;
 	}
 	// www/style/sequence.css?inline
-	var sequence_default$1 = ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n";
+	var sequence_default$1 = ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.sequence .bolt {\n  fill: var(--bad);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n";
 	// www/trace-queries/sequence/author.ts
 	init_say_lines();
 	/** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
@@ -31727,7 +32389,10 @@ ${[...lines, ...below].join("\n")}
 					isRemoved: spans.some(({ server, removed }) => removed && server === serverName(event.server))
 				};
 			}
-			case "PoweredOff": return { kind: "crashes" };
+			case "PoweredOff": return {
+				kind: "crashes",
+				isUnpowered: true
+			};
 			case "Restarted": return { kind: "restarts" };
 			case "Paused": return { kind: "pauses" };
 			case "Resumed": return { kind: "resumes" };
@@ -32839,7 +33504,7 @@ ${[...lines, ...below].join("\n")}
 		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
 	}
 	// www/style/space-time.css?inline
-	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.space-time .tick.start {\n  text-anchor: start;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .not-yet {\n  fill: var(--quiet);\n  opacity: .7;\n  pointer-events: none;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  text-anchor: start;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane.leader {\n  stroke-width: 6px;\n}\n\nsvg.space-time .lane.candidate {\n  stroke-width: 4px;\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-size: 12px;\n  font-weight: 400;\n}\n\nsvg.space-time .lane.down {\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1 5;\n}\n\nsvg.space-time .hatching {\n  fill: none;\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .hatching.paused {\n  stroke: var(--ink-faint);\n}\n\nsvg.space-time .hatching.doubt {\n  stroke: var(--warn);\n  opacity: .55;\n}\n\nsvg.space-time .outage {\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .outage.paused {\n  fill: url(\"#bars\");\n}\n\nsvg.space-time .outage.unpowered {\n  fill: none;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .outage.prepared {\n  fill: url(\"#doubt\");\n}\n\nsvg.space-time .outage.blocked {\n  fill: url(\"#stuck\");\n  stroke: var(--warn);\n}\n\nsvg.space-time .outage-label {\n  fill: var(--ink-soft);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .outage-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .wall.below {\n  stroke-dasharray: none;\n  opacity: .5;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.faint {\n  opacity: .65;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .label {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  stroke-linejoin: round;\n  paint-order: stroke;\n  font-size: 11px;\n}\n\nsvg.space-time .mark .label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .poweredOff, .violation) .label {\n  font-weight: 700;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--term-text);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .paused, .cut, .healed, .decided, .committed) .sign {\n  fill: none;\n  stroke-width: 2.4px;\n}\n\nsvg.space-time .mark .across {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n  stroke-dasharray: 2 4;\n}\n\nsvg.space-time .mark.blocked .sign, svg.space-time .mark.blocked .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .truncated, .violation) .sign {\n  stroke: var(--bad);\n}\n\nsvg.space-time .mark:is(.crashed, .poweredOff, .violation) .label {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.restarted .sign {\n  stroke: var(--good);\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark:is(.restarted, .healed) .label {\n  fill: var(--good);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped, .setting) :is(.across, .sign) {\n  stroke: var(--cut);\n}\n\nsvg.space-time .mark:is(.cut, .paused, .disk, .clockJumped) .label {\n  fill: var(--cut);\n}\n\nsvg.space-time .mark.resumed .sign {\n  fill: var(--good);\n}\n\nsvg.space-time .mark.healed :is(.across, .sign) {\n  stroke: var(--good);\n}\n\nsvg.space-time .mark.setting .sign {\n  fill: var(--card);\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  font-size: 11px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op .label.beside {\n  stroke: var(--card);\n  stroke-width: 3.5px;\n  paint-order: stroke;\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead :is(.grip, .flag) {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 11px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/pictures/on-demand/space-time.ts
 	init_lit_html();
 	init_appearance();
@@ -33173,13 +33838,14 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/diagrams/timeline/past.ts
-	/** The window of `data` must end at `nowUs` or before, because it decides which writes are lost. */
-	function pastOf(data, nowUs) {
-		const cut = (periods, unfinished = {}) => periods.filter(({ fromUs }) => fromUs <= nowUs).map((period) => period.toUs > nowUs ? {
+	function cutAt(nowUs, periods, unfinished = {}) {
+		return periods.filter(({ fromUs }) => fromUs <= nowUs).map((period) => period.toUs > nowUs ? {
 			...period,
 			...unfinished,
 			toUs: nowUs
 		} : period);
+	}
+	function lanesUntil(lanes, nowUs) {
 		const soFar = (op) => (op.returnedUs ?? 0) > nowUs ? {
 			...op,
 			returnedUs: null,
@@ -33187,20 +33853,23 @@ ${[...lines, ...below].join("\n")}
 			value: null,
 			stale: false
 		} : op;
-		const { lanes } = data;
 		return {
-			lanes: {
-				...lanes,
-				spans: cut(lanes.spans),
-				walls: cut(lanes.walls),
-				marks: lanes.marks.filter(({ atUs }) => atUs <= nowUs),
-				ops: lanes.ops.filter(({ invokedUs }) => invokedUs <= nowUs).map(soFar)
-			},
-			terms: cut(data.terms),
-			outages: cut(data.outages, { continues: true }),
-			isolations: cut(data.isolations),
-			timers: cut(data.timers, { fired: false }),
-			leases: cut(data.leases).map((lease) => (lease.successorUs ?? 0) > nowUs ? {
+			...lanes,
+			spans: cutAt(nowUs, lanes.spans),
+			walls: cutAt(nowUs, lanes.walls),
+			marks: lanes.marks.filter(({ atUs }) => atUs <= nowUs),
+			ops: lanes.ops.filter(({ invokedUs }) => invokedUs <= nowUs).map(soFar)
+		};
+	}
+	/** The window of `data` must end at `nowUs` or before, because it decides which writes are lost. */
+	function pastOf(data, nowUs) {
+		return {
+			lanes: lanesUntil(data.lanes, nowUs),
+			terms: cutAt(nowUs, data.terms),
+			outages: cutAt(nowUs, data.outages, { continues: true }),
+			isolations: cutAt(nowUs, data.isolations),
+			timers: cutAt(nowUs, data.timers, { fired: false }),
+			leases: cutAt(nowUs, data.leases).map((lease) => (lease.successorUs ?? 0) > nowUs ? {
 				...lease,
 				successorUs: null
 			} : lease),
@@ -33611,7 +34280,7 @@ ${[...lines, ...below].join("\n")}
 		sheet.grounds.push(b`<path class="ticks" d=${d} />`);
 	}
 	// www/style/time-lanes.css?inline
-	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
+	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bolt {\n  fill: var(--bad);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
 	// www/trace-queries/timeline.ts
 	init_members();
 	init_scenario();
@@ -34035,11 +34704,11 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .crossed {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  stroke-linecap: round;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .crossed {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
 	// www/style/figure-lettering.css?inline
 	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
 	// www/style/logs.css?inline
-	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n\nsvg.logs .removed-index {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 10.5px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
+	var logs_default = "svg.logs {\n  touch-action: pan-y;\n  text-anchor: middle;\n}\n\nsvg.logs svg {\n  overflow: hidden;\n}\n\nsvg.logs .start {\n  text-anchor: start;\n}\n\nsvg.logs .end {\n  text-anchor: end;\n}\n\nsvg.logs :is(.strong, .name, .of-term, .next-index) {\n  font-weight: 700;\n}\n\nsvg.logs :is(.soft, .log-index) {\n  fill: var(--ink-soft);\n}\n\nsvg.logs :is(.of-term, .content, .in-term, .count, .in-flight, .next-index), svg.logs .leader .name {\n  fill: var(--term-text);\n}\n\nsvg.logs :is(.content, .value) {\n  font-family: var(--mono);\n}\n\nsvg.logs .content.prose {\n  font-family: inherit;\n}\n\nsvg.logs .band {\n  fill: var(--accent);\n  fill-opacity: .1;\n}\n\nsvg.logs .crown {\n  fill: var(--term);\n}\n\nsvg.logs .bolt {\n  fill: var(--bad);\n}\n\nsvg.logs .crashed :is(.name, .in-term) {\n  fill: var(--ink-faint);\n}\n\nsvg.logs .empty {\n  fill: none;\n  stroke: var(--line);\n}\n\nsvg.logs :is(.body, .pile) {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.logs .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.logs .open .body {\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.logs .committed .body {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.logs .committed text {\n  fill: var(--on-term);\n}\n\nsvg.logs .committed .term-divider {\n  stroke: var(--on-term);\n}\n\nsvg.logs .settled .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .settled text {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .settled .term-divider {\n  stroke: var(--term-line);\n}\n\nsvg.logs .snapshot {\n  cursor: pointer;\n}\n\nsvg.logs .snapshot .body {\n  fill: var(--term-soft);\n}\n\nsvg.logs .strike {\n  stroke: var(--bad);\n  stroke-width: 1.3px;\n  stroke-linecap: round;\n}\n\nsvg.logs .harmless .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .harmless .strike {\n  stroke: var(--ink-soft);\n  opacity: .55;\n}\n\nsvg.logs .removed-index {\n  fill: var(--ink-soft);\n}\n\nsvg.logs .entry:hover:not(.selected, .marked, .cursor, :focus-visible) .focus {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .marked:not(.selected, :focus-visible) .focus {\n  stroke: var(--ink);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .selected .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .violation-mark {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n  pointer-events: none;\n}\n\nsvg.logs .violation-badge circle {\n  fill: var(--bad);\n}\n\nsvg.logs .violation-badge path {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.logs :is(.on-disk, .in-cache, .claimed) {\n  fill: none;\n  stroke: var(--ink-soft);\n  stroke-width: 2px;\n}\n\nsvg.logs .in-cache {\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.logs .claimed {\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n}\n\nsvg.logs .commit-bar {\n  stroke: var(--ink);\n  stroke-width: 2.5px;\n  stroke-linecap: round;\n}\n\nsvg.logs .applied-bar {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n  stroke-dasharray: 3 2;\n}\n\nsvg.logs :is(.next, .match) {\n  fill: var(--term-text);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.logs .progress .empty {\n  stroke: var(--line-strong);\n}\n\nsvg.logs .sending {\n  fill: none;\n  stroke: var(--term-text);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.logs.scrolls :is(.before, .after) {\n  fill: var(--accent);\n}\n\nsvg.logs .paging {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .paging path {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n@media (hover: hover) {\n  svg.logs .paging .hit:hover {\n    fill: var(--accent-soft);\n  }\n}\n\nsvg.logs .paging:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-width: 1.3px;\n}\n\nsvg.logs .overview {\n  outline: none;\n}\n\nsvg.logs .overview path {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.logs .overview .done {\n  stroke: var(--ink-faint);\n}\n\nsvg.logs .overview .thumb {\n  fill: var(--accent);\n  fill-opacity: .12;\n  stroke: var(--accent);\n  stroke-width: 1.2px;\n}\n\nsvg.logs .overview .hit {\n  cursor: ew-resize;\n}\n\nsvg.logs .overview:focus-visible .focus {\n  stroke: var(--accent);\n}\n\nsvg.logs .follow {\n  cursor: pointer;\n  outline: none;\n}\n\nsvg.logs .follow .body {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.logs .follow.on .body {\n  fill: var(--accent-soft);\n  stroke: var(--accent);\n}\n\nsvg.logs .follow text {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.logs .follow.on text {\n  fill: var(--accent);\n  font-weight: 600;\n}\n\nsvg.logs .follow:focus-visible .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n";
 	// www/style/picture.css?inline
 	var picture_default = ".picture {\n  font-family: var(--font);\n  fill: var(--ink);\n  -webkit-user-select: none;\n  user-select: none;\n  display: block;\n}\n\n.picture text {\n  pointer-events: none;\n  unicode-bidi: plaintext;\n}\n\n.picture .hit {\n  fill: #0000;\n  stroke: none;\n}\n\n.picture [role=\"button\"] {\n  cursor: pointer;\n  outline: none;\n}\n\n.picture .focus {\n  fill: none;\n  stroke: none;\n  stroke-width: 2px;\n}\n\n.picture .selected > .focus {\n  stroke: var(--accent);\n}\n\n.picture [role=\"button\"]:focus-visible > .focus {\n  stroke: var(--accent);\n  stroke-dasharray: 3 2.5;\n}\n\n.picture .caption {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n}\n\n.picture .caption.start {\n  text-anchor: start;\n}\n\n.picture .lost-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\n.picture .known {\n  fill: var(--card);\n  opacity: .6;\n  pointer-events: none;\n}\n\n.paper {\n  fill: var(--card);\n}\n\n.picture .cut-text {\n  fill: var(--cut);\n  font-weight: 600;\n}\n\n.picture .held-mark {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.annotation {\n  pointer-events: none;\n  text-anchor: middle;\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.annotation rect {\n  fill: light-dark(#fff0b8, #4d4012);\n}\n\n.annotation path {\n  fill: none;\n  stroke: light-dark(#9a7400, #d9b84a);\n  stroke-width: 1.2px;\n}\n\nspan.mention {\n  color: var(--term-text);\n  -webkit-text-stroke: .035em;\n}\n\ntspan.mention {\n  fill: var(--term-text);\n  font-weight: 600;\n}\n";
 	// www/style/reads.css?inline
@@ -34047,7 +34716,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/run-timeline.css?inline
 	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
 	// www/style/tokens.css?inline
@@ -36480,7 +37149,7 @@ ${[...lines, ...below].join("\n")}
 		const rows = [];
 		const summaries = [];
 		const textOf = (...sentences) => sentences.map((one) => plainText(rendered([one], vocabularyOf(ui), true))).join(" ");
-		for (const [group, summary] of SUMMARIES) {
+		for (const [group, [ofOne, ofSeveral]] of SUMMARIES) {
 			const fate = group === "AlreadyLost" ? "WillBeLost" : group;
 			const others = [];
 			for (const write of writes.filter((one) => groupOf(one) === group).reverse()) {
@@ -36497,7 +37166,7 @@ ${[...lines, ...below].join("\n")}
 				});
 			}
 			if (others.length > 5) others.splice(MOST_LISTED, 1e400, phrase$1("# earlier writes", others.length - MOST_LISTED));
-			if (others.length > 0) summaries.push(phrase$1(summary, listOf$1(others.reverse())));
+			if (others.length > 0) summaries.push(phrase$1(others.length === 1 ? ofOne : ofSeveral, listOf$1(others.reverse())));
 		}
 		const hasFate = writes.some(({ verdict }) => verdict.fate !== null);
 		return {
@@ -36672,13 +37341,13 @@ ${[...lines, ...below].join("\n")}
 		"No client has written anything yet.": "还没有客户端写入过数据。",
 		"A write is safe once no crash, lost message or election can remove it.": "当宕机、丢包和选举都不可能再抹去一次写入时，它就是安全的。",
 		"# can go either way too.": "# 的结局同样未定。",
-		"# are safe.": "# 是安全的。",
 		"All # writes are safe.": "全部 # 次写入都是安全的。",
 		"# other writes": "另外 # 次写入",
 		"*# will be lost,* unless #’s retry succeeds.": "*# 将会丢失，*除非 # 重试成功。",
 		"*# is lost,* unless #’s retry succeeds.": "*# 已经丢失，*除非 # 重试成功。",
 		"*# is not written yet,* and # is still trying.": "*# 还没有写入，*# 仍在重试。",
-		"Not written yet: #.": "还没有写入：#。",
+		"# is not written yet.": "# 还没有写入。",
+		"# are not written yet.": "# 都还没有写入。",
 		"This includes what can happen after the faults end.": "这也包括故障结束之后可能发生的情况。",
 		"“Cluster” and “Next leader” assume that the faults last. A write’s fate also covers restarts and a healed network.": "“集群”和“下一任 Leader”假定故障持续存在，而写入的结局还考虑了节点重启和网络恢复。",
 		"The outage stops new writes, but cannot undo a safe one.": "集群不可用只会阻止新的写入，不会撤销已经安全的写入。",
@@ -36767,6 +37436,8 @@ ${[...lines, ...below].join("\n")}
 		"handing over": "正在移交",
 		"Cut off at #. Use “clip” for the rest.": "图在 # 处截断，其余部分请用 clip 选取。",
 		concurrent: "并发",
+		"# → #: #": "# → #：#",
+		"to #: #": "发给 #：#",
 		"heartbeats continue": "心跳持续发送",
 		"on its way": "传输中",
 		"request lost": "请求丢失",
@@ -36785,7 +37456,7 @@ ${[...lines, ...below].join("\n")}
 		"has it": "已有",
 		counted: "已计入",
 		"not counted": "未计入",
-		"not sent": "未发送",
+		"must wait": "需等待",
 		"the leader does not know yet where their logs match": "Leader 尚不知道双方日志在何处一致",
 		"it has not acknowledged earlier entries": "它没有确认更早的条目",
 		"it is waiting for a snapshot": "它正在等待快照",
@@ -36813,7 +37484,7 @@ ${[...lines, ...below].join("\n")}
 		"this repeats": "如此反复",
 		"# more writes": "另有 # 次写入",
 		"# more reads": "另有 # 次读取",
-		"# more rounds": "另有 # 轮",
+		"# more requests": "另有 # 次请求",
 		"1 more election": "另有 1 次选举",
 		"1 more write": "另有 1 次写入",
 		"1 more read": "另有 1 次读取"
@@ -36934,7 +37605,8 @@ ${[...lines, ...below].join("\n")}
 		"# reads #": "# 读取 #",
 		"# reads # from #": "#1 从 #3 读取 #2",
 		"# reads # from # through the log": "#1 通过日志从 #3 读取 #2",
-		"# reads # from # alone": "#1 只从 #3 读取 #2",
+		"# reads # from # (Any server)": "#1 从 #3 读取 #2（任意节点）",
+		"# reads # from # (Leader alone)": "#1 从 #3 读取 #2（Leader 本地读）",
 		"# reads # from # with ReadIndex": "#1 用 ReadIndex 从 #3 读取 #2",
 		"# reads # under #’s lease": "#1 凭 #3 的租约读取 #2",
 		"What if it keeps running?": "如果继续运行，会怎样？",
@@ -37049,11 +37721,11 @@ ${[...lines, ...below].join("\n")}
 		"A disk was erased or replaced, and Raft’s guarantees assume that disks keep their data.": "有磁盘被清空或更换过，而 Raft 的保证以磁盘不丢数据为前提。",
 		"Raft cannot produce these logs.": "Raft 不可能产生这样的日志。",
 		"These servers do not run the built-in Raft.": "这些节点运行的不是内置的 Raft。",
-		"Safe: #.": "安全：#。",
-		"Can go either way: #.": "可能保留也可能丢失：#。",
-		"Lost, unless sent again: #.": "不重发就会丢失：#。",
-		"Acknowledged, then lost: #.": "确认后又丢失：#。",
-		"No verdict: #.": "无法判定：#。",
+		"# are safe.": "# 是安全的。",
+		"# will be lost unless it is sent again.": "# 将会丢失，除非重新发送。",
+		"# will be lost unless they are sent again.": "# 都将丢失，除非重新发送。",
+		"# were acknowledged, then lost.": "# 都已得到确认，随后却丢失了。",
+		"There is no verdict on #.": "无法判定 # 的结局。",
 		"# earlier writes": "更早的 # 次写入",
 		"This assumes that servers may crash and messages may be lost, but that disks keep their data and the membership stays the same.": "前提：节点可能宕机，消息可能丢失，但磁盘不丢数据，成员也不再变更。",
 		"Show how it is lost": "演示它如何丢失",
@@ -37086,8 +37758,8 @@ ${[...lines, ...below].join("\n")}
 		"Leader stickiness": "Leader 粘性",
 		"Reads use #.": "读请求使用 #。",
 		"the leader’s lease": "Leader 的租约",
-		"the leader’s state, unchecked": "Leader 的本地状态，不经确认",
-		"any server’s state, unchecked": "任一节点的本地状态，不经确认",
+		"the mode “Leader alone”": "“Leader 本地读”模式",
+		"the mode “Any server”": "“任意节点”模式",
 		"A “get” entry is a read: here, reads #.": "这里的读请求也会#。",
 		"go through the log": "写入日志",
 		"The height of a wedge is the time left on an #.": "楔形的高度表示#的剩余时间。",
@@ -37227,7 +37899,6 @@ ${[...lines, ...below].join("\n")}
 		"pre-vote": "PreVote",
 		PreVote: "PreVote",
 		"timeout now": "立即选举",
-		"read index": "ReadIndex",
 		held: "已扣留",
 		copy: "副本",
 		members: "成员",
@@ -37318,6 +37989,7 @@ ${[...lines, ...below].join("\n")}
 		"#: lease extended": "#：租约延长",
 		timeout: "超时",
 		"leader of term #": "任期 # 的 Leader",
+		"leader, term #": "Leader，任期 #",
 		"follower, term #": "Follower，任期 #",
 		"removes entries": "删除条目",
 		crash: "宕机",
@@ -37414,7 +38086,7 @@ ${[...lines, ...below].join("\n")}
 		"aborts the transfer": "放弃移交",
 		"takes a snapshot": "生成快照",
 		"installs the snapshot": "安装快照",
-		"catches up: # rounds": "追赶日志：# 轮",
+		"catches up: # round trips": "追赶日志：# 次往返",
 		"# more elections": "另有 # 次选举",
 		"# more operations": "另有 # 个操作",
 		"further messages omitted": "其余消息已省略",
@@ -37478,7 +38150,30 @@ ${[...lines, ...below].join("\n")}
 		"vote?": "RequestVote",
 		"pre-vote?": "PreVote",
 		stale: "wrong",
+		crashed: "crash",
+		paused: "pause",
+		"leader, term #": "leader of term #",
+		ReadIndex: "read index",
+		"# (Any server)": "# locally",
+		"# (Leader alone)": "# locally",
+		"# reads # from # (Any server)": "# reads # from # alone",
+		"# reads # from # (Leader alone)": "# reads # from # alone",
+		"the mode “Any server”": "any server’s state, unchecked",
+		"the mode “Leader alone”": "the leader’s state, unchecked",
 		"write lost": "stale",
+		"must wait": "not sent",
+		"# more requests": "# more rounds",
+		"catches up: # round trips": "catches up: # rounds",
+		"# is safe.": "Safe: #.",
+		"# are safe.": "Safe: #.",
+		"# can still go either way.": "Can go either way: #.",
+		"# will be lost unless it is sent again.": "Lost, unless sent again: #.",
+		"# will be lost unless they are sent again.": "Lost, unless sent again: #.",
+		"# was acknowledged, then lost.": "Acknowledged, then lost: #.",
+		"# were acknowledged, then lost.": "Acknowledged, then lost: #.",
+		"There is no verdict on #.": "No verdict: #.",
+		"# is not written yet.": "Not written yet: #.",
+		"# are not written yet.": "Not written yet: #.",
 		"#2 is the only server, and the leader. It runs Raft #1.": "A is the only server, and the leader. It runs Raft #.",
 		"#3 leads a cluster of #1 servers. They run Raft #2.": "A leads a cluster of # servers. They run Raft #."
 	};
@@ -37570,7 +38265,8 @@ ${[...lines, ...below].join("\n")}
 		"delete #": "删除 #",
 		"read #": "读取 #",
 		"# at #": "#（发往 #）",
-		"# locally": "#（本地读）",
+		"# (Any server)": "#（任意节点）",
+		"# (Leader alone)": "#（Leader 本地读）",
 		"# with a lease": "#（租约读）",
 		"# with ReadIndex": "#（ReadIndex）",
 		"let # retry": "让 # 重试",
@@ -38818,7 +39514,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/events.css?inline
 	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.short .event:not(.current) [aria-pressed=\"false\"] .why, .event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
 	// www/style/inspector.css?inline
-	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: auto minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
+	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: fit-content(55%) minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
 	// www/style/panels.css?inline
 	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
 	// www/style/toolbar.css?inline
@@ -38987,7 +39683,6 @@ ${[...lines, ...below].join("\n")}
 	var solid = (d) => icon(b`<path d=${d} />`);
 	/** An icon from lines and dots. */
 	var lines$1 = (d, ...dots) => icon(b`<path class="stroke" d=${d} />${dots.map(([x, y, r]) => b`<circle cx=${x} cy=${y} r=${r} />`)}`);
-	var cross = lines$1("m4 4 8 8M12 4l-8 8");
 	var icons = {
 		play: solid("M4 2.5v11L13.5 8z"),
 		pause: solid("M3.5 3h3v10h-3zM9.5 3h3v10h-3z"),
@@ -39022,11 +39717,16 @@ ${[...lines, ...below].join("\n")}
 		down: lines$1("m4 6 4 4 4-4"),
 		share: lines$1("M8 10V2.5M5 5l3-3 3 3M4 8H3v5.5h10V8h-1"),
 		lessons: lines$1("M8 4.5C6.5 3 4.5 2.8 2 3v9.5c2.500-.2 4.500 0 6 1.500 1.500-1.500 3.500-1.700 6-1.500V3c-2.500-.2-4.500 0-6 1.500zv9"),
-		close: cross,
+		close: lines$1("m4 4 8 8M12 4l-8 8"),
 		/** Three operations and a moment at which all of them are in progress. */
 		clients: lines$1("M2 4h8M5 8h8M6 12h8M8 1.5v13"),
 		good: lines$1("m3 8.5 3.2 3.2L13 4.8"),
-		bad: cross
+		/** The sign of a violation, as in the pictures. */
+		bad: lines$1("M8 1.8a6.2 6.2 0 1 0 .01 0M8 4.8v3.4", [
+			8,
+			11,
+			1
+		])
 	};
 	// www/pages/judge/explain.ts
 	init_format();
@@ -39681,8 +40381,6 @@ ${[...lines, ...below].join("\n")}
 	];
 	/** So many messages around the playhead may get a label in the space-time diagram. */
 	var MOST_TRIED = 60;
-	/** The marks of a server have their text in so many pixels above its lane. */
-	var MARK_HEIGHT = 16;
 	/** The selected message, or else the one that the step before the playhead sends, receives or reacts to. */
 	function messageInFocus(replay, { selection, atUs }) {
 		if (selection?.type === "message") return selection.id;
@@ -39726,7 +40424,7 @@ ${[...lines, ...below].join("\n")}
 					margin: 0
 				}, false);
 			},
-			spaceTime({ arrows, frame, lanes: { marks } }, layout) {
+			spaceTime({ arrows, frame }, layout, texts) {
 				const { lanes, scale, pitch } = layout;
 				const distance = ({ sentUs, endUs }) => endUs <= atUs ? atUs - endUs : 4 * Math.min(Math.abs(sentUs - atUs), endUs - atUs);
 				const isInFocus = ({ id }) => id === focus;
@@ -39741,16 +40439,7 @@ ${[...lines, ...below].join("\n")}
 					}));
 					return labelOf(arrow.id, points);
 				});
-				const taken = marks.flatMap(({ server, atUs, text }) => {
-					const y = lanes[frame.servers.findIndex(({ id }) => id === server)];
-					const reach = textWidth(text) + 8;
-					return y ? {
-						x: xOf(scale, atUs) - reach,
-						y: y - MARK_HEIGHT,
-						width: 2 * reach,
-						height: HEIGHT
-					} : [];
-				});
+				const taken = [...texts];
 				taken.push({
 					x: xOf(scale, atUs) - 1,
 					y: 0,
@@ -40536,6 +41225,7 @@ ${[...lines, ...below].join("\n")}
 			const row = event.currentTarget;
 			requestAnimationFrame(() => row.querySelector("[aria-selected=true]")?.focus());
 		};
+		const tabStop = items.some(({ id }) => id === chosen) ? chosen : items[0]?.id;
 		return T`<div class="tabs" role="tablist" aria-label=${label} @keydown=${onKey}>
     ${items.map(({ id, label: text, mark }) => T`<button
         type="button"
@@ -40543,7 +41233,7 @@ ${[...lines, ...below].join("\n")}
         id="${panel}-${id}"
         aria-selected=${id === chosen}
         aria-controls=${panel}
-        tabindex=${id === chosen ? 0 : -1}
+        tabindex=${id === tabStop ? 0 : -1}
         @click=${() => choose(id)}
       >${text}${mark ? T`<span class="mark" title="This tab has a warning">!</span>` : A$1}</button>`)}
   </div>`;
@@ -40648,10 +41338,7 @@ ${[...lines, ...below].join("\n")}
 				reachedUs,
 				commandsUs,
 				violationsUs
-			}, {
-				names,
-				isOwnStage: this.#props.isOwnStage === true
-			});
+			}, { names });
 		}
 		/** The stage simulates ahead of the playhead, so one answer of the engine lasts for many frames. */
 		#lanesOf(window) {
