@@ -384,3 +384,6 @@ export function uiOf(
     glides: !prefersStill,
   };
 }
+
+/** Whether an open drawer fills the stage. */
+export const isDrawerFull = ({ paneSizes }: State): boolean => paneSizes.drawer === 1;

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { keyed } from 'lit-html/directives/keyed.js';
 import type { DrawerTab } from '../../scene/scene.ts';
+import { isDrawerFull } from '../../state/state.ts';
 import styles from '../../style/drawer.css?inline';
 import { drawerSheet } from '../../style/sheets.ts';
 import { type PageProps, toolButton } from '../card.ts';
@@ -12,7 +13,7 @@ import { isSmall } from '../stage/shapes.ts';
 import { tabs } from '../tabs.ts';
 import { clock } from '../workbench/header.ts';
 import { checksMark } from './checks.ts';
-import { heightHandle, heightOf, isFull, toggleFull } from './height.ts';
+import { heightHandle, heightOf, toggleFull } from './height.ts';
 import { offeredTabs, TABS } from './tabs.ts';
 
 export { eventColumn } from './tabs.ts';
@@ -30,7 +31,7 @@ export function drawer(props: PageProps): TemplateResult {
   const open = offered.find((tab) => tab === state.scene.drawer);
   const isList = isSmall(state.page);
   const { tools, content } = open ? TABS[open] : NOT_OFFERED;
-  return html`<section class="drawer ${isFull(state) ? 'full' : ''} ${isList ? 'small' : ''}" aria-label="Drawer" .style=${`--height:${heightOf(props)}px`}>
+  return html`<section class="drawer ${isDrawerFull(state) ? 'full' : ''} ${isList ? 'small' : ''}" aria-label="Drawer" .style=${`--height:${heightOf(props)}px`}>
     <h2 class="visually-hidden">Drawer</h2>
     ${isList ? nothing : heightHandle(props)}
     <div class="drawer-head">
@@ -39,7 +40,7 @@ export function drawer(props: PageProps): TemplateResult {
       <div class="drawer-time" role="group" aria-label="Step by event">
         ${guard([], () => toolButton('Previous event', ',', STEP_BACK, { type: 'steppedBack' }, dispatch))}${clock(viewModel.ui)}${guard([], () => toolButton('Next event', '.', STEP_FORWARD, { type: 'steppedForward' }, dispatch))}
       </div>
-      ${guard([isFull(state)], () => sizeButtons(props))}
+      ${guard([isDrawerFull(state)], () => sizeButtons(props))}
     </div>
     ${keyed(open, html`<div class="drawer-body in-${open}" id="drawer" role=${isList || !open ? nothing : 'tabpanel'} aria-labelledby=${isList || !open ? nothing : `drawer-${open}`}>${content(props)}</div>`)}
   </section>`;
@@ -85,7 +86,7 @@ function sizeButtons({ state, dispatch }: PageProps): TemplateResult {
     (currentTarget as Element).closest('.page')?.querySelector<HTMLElement>('.opens-drawer')?.focus();
     dispatch({ type: 'drawerChosen', drawer: 'none' });
   };
-  return html`<button type="button" class="tool small fills" aria-label="Fill the stage" title="Fill the stage" aria-pressed=${isFull(state)}
-      @click=${() => dispatch(toggleFull(state))}>${isFull(state) ? SHRINK : ENLARGE}</button>
+  return html`<button type="button" class="tool small fills" aria-label="Fill the stage" title="Fill the stage" aria-pressed=${isDrawerFull(state)}
+      @click=${() => dispatch(toggleFull(state))}>${isDrawerFull(state) ? SHRINK : ENLARGE}</button>
     <button type="button" class="tool small closes" aria-label="Close the drawer" title="Close the drawer (V)" @click=${close}>${icons.close}</button>`;
 }

@@ -3,7 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import type { Action } from '../../state/actions.ts';
-import type { State } from '../../state/state.ts';
+import { isDrawerFull, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { isStacked } from '../stage/shapes.ts';
 import { startDrag } from '../workbench/split-pane.ts';
@@ -19,11 +19,9 @@ const SMALLER_SHARE = 0.27;
 /** How far an arrow key moves the handle, in px. */
 const STEP = 24;
 
-export const isFull = ({ paneSizes }: State): boolean => paneSizes.drawer === 1;
-
 const resize = (share: number | null): Action => ({ type: 'dividerMoved', divider: 'drawer', share });
 
-export const toggleFull = (state: State): Action => resize(isFull(state) ? null : 1);
+export const toggleFull = (state: State): Action => resize(isDrawerFull(state) ? null : 1);
 
 const mostOf = ({ page }: State): number => Math.max(LEAST, page.height - REST);
 
@@ -36,7 +34,7 @@ export function heightOf({ state }: PageProps): number {
 export function heightHandle(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const [height, most] = [heightOf(props), mostOf(state)];
-  const now = isFull(state) ? most + STEP : height;
+  const now = isDrawerFull(state) ? most + STEP : height;
   const moveTo = (px: number) =>
     dispatch(resize(px >= most + STEP ? 1 : clamp(px, LEAST, most) / state.page.height));
   const drag = ({ currentTarget, pointerId, clientY }: PointerEvent) => {
@@ -62,6 +60,6 @@ export function heightHandle(props: PageProps): TemplateResult {
   };
   return html`<div class="drawer-handle" role="separator" tabindex="0" aria-orientation="horizontal" aria-label="Height of the drawer"
     title="Drag, or use the arrow keys. Double-click to reset" aria-valuemin=${LEAST} aria-valuemax=${most + STEP} aria-valuenow=${now}
-    aria-valuetext=${isFull(state) ? 'Fills the stage' : `${height} pixels`} @pointerdown=${startDrag} @pointermove=${drag}
+    aria-valuetext=${isDrawerFull(state) ? 'Fills the stage' : `${height} pixels`} @pointerdown=${startDrag} @pointermove=${drag}
     @dblclick=${() => dispatch(resize(null))} @keydown=${moveByKey}></div>`;
 }

@@ -1,18 +1,18 @@
 // What every stage is made of, besides its picture: the page, the bar and the progress dots.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { screenOf } from '../../scene/screen.ts';
+import { drawerOf, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { Problem } from '../../state/problems.ts';
 import { noticeOf } from '../../state/problems.ts';
-import { hasCard, type State } from '../../state/state.ts';
+import { hasCard, isDrawerFull, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { casesLine } from '../case-switch.ts';
 import { problemButtons } from '../notice.ts';
 import { openDialog, openWithoutRule } from '../on-demand.ts';
 import { rulesOffLine } from '../rules-off.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
-import { isLow } from './shapes.ts';
+import { isLow, isSmall } from './shapes.ts';
 
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
 const ROOMY = 800;
@@ -42,9 +42,15 @@ export function stagePage(
   const { state } = props;
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isWholePage ? 'whole' : ''} ${look}">
     ${bar}${casesLine(props)}${rulesOffLine(props)}${grid ? nothing : [openWithoutRule(props), moveByMoveViews(props)?.linkWarnings(props)]}
-    <div class="stage-main ${grid?.look ?? (hasCard(state) ? 'with-card' : '')}" .style=${grid?.style ?? nothing} role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
+    <div class="stage-main ${grid?.look ?? (hasCard(state) ? 'with-card' : '')} ${drawerClasses(state)}" .style=${grid?.style ?? nothing} role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog(props)}
   </div>`;
+}
+
+/** Style sheets could find these with `:has()`, but then each new message would restyle all icons and buttons. */
+function drawerClasses(state: State): string {
+  if (drawerOf(state) === 'none') return '';
+  return `holds-drawer ${isDrawerFull(state) ? 'drawer-full' : ''} ${isSmall(state.page) ? 'drawer-small' : ''}`;
 }
 
 /** A notice takes the place of the sentence. */
