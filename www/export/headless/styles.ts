@@ -135,8 +135,7 @@ function computed(name: string, value: string): string {
 function paint(value: string): string {
   if (value === 'none') return value;
   if (value === 'transparent' || value === '#0000') return 'rgba(0, 0, 0, 0)';
-  const [, reference] = /^url\("?(#[^")]+)"?\)$/.exec(value) ?? [];
-  return reference === undefined ? hex(channels(value)) : `url("${reference}")`;
+  return hex(channels(value));
 }
 
 /** Red, green and blue of a colour such as `#1f5fbf` or `#fff`. */
