@@ -34828,8 +34828,7 @@ ${[...lines, ...below].join("\n")}
 	function paint(value) {
 		if (value === "none") return value;
 		if (value === "transparent" || value === "#0000") return "rgba(0, 0, 0, 0)";
-		const [, reference] = /^url\("?(#[^")]+)"?\)$/.exec(value) ?? [];
-		return reference === void 0 ? hex(channels(value)) : `url("${reference}")`;
+		return hex(channels(value));
 	}
 	/** Red, green and blue of a colour such as `#1f5fbf` or `#fff`. */
 	function channels(colour) {
