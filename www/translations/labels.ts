@@ -412,6 +412,7 @@ const FORMER: Partial<Record<Label | keyof typeof MOVE_LABELS, string>> = {
   'the mode “Leader alone”': 'the leader’s state, unchecked',
   'write lost': 'stale',
   'must wait': 'not sent',
+  '# was acknowledged, but a later leader lacks it': '# was acknowledged, but is lost',
   '# more requests': '# more rounds',
   'catches up: # round trips': 'catches up: # rounds',
   '# is safe.': 'Safe: #.',

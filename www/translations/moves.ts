@@ -118,7 +118,7 @@ export const MOVE_LABELS = {
   '# are refused': '# 遭到拒绝',
   '# is overwritten': '# 被覆盖',
   '# is lost': '# 丢失',
-  '# was acknowledged, but is lost': '# 已得到确认，却丢失了',
+  '# was acknowledged, but a later leader lacks it': '# 已得到确认，但之后的 Leader 没有它',
   'the read of #': '对 # 的读取',
   '# is unanswered': '# 没有得到答复',
   'the read returns #': '读到 #',

@@ -198,7 +198,7 @@ function operationClause(fact: OperationFact, name: (id: Name) => Phrase): Phras
     case 'erased':
       return phrase('# is lost', subject);
     case 'lost':
-      return phrase('# was acknowledged, but is lost', subject);
+      return phrase('# was acknowledged, but a later leader lacks it', subject);
     case 'read':
     case 'stale': {
       const answer =

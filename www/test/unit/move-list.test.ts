@@ -1,5 +1,6 @@
 // The words of the list of moves: headings, outcomes, and the comparison after a change of rules.
 
+import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import type { Appearance } from '../../diagrams/appearance.ts';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
@@ -39,6 +40,11 @@ const SPLIT = runOf(
   'heal',
   'heal',
 );
+
+test('a write that a later leader lacks is not called lost while it can still survive', () => {
+  const text = readFileSync('scenarios/broken/own-term-commit.raft', 'utf8');
+  expect(listOf(text).at(-1)).toContain('x=1 was acknowledged, but a later leader lacks it.');
+});
 
 test('a split, a write on each side, and two heals', () => {
   expect(listOf(SPLIT)).toMatchInlineSnapshot(`
