@@ -30503,7 +30503,7 @@ ${[...lines, ...below].join("\n")}
 			case "committed": return phrase("# is committed", subject);
 			case "overwritten": return phrase("# is overwritten", subject);
 			case "erased": return phrase("# is lost", subject);
-			case "lost": return phrase("# was acknowledged, but is lost", subject);
+			case "lost": return phrase("# was acknowledged, but a later leader lacks it", subject);
 			case "read":
 			case "stale": {
 				const answer = status.value === null ? phrase("the read finds no #", verbatim(operation.key)) : phrase("the read returns #", verbatim(`${operation.key}=${status.value}`));
@@ -38161,6 +38161,7 @@ ${[...lines, ...below].join("\n")}
 		"the mode “Leader alone”": "the leader’s state, unchecked",
 		"write lost": "stale",
 		"must wait": "not sent",
+		"# was acknowledged, but a later leader lacks it": "# was acknowledged, but is lost",
 		"# more requests": "# more rounds",
 		"catches up: # round trips": "catches up: # rounds",
 		"# is safe.": "Safe: #.",
@@ -38322,7 +38323,7 @@ ${[...lines, ...below].join("\n")}
 		"# are refused": "# 遭到拒绝",
 		"# is overwritten": "# 被覆盖",
 		"# is lost": "# 丢失",
-		"# was acknowledged, but is lost": "# 已得到确认，却丢失了",
+		"# was acknowledged, but a later leader lacks it": "# 已得到确认，但之后的 Leader 没有它",
 		"the read of #": "对 # 的读取",
 		"# is unanswered": "# 没有得到答复",
 		"the read returns #": "读到 #",
