@@ -122,7 +122,6 @@ if (options.stage || options.drawer) {
 }
 const page = await browser.newPage({ viewport: { width, height } });
 await page.addInitScript(useSteadyFrames);
-await page.goto(`${address}?view=workbench`);
 const tools = await page.context().newCDPSession(page);
 
 if (!options.controls) await measureFrames();
@@ -139,7 +138,7 @@ async function measureFrames() {
 }
 
 async function measurePlayback(text, speed, name) {
-  await apply(text); // each speed starts at the beginning
+  await open(text); // each speed starts at the beginning
   await seek(5);
   await page
     .locator('raft-playground')
@@ -206,7 +205,7 @@ async function measureIdleAndZoom() {
   idle('while out of sight', await traced(() => page.waitForTimeout(3000)));
   await page.evaluate(() => window.scrollTo(0, 0));
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await apply(HOUR);
+  await open(HOUR);
   for (let n = 0; n < 100 && !(await page.locator('.clock').textContent()).startsWith('3\u202f600'); n += 1) {
     await page.keyboard.press('End');
     await page.waitForTimeout(100);
@@ -214,13 +213,11 @@ async function measureIdleAndZoom() {
   row('zooming the space-time diagram of an hour', frames(await traced(zooming)));
 }
 
-async function apply(text) {
-  const editor = page.getByRole('textbox', { name: 'Scenario' });
-  await page.getByRole('tab', { name: 'Script' }).click();
-  await editor.fill(text);
-  await editor.press('ControlOrMeta+Home');
-  await editor.press('ControlOrMeta+Enter');
-  await page.getByRole('tab', { name: 'Space-time' }).click();
+/** Opens a scenario, paused and with the space-time diagram. */
+async function open(text) {
+  await page.goto('about:blank');
+  await page.goto(`${address}#${encodeURIComponent(text)}`);
+  await page.getByRole('group', { name: 'Space-time diagram' }).waitFor();
 }
 
 /** Waits for a number of frames. */
