@@ -214,6 +214,9 @@ function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): Scen
   const explores = options.explores && !isChinese;
   const storyUs = storyUsOf(props);
   const { view: _, isPresenting: __, ...moment } = shown.scene;
+  // More… stays open after a move. Without a group, it would only hide the moves from the recipient.
+  const hidesMoves = stagePanelOf(props.state) === 'more' && props.state.scene.group === null;
+  if (hidesMoves) moment.mode = modeOf('play');
   const look: StatedScene = {
     ...(view !== withDefaults({ mode }).view && { view }),
     ...(embeds && explores && view === 'stage' && { controls: 'explore' }),
@@ -228,7 +231,7 @@ function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): Scen
   // An embed has the whole text, so that an article stays the same when a built-in scenario changes.
   const builtIn = embeds ? null : (shown.run.builtIn ?? null);
   const others = embeds ? [] : (shown.run.others ?? []);
-  const panel = embeds && isArticle(look) ? null : stagePanelOf(props.state);
+  const panel = hidesMoves || (embeds && isArticle(look)) ? null : stagePanelOf(props.state);
   if (start !== 'moment') {
     const { scenario } = props.viewModel;
     // Without a time, a run that is played move by move would open after its last move.

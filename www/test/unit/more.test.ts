@@ -243,6 +243,7 @@ test('a link keeps the open group, and closing forgets it', async () => {
   await page.press('Escape');
   await page.click('More…');
   expect(page.texts('.more-head h2')).toEqual([]);
+  expect(await page.drawn.share()).not.toContain('panel=');
 });
 
 test('the controls warn about timing settings that do not fit together', async () => {
