@@ -32,7 +32,8 @@ export function clients(panel: ControlsProps): TemplateResult {
 
 export function addClient(panel: ControlsProps): TemplateResult {
   const count = panel.viewModel.frame.clients.length + 1;
-  const look = { text: `Add C${count}`, disabled: count > MOST_CLIENTS };
+  const description = 'Adds a client, which you can then give operations.';
+  const look = { text: `Add C${count}`, description, disabled: count > MOST_CLIENTS };
   return commandControl('clients', [{ type: 'clients', count }], panel, look);
 }
 

@@ -29,6 +29,8 @@ export interface ButtonOptions {
   readonly disabled?: boolean;
   /** The text on the button, if it differs from the label of the command. */
   readonly text?: string;
+  /** The explanation, if that of the command does not fit the text on the button. */
+  readonly description?: string;
   /** Tells apart several buttons for the same command. */
   readonly id?: string;
   /** The name for screen readers, if the visible text is not enough without its surroundings. Begins with the visible text. */
@@ -97,7 +99,13 @@ export function commandWithHelp(
   const id = `command-${options.id ?? name}`;
   const button = html`<button type="button" class="button ${options.kind ?? ''}" aria-describedby="says-${id}" aria-label=${options.label ?? nothing}
     ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
-  return withExplanation(id, button, description, options.disabled ? [] : commands, panel);
+  return withExplanation(
+    id,
+    button,
+    options.description ?? description,
+    options.disabled ? [] : commands,
+    panel,
+  );
 }
 
 /** Chooses the servers to which the controls apply. `none` is the label for no choice. */

@@ -170,8 +170,8 @@ function slowDisk(panel: ControlsProps): TemplateResult {
   const description = isSlow
     ? 'Saving then takes the usual time again.'
     : `Saving an entry or a vote then takes ${duration(us)}.`;
-  const word = { ...findCommand('stall', COMMANDS), name: 'slow-disk', description };
-  return commandWithHelp(word, commands, panel, { text: `Make ${disks} ${isSlow ? 'normal' : 'slow'}` });
+  const text = `Make ${disks} ${isSlow ? 'normal' : 'slow'}`;
+  return commandControl('stall', commands, panel, { id: 'slow-disk', text, description });
 }
 
 const DISKS_AND_CLOCKS: readonly Findable[] = [
@@ -399,7 +399,8 @@ const withSpare = (change: 'add' | 'learner') => (panel: ControlsProps) =>
 
 function spareServer(panel: ControlsProps, id: string) {
   const count = panel.viewModel.frame.servers.length + 1;
-  const look = { id: `spare-${id}`, text: `Start S${count}` };
+  const description = 'Starts a spare server with an empty disk, which you can then add.';
+  const look = { id: `spare-${id}`, text: `Start S${count}`, description };
   return commandControl('servers', [{ type: 'servers', count }], panel, look);
 }
 
