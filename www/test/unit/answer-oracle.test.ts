@@ -36,7 +36,7 @@ const WITH_STEPS = [
   'put x=# to $', 'put x=# to nobody', 'put x=# until stored/crash leader/elect $', 'put x=# to &/crash leader/elect $/retry to nobody',
   'put x=# until received', 'put x=# until stored/crash leader/wait 1s', 'retry', 'retry to $', 'elect $', 'leader $', 'elect $/crash $',
   'timeout $ until RequestVoteReply', 'transfer $ until RequestVoteReply/crash $', 'replicate', 'replicate to $', 'voters $ & ? to $ &',
-  'heal/restart $ &', 'wait 1s', 'wait 1s', 'wait 1s', 'wait 200ms',
+  'heal/restart $ &', 'cut $->leader/elect $ by &', 'wait 1s', 'wait 1s', 'wait 1s', 'wait 200ms',
 ];
 
 /** A scenario that ends at the position. */
