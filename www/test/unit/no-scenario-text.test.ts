@@ -54,7 +54,7 @@ test('only completion knows the units of the language', () => {
 });
 
 test('only lessons, figures and the page around the element give commands as text', () => {
-  expect(filesWith(/\.command\(|type: 'commandsWritten',/)).toEqual([
+  expect(filesWith(/(?<!\.)\.command\(|type: 'commandsWritten',/)).toEqual([
     'embed/element.ts',
     'pages/lessons/player.ts',
     'pages/play/figure/changes.ts',
