@@ -7,6 +7,7 @@ import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../generated/engine.ts';
 import { drawerOf, hasMore, screenOf } from '../scene/screen.ts';
 import { hasGrid, showsBoard } from '../state/flow.ts';
+import { holdsStill, isSmall } from '../state/page-shape.ts';
 import { stagePanelOf } from '../state/state.ts';
 import type { PageProps } from './card.ts';
 import { drawerButton } from './drawer/opener.ts';
@@ -15,7 +16,6 @@ import { MORE } from './more/load.ts';
 import { PARTS } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { actionOf, type Item, isPossible, type MainAction, mainActions } from './selection-actions.ts';
-import { holdsStill, isSmall } from './stage/shapes.ts';
 import { hasRoomForLanes, type TimelineText, timelineRows } from './stage/timeline-rows.ts';
 import { stageWords } from './stage/words.ts';
 

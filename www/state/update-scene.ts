@@ -3,7 +3,6 @@
 import { clampWindow, followPlayhead } from '../diagrams/geometry.ts';
 import type { Selection } from '../diagrams/types.ts';
 import type { LessonCommand } from '../lessons/progress.ts';
-import { isSmall } from '../panels/stage/shapes.ts';
 import {
   INITIAL_SCENE,
   isFigure,
@@ -17,6 +16,7 @@ import { hasDrawer, hasMore, isNarrated, screenOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
+import { isSmall } from './page-shape.ts';
 import { playsAfterCommand, runsOn } from './running.ts';
 import { type State, stagePanelOf } from './state.ts';
 import { recentWindow } from './time-window.ts';

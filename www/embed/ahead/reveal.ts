@@ -3,10 +3,10 @@
 import type { Size } from '../../diagrams/types.ts';
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
 import { keptRun } from '../../pages/play/memory.ts';
-import { isLow, isStacked } from '../../panels/stage/shapes.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
 import { layoutFor } from '../../state/layout.ts';
+import { isLow, isStacked } from '../../state/page-shape.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;

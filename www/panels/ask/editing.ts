@@ -12,8 +12,8 @@ import type { Cell } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
 import { HIGHEST_TERM, type ReadLogs } from '../../scenario/logs/read.ts';
 import { isEditable, wrongChoices } from '../../state/ask/exercise.ts';
+import { isLow } from '../../state/page-shape.ts';
 import { icons, lines } from '../icons.ts';
-import { isLow } from '../stage/shapes.ts';
 import type { AskProps } from './props.ts';
 
 const REMOVE = lines('M5.5 3.5H14v9H5.5L1.5 8zM7.5 6l4 4m0-4-4 4');

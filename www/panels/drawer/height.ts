@@ -3,9 +3,9 @@
 import { html, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
 import type { Action } from '../../state/actions.ts';
+import { isStacked } from '../../state/page-shape.ts';
 import { isDrawerFull, type State } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { isStacked } from '../stage/shapes.ts';
 import { startDrag } from '../workbench/split-pane.ts';
 
 /** The drawer's head and a few lines, in px. */

@@ -18,6 +18,7 @@ import {
   rewindNarration,
 } from '../../state/narration.ts';
 import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
+import { fitsStartOver } from '../../state/page-shape.ts';
 import { runsOn } from '../../state/running.ts';
 import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
@@ -30,7 +31,6 @@ import { playOf } from '../play-button.ts';
 import { eventSteps, playback, type StepButton, speedList } from '../playback.ts';
 import { canRedo, undoButton } from '../undo-button.ts';
 import { progressDots } from './parts.ts';
-import { fitsStartOver } from './shapes.ts';
 import { stageWords } from './words.ts';
 
 /** The rule that *Now break it* switches off: servers may vote twice, so two of them lead in one term. */

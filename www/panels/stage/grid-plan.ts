@@ -4,9 +4,9 @@ import { isMoveByMove } from '../../engine/scenario.ts';
 import { drawerOf } from '../../scene/screen.ts';
 import { showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow, selectedRound, showsBoard } from '../../state/flow.ts';
+import { isLow, isSmall, isStacked } from '../../state/page-shape.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
-import { isLow, isSmall, isStacked } from './shapes.ts';
 
 /** `upright` has everything below the cluster. `sideways` is for a low window, and has the controls in a third column. */
 type Arrangement = 'board' | 'two-columns' | 'upright' | 'sideways';

@@ -8,6 +8,7 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { withPressed } from '../../scenario/chooser.ts';
 import { hasMore } from '../../scene/screen.ts';
+import { isLow } from '../../state/page-shape.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import styles from '../../style/move-bar.css?inline';
 import { moveBarSheet } from '../../style/sheets.ts';
@@ -29,7 +30,6 @@ import {
   splitButton,
   suggestedButtons,
 } from '../what-if/menus.ts';
-import { isLow } from './shapes.ts';
 import { stageWords } from './words.ts';
 
 export { systemList, systemOf } from './system-list.ts';

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { drawerOf, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
+import { isLow, isSmall } from '../../state/page-shape.ts';
 import type { Problem } from '../../state/problems.ts';
 import { noticeOf } from '../../state/problems.ts';
 import { hasCard, isDrawerFull, type State } from '../../state/state.ts';
@@ -12,7 +13,6 @@ import { problemButtons } from '../notice.ts';
 import { openDialog, openWithoutRule } from '../on-demand.ts';
 import { rulesOffLine } from '../rules-off.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
-import { isLow, isSmall } from './shapes.ts';
 
 /** A page of less than this width has no room for the list of systems in its toolbar, nor for a menu in a corner of the cluster. */
 const ROOMY = 800;

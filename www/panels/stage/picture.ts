@@ -11,6 +11,7 @@ import type { Size, Ui } from '../../diagrams/types.ts';
 import { clockError } from '../../explain/server-health.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
+import { holdsStill, isStacked } from '../../state/page-shape.ts';
 import type { State } from '../../state/state.ts';
 import { latestKeyOf } from '../../state/view-model.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
@@ -20,7 +21,7 @@ import { handOver } from './hand-over.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 import type { OpenPanel } from './panel.ts';
 import { isRoomy } from './parts.ts';
-import { holdsStill, isStacked, READABLE_ZOOM, type Shapes, sizeFor, WIDE_LOGS } from './shapes.ts';
+import { READABLE_ZOOM, type Shapes, sizeFor, WIDE_LOGS } from './shapes.ts';
 
 /** Within another page, a diagram is enlarged if its area is larger than this. */
 const DESIGN_SIZE: Size = { width: 600, height: 440 };

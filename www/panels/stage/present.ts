@@ -12,6 +12,7 @@ import { rulesOf } from '../../moves/rule-sets.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { togglePresent } from '../../state/actions.ts';
 import { offersFlow } from '../../state/flow.ts';
+import { isStacked } from '../../state/page-shape.ts';
 import { hasCard, moveNotesOf, type State } from '../../state/state.ts';
 import styles from '../../style/present.css?inline';
 import { presentSheet } from '../../style/sheets.ts';
@@ -30,7 +31,6 @@ import type { OpenPanel } from './panel.ts';
 import { stagePage } from './parts.ts';
 import { aroundCluster, logsArea, reduced, stageUi } from './picture.ts';
 import { insteadButton, variationButtons } from './present-variations.ts';
-import { isStacked } from './shapes.ts';
 import { rulesButton } from './tools.ts';
 import { stageWords } from './words.ts';
 

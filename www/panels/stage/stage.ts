@@ -13,6 +13,7 @@ import type { Dispatch } from '../../state/actions.ts';
 import { hasGrid } from '../../state/flow.ts';
 import { isAtRest, isStop } from '../../state/narration.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
+import { isStacked } from '../../state/page-shape.ts';
 import { chooseSentence, type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -30,7 +31,7 @@ import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { PRESENT } from './present-code.ts';
 import { stageText } from './sentence.ts';
-import { isStacked, STORY_SHAPES } from './shapes.ts';
+import { STORY_SHAPES } from './shapes.ts';
 import { bar, columnHead } from './toolbar.ts';
 import { stageWords } from './words.ts';
 

@@ -2,7 +2,7 @@
 
 import { type RunRows, runRows } from '../../diagrams/timeline/run-rows.ts';
 import type { Size } from '../../diagrams/types.ts';
-import { holdsStill } from './shapes.ts';
+import { holdsStill } from '../../state/page-shape.ts';
 
 /** On a lower page, a lane for each server would take too much from the cluster. */
 const LANES_FROM = 700;

@@ -10,6 +10,7 @@ import { addServer } from '../../scenario/add-server.ts';
 import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
+import { fitsStartOver } from '../../state/page-shape.ts';
 import { canChangeMembers, canSwitch, playsAnswer } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { StageLabel } from '../../translations/stage.ts';
@@ -18,7 +19,6 @@ import { EDIT_RUN } from '../edit-run.ts';
 import { shareButton } from '../share-button.ts';
 import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
-import { fitsStartOver } from './shapes.ts';
 import { type StageWords, stageWords } from './words.ts';
 
 type Content = TemplateResult | typeof nothing;
