@@ -72,7 +72,8 @@ export function verdictOn(all: readonly WriteFate[], frame: Frame, ui: Styled): 
     }
     if (others.length > MOST_LISTED + 1)
       others.splice(MOST_LISTED, Infinity, phrase('# earlier writes', others.length - MOST_LISTED));
-    if (others.length > 0) summaries.push(phrase(others.length === 1 ? ofOne : ofSeveral, listOf(others.reverse())));
+    if (others.length > 0)
+      summaries.push(phrase(others.length === 1 ? ofOne : ofSeveral, listOf(others.reverse())));
   }
   const hasFate = writes.some(({ verdict }) => verdict.fate !== null);
   return { rows, summary: textOf(...summaries), assumption: hasFate ? textOf(ASSUMPTION) : '' };

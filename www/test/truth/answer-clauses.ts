@@ -300,8 +300,12 @@ const WRITES: Record<string, Check> = {
     reader.isDoomed(reader.write(name)) && reader.past.appended.has(reader.write().op),
   '= was not written.': (reader, name) =>
     reader.isDoomed(reader.write(name)) && !reader.past.appended.has(reader.write().op),
-  '(?:= is not written yet, and @ is still trying|== (?:is|are) not written yet).': (reader, name, _, names) =>
-    reader.writes(name ?? names).every(({ op, end }) => !end && !reader.past.appended.has(op)),
+  '(?:= is not written yet, and @ is still trying|== (?:is|are) not written yet).': (
+    reader,
+    name,
+    _,
+    names,
+  ) => reader.writes(name ?? names).every(({ op, end }) => !end && !reader.past.appended.has(op)),
   '= was acknowledged, and is still on @@.': (reader, name, names) =>
     reader.isAcknowledged(reader.write(name)) &&
     idsIn(names).every((id) => reader.holders(reader.write()).includes(reader.cluster.server(id))),

@@ -32,11 +32,11 @@ test('the opening has twelve sentences, each with time to read and to look, and 
   expect(all).toContain('A no-op changes nothing');
 });
 
-test('the progress dot moves with each sentence, and the five controls stay', async () => {
+test('the progress dot moves with each sentence, and the controls stay', async () => {
   const page = await opening();
   for (let step = 0; step < 12; step++) {
     expect(names(page, '.stage-progress .past')).toHaveLength(step);
-    expect(names(page, '.control:not([data-control=restart])')).toHaveLength(5);
+    expect(names(page, '.control:not([data-control=restart])')).toHaveLength(6); // with More…
     if (step === 1) expect(names(page, '[data-control=restart]')).toEqual(['Restart S3, S5']);
     await page.press('PageDown');
   }

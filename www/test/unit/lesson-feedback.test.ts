@@ -148,7 +148,7 @@ const EXPECTED: readonly (readonly [lesson: string, step: number, said: Record<s
     {
       log: /timed out\..*must be committed first/,
       ReadIndex: /timed out\..*hear from a majority/,
-      lease: /timed out\. S1's lease has expired/,
+      Lease: /timed out\. S1's lease has expired/,
     },
   ],
   [
