@@ -104,9 +104,13 @@ function appearanceIn(session: Session, { figure }: State): Appearance | undefin
   return names.size > 0 ? appearanceOf({ names: Object.fromEntries(names) }) : undefined;
 }
 
+/** With `view=workbench`, a file has the legend and the details of `raft picture`. Only an embed's workbench draws these. */
+const withDetails = (state: State): State =>
+  state.scene.view === 'workbench' ? { ...state, isEmbedded: true } : state;
+
 function drawingOf(source: ExportedView, { session, state }: ExportContext) {
   const exported: State = {
-    ...state,
+    ...withDetails(state),
     size: { ...state.size, ...sizesOf(state.size, stateWithMessages(session)) },
     scene: { ...state.scene, playing: false },
     gesture: null,
@@ -217,7 +221,7 @@ async function drawAnimation(
   const pauseIfDue = timeSlices();
   const builder = new ViewModelBuilder(session);
   const exported: State = {
-    ...state,
+    ...withDetails(state),
     scene: { ...state.scene, selection: null, playing: false },
     gesture: null,
     partitionChoice: null,
