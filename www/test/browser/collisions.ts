@@ -112,9 +112,13 @@ function measure(host: HTMLElement): string[] {
 
   /** Whether a box is in the window through which a diagram shows this element, if it has one. */
   const isInWindow = (element: Element, box: Box): boolean => {
-    for (let area = element.parentElement; area; area = area.parentElement)
-      if (clippingOf(area).overflowY === 'auto' && !overlap(area.getBoundingClientRect(), box, 0))
-        return false;
+    for (let area = element.parentElement; area; area = area.parentElement) {
+      if (clippingOf(area).overflowY !== 'auto') continue;
+      // Rows scroll behind an opaque bar, which has the place of the scroll padding.
+      const whole = plain(area.getBoundingClientRect());
+      const top = whole.top + (Number.parseFloat(getComputedStyle(area).scrollPaddingTop) || 0);
+      if (!overlap({ ...whole, top }, box, 0)) return false;
+    }
     const group = element.closest<SVGGElement>('[clip-path]');
     const id = group?.getAttribute('clip-path')?.slice('url('.length, -1);
     const rect = id && group?.ownerSVGElement?.querySelector<SVGRectElement>(`${id} rect`);
