@@ -23,7 +23,9 @@ export function findByName(selector, source, counts = false) {
   const name = (element) =>
     element.getAttribute('aria-label') ?? element.labels?.[0]?.textContent ?? element.textContent ?? '';
   const matches = (element) => new RegExp(source).test(name(element).trim());
-  const found = [...root.querySelectorAll(selector)].filter(matches);
+  // *Share* is in the website's bar.
+  const inBar = document.querySelector('.site-bar')?.querySelectorAll(selector) ?? [];
+  const found = [...root.querySelectorAll(selector), ...inBar].filter(matches);
   return counts ? found.length : (found[0] ?? null);
 }
 

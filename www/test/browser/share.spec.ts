@@ -44,7 +44,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   for (const key of ['n', 's']) await page.keyboard.press(key);
   await expect(dialog.getByRole('radio', { name: 'This moment' })).toBeChecked();
   await expect(toCopy(page)).toHaveValue(
-    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/rest=\d+\/scenario=first-value\/at=[\d.]+ms\/since=0ms$/,
+    /#raft\+1\/by=[\d.]+\/is=[\da-f]{8}\/rest=\d+\/scenario=first-value\/at=[\d.]+ms\/since=0ms\/zoom=0ms\.\.400ms$/,
   );
   await dialog.getByRole('combobox', { name: 'View' }).selectOption('Space-time');
   await expect(toCopy(page)).toHaveValue(/\/view=space-time\//);
@@ -58,7 +58,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await dialog.getByRole('button', { name: 'Copy HTML' }).click();
   await dialog.getByRole('radio', { name: 'This moment' }).check();
   await expect(toCopy(page)).toHaveValue(
-    /^<div>\n<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms" theme="page" Style="[^"]+">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
+    /^<div>\n<script type="module" .*\n<raft-playground view="space-time" at="[\d.]+ms" zoom="0ms..400ms" theme="page" Style="[^"]+">\n<pre hidden>raft 1.*<\/pre>\n<a href="http/s,
   );
   await dialog.getByRole('button', { name: 'Link', exact: true }).click();
   await expect(toCopy(page)).toHaveValue(/^http/); // it appears with the next frame

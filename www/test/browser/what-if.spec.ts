@@ -32,6 +32,13 @@ const addedPanels = (page: Page) =>
       ]),
     );
 
+/** Waits for the effect, because the buttons then change places. */
+async function makeMove(page: Page, name: string): Promise<void> {
+  const before = await addedPanels(page);
+  await button(page, name).click();
+  await expect.poll(() => addedPanels(page)).not.toEqual(before);
+}
+
 const QUESTIONS: [slug: string, panel: number, moves: string[], answer: RegExp][] = [
   ['partition', 3, ['B crashes', 'The network heals', 'Let it run'], /Bob’s.*x=2/],
   ['leader-dies-mid-write', 1, ['x=1 reaches C', 'A crashes', 'Let it run'], /Ann’s.*x=1/],
@@ -61,10 +68,10 @@ for (const [n, [slug, panel, moves, answer]] of sample(QUESTIONS, 2).entries())
       before.unshift({ viewport, top: await place() });
     }
     await whatIf(page, panel).click();
-    for (const move of moves.slice(0, -1)) await button(page, move).click();
+    for (const move of moves.slice(0, -1)) await makeMove(page, move);
     // The last move decides where the page scrolls to, so it is made in each window.
     for (const [i, { viewport, top }] of before.entries()) {
-      if (i > 0) await button(page, 'Undo').click();
+      if (i > 0) await makeMove(page, 'Undo');
       await page.setViewportSize(viewport);
       await expect.poll(place).toBe(top);
       await button(page, moves.at(-1) ?? '').click();
