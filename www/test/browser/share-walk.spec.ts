@@ -163,7 +163,9 @@ freshTest('in a post, Share and Open in the playground send the variation', asyn
 
 test('an answer’s address that has lost a move says so', async ({ page }) => {
   await page.goto(`${PARTITION}#what-if-3`);
-  for (const name of ['B crashes', 'The network heals']) await button(page, name).click();
+  await button(page, 'B crashes').click();
+  await expect(page.locator('.added .story-caption')).toContainText('B crashes'); // the buttons have changed places
+  await button(page, 'The network heals').click();
   await page.waitForURL(/\+heal$/);
   await page.goto(page.url().replace(/\+heal$/, ''));
   await expect(page.getByRole('alert')).toContainText('cut off');
