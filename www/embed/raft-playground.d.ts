@@ -98,7 +98,7 @@ export interface RaftPlaygroundAttributes {
   analysis?: 'auto' | 'all' | 'none';
   /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
   drawer?: 'none' | 'timers' | 'space-time' | 'events' | 'logs' | 'reads' | 'checks' | 'script';
-  /** The same as `drawer=timers`. */
+  /** An alias of `drawer=timers`. */
   lanes?: boolean | '';
   /** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
   present?: boolean | '';

@@ -1329,7 +1329,7 @@ leader: NodeId,
 cause: ReignEndCause,
 /** The server with the later term for the last three causes, or else the leader. */
 server: NodeId,
-/** That server's term. */
+/** The term of `server`. */
 term: Term, };
 
 /** The kinds of [`ReignEnd`]. */

@@ -23,7 +23,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'flow': "Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses show: flow.",
   'analysis': "The analysis on the playground's own stage. auto (the default) shows its most important line, all shows all four, and none hides it.",
   'drawer': "The open tab of the drawer below the playground's own stage. With view=workbench, the default is space-time.",
-  'lanes': "The same as drawer=timers.",
+  'lanes': "An alias of drawer=timers.",
   'present': "Opens the playground's own stage in Present, for a talk. The moves and the analysis then show only with flow=1 and analysis=all.",
   'reasons': "The line whose reasons are open in the stage's analysis.",
   'watched': "How far the run was watched before the playhead went back, to a selection in the message flow or to since.",

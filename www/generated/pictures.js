@@ -8654,7 +8654,7 @@ var pictures = (function(exports) {
 				]), "auto"),
 				/** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
 				drawer: field("drawer", oneOf(DRAWERS), "none"),
-				/** The same as `drawer=timers`. */
+				/** An alias of `drawer=timers`. */
 				hasLanes: field("lanes", FLAG, false),
 				/** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
 				isPresenting: field("present", FLAG, false),
@@ -18024,21 +18024,21 @@ ${[...lines, ...below].join("\n")}
 	init_geometry();
 	init_segments();
 	init_text_size();
-	/** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
+	/** The labels of major events are placed first, and may interrupt any number of lines. They are bold in space-time.css. */
 	var MAJOR = [
 		"violation",
 		"elected",
 		"crashed",
 		"poweredOff"
 	];
-	/** These may interrupt any number of lines too. */
+	/** The labels of faults may also interrupt any number of lines. */
 	var FAULTS = [
 		"paused",
 		"disk",
 		"clockJumped",
 		"truncated"
 	];
-	/** If their labels have no room, the first word says enough. */
+	/** Events whose label is shortened to its first word if there is no room. */
 	var NAMED_BY_FIRST_WORD = [
 		"steppedDown",
 		"configuration",

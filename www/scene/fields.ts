@@ -118,7 +118,7 @@ export const FIELDS = {
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
     /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
     drawer: field('drawer', oneOf(DRAWERS), 'none'),
-    /** The same as `drawer=timers`. */
+    /** An alias of `drawer=timers`. */
     hasLanes: field('lanes', FLAG, false),
     /** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
     isPresenting: field('present', FLAG, false),

@@ -14,7 +14,7 @@ export function isSmall(page: Size): boolean {
   return page.width < 960 || page.height < (page.width < 1200 ? 560 : LOW);
 }
 
-/** Whether the bottom bar has room for *Start over*. Otherwise it is under *More*. */
+/** Whether the bottom bar has room for *Start over*. Otherwise it is under *Options*. */
 export const fitsStartOver = (page: Size): boolean => page.width >= 1200 && !isLow(page);
 
 /** Whether cards and panels find room beside the logs, so that the cluster never moves. The style sheets have this width too. */

@@ -27,7 +27,7 @@ interface Bar {
   readonly to: number;
   readonly y: number;
   readonly height: number;
-  /** Its text, and the box of that, if it has room. */
+  /** The operation's label and its position. Missing if there is no room for it. */
   label?: { readonly text: string; readonly box: Box; readonly isBeside: boolean } | undefined;
 }
 

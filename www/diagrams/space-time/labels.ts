@@ -30,11 +30,11 @@ export interface Surroundings {
   readonly solids: readonly Box[];
 }
 
-/** These get their places first, and may interrupt any number of lines. Their labels are bold in space-time.css. */
+/** The labels of major events are placed first, and may interrupt any number of lines. They are bold in space-time.css. */
 const MAJOR: readonly LaneMark['kind'][] = ['violation', 'elected', 'crashed', 'poweredOff'];
-/** These may interrupt any number of lines too. */
+/** The labels of faults may also interrupt any number of lines. */
 const FAULTS: readonly LaneMark['kind'][] = ['paused', 'disk', 'clockJumped', 'truncated'];
-/** If their labels have no room, the first word says enough. */
+/** Events whose label is shortened to its first word if there is no room. */
 const NAMED_BY_FIRST_WORD: readonly LaneMark['kind'][] = [
   'steppedDown',
   'configuration',

@@ -50,7 +50,7 @@ const heightOf = (servers: number, clients: number, pitch: number, limit: 'least
 export const minSpaceTimeHeight = (servers: number, clients: number): number =>
   heightOf(servers, clients, MIN_PITCH, 'least');
 
-/** The same if the lanes may be as close as their names allow. That is better than hiding the clients. */
+/** The minimum height with the lanes as close as their names allow, which is better than hiding the clients. */
 export const tightSpaceTimeHeight = (servers: number, clients: number): number =>
   heightOf(servers, clients, FONT_SIZE + 2, 'least');
 

@@ -13,7 +13,7 @@ export interface AnalysisLine {
   readonly text: string;
   /** The text, split where the emphasis changes. */
   readonly parts: readonly { readonly text: string; readonly isStrong: boolean }[];
-  /** The same for each sentence alone. */
+  /** The line's `parts`, grouped by sentence. */
   readonly sentences: readonly AnalysisLine['parts'][];
   /** A sentence that prevents a wrong conclusion where the line is shown without its reasons. Usually empty. */
   readonly note: string;

@@ -124,7 +124,7 @@ export function contentOf(props: PageProps): CardContent {
   }
 }
 
-/** These cards need only the frame and the trace. `null` if the selection does not exist at this moment. */
+/** The cards of links, clients and events need only the frame and the trace. `null` if the selection does not exist at this moment. */
 function contentWithoutInspection(props: PageProps): CardContent | null {
   const { frame, trace } = props.viewModel;
   const { selection } = props.state.scene;

@@ -28,7 +28,7 @@ function sizeIn(area: Size, leastHeight: number, state: State): Size {
   return { width, height: Math.max(height, leastHeight) };
 }
 
-/** These diagrams have the workbench's fine print, and take the author's names from an appearance. */
+/** The drawer's diagrams show all details, and take the author's names from an appearance. */
 function detailed(ui: Ui): Ui {
   const appearance = ui.appearance ?? (ui.names && appearanceOf({ names: Object.fromEntries(ui.names) }));
   return { ...ui, appearance, isOnStage: false };

@@ -21,7 +21,7 @@ import { seenPart } from './seen.ts';
 
 interface Tab {
   readonly label: string;
-  /** They stand in the drawer's head. */
+  /** The tab's own controls, shown in the drawer's header. */
   readonly tools?: (props: PageProps) => unknown;
   readonly content: (props: PageProps) => unknown;
 }

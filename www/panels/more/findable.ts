@@ -7,7 +7,7 @@ import type { ControlsProps } from '../controls/panel.ts';
 
 export interface Findable {
   readonly title: string;
-  /** Its name in the scenario language, and its label in its group. A query that is one of them finds it first. */
+  /** The control's keyword in the scenario language, and its label. An exact match with one of them ranks first. */
   readonly names?: readonly string[];
   /** What people type for it, separated by commas. search/synonyms.ts already has the other words for each word. */
   readonly words: string;

@@ -30,7 +30,7 @@ pub struct ReignEnd {
     pub cause: ReignEndCause,
     /// The server with the later term for the last three causes, or else the leader.
     pub server: NodeId,
-    /// That server's term.
+    /// The term of `server`.
     pub term: Term,
 }
 
