@@ -8,10 +8,10 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { withPressed } from '../../scenario/chooser.ts';
-import { hasMore } from '../../scene/screen.ts';
+import { hasMore, stepsByEvent } from '../../scene/screen.ts';
 import type { Action } from '../../state/actions.ts';
 import { isLow } from '../../state/page-shape.ts';
-import { isSolving, stagePanelOf } from '../../state/state.ts';
+import { isSolving, type State, stagePanelOf } from '../../state/state.ts';
 import styles from '../../style/move-bar.css?inline';
 import { moveBarSheet } from '../../style/sheets.ts';
 import { t } from '../../translations/t.ts';
@@ -42,6 +42,8 @@ moveBarSheet.replaceSync(styles);
 /** The widths at which style/footer.css changes the bottom bar. */
 const ONE_ROW_FROM = 720;
 const FULL_SIZE_FROM = 1100;
+/** At a fixed pace, the playback controls include the list of speeds. */
+const SPEED_LIST_WIDTH = 108;
 
 /** A menu belongs to one position, so *Undo*, a key or the browser's *Back* cannot leave stale moves open. */
 const openMenus = new WeakMap<NextMoves, MoveMenu>();
@@ -85,16 +87,17 @@ export function menuProps(props: PageProps): MenuProps | null {
     ...next,
     actions,
     menu: openMenus.get(next) ?? SUGGESTED,
-    slots: 1 + slotCount(state.page),
+    slots: 1 + slotCount(state),
   };
 }
 
 /** How many suggestions fit beside *Let it run*. The widths are those of style/move-bar.css. */
-function slotCount(page: Size): number {
-  const { width } = page;
-  if (isLow(page)) return width < 740 ? 1 : 2;
-  if (width < ONE_ROW_FROM) return width < 390 ? 2 : 3;
-  if (width < FULL_SIZE_FROM) return Math.min(3, Math.floor((width - 530) / 115));
+function slotCount(state: State): number {
+  const { page } = state;
+  if (isLow(page)) return page.width < 740 ? 1 : 2;
+  if (page.width < ONE_ROW_FROM) return page.width < 390 ? 2 : 3;
+  const width = page.width - (stepsByEvent(state) ? SPEED_LIST_WIDTH : 0);
+  if (page.width < FULL_SIZE_FROM) return Math.max(1, Math.min(3, Math.floor((width - 530) / 115)));
   if (width < 1200) return 2;
   return width < 1600 ? 3 : 4;
 }
@@ -108,7 +111,7 @@ export function moveBar(props: PageProps, moreButton: TemplateResult | null): Te
     return html`<p class="move-limit">${t('This run is too long for another move.')}</p>${timeQuestion(props)}`;
   const inputs = [moves.offers, moves.wording, moves.menu, moves.slots];
   return html`<div class="move-bar ${hasTwoRows(state.page) ? 'two-rows' : ''}" role="group" aria-label=${t('Next moves')} tabindex="-1" ${keepsFocus()}>
-      <div class="move-slots" .style=${`--slots:${slotCount(state.page)}`}>${guard(inputs, () => suggestedButtons(moves))}</div>
+      <div class="move-slots" .style=${`--slots:${slotCount(state)}`}>${guard(inputs, () => suggestedButtons(moves))}</div>
       <div class="move-openers">${guard(inputs, () => splitButton(moves))}
         <button type="button" class="story-button" data-control="reads" aria-label=${t('Compare reads')} aria-expanded=${stagePanelOf(state) === 'reads'}
           @click=${() => dispatch({ type: 'stagePanelToggled', panel: 'reads' })}>${t(isLow(state.page) || state.page.width < FULL_SIZE_FROM ? 'Reads' : 'Compare reads')}</button>

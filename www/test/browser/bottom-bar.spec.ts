@@ -1,7 +1,7 @@
 // The bar below the stage: its timeline, and the places and order of its buttons.
 
 import type { Locator, Page } from '@playwright/test';
-import { accessibilityProblems, chooseControls, expect, openDrawer, server, test } from './page.ts';
+import { accessibilityProblems, chooseControls, expect, openDrawer, rendered, server, test } from './page.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -81,6 +81,21 @@ test('no button moves when Restart appears', async ({ page }) => {
     await expect(control(page, 'restart')).toBeInViewport({ ratio: 1 });
     expect(await places(), `${width}`).toEqual(before);
     await page.getByRole('button', { name: /^Undo/ }).click();
+  }
+});
+
+test('the next moves leave room for the list of speeds', async ({ page }) => {
+  await page.goto('./?scenario=figure-8-moves');
+  const speeds = page.getByRole('combobox', { name: 'Speed' });
+  await speeds.selectOption({ label: '1/1000×' });
+  const edge = (part: Locator, side: 'left' | 'right') =>
+    part.evaluate((one, name) => one.getBoundingClientRect()[name], side);
+  for (const width of [390, 720, 1000, 1100, 1200, 1280, 1920]) {
+    await page.setViewportSize({ width, height: 720 });
+    await rendered(page);
+    const neighbour = page.locator(width < 720 ? '.move-openers' : '.move-slots');
+    const gap = async () => (await edge(neighbour, 'left')) - (await edge(speeds, 'right'));
+    await expect.poll(gap, { message: `${width} px` }).toBeGreaterThanOrEqual(0);
   }
 });
 
