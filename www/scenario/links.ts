@@ -49,6 +49,15 @@ export interface OpenedLink {
 export const hasFork = (text: string): boolean =>
   outlineOf(text).statements.some(({ keyword }) => keyword === 'move-by-move');
 
+/** Whether a text has no errors, and no step that stops its run. */
+export function playsToEnd(text: string): boolean {
+  try {
+    return !parseScenario(text).steps.some(({ result }) => result?.stopsRun);
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Reads a link, also a compressed one, and loads what its program needs. Returns `null` if it contains no scenario, and throws an error if it
  * is damaged.

@@ -18,7 +18,7 @@ import { PARTS } from '../../panels/on-demand.ts';
 import { isSameRun, textWithoutCaptions, withoutCaptions } from '../../scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catalog.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
-import { hasFork } from '../../scenario/links.ts';
+import { hasFork, playsToEnd } from '../../scenario/links.ts';
 import { isGuided } from '../../scene/scene.ts';
 import { isDefaultFigure, screenOf, showsKnownFuture } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
@@ -36,7 +36,7 @@ import { EVENT_ACTIONS } from './event-actions-code.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import { exportRun } from './files.ts';
 import { HISTORY } from './history-code.ts';
-import { LinkOpener, playsToEnd } from './link-opener.ts';
+import { LinkOpener } from './link-opener.ts';
 import { Modes } from './modes.ts';
 import { MOVE_BY_MOVE, MoveGuard } from './move-guard.ts';
 import { endOf, navigate } from './navigation.ts';
@@ -433,7 +433,9 @@ export class Effects {
 
   /** An author's later moves can need a server that the change has removed. */
   async #openPlayablePart(text: string): Promise<void> {
+    const before = this.run.text;
     const repaired = await (await import('./damaged-moves.ts')).repairedRun(text, false);
+    if (this.run.text !== before) return; // the reader has changed the run during the download
     this.run.open(repaired?.text ?? text, SAME_AUTHOR);
     if (repaired) this.#store.apply(problem(repaired.problem));
   }

@@ -1,14 +1,14 @@
 // Opens a run in a scene, from a URL or from attributes, and tells the reader if the page does not show what the sender saw.
 
 import { followPlayhead } from '../../diagrams/geometry.ts';
-import { isRefusal, parseScenario } from '../../engine/engine.ts';
+import { isRefusal } from '../../engine/engine.ts';
 import { prepareInSlices } from '../../engine/prepare.ts';
 import { isMoveByMove, startUsOf } from '../../engine/scenario.ts';
 import { DEFAULT_SCENARIO, loadedText, OPENING, scenarioText } from '../../scenario/catalog.ts';
 import { fetchText } from '../../scenario/fetch-text.ts';
 import { LONGEST_TEXT } from '../../scenario/link-compression.ts';
 import type { LinkNotes } from '../../scenario/link-format.ts';
-import { FIRST_RELEASE, hasFork, isRunOf, openLink } from '../../scenario/links.ts';
+import { FIRST_RELEASE, hasFork, isRunOf, openLink, playsToEnd } from '../../scenario/links.ts';
 import type { ServerNames } from '../../scenario/server-names.ts';
 import { FIELDS, type Field } from '../../scene/fields.ts';
 import { AT_END } from '../../scene/formats.ts';
@@ -425,17 +425,5 @@ async function fetched(source: ScenarioSource | undefined): Promise<Found> {
   } catch (thrown) {
     if ('src' in source) return { problem: { type: 'fileUnreadable', reason: (thrown as Error).message } };
     return { problem: { type: 'scenarioNotLoaded' } };
-  }
-}
-
-export const playsToEnd = (text: string): boolean =>
-  isScenario(text) && !parseScenario(text).steps.some(({ result }) => result?.stopsRun);
-
-function isScenario(text: string): boolean {
-  try {
-    parseScenario(text);
-    return true;
-  } catch {
-    return false;
   }
 }

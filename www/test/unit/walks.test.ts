@@ -273,6 +273,28 @@ test('removing a server drops the moves that need it, for the sender too', async
   await expectSame(sender, await sender.url(), []);
 });
 
+test('a scenario that is chosen while moves are being dropped stays', async () => {
+  const page = await drawnPage('?scenario=figure-8-moves');
+  page.dispatch({ type: 'startChanged', changes: { servers: 4 } });
+  page.dispatch({ type: 'clusterStarted', servers: 3 });
+  await import('../../pages/play/damaged-moves.ts');
+  await page.settle();
+  expect(page.view().scenario.servers).toBe(3);
+  expect(page.notice()).toBeNull();
+});
+
+test('a link to a lesson does not reveal the later steps that its sender has watched', async () => {
+  const sender = await drawnPage('?lesson=07-partitions&step=2');
+  const { atUs } = sender.frame();
+  sender.dispatch({ type: 'scrubbed', atUs: atUs + 200_000 });
+  await sender.settle();
+  sender.dispatch({ type: 'scrubbed', atUs });
+  await sender.settle();
+  expect(sender.view().reachedUs).toBeGreaterThan(atUs);
+  const reader = await drawnPage(await sender.url());
+  expect([reader.frame().atUs, reader.view().reachedUs]).toEqual([atUs, atUs]);
+});
+
 test('a link to a changed lesson names the change', async () => {
   const sender = await drawnPage('?lesson=07-partitions&step=2');
   sender.dispatch({ type: 'commandsWritten', lines: 'crash S2' });
