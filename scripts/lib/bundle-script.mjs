@@ -38,7 +38,9 @@ export async function importBundled(input, mode) {
       rolldownOptions: { input, preserveEntrySignatures: 'strict', output: { codeSplitting: false } },
     },
   });
-  return import(`data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`);
+  // Without a name, each line of a stack trace would contain the whole bundle as its URL.
+  const code = `${output[0].code}\n//# sourceURL=${input}.bundle`;
+  return import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`);
 }
 
 /** @param {import('vite').InlineConfig} config */
