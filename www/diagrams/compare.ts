@@ -39,6 +39,7 @@ export function compareDiagram(
   const heading = wrapped(title, width, LARGE + 2); // bold letters are wider
   const rows = reads.rows.map((row) => ({ row, ...textsOf(row, reads, ui) }));
   const isWide = width >= WIDE;
+  const right = width - 2; // in some fonts, a final y reaches beyond the end of its text
   const padding = reads.isCompact ? 3 : 11;
   const answerWidth = reads.isCompact ? Math.max(ANSWER, 0.36 * width) : ANSWER;
   const lanes = [labelOf(ui, 'others'), nameOf(ui, server), nameOf(ui, client)].map((name) =>
@@ -65,8 +66,8 @@ export function compareDiagram(
       : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
     return svg`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
       ${text('strong', 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text('detail', 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : nothing}
-      ${text('strong result at-end', width, baseline, size, answer)}
-      ${details.map((line, i) => text(isWide ? 'detail at-end' : 'detail', isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
+      ${text('strong result at-end', right, baseline, size, answer)}
+      ${details.map((line, i) => text(isWide ? 'detail at-end' : 'detail', isWide ? right : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
       ${lanes.map((lane, i) => svg`<g data-name=${editableName(ui, [undefined, server, client][i])}>${text('detail at-end', left - 6, box.y + ((i + 0.5) * COURSE_HEIGHT) / 3 + 4, SMALL, lane)}</g>`)}
       ${courseInBox(row.read, reads.question, lengthUs, box)}</g>`;
   });

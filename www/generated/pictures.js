@@ -28878,6 +28878,7 @@ ${[...lines, ...below].join("\n")}
 			...textsOf(row, reads, ui)
 		}));
 		const isWide = width >= WIDE$1;
+		const right = width - 2;
 		const padding = reads.isCompact ? 3 : 11;
 		const answerWidth = reads.isCompact ? Math.max(ANSWER, .36 * width) : ANSWER;
 		const lanes = [
@@ -28903,8 +28904,8 @@ ${[...lines, ...below].join("\n")}
 			const size = isWide ? LARGE : Math.min(LARGE, Math.floor(width / textWidth(`${name} ${answer}`, 1, true)));
 			return b`<g class="compared ${verdict}"><path class="rule" d="M0 ${top}H${width}" />
       ${text$1("strong", 0, isWide ? top + padding + 24 : baseline, size, name)}${isWide ? text$1("detail", 0, top + padding + 42, SMALL, fitted([how], MODE, SMALL)) : A$1}
-      ${text$1("strong result at-end", width, baseline, size, answer)}
-      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? width : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
+      ${text$1("strong result at-end", right, baseline, size, answer)}
+      ${details.map((line, i) => text$1(isWide ? "detail at-end" : "detail", isWide ? right : 0, baseline + (i + 1) * LINE + 1, SMALL, line))}
       ${lanes.map((lane, i) => b`<g data-name=${editableName(ui, [
 				void 0,
 				server,
