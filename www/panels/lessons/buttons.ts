@@ -101,7 +101,7 @@ function wayOn({
   if (isLast && lesson.endsInLogs !== null) return ['Ask the logs ▸', next];
   if (phase === 'end' && following)
     return [
-      'Next lesson ▸',
+      'Next lesson\u00a0▸',
       () => act({ type: 'open', name: following.name, isOnShortPath: progress.isOnShortPath }),
     ];
   if (phase === 'end') return ['All lessons', () => dispatch(SHOW_LESSONS)];
