@@ -73,7 +73,9 @@ async function move(page: Page, pick: Pick): Promise<void> {
 
 async function step(page: Page): Promise<void> {
   if ((await page.locator('.figure').count()) === 0) await button(page, 'Play').click();
-  await page.locator('.figure-stops button:not([aria-disabled=true], :disabled)').last().click();
+  const forwardOrBack = page.locator('.figure-stops button:not([aria-disabled=true], :disabled)').last();
+  // Playback can reach the end meanwhile and disable *Next*. An ordinary click would then wait for ever.
+  await forwardOrBack.click({ force: true });
 }
 
 const PLACES: [name: string, url: string, act: typeof move, share: string][] = [
