@@ -71,6 +71,8 @@ export class Effects {
   readonly #guard: MoveGuard;
   /** The choice of a scenario that waits for a download. */
   #waiting: Action | null = null;
+  /** The latest changed text that waits for its repair. */
+  #unrepaired = '';
   #typing: ReturnType<typeof setTimeout> | undefined;
   #isSettling = false;
   #reads: ReadComparison | undefined;
@@ -434,8 +436,10 @@ export class Effects {
   /** An author's later moves can need a server that the change has removed. */
   async #openPlayablePart(text: string): Promise<void> {
     const before = this.run.text;
+    this.#unrepaired = text;
     const repaired = await (await import('./damaged-moves.ts')).repairedRun(text, false);
-    if (this.run.text !== before) return; // the reader has changed the run during the download
+    // The reader can make another change during the download.
+    if (this.run.text !== before || this.#unrepaired !== text) return;
     this.run.open(repaired?.text ?? text, SAME_AUTHOR);
     if (repaired) this.#store.apply(problem(repaired.problem));
   }

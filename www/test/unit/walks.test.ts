@@ -283,6 +283,15 @@ test('a scenario that is chosen while moves are being dropped stays', async () =
   expect(page.notice()).toBeNull();
 });
 
+test('of two quick changes that drop moves, the later one stays', async () => {
+  const page = await drawnPage('?scenario=figure-8-moves');
+  page.dispatch({ type: 'startChanged', changes: { servers: 4 } });
+  page.dispatch({ type: 'startChanged', changes: { servers: 3 } });
+  await import('../../pages/play/damaged-moves.ts');
+  await page.settle();
+  expect(page.view().scenario.servers).toBe(3);
+});
+
 test('a link to a lesson does not reveal the later steps that its sender has watched', async () => {
   const sender = await drawnPage('?lesson=07-partitions&step=2');
   const { atUs } = sender.frame();
