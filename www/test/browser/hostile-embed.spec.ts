@@ -126,7 +126,9 @@ test('large valid attributes on a long run', async ({ page }) => {
   const scenes = sample(LARGE_SCENES, 21);
   test.setTimeout(60_000 + scenes.length * 5000);
   const { empty, close } = await hosts();
-  for (const scene of scenes) {
+  for (const [n, scene] of scenes.entries()) {
+    // Chromium would otherwise collect about 60 earlier pages at once, in a task of two seconds that counts against this scene.
+    if (n % 20 === 19) await page.requestGC();
     await page.goto(empty); // ends the work of the previous element
     await watchForHangs(page);
     await page.evaluate(async (scene) => {
