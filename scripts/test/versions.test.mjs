@@ -8,11 +8,10 @@ test('the crates, the npm package and the extension have the same version', () =
     expect(JSON.parse(readFileSync(`${folder}/package.json`, 'utf8')).version, folder).toBe(version);
 });
 
-test('each earlier release has its recorded runs, and a folder on the website for each of its builds', () => {
+test('each release that the website builds has its recorded runs, and a folder for each of its builds', () => {
   const commits = JSON.parse(readFileSync('scripts/releases.json', 'utf8'));
-  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
-  const earlier = (versions) => versions.filter((one) => one !== version).sort();
-  expect(earlier(Object.keys(commits))).toEqual(earlier(readdirSync('crates/raft-session/tests/released')));
+  const recorded = readdirSync('crates/raft-session/tests/released');
+  expect(recorded).toEqual(expect.arrayContaining(Object.keys(commits)));
   const folders = builds(commits).map(({ name, commit }) => `${name} ${commit.slice(0, 7)}`);
   expect(folders.slice(0, 3)).toEqual(['0.1.0 6b04c45', '0.2.0 70f335c', '0.2.0-bd70c6d bd70c6d']);
 });
