@@ -18,7 +18,7 @@ import { mapByRole, renameBy } from '../../moves/server-mapping.ts';
 import { isPresenting } from '../../scene/screen.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
-import { type Change, newVariation, nextId } from '../../state/history/history.ts';
+import { type Change, newVariation } from '../../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
 import { moveNotesOf, stagePanelOf } from '../../state/state.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from '../run/run.ts';
@@ -105,12 +105,7 @@ export class Replays {
     const change = changeOf(edit, plan.label, scenario);
     this.#run.adopt(result.session, (text) => {
       if (edit.type === 'continue') recorder.moveMade(text, change, this.#store.state.scene.atUs);
-      else if (edit.type === 'startOver')
-        recorder.record(change, (present) => ({
-          ...present,
-          current: newVariation(nextId(present), text),
-          others: [],
-        }));
+      else if (edit.type === 'startOver') recorder.startedOver(newVariation(0, text), change);
       else recorder.edited(text, change, notes);
     });
     if (isPresenting(this.#store.state) && change.kind === 'replay') {
@@ -123,13 +118,12 @@ export class Replays {
     if (toUs !== undefined || result.unplayed || plan.afterFork) apply({ type: 'paused' });
   }
 
-  /** *Start over* in a variation without moves still removes the other variations. */
+  /** *Start over* in a variation without moves still removes the other variations, and what was typed into *Share*. */
   #returnToStart(scenario: Scenario): void {
-    if (this.#store.state.history.present.others.length > 0)
-      this.#run.recorder.record({ kind: 'edit', label: 'starting over' }, (present) => ({
-        ...present,
-        others: [],
-      }));
+    const { recorder } = this.#run;
+    const { current, others, origin } = recorder.history.present;
+    if (others.length > 0 || origin.questionDraft || origin.commentDraft)
+      recorder.startedOver(current, { kind: 'edit', label: 'starting over' });
     void this.#run.goTo(
       scenario.fork?.atUs ?? (hasSteps(scenario) ? startUsOf(scenario) : readyUs(scenario)),
     );

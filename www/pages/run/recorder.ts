@@ -11,6 +11,7 @@ import {
   nextId,
   type RunHistory,
   surplusOf,
+  type Variation,
   type Version,
 } from '../../state/history/history.ts';
 import { scenarioOf } from '../../state/history/scenarios.ts';
@@ -90,6 +91,16 @@ export class Recorder {
       withOthers({ ...present, current: newVariation(id, text), others: [] }, added);
     if (change) this.record(change, next, { origin: { ...this.history.present.origin, draft } });
     else this.amend(next);
+  }
+
+  /** *Start over* has left only this variation. What was typed into *Share* stays with the earlier run, to which *Undo* returns. */
+  startedOver(variation: Variation, change: Change): void {
+    this.record(change, (present) => ({
+      ...present,
+      current: { ...variation, id: nextId(present) },
+      others: [],
+    }));
+    this.#store.apply({ type: 'shareEdited', drafts: { questionDraft: null, commentDraft: null } });
   }
 
   /** The current variation has become another text, and the earlier one is left to *Undo*. */

@@ -13,7 +13,7 @@ import { titleSourceOf } from '../../scenario/links.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { problem, type Report } from '../../state/actions.ts';
 import { withText } from '../../state/history/changes.ts';
-import { type Change, type RunHistory, retracted } from '../../state/history/history.ts';
+import { type Change, isSameRun, type RunHistory, retracted } from '../../state/history/history.ts';
 import {
   readScenarios,
   rememberScenario,
@@ -227,9 +227,10 @@ export class Run {
     const present = { ...history.present, current: { ...current, text: session.text() } };
     this.recorder.history = { ...history, present };
     this.#show(session, { preset: origin.preset, written, isDraft: false, keepsScene: isSameScenario });
-    // Typing into *Share* is no step, so *Undo* must not take it back.
+    // Typing into *Share* is no step, so *Undo* takes it back only by returning to another run.
     const { questionDraft, commentDraft } = origin;
-    if (!isSameScenario) apply({ type: 'shareEdited', drafts: { questionDraft, commentDraft } });
+    if (!isSameScenario || !isSameRun(state.history.present, present))
+      apply({ type: 'shareEdited', drafts: { questionDraft, commentDraft } });
     if (current.question) apply({ type: 'sceneChanged', changes: current.question });
     if (draft !== null && draft !== this.#store.state.draft) dispatch({ type: 'draftEdited', text: draft });
     const atUs = momentIn(this.#scenario);

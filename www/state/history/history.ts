@@ -167,3 +167,9 @@ export function undoneVariations({ present, redo }: RunHistory): Variation[] {
   }
   return found;
 }
+
+/** Whether two versions have a variation in common. Those before and after *Start over* have none. */
+export function isSameRun(a: Version, b: Version): boolean {
+  const ids = [a.current, ...a.others].map(({ id }) => id);
+  return [b.current, ...b.others].some(({ id }) => ids.includes(id));
+}
