@@ -45,5 +45,6 @@ export function eightColumns(frame: Frame, demands: Demands, usual: Columns): Co
     columns = arranged();
   }
   // An entry in the spotlight may have moved the columns away from the end.
-  return columns.count >= wanted && columns.from > lastIndex - wanted ? { ...columns, onlyTerms } : usual;
+  const reachesEnd = columns.from + columns.count > lastIndex;
+  return columns.count >= wanted && reachesEnd ? { ...columns, onlyTerms } : usual;
 }

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { eightColumns } from '../../diagrams/logs/eight-columns.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
-import { ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
+import { layOutLogs, ON_STAGE, stageLogs } from '../../diagrams/logs/stage-logs.ts';
 import { termClass } from '../../diagrams/types.ts';
 import { drawElement } from '../../export/headless/elements.ts';
 import { WIDE_LOGS } from '../../panels/stage/shapes.ts';
@@ -76,6 +76,18 @@ test.each([
     expect(shown).toHaveLength(8);
   },
 );
+
+test.each([7, 8, 9, 10, 11, 12])('after %i writes, eight entries or more fit at each width', (writes) => {
+  const puts = Array.from({ length: writes }, (_, i) => `@${i + 1}00ms C1 put x=${i + 1} via S1`);
+  const { frame, ui } = stage(`raft 1;@0ms timeout S1;${puts.join(';')};@2s say "Later"`, 1_900_000).view();
+  const look = { ...ON_STAGE, fills: true, narrowed: eightColumns };
+  for (let width = LAPTOP.width; width <= 545; width += 20) {
+    const sized = { ...ui, size: { ...ui.size, logs: { width, height: 500 } } };
+    const { from, count } = layOutLogs(frame, sized, look).plan.grid;
+    expect(count, `${width} px`).toBeGreaterThanOrEqual(8);
+    expect(from + count, 'the last entry is shown').toBeGreaterThan(writes + 1);
+  }
+});
 
 test('no text of the detailed logs is smaller than 12 px', () => {
   const { frame, ui } = stage(LOAD, 1_510_000).view();
