@@ -63,6 +63,19 @@ export const NOTICES = {
 export const isQuestion = (problem: Problem | null): boolean =>
   problem?.type === 'timeWillRun' || problem?.type === 'moveUnfinished';
 
+const ABOUT_LINK: readonly Problem['type'][] = [
+  'linkCutOff',
+  'linkUnreadable',
+  'variationsDamaged',
+  'fieldsDamaged',
+  'unknownScenario',
+  'runDiffers',
+];
+
+/** Whether the notice warns that the page does not show what the sender of its link saw. */
+export const isLinkWarning = (problem: Problem | null): boolean =>
+  problem !== null && ABOUT_LINK.includes(problem.type);
+
 export const invalidField = ({ name, format }: Pick<Field<unknown>, 'name' | 'format'>): string =>
   `“${name}” takes ${format.expected}.`;
 

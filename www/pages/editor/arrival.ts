@@ -39,7 +39,7 @@ const WITHOUT_CHANGES =
 /** `isFirst` is false if the editor already has a text. */
 export async function arrival(isFirst: boolean): Promise<Arrival> {
   const entry = (isFirst && entryBeforeReload()) || editorHistory.state;
-  if (entry) return entry;
+  if (entry) return entry.key === undefined && (await isCutLink()) ? { ...entry, notice: cutOff() } : entry;
   if (location.hash !== '')
     return linked(location.hash, query()).catch((thrown) => ({ ...latest(), notice: messageOf(thrown) }));
   const name = query().get('editor');
@@ -48,6 +48,13 @@ export async function arrival(isFirst: boolean): Promise<Arrival> {
     (text) => (text ? { text } : { ...latest(), notice: `There is no example “${name.slice(0, 40)}”.` }),
     (thrown) => ({ ...latest(), notice: messageOf(thrown) }),
   );
+}
+
+const cutOff = (): string => noticeOf({ type: 'linkCutOff' });
+
+async function isCutLink(): Promise<boolean> {
+  const opened = await openLink(await engine(), location.hash).catch(() => null);
+  return opened?.isWhole === false;
 }
 
 /** What the tab has worked on last, or else the newest draft. */
@@ -96,7 +103,7 @@ async function linked(fragment: string, parameters: URLSearchParams): Promise<Ar
     key: draft?.key,
     atUs,
     ...(stated.history?.changes && { notice: WITHOUT_CHANGES }),
-    ...(!isWhole && { notice: noticeOf({ type: 'linkCutOff' }) }),
+    ...(!isWhole && { notice: cutOff() }),
   };
 }
 

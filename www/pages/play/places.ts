@@ -12,6 +12,7 @@ import { PageHistory } from '../../shell/history.ts';
 import { keepAcrossReload } from '../../shell/reload.ts';
 import { type Action, problem, type Report } from '../../state/actions.ts';
 import type { RunHistory } from '../../state/history/history.ts';
+import { isLinkWarning } from '../../state/problems.ts';
 import { hasVariations, isOwnRun, playsAnswer, type RecentRun } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
@@ -67,6 +68,8 @@ export class Places {
   #borrowedText: string | null = null;
   /** Until its notes are restored, a run must not be recorded. */
   #opening: Opening | null = null;
+  /** The link that has opened the current run, and what it has shown. */
+  #linked: object | null = null;
   #showsScenarios = false;
   #isDue = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -106,6 +109,7 @@ export class Places {
     if (isOpened && !isResumed) await this.#restoreUndo(opening.url.fragment ? notes?.origin : undefined);
     if (this.#opening !== opening) return;
     this.#opening = null;
+    this.#linked = isOpened && location.hash === `#${opening.url.fragment}` ? this.#shownAtLink() : null;
     if (this.#effects.run.identity !== identity)
       this.#borrowedText = !notes && readKeptRun() ? this.#effects.run.text : null;
     if (this.#run === run && this.#store.state.problem === null) {
@@ -311,7 +315,18 @@ export class Places {
     }
   }
 
+  /** While the page warns about its link, that link stays. One written anew would look whole, after a reload and to the next reader. */
+  get #keepsLink(): boolean {
+    return isLinkWarning(this.#store.state.problem) && isSame(this.#linked, this.#shownAtLink());
+  }
+
+  /** A reader's moves change this, and so does another entry. */
+  #shownAtLink(): object {
+    return [location.hash, this.#effects.run.text, this.#store.state.scene.variations];
+  }
+
   #write({ place, notes, link }: Snapshot, how: 'push' | 'replace'): void {
+    if (how === 'replace' && this.#keepsLink) return;
     const entry: Entry = { ...place, ...notes };
     const arrivals = this.#arrivals;
     const write = async () => {
@@ -326,7 +341,7 @@ export class Places {
   }
 
   #immediate(): KeptRun | null {
-    const now = this.#follows && this.#history.isCurrent ? this.#snapshot() : null;
+    const now = this.#follows && this.#history.isCurrent && !this.#keepsLink ? this.#snapshot() : null;
     return now && { ...now.notes, url: this.#uncompressed(now.link()) };
   }
 

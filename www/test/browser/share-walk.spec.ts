@@ -159,6 +159,8 @@ test('an answer’s address that has lost a move says so', async ({ page }) => {
   await page.waitForURL(/\+heal$/);
   await page.goto(page.url().replace(/\+heal$/, ''));
   await expect(page.getByRole('alert')).toContainText('cut off');
+  await page.reload();
+  await expect(page.getByRole('alert')).toContainText('cut off');
 });
 
 for (const [name, url] of Object.entries({

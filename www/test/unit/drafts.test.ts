@@ -49,6 +49,12 @@ test('an example is stored when it is edited, and then the editor asks for persi
   expect([storedTexts(), persist.mock.calls.length]).toEqual([[`${EXAMPLE}heal`], 1]);
 });
 
+test('the warning about a link that was cut off stays after a reload', async () => {
+  const link = '#raft+1/by=0.3.0/length=99/servers+3';
+  const tab = await EditorTab.open();
+  await expect(tab.reloadAt(`?editor${link}`, { text: 'raft 1\nservers 3' })).rejects.toThrow('cut off');
+});
+
 test('a draft that storage refuses stays listed after a visit to another text, until it is stored', async () => {
   const tab = await EditorTab.open('?editor=split-vote');
   const full = fillStorage();
