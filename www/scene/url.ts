@@ -53,10 +53,11 @@ export async function urlOf(
   return null;
 }
 
-/** Logs such as `112/11/down:S1,S2` stay readable. Parentheses would end a link in Markdown. */
+/** Logs such as `112/11/down:S1,S2` stay readable. Parentheses, asterisks, an ellipsis or a last sign would end a link in Markdown. */
 export function queryOf(fields: SceneText): string {
   const query = new URLSearchParams([...fields]).toString();
-  return query.replace(/%2F|%3A|%2C/g, decodeURIComponent).replace(/=(?=&|$)/g, '');
+  const readable = query.replace(/%2F|%3A|%2C/g, decodeURIComponent).replace(/=(?=&|$)/g, '');
+  return readable.replace(/\*|\.(?=\.(?![\da-z]))|[._,:]$/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 }
 
 function notesOf(fields: SceneText): LinkNotes {

@@ -1,7 +1,10 @@
 // A link that has lost its end says so.
 
 import { beforeAll, expect, test } from 'vitest';
+import { escaped, unescaped } from '../../scenario/link-escapes.ts';
 import { checkedLink, type LinkedRun, LinkMaker, openLink } from '../../scenario/links.ts';
+import { withoutEnding } from '../../scene/query-ending.ts';
+import { queryOf } from '../../scene/url.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { unrenderedPage } from '../unrendered-page.ts';
 
@@ -43,6 +46,24 @@ test.each([
   await page.open(link);
   expect(page.notice()).toContain(notice);
   expect(page.session() !== null).toBe(hasRun);
+});
+
+/** Where markdown-it and GitHub end a link that is not in brackets, or take a part of it for emphasis. */
+const ENDS_AUTOLINK = /\.\.(?![.\da-z])|\.\.\.|[*()]|[.,:_]$/;
+
+test('no punctuation in a question or a query ends a link in Markdown', async () => {
+  const signs = ['', ...'._-= ?,:*)a1'];
+  for (const run of signs.flatMap((a) => signs.flatMap((b) => signs.map((c) => a + b + c))))
+    for (const asked of [`Why${run}`, `Why${run} not`]) {
+      const note = escaped(asked);
+      const query = queryOf(new Map([['logs', asked]]));
+      expect([note, query].filter((one) => ENDS_AUTOLINK.test(one))).toEqual([]);
+      expect(unescaped(note)).toBe(asked);
+      expect(new URLSearchParams(withoutEnding(query)).get('logs')).toBe(asked);
+    }
+  expect(escaped('1.5s..2s')).toBe('1.5s..2s');
+  const older = await openLink(ENGINE, 'raft+1/servers+3/asked=Wait...+why');
+  expect(older?.notes.asked).toBe('Wait... why');
 });
 
 test('a link that cannot wait has all the checks, unless its run is long', async () => {
