@@ -13,7 +13,7 @@ import { connectSearchField } from './search/field.ts';
 import { addressedPage, isFrame, type PageName, query } from './shell/address.ts';
 import { placeBar } from './shell/bar.ts';
 import { showBarIn } from './shell/bar-language.ts';
-import { PageHistory } from './shell/history.ts';
+import { PageHistory, restoreFragment } from './shell/history.ts';
 import { visitorLanguage } from './shell/language.ts';
 import { loadFailure } from './shell/load-failure.ts';
 import { reloadAfterFailedImport } from './shell/new-release.ts';
@@ -82,6 +82,7 @@ helpers.originalRun = async (...link) => (await ORIGINAL_RUN.load()).originalRun
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
 
+restoreFragment();
 if (playground === null) {
   // An answer has loaded this script for its element (questions/load-element.ts), and reports a failure itself.
   FRAME.load().then(

@@ -98,6 +98,7 @@ ${body}
 
 /**
  * `404.html`. Without it, Cloudflare Pages answers every missing file with the playground. A host shows it under any path, so it loads no files.
+ * Some programs encode a link's `#`, which makes its fragment a part of the path. The script opens the link that was meant.
  *
  * @param {string} address of the website
  */
@@ -109,6 +110,9 @@ export const notFoundPage = (address = '/') => `<!doctype html>
     <meta name="color-scheme" content="light dark" />
     <meta name="robots" content="noindex" />
     <title>Page not found · Raft Playground</title>
+    <script>
+      if (location.pathname.includes('%23')) location.replace(location.href.replace('%23', '#'));
+    </script>
     ${ICON}
   </head>
   <body>

@@ -5,6 +5,7 @@ import { createReadStream, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, resolve, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { notFoundPage } from './html.mjs';
 import { Stop, which } from './shell.mjs';
 
 const HOST = '127.0.0.1';
@@ -86,7 +87,7 @@ async function waitFor(step, request, response) {
 function answer(folder, headers, request, response) {
   const file = locate(folder, request.url);
   if (!file) {
-    response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found.');
+    response.writeHead(404, { 'Content-Type': TYPES['.html'] }).end(notFoundPage());
     return;
   }
   const type = TYPES[extname(file)] ?? 'application/octet-stream';

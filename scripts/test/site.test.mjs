@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as prerenderer from '../../www/embed/ahead/first-picture.ts';
 import { exampleText } from '../../www/pages/editor/examples.ts';
@@ -384,6 +385,18 @@ test('the page for missing files works under any path', () => {
   const linksOf = (site) =>
     addressesIn(readFileSync(join(site, '404.html'), 'utf8')).filter((url) => !url.startsWith('data:'));
   expect([linksOf(sites.published), linksOf(sites.elsewhere)]).toEqual([[ADDRESS.homepage], ['/']]);
+});
+
+test.each([
+  ['https://ann.example/raft/%23raft+1/title+50%23', ['https://ann.example/raft/#raft+1/title+50%23']],
+  ['https://ann.example/raft/docs/cli.html%23links', ['https://ann.example/raft/docs/cli.html#links']],
+  ['https://ann.example/raft/none?q=%23#%23', []],
+])('at %s, the page for missing files goes to %j', (url, targets) => {
+  const page = readFileSync(join(sites.elsewhere, '404.html'), 'utf8');
+  const visited = [];
+  const location = Object.assign(new URL(url), { replace: (target) => visited.push(target) });
+  runInNewContext(/<script>(.*)<\/script>/s.exec(page)[1], { location });
+  expect(visited).toEqual(targets);
 });
 
 test('the page for a missing file has a search', () => {

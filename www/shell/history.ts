@@ -44,6 +44,16 @@ export class PageHistory<State = null> {
   }
 }
 
+/**
+ * Some programs encode a link's `#`, so that its run arrives within the query. The parameters that hold a URL have such a `#` on purpose.
+ * A `#` in the path is restored by the website's `404.html`.
+ */
+export function restoreFragment(): void {
+  const [, query, run] = /^(\?.*?)%23(raft(?:\+|%2B).*)/i.exec(location.search) ?? [];
+  if (query && !location.hash && !/[?&](link|src|poster)=/.test(query))
+    write('replaceState', `${query}#${run}`, null);
+}
+
 /** Browsers throw if a page writes too often, or if a URL is too long. The page goes on, and its next write corrects the URL. */
 function write(method: 'pushState' | 'replaceState', address: string, state: unknown): void {
   const before = location.href;

@@ -117,6 +117,8 @@ async function fromServer(request: Request): Promise<Response | null> {
 }
 
 async function offlinePage(url: string): Promise<Response> {
+  // Online, `404.html` restores a link's encoded `#`.
+  if (new URL(url).pathname.includes('%23')) return Response.redirect(url.replace('%23', '#'));
   // Redirects `questions` to `questions/`, because its relative URLs need the trailing slash.
   const directory = `${fileAt(url)}/`;
   if (precache.getCacheKeyForURL(fileAt(directory)))

@@ -3,7 +3,17 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
-import { chooseScenario, expect, hold, open, scenarioTitle, server, test, timeMs } from './page.ts';
+import {
+  chooseScenario,
+  expect,
+  expectProblems,
+  hold,
+  open,
+  scenarioTitle,
+  server,
+  test,
+  timeMs,
+} from './page.ts';
 
 const LINK =
   '#raft+1/title+Three+of+them/servers+3/seed+7/100ms+timeout+S1/600ms+C1+put+x=1/2000ms+end/at=700.5ms/view=space-time';
@@ -13,6 +23,15 @@ const hash = (page: Page) => page.evaluate(() => location.hash);
 async function ready(page: Page): Promise<void> {
   await expect(page.getByLabel('Simulated time')).toBeVisible();
 }
+
+test('a link whose # has become %23 opens, with or without a query', async ({ page }) => {
+  expectProblems(page); // the status 404
+  for (const query of ['', '?theme=dark']) {
+    await page.goto(`./${query}${LINK.replace('#', '%23')}`, { waitUntil: 'commit' });
+    await expect(scenarioTitle(page)).toContainText('Three of them');
+    await expect.poll(() => timeMs(page)).toBe(700.5);
+  }
+});
 
 test('a link opens the run that its author saw, also after a reload @main', async ({ page }) => {
   await page.goto(`./${LINK}`);
