@@ -1,6 +1,8 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
+import { engine } from '../engine/engine.ts';
 import { openingOf } from '../pages/play/opening.ts';
+import { type OpenedLink, openLink } from '../scenario/links.ts';
 import { frameAttributes } from '../scene/frame-attributes.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { View } from '../scene/scene.ts';
@@ -25,7 +27,13 @@ const VIEW_HEIGHTS: Readonly<Record<View, number>> = {
   stage: 520,
 };
 
-export const defineEmbedded = (): void => customElements.define('raft-playground', EmbeddedPlayground);
+/** The element of frames and answers. An answer's own script has no engine, so it reads its URL through this class. */
+export class PagePlayground extends EmbeddedPlayground {
+  static readonly openLink = async (link: string): Promise<OpenedLink | null> =>
+    openLink(await engine(), link);
+}
+
+export const defineEmbedded = (): void => customElements.define('raft-playground', PagePlayground);
 
 export function embed(element: HTMLElement, query: URLSearchParams): void {
   EmbeddedPlayground.home = new URL('./', location.href).href;

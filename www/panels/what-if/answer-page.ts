@@ -1,7 +1,7 @@
 // *What if…?* on an answer's page: hands a press to the element, and keeps the reader's variations in the URL.
 
-import { unescaped } from '../../scenario/link-escapes.ts';
-import { type EncodedRun, hasAllNotes, writeLink } from '../../scenario/link-format.ts';
+import type { PagePlayground } from '../../embed/frame.ts';
+import { type EncodedRun, writeLink } from '../../scenario/link-format.ts';
 import { whileLoading } from './while-loading.ts';
 
 /** `editLink` opens the answer's `story` in the editor, and gets the variations too. */
@@ -26,7 +26,7 @@ export function offerWhatIf(
   }
 
   async function followHash(): Promise<void> {
-    const [isPress, number] = /^#what-if(?:-(\d+))?$/.exec(location.hash) ?? [];
+    const [isPress, number] = /^#what-if(?:-(\d+))?(?![\w-])/.exec(location.hash) ?? [];
     if (isPress) {
       const lastShared = buttons.findLastIndex((button) => !button.closest('.story-case'));
       const position = number ? Number(number) - 1 : Math.max(0, lastShared);
@@ -34,15 +34,16 @@ export function offerWhatIf(
       return press(position);
     }
     const { hash } = location;
-    if (!hash.startsWith('#raft')) return;
-    const notes = new Map<string, string>();
-    for (const [, name = '', value = ''] of hash.matchAll(/\/([a-z]+)=([^/]*)/g)) notes.set(name, value);
-    const variations = notes.get('variations');
-    // The story page reports a cut link. If the answer has changed since, it shows the text that the reader had.
-    if (!hasAllNotes(notes) || (variations !== undefined && !hash.includes(`${story.lines}/`)))
-      return location.replace(`../${hash}`);
-    if (variations === undefined) return;
-    (await goLive())?.setAttribute('variations', unescaped(variations));
+    if (!/^#raft[+%]/.test(hash)) return;
+    const element = await goLive();
+    if (!element) return;
+    const { openLink } = element.constructor as typeof PagePlayground;
+    const [own, opened] = await Promise.all([openLink(writeLink(story)), openLink(hash).catch(() => null)]);
+    if (hash !== location.hash) return;
+    // The story page reports a damaged link. If the answer has changed since, it shows the text that the reader had.
+    if (!opened?.isWhole || opened.text !== own?.text) return location.replace(`../${hash}`);
+    const { variations } = opened.notes;
+    if (variations !== undefined) element.setAttribute('variations', variations);
   }
 
   for (const [position, button] of buttons.entries()) button.addEventListener('click', () => press(position));

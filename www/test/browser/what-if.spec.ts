@@ -152,6 +152,22 @@ test('a variation of an answer that has changed opens on the story page', async 
   await expect(captions(page)).toContainText('B crashes');
 });
 
+test('the URL of a variation opens as it arrives in a chat or a mail', async ({ page }) => {
+  await page.goto(`${PARTITION}#what-if-3.`);
+  await button(page, 'B crashes').click();
+  await expect(captions(page)).toContainText('B crashes');
+  await button(page, 'The network heals').click();
+  await page.waitForURL(/\+heal$/);
+  const url = page.url();
+  const endings = ['.', ')', '?utm_source=x'].map((ending) => url + ending);
+  for (const arrived of [...endings, url.replaceAll('=', '%3D'), url.replace('#', '%23')]) {
+    await page.goto('about:blank');
+    await page.goto(arrived, { waitUntil: 'commit' });
+    await expect(captions(page), arrived).toContainText(['B crashes', 'The network heals']);
+    await expect(page).toHaveURL(/partition\.html#/);
+  }
+});
+
 test('a story with times opens on the stage', async ({ page }) => {
   await page.goto('./questions/failover-time.html');
   await whatIf(page, 2).click();
