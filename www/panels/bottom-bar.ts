@@ -107,7 +107,7 @@ export function mainControls(
       if (isPossible(item)) dispatch(action);
     };
     const isOpen = action.type === 'stagePanelToggled' ? stagePanelOf(state) === action.panel : nothing;
-    return html`<button type="button" class="control ${name === invited ? 'invited' : (item.kind ?? '')}" data-control=${name} aria-label=${withNames(ui, item.label)} title="${withNames(ui, item.label)} (${item.key})"
+    return html`<button type="button" class="control ${name === invited ? 'invited' : (item.kind ?? '')}" data-control=${name} data-repeats=${name === 'write' ? name : nothing} aria-label=${withNames(ui, item.label)} title="${withNames(ui, item.label)} (${item.key})"
       aria-expanded=${isOpen} aria-disabled=${isPossible(item) ? nothing : 'true'} @click=${press}>${ICONS[name as MainAction]}${label(name, item, ui)}</button>`;
   };
   const more = moreButton({ viewModel, state, dispatch }, 'control', SLIDERS);

@@ -13,6 +13,6 @@ export function itemButtons(items: readonly Item[], dispatch: Dispatch): (Templa
   return items.map((item) => {
     if (!isPossible(item)) return nothing;
     return html`<button type="button" class="button ${item.kind ?? ''}" title="${'type' in item.does ? item.label : linesOf(item.does)}${item.key ? ` (${item.key})` : ''}"
-      @click=${() => dispatch(actionOf(item))}>${item.label}</button>`;
+      data-repeats=${item.isRequest ? item.key : nothing} @click=${() => dispatch(actionOf(item))}>${item.label}</button>`;
   });
 }

@@ -25,7 +25,7 @@ export function undoButton(props: PageProps): TemplateResult {
   const { viewModel, dispatch } = props;
   const { undoable } = viewModel;
   const label = undoable ? t('Undo #', nameOf(undoable, props)) : t('Nothing to undo');
-  return html`<button type="button" class="tool undo" aria-label=${label} title="${label} (Z)" aria-disabled=${undoable === null}
+  return html`<button type="button" class="tool undo" data-repeats="undo" aria-label=${label} title="${label} (Z)" aria-disabled=${undoable === null}
     @click=${() => undoable !== null && dispatch({ type: 'undoRequested' })}>${icons.undo}<span>${t('Undo')}</span></button>${redoButton(props)}`;
 }
 
@@ -35,6 +35,6 @@ function redoButton(props: PageProps): TemplateResult | typeof nothing {
   if (!hasVariations(state)) return nothing;
   const step = state.history.redo.at(-1);
   const label = step ? t('Redo #', nameOf(step.change, props)) : t('Nothing to redo');
-  return html`<button type="button" class="tool redo" aria-label=${label} title="${label} (Shift+Z)" aria-disabled=${!step}
+  return html`<button type="button" class="tool redo" data-repeats="redo" aria-label=${label} title="${label} (Shift+Z)" aria-disabled=${!step}
     @click=${() => step && dispatch({ type: 'redoRequested' })}>${icons.undo}</button>`;
 }

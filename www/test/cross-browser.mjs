@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { cargoTarget } from '../../scripts/lib/cargo-target.mjs';
 
 export const SELECTORS = {
@@ -15,6 +16,23 @@ export const SELECTORS = {
   text: 'p, li, dd, text, .finding-text',
   image: '[role=img]',
 };
+
+/** Longer than the pause within a double click, in either browser. */
+const DOUBLE_CLICK_MS = 700;
+let lastClick = { x: -Infinity, y: -Infinity, at: 0 };
+
+/**
+ * Clicks or taps. At the place of the last click it waits first, because the browser would take the two for a double click.
+ *
+ * @param {{ x: number, y: number }} point
+ * @param {() => Promise<unknown>} click
+ */
+export async function singleClick({ x, y }, click) {
+  if (Math.hypot(x - lastClick.x, y - lastClick.y) < 20)
+    await sleep(Math.max(0, lastClick.at + DOUBLE_CLICK_MS - Date.now()));
+  await click();
+  lastClick = { x, y, at: Date.now() };
+}
 
 /** Runs in the page. Returns the first element that the selector finds and whose name matches, or the number of such elements. */
 export function findByName(selector, source, counts = false) {

@@ -32,6 +32,7 @@ import { t, withLabels } from '../../translations/t.ts';
 import { helpers } from '../run/helpers.ts';
 import { Store } from '../run/store.ts';
 import { Announcer } from './announcer.ts';
+import { guardDoubleClicks } from './double-click.ts';
 import { earlyPresses } from './early-presses.ts';
 import { Effects } from './effects.ts';
 import { FIRST_PICTURE } from './element-content.ts';
@@ -121,6 +122,7 @@ export class RaftPlayground extends HTMLElement {
     shadow.append(this.#root, this.#live);
     for (const type of RENDER_BEFORE)
       this.#root.addEventListener(type, this.#renderActions, { capture: true });
+    guardDoubleClicks(this.#root);
     this.addEventListener('keydown', this.#keyPressed);
     // Safari does not focus a clicked button, but the nearest element that can take the focus. The keys need it inside.
     this.#root.tabIndex = -1;

@@ -108,7 +108,8 @@ export function moveButton(
   isPrimary = move[0] === 'run',
 ): TemplateResult {
   const label = wording.move(move);
-  return html`<button type="button" class=${classes('story-button', isPrimary && 'primary', label.length > LONG_LABEL && 'is-long')} @click=${() => actions.move(move)}>${label}</button>`;
+  return html`<button type="button" class=${classes('story-button', isPrimary && 'primary', label.length > LONG_LABEL && 'is-long')}
+    data-repeats=${move[0] === 'write' ? 'write' : nothing} @click=${() => actions.move(move)}>${label}</button>`;
 }
 
 export function choiceButton({ wording, actions }: MenuProps, choice: ServerChoice): TemplateResult {

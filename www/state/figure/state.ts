@@ -6,6 +6,8 @@ export interface OfferedButton {
   readonly label: string;
   /** For a phone. Only the buttons of `playable` have one. */
   readonly shortLabel?: string;
+  /** Whether it writes. Its label changes with each press, and it still does the same. */
+  readonly isWrite?: boolean;
   /** Whether its condition holds. */
   readonly isShown: boolean;
   /** Its commands; `null` while the cluster lacks something that they name, such as a leader. */

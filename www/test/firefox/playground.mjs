@@ -8,7 +8,7 @@ import { findBrowser, findFirefox } from '../../../scripts/lib/browser.mjs';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 import { strict } from '../browser/policy.mjs';
-import { findByName, SELECTORS } from '../cross-browser.mjs';
+import { findByName, SELECTORS, singleClick } from '../cross-browser.mjs';
 
 /** A browser to test. If it is not installed, `skip` says so, and its tests are skipped. */
 const browser = (name, path) => ({
@@ -136,7 +136,9 @@ export class Playground {
   }
 
   async click(role, name) {
-    await (await this.find(role, name)).click();
+    const box = await (await this.find(role, name)).boundingBox();
+    const point = box ? { x: box.x + box.width / 2, y: box.y + box.height / 2 } : { x: 0, y: 0 };
+    await singleClick(point, async () => (await this.find(role, name)).click());
     await this.drawn(); // until then, the buttons are those of the last selection
   }
 

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findByName, SELECTORS } from '../cross-browser.mjs';
+import { findByName, SELECTORS, singleClick } from '../cross-browser.mjs';
 
 /**
  * Repeats an attempt until it returns something.
@@ -135,11 +135,14 @@ export class WebKit {
     const { x, y, width, height } = await retry(`${name}`, async () =>
       this.evaluate(restingBox, await this.find(role, name)),
     );
-    await this.#act('pointer', [
-      { type: 'pointerMove', x: Math.round(x + width / 2), y: Math.round(y + height / 2) },
-      { type: 'pointerDown', button: 0 },
-      { type: 'pointerUp', button: 0 },
-    ]);
+    const point = { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
+    await singleClick(point, () =>
+      this.#act('pointer', [
+        { type: 'pointerMove', ...point },
+        { type: 'pointerDown', button: 0 },
+        { type: 'pointerUp', button: 0 },
+      ]),
+    );
   }
 
   /** @param {string} value */

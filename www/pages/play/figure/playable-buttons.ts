@@ -36,12 +36,13 @@ export class PlayableButtons {
     const anyWrite = labelOf(plan, 'Write #', '').trim(); // the label “Write” is that of a setting
     const [crash, restart] = [labelOf(plan, 'Crash'), labelOf(plan, 'Restart')];
     const network = labelOf(plan, isPartitioned(frame) ? 'Heal' : 'Split');
+    const writeButton = button(
+      isOnEachSide ? anyWrite : labelOf(plan, 'Write #', write.what),
+      anyWrite,
+      main ? [...writeSettings(frame, session.scenario()), ...writes] : [],
+    );
     return [
-      button(
-        isOnEachSide ? anyWrite : labelOf(plan, 'Write #', write.what),
-        anyWrite,
-        main ? [...writeSettings(frame, session.scenario()), ...writes] : [],
-      ),
+      { ...writeButton, isWrite: true },
       button(
         main ? labelOf(plan, 'Crash #', nameOf(plan, main)) : crash,
         crash,
