@@ -29,6 +29,8 @@ export type Claim =
       readonly index: number;
       readonly is: 'present' | 'open' | 'committed';
     }
+  /** The disks of these servers do not have the entry yet. */
+  | { readonly type: 'unsynced'; readonly names: Names; readonly entry: Omit<PlacedEntry, 'text'> }
   | { readonly type: 'lacks'; readonly names: Names; readonly index: number }
   | { readonly type: 'removed'; readonly names: Names; readonly entries: readonly PlacedEntry[] }
   | { readonly type: 'sameLogs'; readonly names: Names }

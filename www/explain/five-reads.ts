@@ -167,7 +167,8 @@ function whyNoneIsStale(rows: readonly ReadRow[], question: ReadQuestion): Phras
       phraseOf('# is being written, and a read during a write may return the old or the new value', key),
     ];
   const has = (kind: Reason['kind']) => rows.some(({ reason }) => reason.kind === kind);
-  const waiting = having('unanswered', rows).at(-1);
+  const unanswered = having('unanswered', rows);
+  const waiting = unanswered.findLast(({ reason }) => reason.kind === 'no-majority') ?? unanswered.at(-1);
   if (waiting?.reason.kind === 'no-majority') {
     const { server, reached } = waiting.reason;
     const reach = phraseOf('#, so it has no majority', printed(reachText(server, reached)));

@@ -123,8 +123,11 @@ function noLeader(frame: Frame): Statement | null {
   if (timing?.doLeadersLast === false && !isBusy)
     return narrated(phraseOf('there is no stable leader'), timing.cause);
   if (leader) return null;
+  const lack = leaderOf(frame)
+    ? phraseOf('there is no working leader yet')
+    : phraseOf('there is no leader yet');
   return narrated(
-    phraseOf(frame.groups === null ? 'there is no leader yet' : 'the majority has no leader yet'),
+    frame.groups === null ? lack : phraseOf('the majority has no leader yet'),
     timing?.cause ?? phraseOf('a server whose timer runs out starts an election'),
   );
 }

@@ -5,7 +5,7 @@ import type { Frame, ReadMessage, ServerFrame, TriedRead } from '../generated/en
 import { t } from '../translations/t.ts';
 import { duration } from './format.ts';
 import { tList } from './in-language.ts';
-import { hasMajority, isMajority, leaderOf, majorities, reachedBy } from './quorum.ts';
+import { hasMajority, isMajority, leaderOf, leadersOf, majorities, reachedBy } from './quorum.ts';
 import { rulesOffIn } from './rules-off.ts';
 import { type StaleCause, staleCause } from './stale-answer.ts';
 import type { Way } from './ways-to-read.ts';
@@ -17,8 +17,11 @@ export interface ReadQuestion {
   readonly key: string;
 }
 
-/** Why the asked server did not answer. */
-export type Silence = 'down' | 'paused' | 'apart' | 'refuses' | 'silent';
+/** Why the asked server has refused. `refuses` has no known cause, as when the server relays a refusal. */
+type Refusal = 'not-leader' | 'stepped-down' | 'hands-over' | 'refuses';
+
+/** Why the asked server did not answer. `asks-leader`: it has passed the read on, and got no answer in time. */
+export type Silence = 'down' | 'paused' | 'apart' | 'asks-leader' | 'silent' | Refusal;
 
 /** What a server without a majority also lacks for this way to read. */
 type Lack = 'no leader' | 'leases off' | 'no lease' | 'lease expired' | null;
@@ -54,11 +57,10 @@ type NoAnswer =
   | { readonly kind: 'busy' }
   /** The client reaches no running server. */
   | { readonly kind: 'no-server' }
-  /** No server that the client reaches has a majority. `reached` are the other running servers that `server` reaches. */
+  /** No server that the client asks has a majority. `reached` are the other running servers that `server` reaches. */
   | { readonly kind: 'no-majority'; readonly reached: readonly string[]; readonly lack: Lack }
-  /** Servers refused, because they do not lead. */
-  | { readonly kind: 'no-leader' }
-  | { readonly kind: 'unheard'; readonly silence: Silence };
+  /** `hasRetried`: the client went on to other servers, and got no value from them either. */
+  | { readonly kind: 'unheard'; readonly silence: Silence; readonly hasRetried: boolean };
 
 /** A read that was tried at a moment. */
 export interface Trial {
@@ -132,21 +134,26 @@ function whyNoAnswer(trial: Trial): Reason {
   if (read.beganUs === null) return { kind: 'busy', server };
   const near = reachedBy(frameWithClient(trial), client);
   if (near.length === 0) return { kind: 'no-server', server };
+  const asked = read.messages.filter(({ from }) => from === client).map(({ to }) => to);
+  const hasRetried = asked.some((id) => id !== server);
   const silence = silenceOf(trial);
-  const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
-  if (named === undefined) return { kind: 'unheard', server, silence };
+  const unheard: Reason = { kind: 'unheard', server, silence, hasRetried };
+  const heard = asked.filter((id) => near.includes(id));
+  const [named] = heard;
+  if (named === undefined || way === 'stale' || heard.some((id) => hasMajority(frame, id))) return unheard;
+  const reached = reachedBy(frame, named).filter((id) => id !== named);
   const lack = lackOf(named, trial);
-  const needsMajority = way !== 'stale' && (way !== 'leader-local' || lack === 'no leader');
-  if (needsMajority && !near.some((id) => hasMajority(frame, id))) {
-    const reached = reachedBy(frame, named).filter((id) => id !== named);
-    return { kind: 'no-majority', server: named, reached, lack };
-  }
-  return refusalsOf(trial).length > 0 ? { kind: 'no-leader', server } : { kind: 'unheard', server, silence };
+  // A leader without a majority still answers a leader-local read, and its follower would refuse with a majority too.
+  const needsMajority = way !== 'leader-local' && (hasRetried || silence !== 'not-leader');
+  return lack === 'no leader' || needsMajority
+    ? { kind: 'no-majority', server: named, reached, lack }
+    : unheard;
 }
 
 function lackOf(server: string, { way, frame }: Trial): Lack {
-  const leader = frame.servers.find(({ id, role }) => id === server && role === 'leader');
-  if (!leader) return 'no leader';
+  const leaders = leadersOf(frame);
+  const leader = leaders.find(({ id }) => id === server);
+  if (!leader) return leaders.length > 0 ? null : 'no leader';
   if (way !== 'lease') return null;
   if (settingValue(frame.settings, 'stickiness') === 'off') return 'leases off';
   // With stickiness, a leader gets a lease when a majority answers it.
@@ -155,15 +162,30 @@ function lackOf(server: string, { way, frame }: Trial): Lack {
   return wasConfirmed ? 'lease expired' : 'no lease';
 }
 
-const refusalsOf = ({ read, question }: Trial): readonly ReadMessage[] =>
-  read.messages.filter(({ to, success }) => to === question.client && success === false);
+/** `null` unless the asked server has refused. Its reply gives no cause, so that comes from its state when it replied. */
+function refusalOf({ read, question: { client, server }, frame, frameAt }: Trial): Refusal | null {
+  const refusals = read.messages.filter(({ kind, success }) => kind === 'Response' && success === false);
+  const own = refusals.find(({ from, to }) => from === server && to === client);
+  if (!own || own.lost || own.arrivesUs > read.endedUs) return null;
+  if (refusals.some(({ to, arrivesUs }) => to === server && arrivesUs <= own.sentUs)) return 'refuses';
+  const then = frameAt(own.sentUs).servers.find(({ id }) => id === server);
+  if (then?.role === 'leader') return then.transfer ? 'hands-over' : 'refuses';
+  return leadersOf(frame).some(({ id }) => id === server) ? 'stepped-down' : 'not-leader';
+}
 
 function silenceOf(trial: Trial): Silence {
-  const { frame, question } = trial;
+  const { frame, question, read } = trial;
+  const refusal = refusalOf(trial);
+  if (refusal) return refusal;
   const asked = frame.servers.find(({ id }) => id === question.server);
-  if (refusalsOf(trial).some(({ from }) => from === question.server)) return 'refuses';
   if (!asked?.up) return 'down';
   if (asked.paused) return 'paused';
+  const own = read.messages.filter(({ from }) => from === asked.id);
+  const isPassedOn = own.some(({ kind }) => kind === 'ReadIndex' || kind === 'Request' || kind === 'Query');
+  const hasHeard = read.messages.some(
+    ({ to, success, lost, arrivesUs }) => to === asked.id && success && !lost && arrivesUs <= read.endedUs,
+  );
+  if (isPassedOn && !hasHeard) return 'asks-leader';
   const later = frameWithClient(trial);
   const hasStopped = later.servers.some(({ id, up, paused }) => id === asked.id && (!up || paused));
   return hasStopped || reachedBy(later, question.client).includes(asked.id) ? 'silent' : 'apart';
@@ -210,10 +232,10 @@ function causeText(reason: Reason, way: Way, question: ReadQuestion): string {
       return reason.lack === null
         ? reachText(server, reason.reached)
         : t('#: #', t(reason.lack), reachText(server, reason.reached));
-    case 'no-leader':
-      return t('# finds no leader that answers', client);
-    case 'unheard':
-      return silenceText(reason.silence, question);
+    case 'unheard': {
+      const silence = silenceText(reason.silence, question);
+      return reason.hasRetried ? t('#; retries fail', silence) : silence;
+    }
   }
 }
 
@@ -228,10 +250,26 @@ function staleText(server: string, cause: StaleCause | null): string {
 }
 
 function silenceText(silence: Silence, { client, server }: ReadQuestion): string {
-  if (silence === 'apart') return t('# cannot reach #', client, server);
-  if (silence === 'refuses') return t('# is not leader', server);
-  if (silence === 'silent') return t('# is silent', server);
-  return t(silence === 'down' ? '# is down' : '# is paused', server);
+  switch (silence) {
+    case 'apart':
+      return t('# cannot reach #', client, server);
+    case 'down':
+      return t('# is down', server);
+    case 'paused':
+      return t('# is paused', server);
+    case 'asks-leader':
+      return t('# waits for its leader', server);
+    case 'silent':
+      return t('# is silent', server);
+    case 'not-leader':
+      return t('# is not leader', server);
+    case 'stepped-down':
+      return t('# has stepped down', server);
+    case 'hands-over':
+      return t('# is handing over', server);
+    case 'refuses':
+      return t('# refuses', server);
+  }
 }
 
 /** More names than this are counted. */

@@ -1,10 +1,10 @@
 // Describes the faults of a server's process, disk and clock.
 
-import { settingValue } from '../engine/settings.ts';
+import { type Settings, settingValue } from '../engine/settings.ts';
 import type { Frame, ServerFrame } from '../generated/engine.ts';
 import { duration, percent } from './format.ts';
 
-export type DiskFault = 'full' | 'lies' | 'blocks' | 'stalls' | 'torn';
+export type DiskFault = 'full' | 'lies' | 'blocks' | 'stalls' | 'slow' | 'torn';
 
 /** The fault of a server's disk, if it has one. */
 export function diskFault(server: ServerFrame, frame: Frame): DiskFault | null {
@@ -13,11 +13,19 @@ export function diskFault(server: ServerFrame, frame: Frame): DiskFault | null {
   const mode = settingValue(frame.settings, 'disk', id);
   if (mode === 'full' || mode === 'lies') return mode;
   if (waitsForDisk(server, frame)) return 'blocks';
-  return stalled ? 'stalls' : null;
+  if (stalled) return 'stalls';
+  return hasSlowDisk(id, frame.settings) ? 'slow' : null;
 }
 
 /** A server that waits for its disk for a shorter time is not worth a sign. */
-const NOTICEABLE_US = 10_000;
+export const NOTICEABLE_US = 10_000;
+
+/** Whether a server's own settings make every write take noticeably longer than on the other disks. */
+export function hasSlowDisk(server: string, settings: Settings): boolean {
+  const usualUs = settingValue(settings, 'write').maxUs + settingValue(settings, 'fsync').maxUs;
+  const ownUs = settingValue(settings, 'write', server).minUs + settingValue(settings, 'fsync', server).minUs;
+  return ownUs >= usualUs + NOTICEABLE_US;
+}
 
 /** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
 export function waitsForDisk(server: ServerFrame, { settings, messages, atUs }: Frame): boolean {
@@ -41,6 +49,7 @@ export const DISK_FAULT_TEXTS: Record<DiskFault, readonly [label: string, clause
   lies: ['disk lies', 'its disk reports writes as synced before they are'],
   blocks: ['waits for disk', 'it is waiting for its disk, so its timers and messages wait too'],
   stalls: ['disk stalls', 'its disk takes longer than usual'],
+  slow: ['slow disk', 'its disk takes longer than usual'],
 };
 
 /** The label of the fault that matters most; `null` if the server has none. */

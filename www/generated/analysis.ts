@@ -178,7 +178,7 @@ export type WriteEntry = {
 index: Index,
 /** The entry's term. */
 term: Term,
-/** The servers that have it in their logs, even if they are down. A snapshot does not count. */
+/** The servers that have it in their logs or snapshots, even if they are down. */
 servers: Array<NodeId>, };
 
 /** What becomes of the writes in every continuation of the run. */

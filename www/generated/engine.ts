@@ -273,7 +273,7 @@ term: Term,
 /** The content of the entry. */
 payload: Payload, };
 
-/** The servers whose logs have an entry. */
+/** The servers whose logs or snapshots have an entry. */
 export type EntryCopies = {
 /** All of them. */
 holders: Array<string>,

@@ -64,6 +64,7 @@ const CHINESE = {
   'disk lies': '谎报落盘',
   'waits for disk': '等待磁盘',
   'disk stalls': '磁盘卡顿',
+  'slow disk': '慢磁盘',
 
   // Rules that are off.
   'Raft rule off: #': '已关闭 Raft 规则：#',

@@ -40,6 +40,8 @@ const HEADLINES = {
 
   // Entries and clients.
   '# is on # of # # and is committed': '# 存在于 #/# 个#上，已提交',
+  '# are on # of # # and are committed': '# 存在于 #/# 个#上，均已提交',
+  '# are on # of # #, too few to commit them': '# 存在于 #/# 个#上，不足以提交',
   '# is on # of # # but is not committed': '# 存在于 #/# 个#上，但未提交',
   '# is on # of # #, too few to commit it': '# 存在于 #/# 个#上，不足以提交',
   '# is on # of # # and was already committed': '# 存在于 #/# 个#上，此前已提交',
@@ -189,6 +191,7 @@ const DETAILS = {
   'the votes of # are lost on the way back': '# 的选票在返回途中丢失',
   '# refuses, and its reply is lost': '# 拒绝了，且回复丢失',
   '# refuse, and their replies are lost': '# 拒绝了，且回复丢失',
+  'the vote is split': '选票被瓜分',
   '# is not asked': '# 没有被询问',
   '# are not asked': '# 没有被询问',
   '# is silent': '# 没有回应',

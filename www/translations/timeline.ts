@@ -13,6 +13,7 @@ export const TIMELINE_LABELS = {
   election: '选举',
   '# leads': '# 是 Leader',
   'no leader': '无 Leader',
+  'no working leader': '没有可用的 Leader',
   'no leader for #': '无 Leader：#',
   'no working leader for #': '无可用 Leader：#',
   'at least #': '至少 #',

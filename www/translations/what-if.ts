@@ -197,6 +197,7 @@ export const WHAT_IF_LABELS = {
   'with PreVote and leases': '启用 PreVote 和租约',
   'with CheckQuorum and leases': '启用 CheckQuorum 和租约',
   'with PreVote, CheckQuorum and leases': '启用 PreVote、CheckQuorum 和租约',
+  'with the single-server membership changes of the thesis': '采用博士论文中的单节点成员变更',
   'with the settings of #': '采用 # 的设置',
   '#2 is the only server, and the leader. It runs Raft #1.': '#2 是唯一的节点，也是 Leader。Raft 规则：#1。',
   '#3 leads a cluster of #1 servers. They run Raft #2.': '集群有 #1 个节点，#3 是 Leader。Raft 规则：#2。',

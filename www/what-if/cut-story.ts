@@ -55,7 +55,7 @@ const CLIENT_NAMES = ['Ann', 'Bob', 'Cy', 'Di', 'Ed', 'Flo', 'Gus', 'Hal', 'Ida'
 /** Where an attempt's moves start. *Your own case* takes only the language from `story`. */
 export function cutFor(story: string, attempt: Attempt): CutStory {
   if (!attempt.setup) return cutStory(story, attempt);
-  const own = ownCaseStory(attempt.setup, figureSceneOf(story).lang ?? null);
+  const own = ownCaseStory(attempt.setup, attempt.moves, figureSceneOf(story).lang ?? null);
   return { ...cutStory(own, attempt), isOwnCase: true };
 }
 

@@ -3,6 +3,7 @@
 import { editScenario } from '../engine/engine.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { RULE_OPTIONS, settingsOf } from '../moves/rule-sets.ts';
+import type { Move, MoveKind } from '../moves/typed/kinds.ts';
 import { asFigureText } from '../scene/edit-figure-text.ts';
 import { withDefaults } from '../scene/scene.ts';
 import { PRESETS } from '../state/figure/presets.ts';
@@ -32,15 +33,31 @@ export const RULE_SETS = new Map<string, WhatIfLabel>([
   ['pre-vote.check-quorum.leases', 'with PreVote, CheckQuorum and leases'],
 ]);
 
+// biome-ignore format: a list
+const BEYOND_PAPER: readonly MoveKind[] = [
+  'add', 'join', 'remove', 'retire', 'transfer', 'stale', 'leader-local', 'read-index', 'lease',
+];
+
+/** `departureFromPaper` for moves that have not been played yet. */
+export const leavePaper = (moves: readonly Move[]): boolean =>
+  moves.some(([kind]) => BEYOND_PAPER.includes(kind));
+
 /** A figure's text with one stop. A system's rules need `PRESETS` to be loaded. Throws an error for the reader if the rules are unknown. */
-export function ownCaseStory({ servers, rules }: ClusterSetup, lang: string | null): string {
+export function ownCaseStory(
+  { servers, rules }: ClusterSetup,
+  moves: readonly Move[],
+  lang: string | null,
+): string {
   const label = RULE_SETS.get(rules);
   const preset = label ? undefined : PRESETS.value?.systemPresets().find(({ id }) => id === rules);
   if (!label && !preset)
     throw new Refusal(`This link is damaged: there is no preset “${rules.slice(0, 20)}”.`);
 
   const wording = new MoveWording(withDefaults({ lang }), new Map());
-  const caption = openingCaption(wording, 'A', servers, preset?.name ?? rules);
+  const caption =
+    rules === 'paper' && leavePaper(moves)
+      ? wording.label('The cluster starts like this.')
+      : openingCaption(wording, 'A', servers, preset?.name ?? rules);
   const header = [
     'raft 1',
     `title ${wording.label('Your own case')}`,
@@ -54,9 +71,12 @@ export function ownCaseStory({ servers, rules }: ClusterSetup, lang: string | nu
   return asFigureText(editScenario(text, { settings }), fields);
 }
 
-/** A shared link has no menu of rules, so its first caption names them. `rules` is a key of `RULE_SETS`, or the name of a system. */
+/** A shared link has no menu of rules, so its first caption names them. `rules` is a key of `RULE_SETS`, `single-server-changes`, or the name of a system. */
 export function openingCaption(wording: MoveWording, leader: string, servers: number, rules: string): string {
-  const label = RULE_SETS.get(rules);
+  const label =
+    rules === 'single-server-changes'
+      ? 'with the single-server membership changes of the thesis'
+      : RULE_SETS.get(rules);
   const how = label ? wording.label(label) : wording.label('with the settings of #', rules);
   return servers === 1
     ? wording.label('#2 is the only server, and the leader. It runs Raft #1.', how, leader)

@@ -6,17 +6,18 @@
 import { sentencesText } from '../diagrams/moves/heading.ts';
 import type { Picture } from '../diagrams/show.ts';
 import { editScenario, isRefusal, openSession, type Session } from '../engine/engine.ts';
-import { hasCommand, isWithoutEffect, serverNames, startUsOf } from '../engine/scenario.ts';
+import { isWithoutEffect, serverNames, startUsOf, timedSettings } from '../engine/scenario.ts';
 import { finish } from '../engine/sliced.ts';
 import { disabledRules } from '../explain/disabled-rules.ts';
 import { leaderOf } from '../explain/quorum.ts';
-import type { Command, Scenario, ScenarioFork, TimedCommand } from '../generated/engine.ts';
+import type { Scenario, ScenarioFork, TimedCommand } from '../generated/engine.ts';
 import { MoveList } from '../moves/list/move-list.ts';
 import { stopOf } from '../moves/obstacles.ts';
+import { departureFromPaper, PROTOCOL_SETTINGS } from '../moves/paper.ts';
 import { rulesOf } from '../moves/rule-sets.ts';
 import { movesOf } from '../moves/run-moves.ts';
 import { type Move, readMove, sharePanel } from '../moves/typed/kinds.ts';
-import { systemLike, systemPresets } from '../scenario/system-presets.ts';
+import { hasAll, systemLike, systemPresets } from '../scenario/system-presets.ts';
 import { asFigureText } from '../scene/edit-figure-text.ts';
 import { type Scene, withDefaults, writeScene } from '../scene/scene.ts';
 import { frameAt, stageFrame } from '../state/figure/frames.ts';
@@ -179,22 +180,30 @@ function captionedMoves({ scenario, fork }: Telling, moves: readonly (Move | nul
   return lines;
 }
 
-/** Raft as in the paper has no such read. */
-function isUncheckedRead(command: Command): boolean {
-  const operation = 'operation' in command ? command.operation : null;
-  return operation?.type === 'Read' && (operation.mode === 'stale' || operation.mode === 'leader-local');
-}
-
+/** The caption names the rules only if they hold for the whole run. */
 function openingAt({ session, scenario, wording }: Telling, atUs: number): string {
   const frame = finish(frameAt(session, atUs, null));
   const leader = leaderOf(frame);
   // The story names disabled rules above its panels.
-  if (!leader || disabledRules(scenario).length > 0 || hasCommand(scenario, isUncheckedRead))
-    return wording.label('The cluster starts like this.');
+  if (!leader || disabledRules(scenario).length > 0) return wording.label('The cluster starts like this.');
+  const changesLater = timedSettings(scenario).some(
+    (one) =>
+      one.atUs > atUs &&
+      PROTOCOL_SETTINGS.includes(one.setting.name) &&
+      !hasAll(frame.settings, [one.setting]),
+  );
   const like = systemLike(frame.settings);
   const system = systemPresets().find(({ id, name }) => name === like && id !== 'paper');
   const rules = system?.name ?? (rulesOf(scenario, atUs).join('.') || 'paper');
-  return openingCaption(wording, leader.id, frame.servers.length, rules);
+  const departure = departureFromPaper(scenario);
+  if (changesLater || (rules === 'paper' && departure === 'other'))
+    return wording.label('The cluster starts like this.');
+  return openingCaption(
+    wording,
+    leader.id,
+    frame.servers.length,
+    rules === 'paper' ? (departure ?? rules) : rules,
+  );
 }
 
 /** Each caption among steps takes 1 µs, which can change the order of two events. So the story is played, and compared with the run. */

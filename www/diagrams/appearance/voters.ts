@@ -78,11 +78,15 @@ export function countedInOtherCase(frame: Frame, other: Frame): LogCell | undefi
   return frame.servers.some((server) => committedIn(server) >= entry.index) ? entry : undefined;
 }
 
+/** A snapshot that covers the index has the committed entry. */
 function holdersOf(entry: LogCell, { servers }: Frame): string[] {
-  return servers.flatMap((server) => {
+  const inLog = servers.filter((server) => {
     const own = entryAt(server, entry.index);
-    return own && isSameEntry(own, entry) ? server.id : [];
+    return own && isSameEntry(own, entry);
   });
+  const isCommitted = inLog.some((server) => committedIn(server) >= entry.index);
+  const inSnapshot = ({ snapshot }: ServerFrame) => isCommitted && (snapshot?.lastIndex ?? 0) >= entry.index;
+  return servers.filter((server) => inLog.includes(server) || inSnapshot(server)).map(({ id }) => id);
 }
 
 /** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */

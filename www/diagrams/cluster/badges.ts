@@ -23,11 +23,14 @@ export function badges(server: ServerFrame, frame: Frame, layout: ServerLayout, 
   return svg`${hasDisk ? diskIcon(server, name, layout, fault) : nothing}${clockBadge(server, name, frame, layout)}${powerBadge(server, name, layout)}`;
 }
 
+const DOTS = 'm-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01';
+
 const DISK_SIGNS: Record<DiskFault, string> = {
   lies: 'm0 -1.5v4m0 2.6v0.4',
   full: 'm-4 5.5h8m-8 -2.7h8m-8 -2.7h8',
   blocks: 'm-2.2 -2.4h4.4l-4.4 6h4.4z',
-  stalls: 'm-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01',
+  stalls: DOTS,
+  slow: DOTS,
   torn: 'm-1 -5.5l3 3.8l-4.5 2l3.6 4.8',
 };
 

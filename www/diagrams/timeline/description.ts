@@ -8,7 +8,7 @@ import type { Window } from '../geometry.ts';
 import { barsOf, barTexts, byImportance } from './clients.ts';
 import type { Note } from './faults.ts';
 import { hasLayer, type TimelineChoice, type TimelineLayout } from './layout.ts';
-import { hasStaleLeader, isLostTerm } from './leaders.ts';
+import { hasIdleLeader, lackOfTerm } from './leaders.ts';
 import { handovers, handoverText } from './leases.ts';
 import { type MemberSpan, memberTexts } from './members.ts';
 import { outageTexts, spanTexts, termTexts } from './words.ts';
@@ -41,7 +41,7 @@ export function describeTimeline(
   say(notes, ({ atUs, texts }) => at(atUs, texts));
   if (layout.leaders) {
     const terms = data.terms.filter((span) => span.term > 0 && isShown(span));
-    say(terms, (span) => at(span.fromUs, termTexts(ui, span, isLostTerm(span, data), true)));
+    say(terms, (span) => at(span.fromUs, termTexts(ui, span, lackOfTerm(span, data), true)));
   }
   for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) {
     const spans = data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span));
@@ -51,7 +51,7 @@ export function describeTimeline(
   }
   if (layout.outages)
     say(data.outages.filter(isShown), (one) =>
-      at(one.fromUs, outageTexts(ui, one, hasStaleLeader(one, data))),
+      at(one.fromUs, outageTexts(ui, one, hasIdleLeader(one, data))),
     );
   if (hasLayer(choice, 'leases'))
     say(handovers(data).filter(isShown), (one) =>

@@ -9,11 +9,31 @@ import { textWidth } from '../text-size.ts';
 import { termClass } from '../types.ts';
 import type { Row, Sheet } from './sheet.ts';
 import { drawStretches, merged, type Stretch } from './stretches.ts';
-import { outageTexts, termTexts } from './words.ts';
+import { outageTexts, type TermLack, termTexts } from './words.ts';
 
 /** Whether the next term begins before this one has had a working leader. */
-export const isLostTerm = ({ leader, toUs, term }: TermSpan, { terms }: TimelineLanes): boolean =>
+const isLostTerm = ({ leader, toUs, term }: TermSpan, { terms }: TimelineLanes): boolean =>
   leader === null && terms.some((next) => next.fromUs === toUs && next.term > term);
+
+/**
+ * Whether a server wears the crown in a period without a working leader. The winner that ends the period does not count, because its
+ * followers are about to hear from it.
+ */
+export function hasIdleLeader({ fromUs, toUs }: Window, { lanes, terms }: TimelineLanes): boolean {
+  const next = terms.find((span) => span.fromUs === toUs && span.leader !== null);
+  return lanes.spans.some(
+    (span) =>
+      span.role === 'leader' &&
+      span.fromUs <= toUs &&
+      fromUs < span.toUs &&
+      (span.term !== next?.term || span.fromUs <= fromUs),
+  );
+}
+
+export function lackOfTerm(span: TermSpan, data: TimelineLanes): TermLack {
+  if (!isLostTerm(span, data)) return null;
+  return hasIdleLeader(span, data) ? 'no working leader' : 'no leader';
+}
 
 /** A narrower election would look like a flaw at the edge of the next band. */
 const LEAST_ELECTION = 3;
@@ -22,18 +42,19 @@ const LEAST_ELECTION = 3;
 export function drawLeaders(sheet: Sheet, row: Row, data: TimelineLanes, withTerms: boolean): void {
   const stretches = data.terms.map((span): Stretch => {
     const look = span.leader !== null ? 'leader' : span.term > 0 ? 'candidate' : 'empty';
-    return { ...span, look, texts: termTexts(sheet.ui, span, isLostTerm(span, data), withTerms) };
+    return { ...span, look, texts: termTexts(sheet.ui, span, lackOfTerm(span, data), withTerms) };
   });
   const isVisible = (one: Stretch) => one.look !== 'candidate' || sheet.box(one, row).width >= LEAST_ELECTION;
   drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 }
 
-/** A thin bar above the lane continues the band of a leader that no majority follows any more, for as long as it has its crown. */
-export function drawStaleLeaders(sheet: Sheet, row: Row, { lanes, terms }: TimelineLanes): void {
-  for (const { role, term, toUs } of lanes.spans) {
+/** A thin bar above the lane shows a leader that no majority follows any more, or ever did, for as long as it has its crown. */
+export function drawStaleLeaders(sheet: Sheet, row: Row, data: TimelineLanes): void {
+  for (const { role, term, fromUs, toUs } of data.lanes.spans) {
     if (role !== 'leader') continue;
-    const band = terms.findLast((span) => span.term === term && span.leader !== null);
-    const stale = { fromUs: band?.toUs ?? toUs, toUs };
+    const own = data.terms.findLast((span) => span.term === term);
+    if (!own || (own.leader === null && !isLostTerm(own, data))) continue;
+    const stale = { fromUs: own.leader === null ? fromUs : own.toUs, toUs };
     if (stale.fromUs < toUs && sheet.shows(stale))
       sheet.band(sheet.box(stale, { y: row.y - 4, height: 3 }), { look: 'leader thin', term, texts: [] });
   }
@@ -117,9 +138,6 @@ export function withinTerm(sheet: Sheet, atUs: number, x: number, { terms }: Tim
   return round(Math.min(x, left + Math.max(width / 2, width - NOTE_MARGIN)));
 }
 
-export const hasStaleLeader = ({ fromUs }: OutageSpan, { lanes }: TimelineLanes): boolean =>
-  lanes.spans.some((span) => span.role === 'leader' && span.fromUs <= fromUs && fromUs < span.toUs);
-
 interface PlacedOutage {
   readonly outage: OutageSpan;
   readonly box: Box;
@@ -140,7 +158,7 @@ function placeOutages(sheet: Sheet, row: Row, data: TimelineLanes): PlacedOutage
       outage,
       box: sheet.box(outage, row),
       within: [before ? sheet.x(before.toUs) : 0, after ? sheet.x(after.fromUs) : sheet.scale.right],
-      texts: shown.length > MOST_LABELS ? [] : outageTexts(sheet.ui, outage, hasStaleLeader(outage, data)),
+      texts: shown.length > MOST_LABELS ? [] : outageTexts(sheet.ui, outage, hasIdleLeader(outage, data)),
     };
   });
   const lengthOf = ({ outage }: PlacedOutage) => outage.toUs - outage.fromUs;

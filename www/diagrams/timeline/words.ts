@@ -30,30 +30,31 @@ export function spanTexts(ui: Styled, { up, removed, outage, role, term }: LaneS
 /** Where the author's words do not fit, they are shortened to this width. */
 const SHORT_WORDS = 64;
 
-/** `isLost`: the term ends without having had a working leader. */
+/** What a term has lacked until its end. `null` if it had a working leader, or has not ended. */
+export type TermLack = 'no leader' | 'no working leader' | null;
+
 export function termTexts(
   ui: Styled,
   { leader, term }: TermSpan,
-  isLost: boolean,
+  lack: TermLack,
   withTerm: boolean,
 ): string[] {
-  const plain =
-    leader === null
-      ? (isLost ? (['no leader'] as const) : (['election', 'vote'] as const)).map((label) =>
-          labelOf(ui, label),
-        )
-      : [labelOf(ui, '# leads', nameOf(ui, leader)), nameOf(ui, leader)];
+  const election = [labelOf(ui, 'election'), labelOf(ui, 'vote')];
+  let plain = election;
+  if (leader !== null) plain = [labelOf(ui, '# leads', nameOf(ui, leader)), nameOf(ui, leader)];
+  else if (lack === 'no leader') plain = [labelOf(ui, lack)];
+  else if (lack) plain = [labelOf(ui, lack), ...election];
   if (!withTerm || isHidden(ui, 'term-numbers')) return plain;
   const [full = ''] = plain;
   return [withComma(ui, full, labelOf(ui, 'term #', term)), ...plain];
 }
 
-/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
-export function outageTexts(ui: Styled, outage: OutageSpan, hasStaleLeader: boolean): string[] {
+/** `hasIdleLeader`: a server believes that it leads, so "no leader" would contradict its crown. */
+export function outageTexts(ui: Styled, outage: OutageSpan, hasIdleLeader: boolean): string[] {
   const length = lengthText(outage.toUs - outage.fromUs);
   const said = outage.continues ? labelOf(ui, 'at least #', length) : length;
   return [
-    labelOf(ui, hasStaleLeader ? 'no working leader for #' : 'no leader for #', said),
+    labelOf(ui, hasIdleLeader ? 'no working leader for #' : 'no leader for #', said),
     outage.continues ? `≥ ${length}` : length,
   ];
 }

@@ -46,6 +46,11 @@ function endsServerClaim(event: ServerEvent, claim: Claim, cluster: Cluster): bo
       if (event.type === 'Written') return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
       if (event.type === 'Committed') return claim.is === 'open' && event.through >= claim.index;
       return claim.is === 'committed' && event.type === 'Restarted';
+    case 'unsynced':
+      return (
+        stops ||
+        (event.type === 'Synced' && cluster.copies(claim.entry).onDisk.includes(serverName(event.server)))
+      );
     case 'lacks':
       return (
         event.type === 'Restored' || (append !== null && append.first + append.entries.length > claim.index)

@@ -12,6 +12,7 @@ import { clientName, serverName, verb } from '../format.ts';
 import { isRead, operationLabel, queuedOperation, writtenValue } from '../operation.ts';
 import { listOf, named, phraseOf, verbatim } from '../phrases.ts';
 import { isMajority } from '../quorum.ts';
+import { hasSlowDisk, NOTICEABLE_US } from '../server-health.ts';
 import { type StaleCause, staleCause } from '../stale-answer.ts';
 import { staleSentence } from '../stale-sentence.ts';
 import { allServersOf, namesOf, numberOf, sentence, shareOf, stateSentence } from '../wording.ts';
@@ -57,6 +58,10 @@ interface OpenEntry {
   readonly index: number;
   readonly term: number;
   readonly atUs: number;
+  /** Since when it has waited for the followers, or else for the leader's disk. */
+  sinceUs: number;
+  /** Whether the leader sends it only from its disk, which does not have it yet. */
+  isUnsent: boolean;
   isStuck: boolean;
   /** The followers that have refused a message of the leader since, because their logs did not match. */
   readonly refusedBy: Set<string>;
@@ -88,11 +93,11 @@ export class Operations {
     else if (event.type === 'Queued') this.#queued(traceEvent, event);
     else if (event.type === 'Sent') this.#sent(traceEvent, event);
     else if (event.type === 'Written') this.#appended(traceEvent, event);
-    else if (event.type === 'Synced') this.#synced(traceEvent);
+    else if (event.type === 'Synced') this.#synced(traceEvent, event);
     else if (event.type === 'Committed') this.#committed(traceEvent, event);
     else if (event.type === 'Returned') this.#returned(traceEvent, event);
     else if (event.type === 'Noted') this.#noted(event);
-    const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
+    const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.sinceUs > STUCK_US);
     if (stuck) this.#stuck(traceEvent, stuck);
   }
 
@@ -278,12 +283,17 @@ export class Operations {
     if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
     const index = append.first + append.entries.length - 1;
     const { atUs } = traceEvent;
+    const settings = this.#narration.script.settingsAt(atUs);
     const entry: OpenEntry = {
       request,
       leader: id,
       index,
       term: leader.term,
       atUs,
+      sinceUs: atUs,
+      isUnsent:
+        settingValue(settings, 'storage') !== 'parallel' &&
+        ![...this.#narration.rest(traceEvent)].some(sendsEntries),
       isStuck: false,
       refusedBy: new Set(),
     };
@@ -296,10 +306,16 @@ export class Operations {
     )
       return;
     if (this.#isHealedSince(request.atUs)) return;
-    const [label, aside] = this.#aboutEntry(traceEvent, isExample);
+    const isDelayed = entry.isUnsent && hasSlowDisk(leader.name, settings);
+    const [label, aside] = isDelayed
+      ? [translatable('# adds # to its log'), phraseOf('it waits for its own disk')]
+      : this.#aboutEntry(traceEvent, isExample);
     this.#narration.tell(traceEvent, 'appended', [leader.name], () => ({
       ...sentence([leader.name], phraseOf(label, named(leader.name), labelOf(request.operation)), aside),
-      claims: [{ type: 'entry', names: [leader.name], index, is: 'open' }],
+      claims: [
+        { type: 'entry', names: [leader.name], index, is: 'open' },
+        ...(isDelayed ? [unsynced(entry)] : []),
+      ],
     }));
   }
 
@@ -324,8 +340,20 @@ export class Operations {
     ];
   }
 
+  #isOnOwnDisk(entry: OpenEntry): boolean {
+    return this.#narration.cluster.copies(entry).onDisk.includes(serverName(entry.leader));
+  }
+
   /** Tells the example when a majority has it on disk. */
-  #synced(traceEvent: TraceEvent): void {
+  #synced(traceEvent: TraceEvent, { server }: Of<'Synced'>): void {
+    for (const open of this.#open) {
+      if (!open.isUnsent || open.leader !== server || !this.#isOnOwnDisk(open)) continue;
+      open.isUnsent = false;
+      // The followers are not to blame for the time that a slow disk has taken.
+      if (traceEvent.atUs - open.atUs < NOTICEABLE_US) continue;
+      open.sinceUs = traceEvent.atUs;
+      open.isStuck = false;
+    }
     const entry = this.#exampleEntry;
     if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold('written')) return;
     const { cluster } = this.#narration;
@@ -449,19 +477,29 @@ export class Operations {
     const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder))
       ? phraseOf('it has retried after a refusal, and is waiting for acknowledgements')
       : phraseOf('it is waiting for acknowledgements from a majority');
+    const waitsForDisk = this.#waitsForOwnDisk(entry, holders, traceEvent.atUs);
+    let why = isMajority(sets) ? unacknowledged : tooFew;
+    if (waitsForDisk) why = phraseOf('it waits for its own disk');
     this.#narration.tell(traceEvent, 'written', labels, () => ({
-      ...narrated(
-        phraseOf('# cannot commit #', named(name), what),
-        isMajority(sets) ? unacknowledged : tooFew,
-      ),
+      ...narrated(phraseOf('# cannot commit #', named(name), what), why),
       actors: [name],
       claims: [
         ...(isListed ? waiting : [entry]).map(
           ({ index }): Claim => ({ type: 'entry', names: [name], index, is: 'open' }),
         ),
         { type: 'entry', names: holders, index: entry.index, is: 'present' },
+        ...(waitsForDisk ? [unsynced(entry)] : []),
       ],
     }));
+  }
+
+  /** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
+  #waitsForOwnDisk({ leader, isUnsent }: OpenEntry, onDisk: readonly string[], atUs: number): boolean {
+    const { cluster, script } = this.#narration;
+    const name = serverName(leader);
+    if (onDisk.includes(name) || !cluster.sideOf(name).canCommit) return false;
+    if (isUnsent || settingValue(script.settingsAt(atUs), 'storage') === 'blocking') return true;
+    return !isMajority(cluster.count(onDisk, name)) && isMajority(cluster.count([...onDisk, name], name));
   }
 
   #returned(traceEvent: TraceEvent, { op, outcome }: Of<'Returned'>): void {
@@ -553,5 +591,11 @@ function sendsEntries(event: Event): boolean {
 }
 
 const RESULTS = { Ok: 'ok', Failed: 'failed', Unknown: 'unknown' } as const;
+
+const unsynced = ({ leader, index, term }: OpenEntry): Claim => ({
+  type: 'unsynced',
+  names: [serverName(leader)],
+  entry: { index, term },
+});
 
 const waits = (client: string): Claim => ({ type: 'client', names: [client], is: 'waiting' });

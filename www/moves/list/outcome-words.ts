@@ -132,6 +132,7 @@ const OF_SERVERS = {
 
 const NO_LEADER = {
   start: 'no leader yet',
+  election: 'no working leader yet',
   earlier: 'still no working leader',
   now: 'no working leader',
 } as const;

@@ -35,7 +35,12 @@ export type OutcomeFact =
   // Each outcome has exactly one of the next two. With `leads-again`, a leader has regained its majority without an election.
   // With `hasWonEarlier`, an earlier move had the election, and this typed move has only let a majority hear of it.
   | { readonly kind: LeaderKind; readonly server: Name; readonly hasWonEarlier?: true }
-  | { readonly kind: 'no-leader'; readonly since: 'start' | 'earlier' | 'now'; readonly prospect: Prospect }
+  /** `election`: the run has had no working leader either, but a server has won. */
+  | {
+      readonly kind: 'no-leader';
+      readonly since: 'start' | 'election' | 'earlier' | 'now';
+      readonly prospect: Prospect;
+    }
   | { readonly kind: 'leaders-change'; readonly count: number }
   /** The outages that have ended. `isTotal` if there were several, or if it began before the move. */
   | { readonly kind: 'outage'; readonly us: number; readonly isTotal: boolean }
@@ -240,7 +245,14 @@ function leadership(journal: Journal, move: RunMove, span: TimeSpan): OutcomeFac
   const facts: OutcomeFact[] = [];
   // The first leader of a run is no change, even if the starting position has lost it again.
   if (elections > (server || !before ? 1 : 0)) facts.push({ kind: 'leaders-change', count: elections });
-  if (!current) return [{ kind: 'no-leader', since: 'start', prospect: prospectOf(journal, span) }];
+  if (!current) {
+    const hasWinner = [...journal.servers.values()].some(
+      ({ roles }) => roles.at(span.toUs)?.value === 'leader',
+    );
+    return [
+      { kind: 'no-leader', since: hasWinner ? 'election' : 'start', prospect: prospectOf(journal, span) },
+    ];
+  }
   if (!server) {
     // Holding or releasing the timers begins another reign, but no leader is lost by that.
     const loss = changes.findLast((_, i) => (changes[i - 1] ?? before)?.value.leader);

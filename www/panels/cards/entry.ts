@@ -93,13 +93,13 @@ function withFate(body: TemplateResult, { fate, cell }: InspectedEntry, props: P
 /** The heading of the table's last column, and its cell for a server. */
 type Column = readonly [heading: string, cellOf: (server: ServerFrame) => unknown];
 
-function holders({ frame, cell }: InspectedEntry, column: Column | null): TemplateResult {
+function holders({ frame, cell, facts }: InspectedEntry, column: Column | null): TemplateResult {
   return html`<table class="inspect-table">
     <thead><tr><th scope="col">${t('server')}</th><th scope="col">${t('has it now')}</th>${column && html`<th scope="col">${column[0]}</th>`}</tr></thead>
     <tbody>${frame.servers.map((s) => {
       const outside = membership(s, frame);
       return html`<tr><th scope="row">${s.id}${outside === 'learner' || outside === 'not a member' ? html` <span class="soft">${t(outside)}</span>` : nothing}</th>
-        <td>${placeText(s, cell)}</td>${column && html`<td>${column[1](s)}</td>`}</tr>`;
+        <td>${placeText(s, cell, facts?.copies.holders ?? [])}</td>${column && html`<td>${column[1](s)}</td>`}</tr>`;
     })}</tbody>
   </table>`;
 }
@@ -121,8 +121,8 @@ const ownEntry = ({ log }: ServerFrame, { index }: LogCell): LogCell | undefined
   log.find((one) => one.index === index);
 
 /** What a server has at the index of this entry: the entry, its snapshot, another entry, or nothing. */
-function placeText(s: ServerFrame, cell: LogCell): string {
-  if (isInSnapshot(s, cell)) return t('in its snapshot');
+function placeText(s: ServerFrame, cell: LogCell, holders: readonly string[]): string {
+  if (isInSnapshot(s, cell)) return holders.includes(s.id) ? t('in its snapshot') : no();
   const own = ownEntry(s, cell);
   if (!own) return no();
   return own.term === cell.term ? storedWhere(s, cell.index) : t('another entry, term #', own.term);

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { isMoveByMove } from '../../engine/scenario.ts';
 import { disabledRules } from '../../explain/disabled-rules.ts';
+import { departureFromPaper } from '../../moves/paper.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
 import { addServer } from '../../scenario/add-server.ts';
@@ -155,7 +156,7 @@ function rulesMenu(props: PageProps, system: string | null | undefined): Templat
     movesOf(scenario).moves.length > 0 ? 'A change replays the same moves.' : 'A change replays this run.';
   return toolsMenu(
     { id: 'rules', label },
-    html`<p>${names.length > 0 ? nothing : `${t('The rules are as in the paper.')} `}${t(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
+    html`<p>${names.length > 0 || departureFromPaper(scenario) ? nothing : `${t('The rules are as in the paper.')} `}${t(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
   );
 }
 

@@ -32,7 +32,7 @@ import {
 } from '../../what-if/attempts.ts';
 import { type Continuation, continuationOf } from '../../what-if/continuation.ts';
 import { cutFor, cutStory, runsOf, variationText } from '../../what-if/cut-story.ts';
-import { FIRST_SETUP, RULE_SETS } from '../../what-if/own-case.ts';
+import { FIRST_SETUP, leavePaper, RULE_SETS } from '../../what-if/own-case.ts';
 import { playableMoves } from '../../what-if/playable-moves.ts';
 import type { PageProps } from '../card.ts';
 import type { LivePanels } from '../figure/story-panels.ts';
@@ -248,7 +248,8 @@ class WhatIfController {
   }
 
   #play(attempt: Attempt, width: number): PlayedAttempt {
-    const forkKey = JSON.stringify([attempt.caseIndex, attempt.atUs, attempt.setup, this.#story]);
+    const opening = attempt.setup && [attempt.setup, leavePaper(attempt.moves)];
+    const forkKey = JSON.stringify([attempt.caseIndex, attempt.atUs, opening, this.#story]);
     const movesKey = `${width} ${attempt.moves.join()}`;
     const before = this.#latest?.forkKey === forkKey ? this.#latest : undefined;
     if (before?.movesKey === movesKey) return before;

@@ -142,7 +142,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       }),
   ],
   [
-    /^(?:There is|The majority has) no leader yet\./,
+    /^(?:There is|The majority has) no (?:working )?leader yet\./,
     (frame) =>
       frame.servers.every(
         ({ id, up, role }) => !up || role !== 'leader' || !canDecide(frame, reachedBy(frame, id), 'commit'),

@@ -50,6 +50,8 @@ function shows(page: Element, claim: Claim, name: string): boolean {
         (claim.is === 'present' || has(entry, 'committed') === (claim.is === 'committed'))
       );
     }
+    case 'unsynced':
+      return all(one, '.disk.cached').length === 1;
     case 'lacks':
       return log(page, name) !== undefined && entryAt(page, name, claim.index) === undefined;
     case 'removed':

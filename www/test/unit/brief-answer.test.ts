@@ -33,6 +33,10 @@ test.each([
   ['put x=1 until stored;crash S1', /only a working leader can commit it\. It is safe all the same/],
   ['put x=1 until stored;crash S1;wait 2s', /committed it later.*C1 gets no answer unless it retries\.$/],
   ['put x=1;wipe S3;wait 1s', /^x=1 was acknowledged, and is still on S1, S2 and S3\. There is no guarantee/],
+  [
+    'put x=1;snapshot S1 S2;backup S3;restore-backup S3;replicate',
+    /^x=1 was acknowledged, and is still on S1, S2 and S3\./,
+  ],
   // A leader that resumes still has the request.
   ['put x=1 until stored;pause S1;wait 2s', /committed it later.*C1 has no confirmation\.$/],
   [

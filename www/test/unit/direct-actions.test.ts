@@ -389,3 +389,16 @@ test('a caption is past once a server has changed since', () => {
   };
   expect([600_000, 700_000, 710_000, 600_000].map(pastAt)).toEqual([null, 544_000, null, null]);
 });
+
+const WAITS = 'It waits for its own disk.';
+
+test.each([
+  ['', '100ms', `S1 adds x=1 to its log. ${WAITS}`],
+  ['', '600ms', `S1 cannot commit x=1. ${WAITS}`],
+  ['set storage blocking', '600ms', `S1 cannot commit x=1. ${WAITS}`],
+  ['servers 2;set storage parallel', '600ms', `S1 cannot commit x=1. ${WAITS}`],
+])('a leader with a slow disk waits for that disk, and not for its followers: %s %s', (header, fsync, sentence) => {
+  const said = stage(`raft 1;${header};@0ms timeout S1;@200ms set fsync S1 ${fsync}`, 300_000).press('write');
+  expect(said).toContain(sentence);
+  expect(said.join()).not.toMatch(/waiting for acknowledgements|is on only/);
+});

@@ -56,3 +56,9 @@ test('the case Clocks drift shows the slow clock of the leader that answers', as
   await page.settle();
   expect(page.root.querySelector('.server[aria-label^="S1"] .detail')?.textContent).toMatch(/^clock −10/);
 });
+
+test('a disk that is slower than the others has a mark', () => {
+  const marks = (line: string) =>
+    figure(`servers A B C; ${line}; leader B`, { show: 'cluster', at: '10s' }).draw().root.querySelectorAll('.disk.slow').length;
+  expect(['set fsync A 100ms', 'set write A 100ms', 'set fsync 100ms', 'set fsync A 4ms'].map(marks)).toEqual([1, 1, 0, 0]);
+});

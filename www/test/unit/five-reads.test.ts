@@ -150,6 +150,55 @@ test('reads that are refused are not said to wait', () => {
   expect(said.at(-1)).toContain('Three modes are refused, and one gets no answer.');
 });
 
+test('a read without an answer gets the cause of that, at every kind of server', () => {
+  const NEVER = '@400ms set client-retry never';
+  const cases = [
+    ['leader', NEVER, 'S1'],
+    ['follower', NEVER, 'S2'],
+    ['learner', `@200ms servers 6;@200ms learner S6;${NEVER}`, 'S6'],
+    ['candidate', `${NEVER};@499ms timeout S2`, 'S2'],
+    ['crashed', `${NEVER};@490ms crash S2`, 'S2'],
+    ['paused leader', `${NEVER};@490ms pause S1`, 'S1'],
+    ['follower of a paused leader', `${NEVER};@490ms pause S1`, 'S2'],
+    ['follower whose messages are held', `${NEVER};@490ms hold all S2->S1`, 'S2'],
+    ['cut-off leader', `${NEVER};@490ms isolate S1`, 'S1'],
+    ['cut-off follower', `${NEVER};@490ms isolate S2`, 'S2'],
+    ['follower of a cut-off leader', `${NEVER};@490ms partition S1 S2 C1 | S3 S4 S5`, 'S2'],
+    ['beyond a split', `${NEVER};@490ms partition S1 S2 S3 C1 | S4 S5`, 'S4'],
+    ['leader that hands over', `${NEVER};@490ms hold all S1->S2;@495ms transfer S1->S2`, 'S1'],
+    ['leader that is deposed', `${NEVER};@490ms timeout S2`, 'S1'],
+    ['follower, with retries', '@490ms hold all S1->C1', 'S2'],
+  ] as const;
+  const said = cases.map(([name, lines, server]) => {
+    const session = ENGINE.open(`raft 1;@0ms timeout S1;@100ms C1 put x=1;${lines}`);
+    session.seek(500_000);
+    const { rows, question } = askFiveWays(session, { server, client: 'C1' });
+    const reasons = rows.map(({ read, reason, way }) =>
+      verdictOf(read) === 'unanswered' ? reasonText(reason, way, question) : '✓',
+    );
+    return `${name}: ${reasons.join(' | ')}`;
+  });
+  expect(said).toMatchInlineSnapshot(`
+    [
+      "leader: ✓ | ✓ | ✓ | ✓ | ✓",
+      "follower: ✓ | S2 is not leader | S2 is not leader | ✓ | S2 is not leader",
+      "learner: ✓ | S6 is not leader | S6 is not leader | ✓ | S6 is not leader",
+      "candidate: ✓ | S2 is not leader | S2 is not leader | S2 is not leader | S2 is not leader",
+      "crashed: S2 is down | S2 is down | S2 is down | S2 is down | S2 is down",
+      "paused leader: S1 is paused | S1 is paused | S1 is paused | S1 is paused | S1 is paused",
+      "follower of a paused leader: ✓ | S2 is not leader | S2 is not leader | ✓ | S2 is not leader",
+      "follower whose messages are held: ✓ | S2 is not leader | S2 is not leader | S2 waits for its leader | S2 is not leader",
+      "cut-off leader: ✓ | ✓ | leases off: S1 reaches nobody | S1 reaches nobody | S1 reaches nobody",
+      "cut-off follower: ✓ | S2 is not leader | S2 is not leader | S2 reaches nobody | S2 is not leader",
+      "follower of a cut-off leader: ✓ | S2 is not leader | S2 is not leader | S2 reaches only S1 | S2 is not leader",
+      "beyond a split: C1 cannot reach S4 | C1 cannot reach S4 | C1 cannot reach S4 | C1 cannot reach S4 | C1 cannot reach S4",
+      "leader that hands over: ✓ | ✓ | ✓ | ✓ | S1 is handing over",
+      "leader that is deposed: ✓ | S1 has stepped down | S1 has stepped down | S1 has stepped down | S1 has stepped down",
+      "follower, with retries: ✓ | S2 is not leader; retries fail | S2 is not leader; retries fail | ✓ | S2 is not leader; retries fail",
+    ]
+  `);
+});
+
 test('an answer that no server shows yet is explained', () => {
   const said = words(asked('raft 1\nset latency 10ms\n@0ms timeout S1\n@400ms C1 put x=1 via S1', 428_000));
   expect(said[0]).toMatch(/^x=1, .* S1 applies the write first$/);

@@ -46,6 +46,11 @@ test('with any rules and size, A leads a cluster that commits a write', () => {
     }
 });
 
+test('the opening caption does not name the paper above a single-server change', () => {
+  expect(played('own 2 paper 0 crash S2').text).toContain('as in the paper');
+  expect(played('own 2 paper 0 crash S2 remove S2').text).not.toContain('as in the paper');
+});
+
 test('other rules replay the moves, and “Let it run” waits for their timeouts', () => {
   const { frame, notice } = played('own 3 paper 0 crash S1 run 1500ms own 3 nats 2');
   expect(notice).toBeNull();

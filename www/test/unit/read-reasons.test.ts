@@ -53,7 +53,11 @@ const isMinority = (frame: Frame, name: string): boolean =>
 
 function isSilent(silence: Silence, { row, question: { client, server }, asked }: Replayed): boolean {
   const replies = row.read.messages.filter(({ from, to }) => from === server && to === client);
-  if (silence === 'refuses') return replies.some(({ success }) => success === false);
+  const hasRefused = replies.some(({ success }) => success === false);
+  if (silence === 'not-leader') return hasRefused && serverIn(asked, server).role !== 'leader';
+  if (silence === 'stepped-down') return hasRefused && serverIn(asked, server).role === 'leader';
+  if (silence === 'asks-leader' && !row.read.messages.some(({ from, kind }) => from === server && kind === 'ReadIndex'))
+    return false;
   if (silence === 'apart') return areApart(asked, client, server);
   if (silence === 'down') return !serverIn(asked, server).up;
   return replies.every(({ lost, arrivesUs }) => lost || arrivesUs > row.read.endedUs);
@@ -107,11 +111,9 @@ function holds(reason: Reason, replayed: Replayed): boolean {
         isMinority(answered, server.id) &&
         String(runningNear(answered, server.id).filter((id) => id !== server.id)) ===
           String(reason.reached) &&
-        (reason.lack === 'no leader') === (serverIn(asked, server.id).role !== 'leader') &&
+        (reason.lack === 'no leader') === !leaderOf(asked) &&
         (way !== 'lease' || server.leaseLeft === undefined)
       );
-    case 'no-leader':
-      return way !== 'stale' && read.messages.some(({ kind, success }) => kind === 'Response' && !success);
     case 'unheard':
       return isSilent(reason.silence, replayed);
     default:
@@ -119,7 +121,7 @@ function holds(reason: Reason, replayed: Replayed): boolean {
   }
 }
 
-const UNANSWERED: readonly Reason['kind'][] = ['no-server', 'no-majority', 'no-leader', 'unheard'];
+const UNANSWERED: readonly Reason['kind'][] = ['no-server', 'no-majority', 'unheard'];
 
 /** Uses the controls at random, and gives the page after each use. */
 function* randomMoments(seed: number) {
@@ -181,7 +183,7 @@ test('each reason is true of the run in which its row is played', () => {
         'election',
         'detour',
       ],
-      ...['no-majority', 'no-leader'],
+      ...['no-majority', 'unheard'],
     ]),
   );
 });

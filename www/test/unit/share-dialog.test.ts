@@ -225,6 +225,18 @@ test('a story with a stale read does not say that it is Raft as in the paper', a
   expect(await (await played('servers 3', 'stale C1 x S2')).share()).not.toContain('as+in+the+paper');
 });
 
+test.each([
+  ['servers 2', 'crash S2; remove S2', 'with+the+single-server+membership+changes+of+the+thesis'],
+  ['servers 3', 'transfer S1 S2', 'starts+like+this'],
+  ['servers 3;set no-op off', 'write C1 x=1', 'starts+like+this'],
+  ['servers 3;set membership when-applied', 'remove S2', 'starts+like+this'],
+  ['servers 3;set pre-vote on', 'remove S2', 'with+PreVote'],
+])('with %s, the opening caption is true of %s', async (header, moves, caption) => {
+  const link = await (await played(header, moves)).share();
+  expect(link).toContain(caption);
+  expect(link).not.toContain('as+in+the+paper');
+});
+
 test('Figure 8 (c), with timers, has the rule about an entry of an earlier term', async () => {
   const sender = await openShare(await visit('#raft+1/scenario=figure-8/view=stage/at=733ms/play=0'));
   await type(sender, '.share-answer input', 'Why is x=1 not committed?');

@@ -59,6 +59,8 @@ test('without the board’s column, the same tools stand in a row', async () => 
 test.each([
   ['#raft+1/protocol+two-phase-commit/view=stage', []],
   ['?scenario=broken/one-vote&view=stage', ['Rules: modified']],
+  ['#raft+1/set+no-op+off/view=stage', ['Rules']],
+  ['#raft+1/0ms+timeout+S1/100ms+remove+S2/view=stage', ['Rules']],
 ])('%s does not claim the rules of the paper', async (link, names) => {
   const page = await usedPage(link);
   expect(page.names(/^Rules/)).toEqual(names);

@@ -315,6 +315,19 @@ test('Figure 5 has a term without a leader', async () => {
   );
 });
 
+test('a term whose winner reaches no majority had a leader, but no working one', async () => {
+  const steps = 'raft 1;servers 5;leader S1;start;elect S2 by S3 S4;elect S3 by S4 S5;replicate via S3';
+  const [spoken] = (await figureOf(steps, 'show: timeline leaders')).draw().spoken;
+  expect(spoken).toContain('no working leader, term 2');
+  expect(spoken).not.toContain('no leader');
+});
+
+test('an outage in which a winner is cut off is one without a working leader', async () => {
+  const lines = CRASH.replace('@2s end', '@301ms timeout S2;@326ms isolate S2;@2s end');
+  const { texts } = (await figureOf(lines, 'show: timeline outages')).draw();
+  expect(texts).toContain('no working leader for at least 1.7 s');
+});
+
 test('it can be prerendered', async () => {
   expect(await firstPicture({ text: file('examples/figures/figure-5') })).toMatch(/time-lanes.*>no leader</s);
 });

@@ -187,3 +187,12 @@ test('an operation without a reply names the fate of its last message', () => {
   session.playTo(4_000_000, 1e6);
   expect(ask()).toBeNull();
 });
+
+test('a snapshot is a copy of the committed entry at an index, and of no other', () => {
+  const steps = 'leader S1;put x=1;isolate S1;put x=2;leader S2;put x=3;snapshot S2 S3';
+  const session = open(`raft 1;servers 3;${steps}`);
+  session.seek(session.scenario().endUs);
+  const { holders, onDisk } = session.copiesAt(session.seq(), 2, 1);
+  expect([holders, onDisk].map(String)).toEqual(['S1,S2,S3', 'S1,S2,S3']);
+  expect(session.copiesAt(session.seq(), 3, 1).holders).toEqual(['S1']);
+});

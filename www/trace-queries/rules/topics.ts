@@ -64,13 +64,15 @@ const LABELS: Readonly<Record<Subject, readonly ResultLabel[]>> = {
   ],
   snapshot: ['# installs a snapshot through entry #', '# install a snapshot through entry #'],
   commit: [
-    '# is on # of # # and is committed', '# is committed', '# are committed', '# is committed too', '# are committed too',
+    '# is on # of # # and is committed', '# are on # of # # and are committed',
+    '# is committed', '# are committed', '# is committed too', '# are committed too',
     '#’s write succeeds', '# succeeds', '# survives', 'the membership change completes',
     'the log has this write more than once, but it takes effect only once',
     '# has no effect, because a later request from # was committed first',
   ],
   'open-entry': [
-    '# is on # of # # but is not committed', '# is on # of # #, too few to commit it', '# is not committed',
+    '# is on # of # # but is not committed', '# is on # of # #, too few to commit it', '# are on # of # #, too few to commit them',
+    '# is not committed',
     '# can commit # only together with a new entry of its own term', '# has no answer yet', '# still has no answer',
     '# still has no answer for #', '# can no longer be committed',
   ],

@@ -79,6 +79,7 @@ export const NARRATED_ELECTIONS = {
   'nobody can be elected, and nothing can be committed': '选不出 Leader，也无法提交任何条目',
   'there is no stable leader': '没有稳定的 Leader',
   'there is no leader yet': '目前还没有 Leader',
+  'there is no working leader yet': '目前还没有可用的 Leader',
   'the majority has no leader yet': '多数派一侧还没有 Leader',
   'a server whose timer runs out starts an election': '哪个节点的计时器先到期，它就发起选举',
   '# still thinks it is leader': '# 仍以为自己是 Leader',

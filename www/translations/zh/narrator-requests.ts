@@ -31,6 +31,7 @@ export const NARRATED_REQUESTS = {
   'they are on only #': '它们只写入了 #',
   '# is on only #': '# 只写入了 #',
   'it has retried after a refusal, and is waiting for acknowledgements': '它在遭到拒绝后已重试，正在等待确认',
+  'it waits for its own disk': '它在等待自己的磁盘',
   'it is waiting for acknowledgements from a majority': '它正在等待多数派的确认',
   '# cannot commit #': '# 无法提交 #',
   '# learns that its write has failed': '# 得知写入失败',

@@ -26,12 +26,14 @@ pub enum Reason {
         /// The candidate, and the term of its last entry.
         candidate: (NodeId, Term),
     },
-    /// These servers have refused a request for another reason.
+    /// These servers have refused a request for another reason, or have given their votes away before anybody could ask.
     Refused(Vec<NodeId>, Refusal),
     /// These voters have not answered.
     Absent(Vec<NodeId>, Absence),
     /// This candidate can get no more votes than these.
     AtMost(NodeId, MajorityCount),
+    /// Every running voter has voted in the candidate's term, and no candidate has enough of these votes.
+    SplitVote,
     /// This leader stepped down before it sent TimeoutNow.
     StepsDownFirst(NodeId),
     /// The first server sends no TimeoutNow, because the second lacks entries.

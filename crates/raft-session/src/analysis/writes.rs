@@ -4,6 +4,7 @@
 
 use super::Prospects;
 use crate::view::View;
+use crate::view::facts::has_entry;
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::{EntryFate, FateReason, LiveOutlook, OperationEntries, WriteFate};
 use raft_trace::server_set::servers_where;
@@ -72,7 +73,7 @@ pub struct WriteEntry {
     pub index: Index,
     /// The entry's term.
     pub term: Term,
-    /// The servers that have it in their logs, even if they are down. A snapshot does not count.
+    /// The servers that have it in their logs or snapshots, even if they are down.
     pub servers: Vec<NodeId>,
 }
 
@@ -245,15 +246,14 @@ impl<'a> WriteJudge<'a> {
             timeline,
             seq,
             cluster,
+            monitor,
             ..
         } = self.view;
         let (write, mut entries) = (self.fate(op), Vec::new());
         for entry in timeline.writes().entries_during(op, *seq) {
             if entry.op == op {
                 let (index, term) = (entry.index, entry.term);
-                let holders = servers_where(cluster, &|server| {
-                    server.log.get(index).is_some_and(|own| own.term == term)
-                });
+                let holders = servers_where(cluster, &|server| has_entry(&server.log, index, term, monitor));
                 entries.push(WriteEntry {
                     index,
                     term,

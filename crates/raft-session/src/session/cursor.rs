@@ -48,6 +48,7 @@ impl Session {
         Facts {
             cluster: &self.cursor.state.cluster,
             words: self.history.words(),
+            monitor: self.history.monitor(),
             configuration: self.history.timeline().leadership.configuration_before(seq),
             rules: Rules::ALL,
             loss: None,

@@ -85,6 +85,7 @@ fn is_cause(reason: &Reason) -> bool {
         | Reason::VotesIgnored(_)
         | Reason::TimeoutNowIgnored(_) => true,
         Reason::AtMost(..)
+        | Reason::SplitVote
         | Reason::EmptyLog
         | Reason::JointCopies(_)
         | Reason::Unsynced(_)

@@ -4,11 +4,12 @@ use super::accounts::paragraph;
 use super::actions::{action, without_leader};
 use super::harm::property_name;
 use super::phrase::{Phrase, Referent, ToPhrase, say};
-use super::phrases::{entries_at, list, reads, series};
+use super::phrases::{content_or_index, counted, entries_at, joined, list, reads, series};
 use super::summary::{Summary, Telling};
 use raft_core::{NodeId, Role};
 use raft_scenario::{
-    Actual, Aside, Command, Ending, Fact, Headline, Objection, Scenario, StepAction, StepResult, ToldStep,
+    Actual, Aside, Command, Ending, EntryRange, EntrySpread, Fact, Headline, Objection, Scenario, StepAction,
+    StepResult, ToldStep,
 };
 use raft_trace::Fate;
 
@@ -39,46 +40,107 @@ pub(crate) fn result_caption(scenario: &Scenario, position: usize) -> Vec<Phrase
         return Vec::new();
     }
     let fork = scenario.cases.as_ref().map_or(0, |cases| cases.shared_steps());
-    let (mut caption, mut count, mut is_past_stop) = (Vec::new(), 0, false);
+    // The latest comes first.
+    let (mut told, mut is_past_stop) = (Vec::new(), false);
     for (earlier, step) in steps[..position].iter().enumerate().rev() {
         is_past_stop |= earlier + 1 == fork
             || matches!(step.action, StepAction::SayResult | StepAction::Start)
             || matches!(step.action.command(), Some(Command::Say(..)));
-        if is_past_stop && count > 0 {
+        if is_past_stop && !told.is_empty() {
             break;
         }
-        let Some(result) = step.result.as_ref().filter(|result| !result.accounts.is_empty()) else {
-            continue;
-        };
-        let mut clauses = clauses_of_step(step, result, count);
-        clauses.append(&mut caption);
-        (caption, count) = (clauses, count + 1);
+        if let Some(result) = step
+            .result
+            .as_deref()
+            .filter(|result| !result.accounts.is_empty())
+        {
+            told.push((step, result));
+        }
     }
-    if count == 0 {
-        caption.push(say!("# servers start without a leader", scenario.servers));
+    if told.is_empty() {
+        return vec![say!("# servers start without a leader", scenario.servers)];
+    }
+    let mut caption = Vec::new();
+    for (later, alike) in told
+        .chunk_by(|later, earlier| end_alike(*earlier, *later))
+        .enumerate()
+    {
+        let mut clauses = clauses_of_steps(alike, later);
+        clauses.append(&mut caption);
+        caption = clauses;
     }
     caption
 }
 
-/// What a caption says about a step that so many others follow, in the order of events.
-fn clauses_of_step(step: &ToldStep, result: &StepResult, later: usize) -> Vec<Phrase> {
-    let is_vital = |aside: &Aside| {
-        matches!(
-            aside,
-            Aside::WriteLost(..)
-                | Aside::Overtaken(..)
-                | Aside::Violates { .. }
-                | Aside::LosesCopy(..)
-                | Aside::OtherFate(..)
-        )
+type PlayedStep<'a> = (&'a ToldStep, &'a StepResult);
+
+/// Whether a caption must tell this, however many steps follow.
+fn is_vital(aside: &Aside) -> bool {
+    matches!(
+        aside,
+        Aside::WriteLost(..)
+            | Aside::Overtaken(..)
+            | Aside::Violates { .. }
+            | Aside::LosesCopy(..)
+            | Aside::OtherFate(..)
+    )
+}
+
+/// The entry of a client's write, if it is committed or only lacks copies.
+fn plain_write<'a>((step, result): PlayedStep<'a>) -> Option<(&'a EntrySpread, EntryRange, bool)> {
+    let is_write =
+        matches!(step.action.command(), Some(Command::Client { operation, .. }) if !operation.reads());
+    match &result.accounts[0].headline {
+        Headline::Entry {
+            spread,
+            payload,
+            obstacle: None,
+            was_committed: false,
+            counts_all,
+        } if is_write && (spread.is_committed || 2 * spread.copies <= spread.voters) => {
+            let entry = EntryRange::single(spread.index, spread.term, payload.clone());
+            Some((spread, entry, *counts_all))
+        }
+        _ => None,
+    }
+}
+
+/// Whether two writes in a row have reached the same servers with the same result, so that one sentence can tell both.
+fn end_alike(earlier: PlayedStep<'_>, later: PlayedStep<'_>) -> bool {
+    let (Some((first, ..)), Some((second, ..))) = (plain_write(earlier), plain_write(later)) else {
+        return false;
     };
+    let index = first.index.next();
+    *second == EntrySpread { index, ..*first }
+        && earlier.0.with == later.0.with
+        && !earlier.1.asides.iter().any(is_vital)
+}
+
+/// The one headline of writes that have ended alike. The latest is given first.
+fn headline_of_writes(writes: &[PlayedStep<'_>]) -> Option<Phrase> {
+    let (spread, _, counts_all) = plain_write(writes[0]).filter(|_| writes.len() > 1)?;
+    let mut names = Vec::new();
+    for write in writes.iter().rev() {
+        names.push(content_or_index(&plain_write(*write)?.1));
+    }
+    let label = match spread.is_committed {
+        true => "# are on # of # # and are committed",
+        false => "# are on # of # #, too few to commit them",
+    };
+    let among = counted(spread.voters, counts_all);
+    Some(say!(label, joined(names), spread.copies, spread.voters, among))
+}
+
+/// What a caption says, in the order of events, about a step or about writes that have ended alike, which so many others follow.
+fn clauses_of_steps(alike: &[PlayedStep<'_>], later: usize) -> Vec<Phrase> {
+    let (step, result) = alike[0];
     let Summary {
         mut clauses,
         mut asides,
     } = Summary::of(result, Telling::InOrder);
     let mut told = Vec::new();
-    if let Some(request) = without_leader(step, result) {
-        clauses[0] = request;
+    if let Some(headline) = headline_of_writes(alike).or_else(|| without_leader(step, result)) {
+        clauses[0] = headline;
     } else if later == 0 {
         told.extend(action(step, &result.outcome));
     }

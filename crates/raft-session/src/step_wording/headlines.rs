@@ -4,8 +4,8 @@ use super::commands::carried_out;
 use super::objections::objection;
 use super::phrase::{Phrase, Referent, say};
 use super::phrases::{
-    Audience, absent, agreeing, all_planned, entry_name, handled, list, manner, messages, operation_name,
-    planned, reads, share, taken, votes, which, wins,
+    Audience, absent, agreeing, all_planned, counted, entry_name, handled, list, manner, messages,
+    operation_name, planned, reads, share, taken, votes, which, wins,
 };
 use super::waited::verdict;
 use raft_scenario::{EntryRange, Headline, Obstacle, StepLimit, Until};
@@ -53,12 +53,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
         } => {
             let name = entry_name(&EntryRange::single(spread.index, spread.term, payload.clone()));
             let (copies, voters) = (spread.copies, spread.voters);
-            let among = say!(match (counts_all, voters) {
-                (true, 1) => "server",
-                (true, _) => "servers",
-                (false, 1) => "voter",
-                (false, _) => "voters",
-            });
+            let among = counted(voters, *counts_all);
             let clause = match (audience, spread.is_committed) {
                 (Audience::Author, true) => say!("# is on # of #, committed", name, copies, voters),
                 (Audience::Author, false) => say!("# is on # of #, not committed", name, copies, voters),

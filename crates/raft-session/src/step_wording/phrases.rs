@@ -84,6 +84,16 @@ pub(super) fn absent(ids: &[NodeId], absence: Absence) -> Phrase {
     }
 }
 
+/// The noun in `2 of 5 servers`. `are_all`: whether every server is a voter.
+pub(super) fn counted(voters: u32, are_all: bool) -> Phrase {
+    say!(match (are_all, voters) {
+        (true, 1) => "server",
+        (true, _) => "servers",
+        (false, 1) => "voter",
+        (false, _) => "voters",
+    })
+}
+
 /// `2 of 5 votes`
 pub(super) fn votes(count: &MajorityCount) -> Phrase {
     say!("# of # votes", count.voters.0, count.voters.1)

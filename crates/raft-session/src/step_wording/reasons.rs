@@ -21,6 +21,7 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
         Reason::Absent(ids, Absence::Silent) => say!("no answer arrives from #", list(ids)),
         Reason::Absent(ids, absence) => absent(ids, *absence),
         Reason::AtMost(id, count) => say!("# can get at most #", *id, share(count, votes(count))),
+        Reason::SplitVote => say!("the vote is split"),
         Reason::StepsDownFirst(id) => say!("# steps down before it sends TimeoutNow", *id),
         Reason::NotCaughtUp(from, to) => say!(
             "# sends no TimeoutNow, because # has not acknowledged its whole log",

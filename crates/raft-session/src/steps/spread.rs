@@ -3,6 +3,7 @@
 use super::activity::{Replication, Subject};
 use super::player::{Created, Player};
 use super::report::{Played, Report};
+use crate::view::facts::has_entry;
 use raft_core::{Configuration, Index, Log, NodeId, Note, Payload, ProgressState, Rule, Term};
 use raft_scenario::{
     Advice, Aside, EntryRange, EntrySpread, Headline, MajorityCount, Obstacle, Reason, StepOutcome, Until,
@@ -17,7 +18,7 @@ impl Player {
     }
 
     pub(super) fn has_entry(&self, log: &Log, index: Index, term: Term) -> bool {
-        log.term_at(index) == Some(term) || index < log.base().0 && self.is_committed(index, term)
+        has_entry(log, index, term, self.run.monitor())
     }
 
     /// After a wipe, two entries can have the same index and term.

@@ -37,6 +37,7 @@ impl Ballot {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct VoteTally {
     candidate: NodeId,
     /// The term in which it stood. `None` if it got no further than PreVote.
@@ -44,6 +45,8 @@ pub(super) struct VoteTally {
     configuration: Configuration,
     rules: Rules,
     ballots: Vec<(NodeId, Ballot)>,
+    /// The servers that are in `term` and have voted, each with its choice.
+    choices: Vec<(NodeId, NodeId)>,
 }
 
 impl Player {
@@ -129,7 +132,16 @@ impl Player {
             Ballot::SILENT if !steering.among.contains(&id) => Ballot::Absent(Absence::NotAsked),
             other => other,
         };
+        let mut choices = Vec::new();
+        for server in &self.run.state().servers {
+            if Some(server.term) == stood_in
+                && let Some(choice) = server.voted_for
+            {
+                choices.push((server.id, choice));
+            }
+        }
         Ok(VoteTally {
+            choices,
             candidate,
             term: stood_in,
             ballots: configuration.all_voters().map(|id| (id, ballot(id))).collect(),
@@ -225,6 +237,14 @@ impl VoteTally {
             }
             return Report::of(StepOutcome::Failed, vec![account]);
         }
+        // If the missing votes have gone to a rival, it would not have helped to ask for them.
+        if self.with_given_votes().short_list(is_possible).is_none() {
+            let mut account = self.lost_round();
+            if self.is_split() {
+                account.reasons.push(Reason::SplitVote);
+            }
+            return Report::of(StepOutcome::Impossible, vec![account]);
+        }
         let mut account = self.account(Headline::CannotWin(self.candidate), &|_, ballot| {
             ballot.is_final()
         });
@@ -242,7 +262,41 @@ impl VoteTally {
             votes: self.share(is_granted),
             had_enough: self.short_list(is_granted).is_none(),
         };
-        self.account(headline, &|_, ballot| ballot != Ballot::Absent(Absence::NotAsked))
+        self.with_given_votes()
+            .account(headline, &|_, ballot| ballot != Ballot::Absent(Absence::NotAsked))
+    }
+
+    fn choice_of(&self, voter: NodeId) -> Option<NodeId> {
+        let (_, choice) = self.choices.iter().find(|(id, _)| *id == voter)?;
+        Some(*choice)
+    }
+
+    /// This tally, with a refusal from each voter that was not asked and has voted for a rival in this term.
+    fn with_given_votes(&self) -> VoteTally {
+        let mut tally = self.clone();
+        for (id, ballot) in &mut tally.ballots {
+            if *ballot == Ballot::Absent(Absence::NotAsked)
+                && let Some(candidate) = self.choice_of(*id)
+                && candidate != self.candidate
+            {
+                *ballot = Ballot::Refused(Refusal::AlreadyVoted { candidate });
+            }
+        }
+        tally
+    }
+
+    /// Whether every voter that is up has voted in this term, and no candidate has enough of these votes.
+    fn is_split(&self) -> bool {
+        let has_enough = |candidate| {
+            voter_lists(&self.configuration, self.rules).all(|voters| {
+                let votes = voters.iter().filter(|id| self.choice_of(**id) == Some(candidate));
+                votes.count() >= needed_for(Rule::ElectionMajority, voters.len(), self.rules)
+            })
+        };
+        self.ballots.iter().all(|&(id, ballot)| match self.choice_of(id) {
+            Some(candidate) => !has_enough(candidate),
+            None => ballot == Ballot::Absent(Absence::Down),
+        })
     }
 
     /// Why the candidate stands again.

@@ -92,6 +92,7 @@ impl<'a> View<'a> {
         Facts {
             cluster: self.cluster,
             words: self.words,
+            monitor: self.monitor,
             configuration: self.timeline.leadership.configuration_before(self.seq),
             rules: self.rules(),
             loss: self.total_loss(),

@@ -5,7 +5,7 @@ use crate::view::frame::LogCell;
 use crate::view::names::names;
 use raft_core::{Configuration, Index, NodeId, Role, Rules, Term};
 use raft_trace::server_set::{ServerSet, contains, servers_where};
-use raft_trace::{ClusterState, LinkLoss, OperationWords, Quorums, ServerState};
+use raft_trace::{ClusterState, LinkLoss, Monitor, OperationWords, Quorums, ServerState};
 use serde::Serialize;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -17,6 +17,8 @@ use ts_rs::TS;
 pub struct Facts<'a> {
     pub(crate) cluster: &'a ClusterState,
     pub(crate) words: &'a OperationWords,
+    /// Knows which entries the snapshots stand for.
+    pub(crate) monitor: &'a Monitor,
     /// The [current](raft_trace::Membership::current) configuration.
     pub(crate) configuration: Arc<Configuration>,
     /// The rules by which majorities are counted.

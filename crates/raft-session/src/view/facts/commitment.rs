@@ -2,14 +2,14 @@
 
 use super::cluster::Facts;
 use super::quorum::Majority;
-use raft_core::{Index, NodeId, ProgressState, Rule, Term};
-use raft_trace::ServerState;
+use raft_core::{Index, Log, NodeId, ProgressState, Rule, Term};
 use raft_trace::server_set::{ServerSet, contains, only};
+use raft_trace::{Monitor, ServerState};
 use serde::Serialize;
 #[cfg(test)]
 use ts_rs::TS;
 
-/// The servers whose logs have an entry.
+/// The servers whose logs or snapshots have an entry.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(TS))]
@@ -162,7 +162,7 @@ impl Facts<'_> {
         let compacted = self.servers_where(&|server| server.log.base().0 >= index);
         let lacking = |counted| self.quorums().lacking(counter, counted, Rule::CommitMajority);
         let (reason, missing) = match leader {
-            _ if informed != 0 => (UncommittedReason::NotTold, 0),
+            _ if informed & !compacted != 0 => (UncommittedReason::NotTold, 0),
             _ if compacted != 0 => (UncommittedReason::InSnapshot, 0),
             Some(leader) if term < leader.term && !contains(holders, leader.id) => {
                 (UncommittedReason::Replaced, 0)
@@ -186,7 +186,10 @@ impl Facts<'_> {
                 .map(|stale| stale.id.to_string()),
             copies: self.count(counter, holders),
             synced: self.count(counter, synced),
-            informed: self.names(if informed == 0 { compacted } else { informed }),
+            informed: self.names(match reason {
+                UncommittedReason::InSnapshot => compacted,
+                _ => informed,
+            }),
             missing: leader.map_or_else(Vec::new, |leader| self.missing(leader, missing, &reason)),
             reason,
         })
@@ -245,7 +248,7 @@ impl Facts<'_> {
     }
 
     fn holders(&self, index: Index, term: Term) -> ServerSet {
-        self.servers_where(&|server| server.log.get(index).is_some_and(|entry| entry.term == term))
+        self.servers_where(&|server| has_entry(&server.log, index, term, self.monitor))
     }
 
     fn synced_through(&self, index: Index) -> ServerSet {
@@ -269,6 +272,11 @@ impl Facts<'_> {
                 !self.rules.enforces(rule) || server.claimed_index() >= Some(index)
             })
     }
+}
+
+/// Whether a log has this entry, itself or in its snapshot. A snapshot has only committed entries.
+pub(crate) fn has_entry(log: &Log, index: Index, term: Term, monitor: &Monitor) -> bool {
+    log.term_at(index) == Some(term) || index < log.base().0 && monitor.committed_term(index) == Some(term)
 }
 
 fn acknowledged(leader: &ServerState, index: Index) -> ServerSet {

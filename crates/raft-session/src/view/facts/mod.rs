@@ -11,6 +11,7 @@ mod reach;
 mod replayed;
 
 pub(crate) use commit_checks::ConfirmedCopies;
+pub(crate) use commitment::has_entry;
 pub(crate) use message_checks::{LISTED_ENTRIES, message_checks};
 pub(crate) use replayed::ReplayedStep;
 
