@@ -8,6 +8,8 @@ const TRANSLATED_PAGES = ['article', 'play', 'puzzles'];
 
 export function translateBar(bar: HTMLElement): void {
   bar.lang = 'zh-Hans';
+  // `markPage` has made the tab's title from the English link.
+  document.title = document.title.replace(/^.+(?= · Raft Playground$)/, (page) => LABELS[page] ?? page);
   for (const element of bar.querySelectorAll<HTMLElement>('*')) {
     const text = element.childElementCount === 0 && LABELS[element.textContent];
     if (text) element.textContent = text;

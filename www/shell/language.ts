@@ -1,6 +1,6 @@
-// Chooses the visitor's language: that of a link, else of the tab, else of the bar's switch, else of the browser.
+// Chooses the visitor's language: that of a link, else of the tab, else of the bar's switch, else the first of the browser's languages
+// that the page has.
 
-import { isChinese } from '../translations/language.ts';
 import { Stored } from './storage.ts';
 
 const KEY = 'raft-playground.language';
@@ -15,5 +15,7 @@ export const LINKED_LANGUAGE = /[?&/]lang=([\w.-]+)/;
 export function visitorLanguage(ofPage?: string): 'zh' | 'en' {
   const linked = LINKED_LANGUAGE.exec(location.search + location.hash)?.[1] ?? ofPage;
   if (linked) tabLanguage.write(linked);
-  return isChinese(linked ?? tabLanguage.read() ?? chosenLanguage.read() ?? navigator.language) ? 'zh' : 'en';
+  const preferred = navigator.languages.find((one) => /^(zh|yue|en)/i.test(one)) ?? 'en';
+  // Readers of traditional Chinese get the simplified text too, because it is closer than English.
+  return /^(zh|yue)/i.test(linked ?? tabLanguage.read() ?? chosenLanguage.read() ?? preferred) ? 'zh' : 'en';
 }

@@ -2,6 +2,7 @@
 
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
+import type { PuzzleState } from '../../state/puzzle.ts';
 import type { ScenarioText } from '../../state/scenario-text.ts';
 import { keptRun } from './memory.ts';
 
@@ -15,6 +16,8 @@ export interface RunNotes {
   readonly origin?: Omit<ScenarioText, 'opened'>;
   /** Whether it is only watched, such as a link or what is left of a lesson. It becomes the visitor's when they change it. */
   readonly isBorrowed?: true;
+  /** What a puzzle's card showed, such as its hint. Only a reload keeps it. */
+  readonly puzzle?: PuzzleState;
 }
 
 export interface KeptRun extends RunNotes {

@@ -114,6 +114,10 @@ export class Places {
       this.#borrowedText = !notes && readKeptRun() ? this.#effects.run.text : null;
     if (this.#run === run && this.#store.state.problem === null) {
       if (notes?.isBorrowed) this.#borrowedText = this.#effects.run.text;
+      const { puzzle } = this.#store.state;
+      // The title is new, because the language switch reloads the page.
+      if (puzzle && notes?.puzzle)
+        this.#store.apply({ type: 'puzzleChanged', puzzle: { ...notes.puzzle, title: puzzle.title } });
       if (isResumed && remembered?.isShortened) this.#store.apply(problem({ type: 'historyShortened' }));
     }
     if (this.#follows) this.#record();
@@ -342,7 +346,8 @@ export class Places {
 
   #immediate(): KeptRun | null {
     const now = this.#follows && this.#history.isCurrent && !this.#keepsLink ? this.#snapshot() : null;
-    return now && { ...now.notes, url: this.#uncompressed(now.link()) };
+    const { puzzle } = this.#store.state;
+    return now && { ...now.notes, ...(puzzle && { puzzle }), url: this.#uncompressed(now.link()) };
   }
 
   #uncompressed({ run, scene }: SceneLink): UrlParts {

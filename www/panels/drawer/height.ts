@@ -47,19 +47,21 @@ export function heightHandle(props: PageProps): TemplateResult {
     moveTo((footer?.top ?? main?.getBoundingClientRect().bottom ?? 0) - clientY);
   };
   const moveByKey = (event: KeyboardEvent) => {
-    const targets: Record<string, number> = {
+    const targets: Record<string, number | null> = {
       ArrowUp: now + STEP,
       ArrowDown: now - STEP,
       Home: LEAST,
       End: most + STEP,
+      Enter: now > LEAST ? LEAST : null, // collapses the drawer, or restores its usual height
     };
     const target = targets[event.key];
     if (target === undefined) return;
     event.preventDefault();
     event.stopPropagation(); // otherwise the key would also move through the run
-    moveTo(target);
+    if (target === null) dispatch(resize(null));
+    else moveTo(target);
   };
-  return html`<div class="drawer-handle" role="separator" tabindex="0" aria-orientation="horizontal" aria-label=${t('Height of the drawer')}
+  return html`<div class="drawer-handle" role="separator" tabindex="0" aria-controls="drawer" aria-orientation="horizontal" aria-label=${t('Height of the drawer')}
     title=${t('Drag, or use the arrow keys. Double-click to reset')} aria-valuemin=${LEAST} aria-valuemax=${most + STEP} aria-valuenow=${now}
     aria-valuetext=${isDrawerFull(state) ? t('Fills the stage') : t('# pixels', height)} @pointerdown=${startDrag} @pointermove=${drag}
     @dblclick=${() => dispatch(resize(null))} @keydown=${moveByKey}></div>`;

@@ -88,7 +88,7 @@ export class CopyBox {
       ${made && text && !isEmbedding(format) && text.length > LONGEST_MESSAGE ? lengthWarning(text, made.snippet) : nothing}
       ${text && made?.snippet.url?.omitted ? omissionWarning(made.snippet.url.omitted) : nothing}
       ${text && format === 'picture' && made?.snippet.livePicture ? this.#saveHint(made.snippet.livePicture, text) : nothing}
-      ${made && isEmbedding(format) ? hints(format, made.snippet, page, isFolded).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
+      ${made && isEmbedding(format) ? hints(format, made.snippet, page, given).map((hint) => html`<p class="soft aside">${hint}</p>`) : nothing}
       ${isLocalUrl(page) ? localWarning(format) : nothing}
     </div>`;
   }
@@ -136,7 +136,7 @@ function hints(
   format: ShareFormat,
   { figureText, theme }: Snippet,
   page: string,
-  isFolded: boolean,
+  { formats, isFolded }: Copyable,
 ): unknown[] {
   const all: unknown[] = [];
   if (format === 'block' || format === 'picture') {
@@ -169,6 +169,10 @@ function hints(
         code('theme=light'),
         code('theme=dark'),
       ),
+    );
+  if (format === 'frame' && formats.includes('tag'))
+    all.push(
+      t('On a slide, copy the HTML instead. Once you click an iframe, a clicker cannot change the slide.'),
     );
   return all;
 }

@@ -38,7 +38,7 @@ export { presentKey } from './present-keys.ts';
 /** Call this after each rendering of the page's playground, with `null` outside a talk. */
 export function presentOnScreen({ shadowRoot }: HTMLElement, talk: Talk | null, dispatch: Dispatch): void {
   const wantsFullScreen = talk?.screen === 'full';
-  // Firefox and Safari leave full screen without telling the page of the Escape.
+  // Without a keyboard lock, the browser leaves full screen and does not tell the page of the Escape.
   function screenChanged(): void {
     if (!document.fullscreenElement) dispatch(changeTalk({ screen: 'escaped' }));
   }

@@ -98,3 +98,24 @@ test('a Chinese visitor meets no English from the opening to a shared link', asy
     await read('dialog textarea, dialog input');
   });
 });
+
+test('a puzzle keeps its hint when the language is switched', async ({ page }) => {
+  await page.goto('./?puzzle=lost-write');
+  await button(page, '提示').click();
+  await expect(page.locator('.task-note')).toContainText('提示');
+  await expect(page).toHaveTitle('谜题 · Raft Playground');
+  await button(page, 'English').click();
+  await expect(page.getByRole('region', { name: 'Puzzle' })).toContainText('Hint: A leader makes');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A write disappears');
+});
+
+test('the links of Compare reads are marked as English', async ({ page }) => {
+  await page.goto('./');
+  await control(page, 'skip').click();
+  await control(page, 'reads').click();
+  await expect(page.locator('.read-more a')).toHaveCount(5);
+  const marks = await page
+    .locator('.read-more a')
+    .evaluateAll((links) => links.map((link) => getComputedStyle(link, '::after').content));
+  expect(marks).toEqual(Array(5).fill('"EN"'));
+});

@@ -88,4 +88,9 @@ test('the pointer and the keys change its height, until it fills the stage', asy
   await expect(page.locator('.stage-text')).toBeInViewport();
   await button(page, 'Fill the stage').click();
   await expect.poll(top).toBe(before);
+  await handle.press('Enter');
+  await expect(handle).toHaveAttribute('aria-valuenow', (await handle.getAttribute('aria-valuemin')) ?? '');
+  await handle.press('Enter');
+  await expect.poll(top).toBe(before);
+  await expect(drawer.locator(`#${await handle.getAttribute('aria-controls')}`)).toBeVisible();
 });

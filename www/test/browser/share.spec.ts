@@ -57,6 +57,7 @@ test('the keyboard can create and copy a link with options', async ({ page, cont
   await expect(toCopy(page)).toHaveValue(
     /^<iframe src="http:\S+\?embed&amp;view=space-time&amp;theme=light#raft\+1\S+" title="[^"]+"/,
   );
+  await expect(dialog).toContainText('On a slide, copy the HTML instead.');
   await dialog.getByRole('button', { name: 'Copy HTML' }).click();
   await dialog.getByRole('radio', { name: 'This moment' }).check();
   await expect(toCopy(page)).toHaveValue(

@@ -5,17 +5,19 @@ import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import { findBrowser } from '../../../scripts/lib/browser.mjs';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
-import { RELEASED_CASE_URL } from '../released-case.mjs';
 
 /** @import { Page } from '@playwright/test' */
 
 const HOME = 'http://localhost/';
+/** A page with the website's origin, and no script. */
+const BLANK = `${HOME}blank.html`;
 const INVALID = '# Mine\nservers A B C\nleader A\nnot a step';
-const QUESTION = 'Who leads after S1/甲 crashes?';
+const QUESTION = 'Who leads after S1/é crashes?';
 const PREPARED_RUN = [
   '#raft+1/servers+5/0ms+timeout+S2/70ms+C1+put+x=1/300ms+C1+put+x=2/600ms+crash+S1/900ms+C1+put+x=3',
   'view=stage/at=2s/asked=Why/answers=writes+cluster/answered=2s/brief=1/comment=Mine',
 ].join('/');
+const TIMED_RUN = '#raft+1/servers+3/0ms+timeout+S1/50ms+C1+put+x=1+via+S1/view=stage/at=200ms';
 const COMMENT = 'See “S1/甲” (100%).';
 const STORY = `raft 1
 #| show: cluster logs
@@ -31,6 +33,44 @@ say "Only 乙 has it."
 async function press(page, ...names) {
   for (const name of names) await page.getByRole('button', { name, exact: true }).last().click();
 }
+
+/** @type {(page: Page, link: string) => Promise<void>} */
+async function load(page, link) {
+  await page.goto('about:blank'); // otherwise only the fragment might change
+  await page.goto(HOME + link);
+}
+
+/** @param {Page} page */
+async function clearStorage(page) {
+  await page.goto(BLANK);
+  await page.evaluate(() => {
+    localStorage.clear();
+    sessionStorage.clear();
+  });
+}
+
+/**
+ * Leaves the page, and returns what it has stored.
+ *
+ * @param {Page} page
+ */
+async function storageOf(page) {
+  await page.goto(BLANK);
+  return page.evaluate(() => ({ localStorage: { ...localStorage }, sessionStorage: { ...sessionStorage } }));
+}
+
+/** @type {(page: Page, ms: number) => Promise<void>} */
+const pauseAt = (page, ms) =>
+  page.locator('raft-playground').evaluate(async (element, ms) => {
+    await Reflect.get(element, 'pause').call(element);
+    await Reflect.get(element, 'seek').call(element, ms);
+  }, ms);
+
+/** @param {Page} page */
+const serversOn = (page) =>
+  page
+    .locator('svg.cluster .server')
+    .evaluateAll((all) => all.map((server) => server.getAttribute('aria-label')));
 
 /** @param {Page} page */
 async function visit(page) {
@@ -51,38 +91,22 @@ async function visit(page) {
   const liveLine = await page.getByLabel('Line of Markdown').inputValue();
 
   await press(page, 'Close', 'Play from here', /^Crash 甲/);
-  await page.goto(`${HOME}releases/versions.txt`); // it has the page's origin, and no script
-  const storage = await page.evaluate(() => ({
-    localStorage: { ...localStorage },
-    sessionStorage: { ...sessionStorage },
-  }));
-  return { typed: [INVALID, STORY], editor, svg, liveLine, ...storage };
+  return { typed: [INVALID, STORY], editor, svg, liveLine, ...(await storageOf(page)) };
 }
 
 /**
- * Continues the story with *What if…?*. Returns its links.
+ * Continues a story with *What if…?*. Returns both kinds of link to that variation, each with the panels that it shows.
  *
  * @param {Page} page
  */
 async function vary(page) {
-  await page.goto(`${HOME}#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1`);
+  await load(page, '#raft+1/servers+A+B+C/leader+A/put+x=1/crash+C/figure=1/story=1');
   await page.locator('.what-if:visible').nth(1).click();
   await press(page, 'More…', 'B crashes', 'More…', 'Ann writes x=2');
-  return variationLinks(page, /is=.*variations=.*crash.*2/);
-}
-
-/**
- * Returns both kinds of link to the variation on the screen, each with the panels that it shows.
- *
- * @param {Page} page
- * @param {RegExp} address matches the page's URL once that has the last move
- */
-async function variationLinks(page, address) {
-  // In release 0.10.0, *Copy link* stands below the moves.
-  for (const share of await page.locator('[data-action=share]').all()) await share.click();
+  await page.locator('[data-action=share]').click();
   await press(page, 'Copy link');
   await page.getByText('Copied').waitFor();
-  await page.waitForURL(address);
+  await page.waitForURL(/is=.*variations=.*crash.*2/);
   const links = [page.url(), await page.evaluate(() => navigator.clipboard.readText())];
   const recorded = [];
   for (const link of links) {
@@ -102,95 +126,99 @@ async function variationLinks(page, address) {
 }
 
 /**
- * Plays an own case in panels with optional rules, and with a system's preset. Returns the links.
- *
- * @param {Page} page
- */
-async function playOwnCases(page) {
-  const recorded = [];
-  for (const [size, rules] of Object.entries({ '7 servers': 'pre-vote.leases', '4 servers': 'etcd' })) {
-    await page.goto('about:blank');
-    await page.goto(HOME + RELEASED_CASE_URL);
-    await page.getByRole('combobox', { name: 'Number of servers' }).selectOption(size);
-    await page.getByRole('combobox', { name: 'Rules' }).selectOption(rules);
-    await page.waitForURL(new RegExp(rules.slice(-4)));
-    await press(page, 'Split…', 'A', 'B', 'A and B are cut off', 'Ann writes x=1', 'Let it run');
-    await press(page, 'What happens to C?', 'C crashes');
-    recorded.push(...(await variationLinks(page, /is=.*crash\+S3/)));
-  }
-  return recorded;
-}
-
-/**
  * Plays *Your own case* on the stage. Returns the links to its story and to the stage, and the tab's storage.
  *
  * @param {Page} page
  */
 async function playMoveByMove(page) {
-  await page.goto('about:blank');
-  await page.goto(HOME + OWN_CASE_URL);
+  await load(page, OWN_CASE_URL);
   await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run');
   const { link: story, servers } = await shareRun(page);
   await page.waitForURL(/is=.*move\+run/);
   const link = page.url().replace(HOME, '');
-  await page.goto(`${HOME}releases/versions.txt`);
-  const tab = await page.evaluate(() => ({ ...sessionStorage }));
-  return { story, link, servers, tab };
+  return { story, link, servers, tab: (await storageOf(page)).sessionStorage };
+}
+
+/** @param {Page} page */
+async function crashInTimedRun(page) {
+  await load(page, TIMED_RUN);
+  await page.locator('[data-control]', { hasText: 'Crash' }).click();
+  await pauseAt(page, 700);
 }
 
 /**
- * Types a question into *Share*, and returns the link or the HTML that the tab offers.
- *
- * @param {Page} page
- * @param {'Link' | 'Embed'} tab
- */
-async function shareQuestion(page, tab) {
-  await press(page, /^Share/, tab);
-  await page.getByRole('textbox', { name: 'Question' }).fill(QUESTION);
-  const field = page.getByRole('textbox', { name: /to copy/i });
-  while (!/^(?=.*\/is=).*asked=/s.test(await field.inputValue())) await page.waitForTimeout(100);
-  const text = await field.inputValue();
-  await page.keyboard.press('Escape');
-  return tab === 'Link' ? text.replace(HOME, '') : text;
-}
-
-/**
- * Shares a question about two timed runs: one that goes on move by move, and one whose analysis has open reasons. Returns their links and an embed.
+ * Returns the addresses of two timed runs: one that goes on move by move, and one whose analysis has open reasons.
  *
  * @param {Page} page
  */
-async function shareAnswers(page) {
-  const start = `${HOME}#raft+1/servers+3/0ms+timeout+S1/50ms+C1+put+x=1+via+S1/view=stage/at=200ms`;
-  await page.goto('about:blank');
-  await page.goto(start);
+async function playTimedRuns(page) {
+  await load(page, TIMED_RUN);
   await page.getByText('Move by move', { exact: true }).click();
   await press(page, 'Crash S1', 'Let it run');
   await page.waitForURL(/is=.*move\+run/);
   const forked = page.url().replace(HOME, '');
-  const story = await shareQuestion(page, 'Link');
 
-  await page.goto('about:blank');
-  await page.goto(start);
-  await page.locator('[data-control]', { hasText: 'Crash' }).click();
-  await page.locator('raft-playground').evaluate(async (element) => {
-    await Reflect.get(element, 'pause').call(element);
-    await Reflect.get(element, 'seek').call(element, 250);
-  });
-  await page.keyboard.press('y'); // from release 0.13.0 on, only the main line is shown at first
+  await crashInTimedRun(page);
+  await page.keyboard.press('y');
   await page.locator('.analysis-line[data-line=leader]').click();
   await page.waitForURL(/is=.*reasons=leader/);
-  return {
-    question: QUESTION,
-    forked,
-    story,
-    withReasons: page.url().replace(HOME, ''),
-    stage: await shareQuestion(page, 'Link'),
-    embed: await shareQuestion(page, 'Embed'),
-  };
+  return { forked, withReasons: page.url().replace(HOME, '') };
+}
+
+/** How the sender chooses each form in the open dialog. @type {Record<string, (page: Page) => Promise<void>>} */
+const FORMS = {
+  story: (page) => page.getByRole('radio', { name: 'A story of panels' }).check(),
+  stage: (page) => page.getByRole('radio', { name: 'The stage' }).check(),
+  embed: (page) => press(page, 'Embed'),
+  block: (page) => press(page, 'Embed', 'Copy Markdown'),
+};
+
+/**
+ * Shares the moment on the stage in each form, first as it is, and then with a question, an answer and a line of the analysis.
+ *
+ * @param {Page} page
+ */
+async function shareMoment(page) {
+  const shared = [];
+  for (const isAsked of [false, true])
+    for (const [form, choose] of Object.entries(FORMS)) {
+      await press(page, /^Share/);
+      await page.locator('.share-opener').click();
+      if (isAsked) {
+        await page.getByRole('textbox', { name: 'Question' }).fill(QUESTION);
+        await page.getByRole('textbox', { name: 'Answer' }).fill(COMMENT);
+        await page.getByRole('checkbox', { name: /^Cluster/ }).check();
+      }
+      await choose(page);
+      shared.push({ form, isAsked, text: await sharedText(page, form === 'block' ? /^```raft/ : /is=/) });
+      await page.keyboard.press('Escape');
+    }
+  return shared;
 }
 
 /**
- * Returns the text that *Share* offers, once it matches.
+ * Shares a moment of a timed run, and one before the last move of an own case. A story comes with the picture that it begins with.
+ *
+ * @param {Page} page
+ */
+async function shareMoments(page) {
+  await crashInTimedRun(page);
+  const timed = { shared: await shareMoment(page), servers: await serversOn(page) };
+
+  await load(page, OWN_CASE_URL);
+  await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', 'Back');
+  const steps = { shared: await shareMoment(page), servers: await serversOn(page) };
+
+  for (const story of [...timed.shared, ...steps.shared].filter(({ form }) => form === 'story')) {
+    await load(page, story.text);
+    const picture = page.locator('.story-deciding').getByRole('img').first();
+    Object.assign(story, { picture: await picture.getAttribute('aria-label') });
+  }
+  return { question: QUESTION, comment: COMMENT, timed, steps };
+}
+
+/**
+ * Returns the text that *Share* offers, once it matches. A link loses the website's URL.
  *
  * @param {Page} page
  * @param {RegExp} pattern
@@ -198,7 +226,8 @@ async function shareAnswers(page) {
 async function sharedText(page, pattern) {
   const field = page.getByRole('textbox', { name: /to copy/i });
   await expect(field).toHaveValue(pattern, { timeout: 30_000 });
-  return field.inputValue();
+  const text = await field.inputValue();
+  return text.startsWith(HOME) ? text.slice(HOME.length) : text;
 }
 
 /**
@@ -207,9 +236,8 @@ async function sharedText(page, pattern) {
  * @param {Page} page
  */
 async function makeVariations(page) {
-  await page.goto(`${HOME}releases/versions.txt`);
-  await page.evaluate(() => sessionStorage.clear());
-  await page.goto(HOME + PREPARED_RUN);
+  await clearStorage(page);
+  await load(page, PREPARED_RUN);
   for (const [move, server, name] of /** @type {const} */ ([
     [2, 'S3', 'S3/丙 (50%)'],
     [1, 'S4', 'Early_2.0'],
@@ -231,9 +259,8 @@ async function makeVariations(page) {
   await press(page, /^Share/);
   await page.locator('.share-opener').click();
   await page.getByRole('checkbox', { name: 'Open in Present' }).check();
-  const presented = (await sharedText(page, /is=.*present=1/)).replace(HOME, '');
-  await page.goto(`${HOME}releases/versions.txt`);
-  return { link, presented, servers, tab: await page.evaluate(() => ({ ...sessionStorage })) };
+  const presented = await sharedText(page, /is=.*present=1/);
+  return { link, presented, servers, tab: (await storageOf(page)).sessionStorage };
 }
 
 /**
@@ -242,45 +269,147 @@ async function makeVariations(page) {
  * @param {Page} page
  */
 async function varyOwnCase(page) {
-  await page.goto('about:blank');
-  await page.goto(HOME + OWN_CASE_URL);
+  await load(page, OWN_CASE_URL);
   await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', 'Menu of move 2', 'Instead…', 'Let it run');
   await page.waitForURL(/is=.*others=/);
   return page.url().replace(HOME, '');
 }
 
 /**
- * Shares an own case with a question and a sentence, and then with another deciding panel. Returns the links with what they begin with, and the code block.
+ * Leaves three runs in one tab: an own case with a move for *Redo* and texts in *Share*, a timed run, and a puzzle. Returns the tab's storage.
  *
  * @param {Page} page
  */
-async function shareBriefCase(page) {
-  await page.goto('about:blank');
-  await page.goto(HOME + OWN_CASE_URL);
-  await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', /^Share/);
+async function leaveRuns(page) {
+  await clearStorage(page);
+  await load(page, OWN_CASE_URL);
+  await press(page, /x=1 reaches only/, 'Crash S1', 'Let it run', /^Undo/, /^Share/);
   await page.getByRole('textbox', { name: 'Question' }).fill(QUESTION);
   await page.getByRole('textbox', { name: 'Answer' }).fill(COMMENT);
-  const links = [await sharedText(page, /is=.*comment=/)];
-  await page.locator('.share-opener').click();
-  await page.getByRole('combobox', { name: 'Panel shown first' }).selectOption({ index: 1 });
-  links.push(await sharedText(page, /is=.*deciding=2/));
-  await press(page, 'Embed', /^Copy Markdown$/);
-  const block = await sharedText(page, /^```raft/);
-  const stories = [];
-  for (const link of links) {
-    await page.goto('about:blank');
-    await page.goto(link);
-    const panel = page.locator('.story-deciding');
-    stories.push({
-      link: link.replace(HOME, ''),
-      picture: await panel.getByRole('img').first().getAttribute('aria-label'),
-      deciding: await panel.getAttribute('data-stop'),
-      lines: await page
-        .locator('.story-answer .finding')
-        .evaluateAll((all) => all.map((line) => line.getAttribute('data-line'))),
-    });
+  await sharedText(page, /is=.*comment=/);
+  await page.keyboard.press('Escape');
+  await crashInTimedRun(page);
+  await page.waitForURL(/is=.*at=700ms/);
+  await load(page, '?puzzle=lost-write');
+  await press(page, 'Run for leader…', 'S3', 'All of them');
+  await page.waitForURL(/is=/);
+  return { question: QUESTION, comment: COMMENT, tab: (await storageOf(page)).sessionStorage };
+}
+
+/**
+ * Returns the link that *Share* offers for a puzzle, with these options ticked.
+ *
+ * @type {(page: Page, ...options: string[]) => Promise<string>}
+ */
+async function sharePuzzle(page, ...options) {
+  await page.getByRole('region', { name: 'Puzzle' }).waitFor();
+  await press(page, /^Share/);
+  for (const name of options) await page.getByRole('checkbox', { name }).check();
+  const link = await sharedText(page, /is=/);
+  await page.keyboard.press('Escape');
+  return link;
+}
+
+/**
+ * Shares a puzzle as it is and as homework, answers both, and hands both in. Returns the links, and the puzzle's ID.
+ *
+ * @param {Page} page
+ * @param {(string | RegExp)[]} answer the buttons that answer it
+ */
+async function setAndAnswer(page, answer) {
+  const [link, homework] = [await sharePuzzle(page), await sharePuzzle(page, 'Without the solution')];
+  await press(page, ...answer);
+  const id = await page.locator('.task-code').textContent();
+  const answered = await sharePuzzle(page, 'With my answer');
+  await load(page, homework);
+  await press(page, ...answer);
+  await expect(page.locator('.task-code')).toHaveText(id ?? '');
+  return { link, answered, homework, handedIn: await sharePuzzle(page, 'With my answer'), id };
+}
+
+/**
+ * Solves a built-in puzzle with a hint, the editor's example, and an impossible one. Returns their links, an embed, and the stored results.
+ *
+ * @param {Page} page
+ */
+async function solvePuzzles(page) {
+  const moves = (/** @type {string} */ name) => [
+    'Run for leader…',
+    name,
+    'All of them',
+    'Replicate…',
+    'All of them',
+  ];
+  await clearStorage(page);
+  await load(page, '?puzzle=lost-write');
+  const builtIn = await setAndAnswer(page, ['Hint', ...moves('S3')]);
+
+  await load(page, '?editor');
+  await press(page, 'Examples', 'A puzzle for your readers', /^Play from here/);
+  const own = await setAndAnswer(page, moves('C'));
+  await load(page, own.link);
+  await page.getByRole('region', { name: 'Puzzle' }).waitFor();
+  await press(page, /^Share/, 'Embed');
+  const embed = await sharedText(page, /<raft-playground.*is=/s);
+
+  await load(page, '?puzzle=acknowledged-write');
+  const impossible = await setAndAnswer(page, ['It cannot be done', /^A server does not vote/]);
+  return { builtIn, own, impossible, embed, localStorage: (await storageOf(page)).localStorage };
+}
+
+/**
+ * Switches to Chinese, shares a run, and opens that link in a new browser. Returns the link, the storage of both, and the link that
+ * a Chinese question gives on the English page.
+ *
+ * @param {Page} page
+ */
+async function switchLanguage(page) {
+  await clearStorage(page);
+  await load(page, TIMED_RUN);
+  await press(page, '中文');
+  await page.locator('[data-control]', { hasText: '宕机' }).click();
+  await pauseAt(page, 700);
+  await press(page, '分享');
+  const field = page.locator('.share-text');
+  await expect(field).toHaveValue(/is=.*lang=zh/);
+  const link = (await field.inputValue()).replace(HOME, '');
+  const sender = await storageOf(page);
+
+  await clearStorage(page);
+  await load(page, link);
+  await page.locator('[data-control]', { hasText: '宕机' }).waitFor();
+  const recipient = await storageOf(page);
+
+  await clearStorage(page);
+  await crashInTimedRun(page);
+  await press(page, /^Share/);
+  const question = '谁是新的 Leader？';
+  await page.getByRole('textbox', { name: 'Question' }).fill(question);
+  return { link, sender, recipient, question, story: await sharedText(page, /is=.*asked=/) };
+}
+
+/**
+ * Returns a link with each tab of the drawer open.
+ *
+ * @param {Page} page
+ */
+async function openDrawer(page) {
+  await crashInTimedRun(page);
+  await page.locator('.opens-drawer').click();
+  const recorded = [];
+  for (const tab of [
+    'Timers',
+    'Space-time',
+    'Events',
+    'Log details',
+    'Read statistics',
+    'Checks',
+    'Script',
+  ]) {
+    await page.getByRole('tab', { name: tab }).click();
+    recorded.push({ tab, link: (await shareRun(page)).link });
   }
-  return { question: QUESTION, comment: COMMENT, stories, block };
+  return recorded;
 }
 
 /**
@@ -292,14 +421,9 @@ async function shareRun(page) {
   // Until the stage is drawn, the only *Share* is that of the navigation bar, which then disappears.
   await page.locator('svg.cluster .server').first().waitFor();
   await press(page, /^Share/);
-  const field = page.getByRole('textbox', { name: /to copy/i });
-  while (!(await field.inputValue()).includes('/is=')) await page.waitForTimeout(100);
-  const link = await field.inputValue();
+  const link = await sharedText(page, /\/is=/);
   await page.keyboard.press('Escape');
-  const servers = await page
-    .locator('svg.cluster .server')
-    .evaluateAll((all) => all.map((server) => server.getAttribute('aria-label')));
-  return { link: link.replace(HOME, ''), servers };
+  return { link, servers: await serversOn(page) };
 }
 
 /**
@@ -308,43 +432,20 @@ async function shareRun(page) {
  * @param {Page} page
  */
 async function playOnStage(page) {
-  await page.goto(`${HOME}releases/versions.txt`);
-  await page.evaluate(() => {
-    localStorage.clear();
-    sessionStorage.clear();
-  });
+  await clearStorage(page);
   await page.goto(HOME);
   await press(page, 'Skip');
   for (const [label, untilMs] of Object.entries({ Split: 1200, Write: 1500, Heal: 2000 })) {
     await page.getByRole('group', { name: 'Main controls' }).getByRole('button', { name: label }).click();
-    await page.locator('raft-playground').evaluate(async (element, ms) => {
-      await Reflect.get(element, 'pause').call(element);
-      await Reflect.get(element, 'seek').call(element, ms);
-    }, untilMs);
+    await pauseAt(page, untilMs);
   }
   const healed = await shareRun(page);
-  // From release 0.12.0 on, the messages of an earlier move are folded.
-  for (const fold of await page.getByRole('button', { name: 'Messages of move 1' }).all()) await fold.click();
+  await press(page, 'Messages of move 1');
   const cells = page.getByRole('row', { name: /term [2-9]: vote.*leads/ }).getByRole('gridcell');
   await cells.first().click({ position: { x: 40, y: 15 } });
   const round = await shareRun(page);
   await cells.last().click();
   return { healed, round, message: await shareRun(page) };
-}
-
-/**
- * Returns a link to the story of the answer `leader-steps-down`, in which a server refuses a heartbeat of an old term.
- *
- * @param {Page} page
- */
-async function shareAnswerStory(page) {
-  await page.goto(`${HOME}questions/leader-steps-down.html`);
-  const story = (await page.locator('#story').textContent()) ?? '';
-  const lines = story.split('\n').filter((line) => /^\w/.test(line));
-  await page.goto(
-    `${HOME}#${lines.map(encodeURIComponent).join('/').replaceAll('.', '.d')}/view=stage/play=0`,
-  );
-  return (await shareRun(page)).link;
 }
 
 /**
@@ -364,10 +465,8 @@ async function linkWithClientNames(page) {
  * @param {Page} page
  */
 async function leaveUnsavedDraft(page) {
-  await page.goto(`${HOME}releases/versions.txt`);
+  await clearStorage(page);
   await page.evaluate(() => {
-    localStorage.clear();
-    sessionStorage.clear();
     for (let size = 2 ** 23; size >= 1; size /= 2) {
       try {
         localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
@@ -380,15 +479,11 @@ async function leaveUnsavedDraft(page) {
   await page.getByRole('textbox', { name: 'The figure’s text' }).press('ControlOrMeta+a');
   await page.keyboard.insertText(STORY);
   await page.waitForURL(/title\+Mine/);
-  await page.goto(`${HOME}releases/versions.txt`);
-  return page.evaluate(() => ({ ...sessionStorage }));
+  return (await storageOf(page)).sessionStorage;
 }
 
-/**
- * @param {string} site
- * @param {(version: string) => boolean} isAtLeast whether the release is that version or a later one
- */
-export async function recordVisit(site, isAtLeast) {
+/** @param {string} site */
+export async function recordVisit(site) {
   const executablePath = await findBrowser();
   const browser = await chromium.launch(executablePath ? { executablePath } : {});
   try {
@@ -397,27 +492,22 @@ export async function recordVisit(site, isAtLeast) {
       const { pathname } = new URL(route.request().url());
       return route.fulfill({ path: join(site, pathname.replace(/\/$/, '/index.html')) });
     });
-    const recorded = await visit(page);
-    if (!isAtLeast('0.10.0')) return recorded;
+    await page.route(BLANK, (route) => route.fulfill({ contentType: 'text/html', body: '' }));
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     return {
-      ...recorded,
+      ...(await visit(page)),
       variations: await vary(page),
       linkWithClientNames: await linkWithClientNames(page),
-      ...(isAtLeast('0.11.0') && {
-        ownCases: await playOwnCases(page),
-        stage: await playOnStage(page),
-        linkWithOldTerm: await shareAnswerStory(page),
-      }),
-      ...(isAtLeast('0.12.0') && {
-        moveByMove: await playMoveByMove(page),
-        answers: await shareAnswers(page),
-      }),
-      ...(isAtLeast('0.13.0') && {
-        history: await makeVariations(page),
-        variedOwnCase: await varyOwnCase(page),
-        briefCase: await shareBriefCase(page),
-      }),
+      stage: await playOnStage(page),
+      moveByMove: await playMoveByMove(page),
+      timedRuns: await playTimedRuns(page),
+      history: await makeVariations(page),
+      variedOwnCase: await varyOwnCase(page),
+      moments: await shareMoments(page),
+      drawer: await openDrawer(page),
+      recentRuns: await leaveRuns(page),
+      puzzles: await solvePuzzles(page),
+      language: await switchLanguage(page),
       tabWithUnsavedDraft: await leaveUnsavedDraft(page),
     };
   } finally {

@@ -309,6 +309,7 @@ describe.each([
   ['0.11.0', 'aa6ae68', {}],
   ['0.12.0', '2017820', {}],
   ['0.13.0', '77d217a', {}],
+  ['0.14.0', '136a96e', {}],
 ])('release %s', (_, commit, addedByExport) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;
@@ -338,16 +339,19 @@ describe.each([
   });
 });
 
-test('a draft that release 0.10.0 could not save opens whole, and an edit saves it', async () => {
-  const { visit } = JSON.parse(readFileSync('www/test/stored/b6841ca.json', 'utf8'));
-  const text = visit.typed[1];
-  const full = fillStorage();
-  const tab = await EditorTab.open('?editor', undefined, visit.tabWithUnsavedDraft);
-  expect([tab.pane.text, unsavedDrafts()]).toMatchObject([text, [{ text }]]);
-  full.mockRestore();
-  tab.type('!');
-  expect([unsavedDrafts(), storedTexts()]).toEqual([[], [`${text}!`]]);
-});
+test.each(['b6841ca', '136a96e'])(
+  'a draft that %s could not save opens whole, and an edit saves it',
+  async (commit) => {
+    const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
+    const text = visit.typed[1];
+    const full = fillStorage();
+    const tab = await EditorTab.open('?editor', undefined, visit.tabWithUnsavedDraft);
+    expect([tab.pane.text, unsavedDrafts()]).toMatchObject([text, [{ text }]]);
+    full.mockRestore();
+    tab.type('!');
+    expect([unsavedDrafts(), storedTexts()]).toEqual([[], [`${text}!`]]);
+  },
+);
 
 /**
  * What the author has done to the text that they saw. Only `edit` may change a stored draft. `write` puts their own text in its place,

@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
-// The links that releases 0.11.0 to 0.13.0 made on the stage and in *Your own case*. `stored/record-visit.mjs` recorded them in those releases.
+// The links that releases 0.11.0 to 0.14.0 made on the stage, in *Your own case* and in puzzles. `stored/record-visit.mjs` recorded them in those releases.
 
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { helpers } from '../../pages/run/helpers.ts';
+import { resultName, stagePuzzle } from '../../puzzles/standing.ts';
 import { openLink } from '../../scenario/links.ts';
+import { solvedPuzzles } from '../../shell/solved-puzzles.ts';
 import { variationsOf } from '../../state/history/history.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
@@ -16,6 +18,7 @@ const visitOf = (commit: string) => JSON.parse(readFileSync(`www/test/stored/${c
 const visit = visitOf('aa6ae68');
 const visit12 = visitOf('2017820');
 const visit13 = visitOf('77d217a');
+const visit14 = visitOf('136a96e');
 
 const labelsOf = (root: Element, selector: string): (string | null)[] =>
   Array.from(root.querySelectorAll(selector), (element) => element.getAttribute('aria-label'));
@@ -33,6 +36,7 @@ test.each([
   ...Object.values<{ link: string; servers: string[] }>(visit.stage),
   ...Object.values<{ link: string; servers: string[] }>(visit12.stage),
   ...Object.values<{ link: string; servers: string[] }>(visit13.stage),
+  ...Object.values<{ link: string; servers: string[] }>(visit14.stage),
 ])('a link of split, write and heal shows the same run: %#', async ({ link, servers }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -50,6 +54,7 @@ test.each<{ link: string; panels: { picture: string }[] }>([
   ...visit12.variations,
   ...visit13.ownCases,
   ...visit13.variations,
+  ...visit14.variations,
 ])('a link with moves shows the same pictures: %#', async ({ link, panels }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -83,6 +88,9 @@ test.each([
   ['its story with a question', answers.story, LATER_MOVES],
   ['a story with a brief answer', visit13.briefCase.stories[0].link, OWN_MOVES],
   ['a timed run with a brief answer', visit13.answers.story, LATER_MOVES],
+  ['Your own case of 0.14.0', visit14.moveByMove.link, OWN_MOVES],
+  ['its story that begins with a moment', visit14.moveByMove.story, OWN_MOVES],
+  ['a timed run of 0.14.0', visit14.timedRuns.forked, LATER_MOVES],
 ])('a link that was played move by move keeps its moves: %s', async (_, link, moves) => {
   const page = await openedUnchanged(link);
   const { fork } = page.session().scenario();
@@ -113,8 +121,8 @@ test('a shared answer keeps its time', async () => {
   expect(page.root.querySelector('.shared-question small')?.textContent).toMatch(/at 250\sms/);
 });
 
-test('a link keeps the line whose reasons are open', async () => {
-  const page = await openedUnchanged(answers.withReasons);
+test.each([answers, visit14.timedRuns])('a link keeps the line whose reasons are open: %#', async (links) => {
+  const page = await openedUnchanged(links.withReasons);
   expect(linesIn(page.root, '.analysis-line[aria-expanded=true]')).toEqual(['leader']);
 });
 
@@ -184,28 +192,138 @@ const OTHER_VARIATIONS = [
   ['S3/丙 (50%)', '@70ms C1 put x=1', '@300ms C1 put x=2', '@599999us crash S3'],
 ];
 
-test('a link keeps its variations, with their order and their names', async () => {
-  const page = await openedUnchanged(visit13.history.link);
-  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(visit13.history.servers);
+test.each([visit13, visit14])('a link keeps its variations, in order and named: %#', async ({ history }) => {
+  const page = await openedUnchanged(history.link);
+  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(history.servers);
   expect(variationsIn(page, 3)).toEqual([
     ...OTHER_VARIATIONS,
     ['Early_2.0', '@0ms timeout S2', '@70ms C1 put x=1', '@299999us crash S4'],
   ]);
 });
 
-test('a link keeps a variation with typed moves', async () => {
-  const page = await openedUnchanged(visit13.variedOwnCase);
+test.each([visit13, visit14])('a link keeps a variation with typed moves: %#', async ({ variedOwnCase }) => {
+  const page = await openedUnchanged(variedOwnCase);
   expect(variationsIn(page, 4)).toEqual([
     [null, 'move crash S1', 'try crash S1', 'move run 1500ms', 'wait 1500ms'],
     [null, `move ${OWN_MOVES[0]}`, 'try put x=1 via S1 to S2', 'move run 1500ms', 'wait 1500ms'],
   ]);
 });
 
-test('a link opens in Present, waits before its first move, and has its variations', async () => {
-  const page = await openedUnchanged(visit13.history.presented);
+test.each([visit13, visit14])('a link to Present waits, and has its variations: %#', async ({ history }) => {
+  const page = await openedUnchanged(history.presented);
   expect(page.root.querySelector('.present-move')).not.toBeNull();
   expect(page.scene()).toMatchObject({ isPresenting: true, playing: false, atUs: 299_000 });
   expect(variationsIn(page, 3).slice(0, -1)).toEqual(OTHER_VARIATIONS);
+});
+
+const embedded = (html: string) => opened(element(html.replace(/<\/?div>|<script.*/g, '')));
+const inBlock = (block: string) =>
+  opened(
+    element(`<raft-playground figure><pre>${block.replace(/^```.*/gm, '').trim()}</pre></raft-playground>`),
+  );
+
+interface SharedMoment {
+  readonly form: 'story' | 'stage' | 'embed' | 'block';
+  readonly isAsked: boolean;
+  readonly text: string;
+  readonly picture?: string;
+}
+
+const { moments } = visit14;
+const OPENERS = { story: openedUnchanged, stage: openedUnchanged, embed: embedded, block: inBlock };
+
+// The page's own sentence and rule come from the run, and may be corrected.
+describe.each([
+  { run: 'timed', atUs: 700_000, steps: /C1 put x=1 via S1.*@200ms +crash S1/s },
+  { run: 'steps', atUs: 134_003, steps: /put x=1 via S1 to S2.*try crash S1.*wait 1500ms/s },
+])('a moment of release 0.14.0 ($run)', ({ run, atUs, steps }) => {
+  test.each<SharedMoment>(moments[run].shared)(
+    'opens as $form, with a question: $isAsked',
+    async ({ form, isAsked, text, picture }) => {
+      const page = await OPENERS[form](text);
+      while (page.root.querySelector('[aria-busy]')) await page.settle();
+      expect([page.refusals, page.notice()]).toEqual([[], null]);
+      expect(page.text()).toMatch(steps);
+      if (form === 'story') expect(labelsOf(page.root, '.story-deciding [role=img]')[0]).toBe(picture);
+      else expect(page.scene()).toMatchObject({ atUs, playing: false, isPlayable: form !== 'stage' });
+      if (form === 'stage') expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(moments[run].servers);
+
+      expect(page.root.textContent.includes(moments.question)).toBe(isAsked);
+      expect(page.root.querySelector('.finding-comment q')?.textContent).toBe(
+        isAsked ? moments.comment : undefined,
+      );
+      expect(linesIn(page.root, '.finding')).toEqual(isAsked ? ['cluster'] : []);
+      if (isAsked)
+        expect(page.scene()).toMatchObject({ isPointed: true, answeredUs: form === 'story' ? null : atUs });
+    },
+  );
+});
+
+test.each<{ tab: string; link: string }>(visit14.drawer)(
+  'a link opens the drawer at $tab',
+  async ({ tab, link }) => {
+    const page = await openedUnchanged(link);
+    expect(page.root.querySelector('.drawer [role=tab][aria-selected=true]')?.textContent).toContain(tab);
+    expect(page.scene().atUs).toBe(700_000);
+  },
+);
+
+test('a link of a Chinese page has its run, and a Chinese question its story', async () => {
+  const { link, story, question } = visit14.language;
+  expect((await openedUnchanged(link)).scene().atUs).toBe(700_000);
+  const page = await openedUnchanged(story);
+  expect(page.scene()).toMatchObject({ lang: 'zh', asked: question, deciding: 2 });
+  expect(page.root.querySelector('.story-page[lang=zh] h1')?.textContent).toBe(question);
+});
+
+describe('a puzzle of release 0.14.0', () => {
+  const { puzzles } = visit14;
+  const cardOf = ({ root }: DrawnPage): string => root.querySelector('.task-card')?.textContent ?? '';
+
+  describe.each([
+    { name: 'builtIn', task: 'Get it out of every log', verdict: /Solved in 2 moves.*you had help/s },
+    { name: 'own', task: 'Only A and B have x=1.', verdict: /Solved in 2 moves(?!.*you had help)/s },
+    { name: 'impossible', task: 'C1 was told that x=1', verdict: /it cannot be done.*does not vote/s },
+  ])('$name', ({ name, task, verdict }) => {
+    const links = puzzles[name];
+
+    test.each(['link', 'homework'])('opens unsolved: %s', async (kind) => {
+      const card = cardOf(await openedUnchanged(links[kind]));
+      for (const text of [task, 'No moves yet', 'Hint']) expect(card).toContain(text);
+      expect(card.includes('Show a solution')).toBe(kind === 'link');
+    });
+
+    test.each(['answered', 'handedIn'])('has its answer and its ID: %s', async (kind) => {
+      const card = cardOf(await openedUnchanged(links[kind]));
+      expect(card).toMatch(verdict);
+      expect(card).toContain(links.id);
+      expect(card.includes('Right, it cannot be done')).toBe(name === 'impossible' && kind === 'answered');
+    });
+  });
+
+  test('is whole in a post', async () => {
+    const page = await embedded(puzzles.embed);
+    const { task, goal, allow, clue, solve, point } = (await openedUnchanged(puzzles.own.link)).scene();
+    expect([page.refusals, solve]).toEqual([[], 'elect C by D E; replicate via C']);
+    expect(page.scene()).toMatchObject({ task, goal, allow, clue, solve, point });
+    expect(cardOf(page)).toContain(task);
+  });
+
+  test('stays solved, under its name or its ID', async () => {
+    for (const [key, text] of Object.entries<string>(puzzles.localStorage)) localStorage.setItem(key, text);
+    onTestFinished(() => localStorage.clear());
+    const results = [];
+    for (const link of [
+      puzzles.builtIn.link,
+      puzzles.builtIn.homework,
+      puzzles.own.link,
+      puzzles.impossible.link,
+    ]) {
+      const { found } = stagePuzzle((await openedUnchanged(link)).state());
+      results.push(found && solvedPuzzles().get(resultName(found)));
+    }
+    expect(results).toEqual(['helped', 'helped', 'unaided', 'unaided']);
+  });
 });
 
 /** Opens a link, and returns where *Open the original run* leads. */

@@ -25,7 +25,11 @@ test.each([
   expect(shown).toEqual(panels);
 });
 
-test('a link to the stage keeps the names of its clients', async () => {
-  const page = await drawnPage(visit.linkWithClientNames);
-  expect(page.root.querySelector('svg.cluster')?.textContent).toContain('Ann');
-});
+test.each(['b6841ca', '136a96e'])(
+  'a link of %s to the stage keeps the names of its clients',
+  async (commit) => {
+    const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
+    const page = await drawnPage(visit.linkWithClientNames);
+    expect(page.root.querySelector('svg.cluster')?.textContent).toContain('Ann');
+  },
+);

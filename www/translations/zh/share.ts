@@ -42,6 +42,8 @@ export const SHARE_LABELS = {
     '如果你的页面在别的主机上，脚本需要本站允许 CORS（GitHub Pages 就允许）。iframe 没有这个要求。',
   'An iframe cannot see your page’s colours. On a dark page, change # to #.':
     'iframe 无法得知页面的配色。在深色页面上，请把 # 改为 #。',
+  'On a slide, copy the HTML instead. Once you click an iframe, a clicker cannot change the slide.':
+    '用于幻灯片时，请改为复制 HTML。点击 iframe 之后，翻页笔就无法翻页了。',
   'Others cannot load this script, because the playground is running on your computer. Run #, copy # to your host, and load the script from there.':
     '演练场运行在你的电脑上，别人无法加载这段脚本。请运行 #，把 # 复制到你的主机，再从那里加载。',
   'Others cannot open this URL, because the playground is running on your computer. Share an image or a file instead, or publish the playground: run #, deploy it as the manual’s “Publish a release” describes, and share from there.':
