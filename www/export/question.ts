@@ -50,7 +50,7 @@ export function questionSvg(answered: Answered, theme: Theme, ask: LogsAddress['
   });
   const picture = svg`<svg class="picture logs log-table" viewBox="0 0 ${width + 2 * MARGIN} ${Math.ceil(y + 2 * MARGIN)}">
     <g transform="translate(${MARGIN} ${MARGIN})">${tableContent(table, layout, () => {})}${lines}</g></svg>`;
-  const description = `${logsAsLines(shown.asked).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
+  const description = `${logsAsLines({ ...shown.asked, names: [] }).replaceAll('\n', '; ')}. ${words.map(({ text }) => text).join(' ')} Made with Raft Playground.`;
   const renderer = new OffscreenRenderer(theme);
   try {
     return renderer.picture(picture, { title: 'Ask the logs', description: withNames(names, description) });

@@ -11,17 +11,23 @@ import type { State } from './state.ts';
 /** The layouts that make room for long names. */
 const APPEARANCE = new Lazy(() => import('../diagrams/appearance/build.ts'));
 
+/** Parts of the stage are renamed twice. An invisible word joiner keeps a second server that is called S1 from becoming the first. */
+const unmistakable = (name: string): string => name.replace(/\b[SC](?=\d)/g, '$&\u2060');
+
 export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'names' | 'appearance'> {
   const { mode } = state.scene;
-  const clients = Object.entries((mode.type === 'play' && mode.clientNames) || {}).filter(([id]) =>
-    id.startsWith('C'),
-  );
-  if (scenario.names.length + clients.length === 0 || state.scene.names) return {};
+  const given = Object.entries((mode.type === 'play' && mode.clientNames) || {});
+  const clients = given.filter(([id]) => id.startsWith('C'));
+  // An answer of *Ask the logs* calls the servers what its question calls them, however long that is.
+  const isAnswer = mode.type === 'play' && mode.question !== null;
+  const servers = new Map(serverNames(scenario));
+  for (const [id, name] of given) if (isAnswer && id.startsWith('S')) servers.set(id, unmistakable(name));
+  if (servers.size + clients.length === 0 || state.scene.names) return {};
   const { layout, pace } = screenOf(state);
-  const areShort = scenario.names.every((name) => textWidth(name) <= textWidth('S10'));
-  const names = new Map([...serverNames(scenario), ...clients]);
+  const areShort = [...servers.values()].every((name) => textWidth(name) <= textWidth('S10'));
+  const names = new Map([...servers, ...clients]);
   // A link with `view=workbench` has always shown long names too.
-  if (layout === 'workbench' || (layout === 'stage' && pace === 'fixed' && !areShort)) {
+  if (layout === 'workbench' || (layout === 'stage' && (pace === 'fixed' || isAnswer) && !areShort)) {
     const appearance =
       state.figure?.plan.appearance ??
       APPEARANCE.request()?.appearanceOf({ names: Object.fromEntries(names) });
@@ -29,7 +35,6 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
   }
   if (layout !== 'stage' || state.scene.pictures) return {};
   // The stage keeps its own layout, which has room for any client name, but only for short server names.
-  const shown = new Map(clients);
-  if (areShort) for (const [id, name] of serverNames(scenario)) shown.set(id, name);
+  const shown = areShort ? names : new Map(clients);
   return shown.size > 0 ? { names: shown } : {};
 }

@@ -301,7 +301,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
 
 /** The mode to which *Ask the logs* will return. */
 function coveredMode({ scene: { mode }, covered }: State): State['covered'] {
-  if (mode.type === 'play') return { ...mode, question: null };
+  if (mode.type === 'play')
+    return mode.question === null ? mode : { ...mode, question: null, clientNames: null };
   return mode.type === 'logs' ? covered : mode;
 }
 

@@ -48,8 +48,8 @@ export async function usedPage(link: string, isEmbedded = false) {
       control(name, selector).dispatchEvent(new MouseEvent('click', { bubbles: true }));
       await page.settle();
     },
-    async fill(name: Name, value: string) {
-      const field = Object.assign(control(name, 'input, select'), { value });
+    async fill(name: Name, value: string, selector = 'input, select') {
+      const field = Object.assign(control(name, selector), { value });
       for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
       await page.settle();
     },

@@ -1,7 +1,7 @@
 // The sizes of a table of logs. The cells shrink until the table fits its area, but not below what a finger can hit: then the area scrolls.
 
 import { clamp, round } from '../geometry.ts';
-import type { LogGrid } from '../logs/grid.ts';
+import { type LogGrid, nameEnd } from '../logs/grid.ts';
 import { textWidth } from '../text-size.ts';
 import type { Size } from '../types.ts';
 
@@ -11,6 +11,7 @@ export type VerdictPlace = 'beside' | 'stacked' | 'below' | 'brief' | 'none';
 export interface TableShape {
   readonly rows: number;
   readonly columns: number;
+  readonly widestName: string;
   readonly highestTerm: number;
   readonly highestIndex: number;
   /** What follows each log. */
@@ -74,15 +75,19 @@ export const hidesRows = ({ top, pitch }: TableLayout, rows: number, area: Size)
   top + rows * pitch > area.height;
 
 function layOut(shape: TableShape, area: Size, verdicts: VerdictPlace, isSmall: boolean): TableLayout {
-  const { rows, columns, highestTerm, highestIndex } = shape;
+  const { rows, columns, widestName, highestTerm, highestIndex } = shape;
   const type = isSmall ? 13 : 17;
   const dot = verdicts === 'beside' ? type + 6 : isSmall ? 13 : 16;
-  const [left, top, foot] = [2.3 * type, 1.7 * type, shape.hasFoot ? 2.4 * type : 2];
+  const left = Math.max(2.3 * type, nameEnd(widestName, type));
+  const [top, foot] = [1.7 * type, shape.hasFoot ? 2.4 * type : 2];
   const words = textWidth(LONGEST_VERDICT, type) + 2;
   const votes = rows * dot;
   const side = {
     beside: Math.max(words + type + votes, textWidth(VOTES_HEADING, type - 2)),
-    stacked: shape.side === 'boxes' ? textWidth('✓ S1 can win', type, true) + type : Math.max(words, votes),
+    stacked:
+      shape.side === 'boxes'
+        ? textWidth(`✓ ${widestName} can win`, type, true) + type
+        : Math.max(words, votes),
     brief: textWidth('yes', type, true),
     below: 0,
     none: 0,

@@ -3,17 +3,23 @@
 import { svg, type TemplateResult } from 'lit-html';
 import type { Reign } from '../../generated/outlook.ts';
 import { clamp } from '../geometry.ts';
-import { cellAt, cellShapes, rowHead, translate } from '../logs/grid.ts';
+import { cellAt, cellShapes, nameEnd, rowHead, translate } from '../logs/grid.ts';
 import { classes } from '../selectable.ts';
 import { type Size, termClass } from '../types.ts';
 import { termGrid } from './layout.ts';
 
-/** The room for the names of the servers. */
-export const NAMES_WIDTH = 30;
+const LARGEST_TYPE = 15;
 
-export function reignLogs({ term, leader, writes, copies, logs }: Reign, cell: Size): TemplateResult {
+/** The room for the names of the servers. */
+export const namesWidth = (widestName: string): number => Math.max(30, nameEnd(widestName, LARGEST_TYPE) - 2);
+
+export function reignLogs(
+  { term, leader, writes, copies, logs }: Reign,
+  cell: Size,
+  left: number,
+): TemplateResult {
   const count = Math.max(...logs.map(({ length }) => length));
-  const grid = termGrid(NAMES_WIDTH, count, cell, clamp(Math.floor(cell.height / 2), 11, 15));
+  const grid = termGrid(left, count, cell, clamp(Math.floor(cell.height / 2), 11, LARGEST_TYPE));
   const rows = logs.map((log, at) => {
     const leads = at + 1 === leader;
     const firstNew = leads
@@ -25,5 +31,5 @@ export function reignLogs({ term, leader, writes, copies, logs }: Reign, cell: S
     );
     return svg`<g class=${classes('log-row', termClass(term), leads && 'leader')} transform="translate(0 ${at * grid.row})">${rowHead(`S${at + 1}`, grid)}${entries}</g>`;
   });
-  return svg`<svg class="picture logs reign" aria-hidden="true" width=${NAMES_WIDTH + count * grid.column} height=${logs.length * grid.row}>${rows}</svg>`;
+  return svg`<svg class="picture logs reign" aria-hidden="true" width=${left + count * grid.column} height=${logs.length * grid.row}>${rows}</svg>`;
 }

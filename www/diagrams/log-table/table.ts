@@ -15,7 +15,6 @@ import {
 } from '../../explain/logs/table.ts';
 import type { Cell, Fate } from '../../generated/outlook.ts';
 import { shortcutKey } from '../../keyboard/shortcut-key.ts';
-import { nameOf } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import {
   cellAt,
@@ -33,7 +32,7 @@ import { textWidth } from '../text-size.ts';
 import { type Size, termClass } from '../types.ts';
 import { keyAction } from './keys.ts';
 import { FOOT_WIDTH, layOutTable, type TableLayout, termGrid, VOTES_HEADING } from './layout.ts';
-import { tableNames } from './names.ts';
+import { named, widestName } from './names.ts';
 import { canAddEntry, canAddServer, type LogTable, type TableAction } from './types.ts';
 import { choiceBox, spokenVerdict, verdict } from './verdicts.ts';
 
@@ -62,7 +61,14 @@ export function tableLayout(table: LogTable, area: Size): TableLayout {
   const highest = { highestTerm: highestTerm(asked), highestIndex: shownIndex(asked, longest) };
   const side = choosing === 'servers' ? 'boxes' : candidacies ? 'verdicts' : 'none';
   return layOutTable(
-    { rows: asked.logs.length, columns, ...highest, side, hasFoot: isEditable || !!fates },
+    {
+      rows: asked.logs.length,
+      columns,
+      widestName: widestName(asked),
+      ...highest,
+      side,
+      hasFoot: isEditable || !!fates,
+    },
     area,
   );
 }
@@ -120,15 +126,15 @@ function row(server: number, drawing: Drawing): TemplateResult {
   const name = `S${server}${candidacy ? `: ${spokenVerdict(candidacy, table.asked)}` : ''}${isWrong ? '; you answered differently' : ''}`;
   const choose = () => act({ type: 'chosen', cell: own });
   const head = svg`<rect class="hit" width=${round(layout.left)} height=${layout.row} />
-    <rect class="focus" x="1.5" y="1.5" width=${round(layout.left - 3)} height=${layout.row - 3} rx="5" />${rowHead(nameOf(tableNames(table.asked), serverName(server)), layout)}`;
+    <rect class="focus" x="1.5" y="1.5" width=${round(layout.left - 3)} height=${layout.row - 3} rx="5" />${rowHead(named(table.asked, serverName(server)), layout)}`;
   const next = { server, index: logOf(table.asked, server).length + 1 };
-  return svg`<g role="row" aria-label="Log of ${serverName(server)}" transform="translate(0 ${rowTop(server, layout)})">
+  return svg`<g role="row" aria-label="Log of ${named(table.asked, serverName(server))}" transform="translate(0 ${rowTop(server, layout)})">
     ${isChosen && table.choosing !== 'servers' ? svg`<rect class="band" width=${layout.width} height=${layout.pitch} rx="6" />` : nothing}
     ${gridCell(own, { role: 'rowheader', name, look, isChosen }, drawing, head)}
     ${logOf(table.asked, server).map((_, at) => entry({ server, index: at + 1 }, drawing))}
     ${canAddEntry(table, server) ? addition(next, `Add an entry to S${server}`, '+', layout, drawing) : nothing}
     ${candidacy ? svg`<g class=${classes('verdict', isWrong && 'wrong')} aria-hidden="true" @click=${choose}>${verdict(candidacy, table.asked, layout)}</g>` : nothing}
-    ${table.choosing === 'servers' ? choiceBox(server, isChosen, layout, choose) : nothing}
+    ${table.choosing === 'servers' ? choiceBox(named(table.asked, serverName(server)), isChosen, layout, choose) : nothing}
   </g>`;
 }
 
@@ -173,7 +179,7 @@ function strike(term: number, grid: LogGrid): TemplateResult {
 
 function addition(cell: Cell, name: string, text: string, grid: LogGrid, drawing: Drawing): TemplateResult {
   const centre = { x: grid.cell.width / 2, y: grid.cell.height / 2 };
-  const shapes = svg`${cellShapes({}, grid)}${label(text, centre, grid.fontSize - 1, 'soft')}<title>${name}</title>`;
+  const shapes = svg`${cellShapes({}, grid)}${label(text, centre, grid.fontSize - 1, 'soft')}<title>${named(drawing.table.asked, name)}</title>`;
   return gridCell(
     cell,
     { role: 'gridcell', name, look: 'addition' },
@@ -197,7 +203,7 @@ function gridCell(
 ): TemplateResult {
   const { role, name, look, isChosen = false } = looks;
   const isCursor = isSameCell(table.cursor, cell);
-  return svg`<g id=${idOf(cell)} role=${role} aria-label=${name} aria-selected=${isChosen} class=${classes(look, isChosen && 'selected', isCursor && 'cursor')}
+  return svg`<g id=${idOf(cell)} role=${role} aria-label=${named(table.asked, name)} aria-selected=${isChosen} class=${classes(look, isChosen && 'selected', isCursor && 'cursor')}
       ${ref(isCursor ? reveal : undefined)} @click=${() => act({ type: 'chosen', cell })}>${shapes}</g>`;
 }
 
@@ -211,7 +217,8 @@ function foot(drawing: Drawing): TemplateResult {
   const server = table.asked.logs.length + 1;
   const { fontSize } = layout;
   const top = rowTop(server, layout) + 2;
-  const text = layout.width >= (FOOT_WIDTH + 3) * fontSize ? '+ server' : `+ S${server}`;
+  const brief = table.asked.names?.length ? '+' : `+ S${server}`;
+  const text = layout.width >= (FOOT_WIDTH + 3) * fontSize ? '+ server' : brief;
   const button = {
     width: round(textWidth(text, fontSize) + fontSize),
     height: round(layout.height - top - 1),

@@ -1,7 +1,6 @@
 // Draws what follows a log in the table: whether its server can win and with whose votes, or a box for the reader's guess.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { serverName } from '../../explain/format.ts';
 import { type AskedLogs, isDown, servers } from '../../explain/logs/table.ts';
 import type { Candidacy } from '../../generated/outlook.ts';
 import { round } from '../geometry.ts';
@@ -9,6 +8,7 @@ import { cellShapes, label, translate } from '../logs/grid.ts';
 import { classes } from '../selectable.ts';
 import { textWidth } from '../text-size.ts';
 import { LONGEST_VERDICT, type TableLayout } from './layout.ts';
+import { initialsOf } from './names.ts';
 
 /** A smaller dot has no room for the number of its server. */
 const NUMBERED_DOT = 19;
@@ -48,20 +48,20 @@ export function verdict(
   const hit = svg`<rect class="hit" transform=${translate(area)} width=${round(area.width)} height=${area.height} />`;
   const wordsLook = candidacy.wins ? 'start strong' : 'start soft';
   if (verdicts === 'brief') return svg`${hit}${label(candidacy.wins ? 'yes' : 'no', words, type, wordsLook)}`;
-  const letters = asked.names?.every(({ length }) => length === 1) ? asked.names : undefined;
+  const initials = dot >= NUMBERED_DOT ? initialsOf(asked) : undefined;
   const dots = logs.map((_, at) => {
     const centre = { x: first.x + (at + 0.5) * dot, y: first.y };
     const votes = candidacy.votes.includes(at + 1);
     const look = classes('vote', votes && (candidacy.wins ? 'winning' : 'given'));
     return absence || learners.includes(at + 1)
       ? nothing
-      : svg`<g class=${look}><circle cx=${round(centre.x)} cy=${round(centre.y)} r=${dot / 2 - 1.5} />${votes && dot >= NUMBERED_DOT ? label(letters?.[at] ?? String(at + 1), centre, dot / 2, '') : nothing}</g>`;
+      : svg`<g class=${look}><circle cx=${round(centre.x)} cy=${round(centre.y)} r=${dot / 2 - 1.5} />${votes && initials ? label(initials[at] ?? '', centre, dot / 2, '') : nothing}</g>`;
   });
   return svg`${hit}${label(absence ?? wordsOf(candidacy), words, type, wordsLook)}${dots}`;
 }
 
 export function choiceBox(
-  server: number,
+  name: string,
   isChosen: boolean,
   layout: TableLayout,
   choose: () => void,
@@ -73,6 +73,6 @@ export function choiceBox(
     event.preventDefault();
     choose();
   };
-  return svg`<g role="gridcell"><g class=${classes('guess', isChosen && 'chosen')} role="checkbox" tabindex="0" aria-checked=${isChosen} aria-label="${serverName(server)} can win"
-    @click=${choose} @keydown=${pressed} transform=${translate({ x: layout.right, y: 2 })}>${cellShapes({}, { ...layout, cell })}${label(`${isChosen ? '✓ ' : ''}S${server} can win`, centre, layout.fontSize, '')}</g></g>`;
+  return svg`<g role="gridcell"><g class=${classes('guess', isChosen && 'chosen')} role="checkbox" tabindex="0" aria-checked=${isChosen} aria-label="${name} can win"
+    @click=${choose} @keydown=${pressed} transform=${translate({ x: layout.right, y: 2 })}>${cellShapes({}, { ...layout, cell })}${label(`${isChosen ? '✓ ' : ''}${name} can win`, centre, layout.fontSize, '')}</g></g>`;
 }

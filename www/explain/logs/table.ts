@@ -11,7 +11,7 @@ export interface AskedLogs extends LogsQuestion {
   readonly firstIndex?: number;
   /** The servers that stay down during the next election, in order. */
   readonly down?: readonly number[];
-  /** The names that the first servers have in their run. All sentences say S1, and the view replaces that. */
+  /** The names that the first servers have in their run or in a pasted text. All sentences say S1, and the view replaces that. */
   readonly names?: readonly string[];
 }
 

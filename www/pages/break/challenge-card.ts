@@ -1,14 +1,17 @@
 // What the task card says in a challenge.
 
-import { html } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { type Engine, parseScenario } from '../../engine/engine.ts';
 import { timedSettings } from '../../engine/scenario.ts';
 import { settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
 import { headline } from '../../explain/harm.ts';
 import type { Frame, Scenario } from '../../generated/engine.ts';
-import type { TaskCard } from '../../panels/puzzle/task-card.ts';
+import { type TaskCard, taskCard } from '../../panels/puzzle/task-card.ts';
 import { answerUrl } from '../../scenario/answer-url.ts';
-import type { StoryboardPanel } from '../../shell/storyboard.ts';
+import { showShareDialog } from '../../shell/share-dialog.ts';
+import type { Dispatch } from '../../state/actions.ts';
+import { type Hint, hintsFor } from './hints.ts';
 import type { FoundRun } from './search.ts';
 import { commandsUsed } from './solution.ts';
 import { commandCount } from './words.ts';
@@ -18,8 +21,9 @@ export interface Challenge {
   /** What the search has found, and its scenario. */
   readonly solution: FoundRun;
   readonly scenario: Scenario;
-  /** One for each command of the solution. */
-  readonly hints: readonly string[];
+  /** Where the playhead begins. */
+  readonly startUs: number;
+  readonly hints: readonly Hint[];
   /** The number of commands to reach. */
   readonly beat: number;
 }
@@ -45,14 +49,36 @@ export function progressIn(scenario: Scenario, frame: Frame, challenge: Challeng
   };
 }
 
-/** The times of a solution's commands matter only if a timer can run out between them. */
-export const needsTimes = ({ settings, endUs }: Scenario): boolean =>
-  settingValue(settings, 'election-timeout').minUs < endUs;
+/** An earlier timeout would count as part of *Start*, and not as a move that *Start over* removes. */
+const AFTER_SETUP_US = 200_000;
 
-export function hintsFor(solution: Scenario, panels: readonly StoryboardPanel[]): string[] {
-  return panels
-    .filter(({ isCommand }) => isCommand)
-    .map(({ text, frame }) => (needsTimes(solution) ? `At ${duration(frame.atUs)}: ${text}` : text));
+export function challengeOf(
+  engine: Pick<Engine, 'open'>,
+  rule: string,
+  solution: FoundRun,
+  beat = solution.commands,
+): Challenge {
+  const scenario = parseScenario(solution.text);
+  // A solution can begin later only if no timer runs out before its end.
+  const canWait = settingValue(scenario.settings, 'election-timeout').minUs > scenario.endUs + AFTER_SETUP_US;
+  const startUs = canWait ? AFTER_SETUP_US : 0;
+  return { rule, solution, scenario, startUs, hints: hintsFor(engine, solution.text, startUs), beat };
+}
+
+const SAME_MOMENT_US = 100;
+
+/** Most commands work only at the right moment, which the timeline is too coarse to hit. */
+function hintList(hints: readonly Hint[], { script }: Scenario, dispatch: Dispatch): TemplateResult {
+  function goTo(hintUs: number): void {
+    // Commands of one moment follow each other by microseconds. Before such a command, the next one would replace it.
+    const last = script.findLast(({ atUs }) => hintUs <= atUs && atUs < hintUs + SAME_MOMENT_US);
+    dispatch({ type: 'scrubbed', atUs: last?.atUs ?? hintUs });
+  }
+  const row = ({ atUs, text, where }: Hint) =>
+    html`<li>At <button type="button" class="link" title="Go to this time" @click=${() => goTo(atUs)}>${duration(atUs)}</button>: ${text}
+      ${where ? html`<span class="task-where">(${where})</span>` : nothing}</li>`;
+  return html`<p class="task-note"><b>Hints:</b> Click a time to go there, then give its command.</p>
+    <ol class="task-hints">${hints.map(row)}</ol>`;
 }
 
 export function challengeCard(challenge: Challenge, progress: ChallengeProgress, hints: number): TaskCard {
@@ -60,13 +86,11 @@ export function challengeCard(challenge: Challenge, progress: ChallengeProgress,
   const { commands, isDone, hasLeft } = progress;
   const used =
     commands > beat ? `${commandCount(commands)} used` : `${commands} of ${commandCount(beat)} used`;
-  const hint = challenge.hints.slice(0, hints).join(' ');
   return {
-    place: html`<a class="link" href="?break=${rule}">Break Raft</a> › ${used}`,
+    place: html`<a class="link" href="?break=${rule}">Break Raft</a>${hasLeft ? nothing : ` › ${used}`}`,
     task: 'One rule is off. Can you make this happen?',
     parts: [{ text: headline(solution), isMet: false }],
     advice: commands === 0 ? 'Any command is allowed. Click a server to begin.' : undefined,
-    hint,
     hasMoreHints: hints < challenge.hints.length,
     freePlay: hasLeft ? 'Another scenario is open, or the rule is on again.' : undefined,
     solved: isDone
@@ -77,6 +101,37 @@ export function challengeCard(challenge: Challenge, progress: ChallengeProgress,
         }
       : undefined,
   };
+}
+
+interface CardState {
+  /** How many hints the reader has asked for. */
+  readonly hints: number;
+  readonly isBrief: boolean;
+  readonly showHint: () => void;
+  readonly dispatch: Dispatch;
+}
+
+export function drawChallenge(
+  challenge: Challenge,
+  { scenario, frame }: { scenario: Scenario; frame: Frame },
+  { hints, isBrief, showHint, dispatch }: CardState,
+): TemplateResult {
+  const { rule, beat } = challenge;
+  const progress = progressIn(scenario, frame, challenge);
+  const hint = hints > 0 ? hintList(challenge.hints.slice(0, hints), scenario, dispatch) : undefined;
+  return taskCard(
+    { ...challengeCard(challenge, progress, hints), hint, isBrief },
+    {
+      showHint,
+      showSolution: `?break=${rule}&plain`,
+      challengeOthers: () =>
+        showShareDialog({
+          link: new URL(`?break=${rule}&challenge=${progress.commands}`, location.href).href,
+          about: 'It challenges somebody to break Raft with as few commands as you did.',
+        }),
+      goBack: `?break=${rule}&challenge=${beat}`,
+    },
+  );
 }
 
 function score(commands: number, beat: number): string {

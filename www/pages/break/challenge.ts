@@ -1,9 +1,8 @@
 // The element <raft-challenge>: the stage with a rule off, on which the reader tries to do the harm in as few commands as the search.
 // `?break=RULE&challenge=5` opens the challenge to do it with five commands. The URL also keeps the reader's run and their hints.
 
-import { engine, parseScenario } from '../../engine/engine.ts';
+import { engine } from '../../engine/engine.ts';
 import { RULES } from '../../generated/rules.ts';
-import { taskCard } from '../../panels/puzzle/task-card.ts';
 import { PRESENT } from '../../panels/stage/present-code.ts';
 import { immediateLink } from '../../scenario/links.ts';
 import { COUNT, oneOf, TIME } from '../../scene/formats.ts';
@@ -12,7 +11,6 @@ import { lendBarEnd, offerShare } from '../../shell/bar.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage } from '../../shell/page.ts';
 import { readParameters, writeParameters } from '../../shell/parameters.ts';
-import { showShareDialog } from '../../shell/share-dialog.ts';
 import { showsBoard } from '../../state/flow.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
@@ -20,15 +18,11 @@ import { sheetOf } from '../../style/sheets.ts';
 import style from '../../style/stage-task.css?inline';
 import { RaftPlayground } from '../play/element.ts';
 import type { Opening } from '../play/link-opener.ts';
-import { type Challenge, challengeCard, hintsFor, needsTimes, progressIn } from './challenge-card.ts';
-import { tellHarm } from './rescue.ts';
+import { type Challenge, challengeOf, drawChallenge, progressIn } from './challenge-card.ts';
 import { type FoundRun, startSearch } from './search.ts';
 import { solutionOf, startOf } from './solution.ts';
 
 export const createChallenge = (): HTMLElement => createPage('raft-challenge', ChallengeStage);
-
-/** An earlier timeout would count as part of *Start*, and not as a move that *Start over* removes. */
-const AFTER_SETUP = '200ms';
 
 const searchWithout = (rule: string): Promise<FoundRun | null> =>
   new Promise((resolve, failed) => {
@@ -81,46 +75,28 @@ class ChallengeStage extends RaftPlayground {
     const [loaded, solution] = await Promise.all([engine(), searchWithout(rule)]).catch(() => []);
     // That page says why the search has failed, or shows the harm for which there is no challenge.
     if (!loaded || !solution) return location.replace(`?break=${rule}&plain`);
-    const scenario = parseScenario(solution.text);
-    const hints = hintsFor(scenario, tellHarm(loaded, solution, rule).panels);
-    const challenge = { rule, solution, scenario, hints, beat: parameters.challenge || solution.commands };
+    const challenge = challengeOf(loaded, rule, solution, parameters.challenge || undefined);
     this.#challenge = challenge;
     this.#hints = parameters.hints ?? 0;
-    this.setHost({ challengeCard: (run, isBrief) => this.#card(challenge, run, isBrief) });
+    const showHint = () => {
+      this.#hints += 1;
+      this.act({ type: 'sceneChanged', changes: {} });
+    };
+    this.setHost({
+      challengeCard: (run, isBrief) =>
+        drawChallenge(challenge, run, { hints: this.#hints, isBrief, showHint, dispatch: this.act }),
+    });
   }
 
   protected override opening(): Opening {
-    const { solution, scenario } = this.#challenge ?? {};
+    const { solution, startUs } = this.#challenge ?? {};
     const attributes = new Map([['view', 'stage']]);
-    if (this.#fragment === '' && scenario && !needsTimes(scenario)) attributes.set('at', AFTER_SETUP);
+    if (this.#fragment === '' && startUs) attributes.set('at', TIME.write(startUs));
     return {
       url: { query: '', fragment: this.#fragment },
       source: { text: startOf(solution?.text ?? '') },
       attributes,
     };
-  }
-
-  #card(
-    challenge: Challenge,
-    { scenario, frame }: Pick<ViewModel, 'scenario' | 'frame'>,
-    isBrief: boolean,
-  ): unknown {
-    const { rule, beat } = challenge;
-    const progress = progressIn(scenario, frame, challenge);
-    const actions = {
-      showHint: () => {
-        this.#hints += 1;
-        this.act({ type: 'sceneChanged', changes: {} });
-      },
-      showSolution: `?break=${rule}&plain`,
-      challengeOthers: () =>
-        showShareDialog({
-          link: new URL(`?break=${rule}&challenge=${progress.commands}`, location.href).href,
-          about: 'It challenges somebody to break Raft with as few commands as you did.',
-        }),
-      goBack: `?break=${rule}&challenge=${beat}`,
-    };
-    return taskCard({ ...challengeCard(challenge, progress, this.#hints), isBrief }, actions);
   }
 
   protected override shown(viewModel: ViewModel, state: State): void {

@@ -36,10 +36,15 @@ const REDRAW_MS = 120;
 /** How long the page may merge results before it does something else. */
 const MERGE_MS = 20;
 
+/** What an entry of the history keeps beyond its URL, which has only the experiment that ran. */
+interface Edit {
+  readonly text: string;
+}
+
 export const create = (): HTMLElement => createPage('raft-experiments', ExperimentsPage);
 
 class ExperimentsPage extends Page {
-  readonly #history = new PageHistory('experiments');
+  readonly #history = new PageHistory<Edit>('experiments');
   #engine: Engine | null = null;
   #chosen: BuiltIn | null = null;
   #draft = draftOf('');
@@ -79,7 +84,7 @@ class ExperimentsPage extends Page {
     });
     this.#form = chart ?? null;
     this.#chosen = location.hash.length > 1 ? null : (named ?? null);
-    if (this.#chosen !== null) this.#draft = draftOf(this.#chosen.text);
+    this.#draft = draftOf(this.#history.state?.text ?? this.#chosen?.text ?? '');
   }
 
   protected override async shared(): Promise<Shared> {
@@ -101,7 +106,7 @@ class ExperimentsPage extends Page {
       this.#fail(thrown);
       return;
     }
-    await (this.#chosen === null ? this.#follow() : this.#run(this.#form));
+    await (this.#chosen === null ? this.#follow() : this.#run(this.#chosen.text, this.#form));
   }
 
   /** Opens the link in the address. */
@@ -112,9 +117,10 @@ class ExperimentsPage extends Page {
       const link = await openLink(this.#engine, hash);
       if (link === null)
         throw new Error('This URL does not contain an experiment: after the #, a link begins with “raft+1”.');
-      this.#chosen = null;
-      this.#draft = draftOf(link.text);
-      await this.#run(this.#form);
+      if (hash !== location.hash) return;
+      const linked = draftOf(link.text);
+      if (this.#history.state === null) this.#draft = linked;
+      await this.#run(linked.text, this.#form);
     } catch (thrown) {
       this.#fail(thrown);
     }
@@ -126,9 +132,8 @@ class ExperimentsPage extends Page {
     this.requestRender();
   }
 
-  /** Runs the text in the editor. If it has an error, shows where, and keeps the results so far. */
-  async #run(form: Form | null = null): Promise<void> {
-    const { text } = this.#draft;
+  /** If the text has an error, shows where, and keeps the results so far. */
+  async #run(text: string, form: Form | null = null): Promise<void> {
     this.#latest += 1;
     const number = this.#latest;
     this.#failure = this.#error = null;
@@ -139,6 +144,8 @@ class ExperimentsPage extends Page {
     }
     try {
       this.#engine.formatScenario(text); // throws an error with its place in the text
+      // The question and the conclusion of a built-in experiment are about its own values.
+      this.#chosen = BUILT_IN.find((one) => one.text === text) ?? null;
       this.#results?.close();
       this.#results = this.#outcome = null;
       const results = await Results.begin(text, () => this.#progress());
@@ -173,10 +180,11 @@ class ExperimentsPage extends Page {
     const { text } = this.#results ?? {};
     if (text === undefined) return;
     const chart = writeParameters({ chart: this.#form });
-    const known = BUILT_IN.find((one) => one.text === text);
+    const known = this.#chosen;
     const link = known ? null : await new LinkMaker(engine).make({ text }, {}, false);
+    if (text !== this.#results?.text) return;
     const address = known ? `?experiments=${known.name}${chart}` : `?experiments${chart}#${link ?? ''}`;
-    this.#history.replace(address);
+    this.#history.replace(address, this.#history.state);
     this.#isTooLong = !known && link === null;
   }
 
@@ -221,16 +229,21 @@ class ExperimentsPage extends Page {
 
   readonly #actions: ExperimentsActions = {
     choose: (name) => {
-      this.#chosen = BUILT_IN.find((one) => one.name === name) ?? this.#chosen;
-      this.#draft = draftOf(this.#chosen?.text ?? '');
-      void this.#run();
+      const chosen = BUILT_IN.find((one) => one.name === name);
+      if (!chosen) return;
+      if (chosen !== this.#chosen || chosen.text !== this.#draft.text)
+        this.#history.push(`?experiments=${name}`);
+      this.#chosen = chosen;
+      this.#draft = draftOf(chosen.text);
+      void this.#run(chosen.text);
     },
     edit: (draft) => {
       if (draft.text !== this.#draft.text) this.#error = null;
       this.#draft = draft;
+      this.#history.replace(location.href, { text: draft.text });
       this.requestRender();
     },
-    run: () => void this.#run(),
+    run: () => void this.#run(this.#draft.text),
     stop: () => {
       this.#results?.stop();
       this.#progress();

@@ -17,7 +17,7 @@ import type { Row } from './rows.ts';
 /** What the page shows. */
 export interface ExperimentsView {
   readonly builtIn: readonly BuiltIn[];
-  /** The experiment that the text in the editor began as; `null` if it came with a link. */
+  /** The built-in experiment that runs; `null` for any other text. */
   readonly chosen: BuiltIn | null;
   readonly draft: Draft;
   readonly error: ParseErrorFrame | null;

@@ -9,14 +9,13 @@ import { icons } from '../../panels/icons.ts';
 import { withCode } from '../../panels/with-code.ts';
 import { demandOf } from './explain.ts';
 import { isViolation } from './gravity.ts';
-import { brokenLines, failedOutput, lineCount, lineLink, type Props } from './parts.ts';
+import { brokenLines, failedOutput, lineCount, lineLink, named, type Props } from './parts.ts';
 
 export function checks(props: Props): TemplateResult {
   const {
     file,
     replay: { run },
   } = props;
-  const renamed = run.servers.filter(({ id, printed }) => id !== printed);
   const gravestFirst = [...run.findings.filter(isViolation), ...run.findings];
   const judged = new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
   const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
@@ -26,7 +25,7 @@ export function checks(props: Props): TemplateResult {
     ${section('Observations', run.observations)}
     ${run.observations.length === 0 ? nothing : html`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
-    ${run.safeSteps.map((step) => note(props, step))}
+    ${run.safeSteps.map((step) => named(props, note(props, step)))}
     ${file.brokenCount === 0 ? nothing : html`<h2>Only partly parsed</h2>${brokenLines(file)}`}
     ${section('Notes', [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -34,7 +33,6 @@ export function checks(props: Props): TemplateResult {
     <p>${run.simulation ? NOT_DRAWN : 'A trace does not show disks, timers or cut links. They are neither drawn nor judged.'}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : ' in the whole run'}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
-    ${renamed.length === 0 ? nothing : html`<h2>Names</h2><p>${list(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 }
 

@@ -9,7 +9,7 @@ import type { Answer } from './answer.ts';
 import { type Continuation, differences, findingAt } from './continuation.ts';
 import { brokenCheck, demandOf, evidenceOf, sentenceOf } from './explain.ts';
 import { type Moment, momentAt, stillFrame } from './frames.ts';
-import { area, capital, lineLink, type Props, uiFor } from './parts.ts';
+import { area, capital, lineLink, named, type Props, uiFor } from './parts.ts';
 import { entriesOf, type Replay } from './replay.ts';
 
 /** What has become of a continuation. */
@@ -34,9 +34,9 @@ export function comparison(
 ): TemplateResult {
   const finding = findingAt(props.replay, props.at);
   return html`<div class="comparison ${props.replay.names.length <= 3 ? 'few' : ''}">
-    <section class="card" aria-label="What happened">${happened(props, finding)}</section>
+    <section class="card" aria-label="What happened">${named(props, happened(props, finding))}</section>
     <section class="card" aria-label="What the built-in Raft does">
-      ${typeof continued === 'string' ? html`<p role="status">${continued}</p>` : builtIn(props, continued, finding, clipboard)}
+      ${typeof continued === 'string' ? html`<p role="status">${named(props, continued)}</p>` : builtIn(props, continued, finding, clipboard)}
     </section>
   </div>`;
 }
@@ -75,17 +75,20 @@ function builtIn(
     idle: `Copy the ${link ? 'link' : 'scenario'}`,
   };
   return html`<div class="told"><h2>What the built-in Raft does</h2>
-      <p class="soft">${continuation.start}</p>
+      <p class="soft">${named(props, continuation.start)}</p>
       ${
         answer
-          ? html`<ol>${answer.story.map((sentence) => html`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : nothing}`
+          ? named(
+              props,
+              html`<ol>${answer.story.map((sentence) => html`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : nothing}`,
+            )
           : html`<p>This file contains no simulation. Paste this scenario into the playground, or pass it to <code class="mono">raft run</code>.</p>`
       }</div>
     ${answer ? logs({ ...props, state: { ...props.state, finding: null } }, 'answer', answer) : html`<pre class="quoted">${continuation.text}</pre>`}
     <div class="row wrap">
       ${link ? html`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : nothing}
       <button type="button" class="button" aria-live="polite" @click=${() => clipboard.copy(link ?? continuation.text)}>${copy[clipboard.copied ?? 'idle']}</button>
-      <span class="soft aside">${differences(continuation)}</span>
+      <span class="soft aside">${differences(continuation, props.replay.printed)}</span>
     </div>`;
 }
 

@@ -134,8 +134,9 @@ function keptIndices(logs: readonly (readonly LinkedEntry[])[], about: number): 
 }
 
 /** How the scenario differs from the trace in names and numbers. */
-export function differences({ order, indices }: Continuation): string {
-  const renamed = order.flatMap((name, i) => (name === `S${i + 1}` ? [] : `${name} is S${i + 1}`));
+export function differences({ order, indices }: Continuation, printed?: Replay['printed']): string {
+  const shown = order.map((name) => printed?.get(name) ?? name);
+  const renamed = shown.flatMap((name, i) => (name === `S${i + 1}` ? [] : `${name} is S${i + 1}`));
   const longest = indices.at(-1) ?? 0;
   return [
     renamed.length === 0 ? '' : `In the scenario, ${list(renamed)}.`,

@@ -7,26 +7,23 @@ import type { RecordedMessage } from '../../generated/recording.ts';
 import { answer, type Fact, facts, notAvailable } from '../../panels/facts.ts';
 import { icons } from '../../panels/icons.ts';
 import { fateOf, logEnd, titleOf, whyNotCommitted } from './explain.ts';
-import { lineLink, type Props } from './parts.ts';
+import { lineLink, named, type Props } from './parts.ts';
 import { conditionOf } from './world.ts';
 
 export function inspector(props: Props): TemplateResult | typeof nothing {
   const [title, body] = about(props, props.state.selection) ?? [];
   if (title === undefined) return nothing;
   return html`<section class="card selection" aria-label="Inspector"><div class="panel" tabindex="0">
-    <div class="titled"><h2 class="inspect-title">${title}</h2>
+    <div class="titled"><h2 class="inspect-title">${named(props, title)}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => props.dispatch({ type: 'selectionCleared' })}>${icons.close}</button></div>
     ${body}</div></section>`;
 }
 
 function about(props: Props, selection: Selection | null): [title: string, body: TemplateResult] | null {
-  const { servers, messages } = props.replay.run;
+  const { messages } = props.replay.run;
   switch (selection?.type) {
     case 'server':
-      return [
-        `Server ${servers.find(({ id }) => id === selection.id)?.printed}`,
-        aboutServer(props, selection.id),
-      ];
+      return [`Server ${selection.id}`, aboutServer(props, selection.id)];
     case 'entry':
       return [
         `Entry ${selection.index} of ${selection.server}`,
@@ -54,11 +51,11 @@ function aboutServer(props: Props, name: Name): TemplateResult {
     ['condition', unpowered ? 'no power' : up ? paused && 'paused' : 'crashed'],
     ['role', up && (role === 'preCandidate' ? 'pre-candidate' : role)],
     ['currentTerm', state.term],
-    ['votedFor', state.vote],
+    ['votedFor', named(props, state.vote)],
     ['log', replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
     ['snapshot', state.base && `up to entry ${state.base[0]}, term ${state.base[1]}`],
     ['commitIndex', replay.run.judged.includes('MonotonicCommit') && state.commit],
-    ['voters', state.voters && list(state.voters)],
+    ['voters', state.voters && named(props, list(state.voters))],
     ['last change', lineLink(props, changed)],
   ])}<code class="quoted">${replay.step(changed).text}</code>`;
 }
@@ -75,9 +72,9 @@ function aboutEntry(props: Props, name: Name, index: number): TemplateResult {
   return html`${known([
     ['command', entry.text !== '' && html`<span class="mono">${entry.text}</span>`],
     ['term', entry.term],
-    ['held by', list(replay.holders(entry, at))],
+    ['held by', named(props, list(replay.holders(entry, at)))],
     ['committed in', why === null && committed !== undefined && lineLink(props, committed)],
-  ])}${answer('Why is this not known to be committed?', why)}`;
+  ])}${answer('Why is this not known to be committed?', named(props, why))}`;
 }
 
 function aboutMessage(props: Props, message: RecordedMessage): TemplateResult {
@@ -89,6 +86,6 @@ function aboutMessage(props: Props, message: RecordedMessage): TemplateResult {
     ['answer', success !== null && (success ? 'yes' : 'no')],
     ['sent in', lineLink(props, sent)],
     ['received in', received === null ? `no ${props.replay.unit}` : lineLink(props, received)],
-  ])}${answer('Why does it not arrive?', fateOf(message))}${answer('Why is this a guess?', isGuessed ? 'Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
+  ])}${answer('Why does it not arrive?', named(props, fateOf(message)))}${answer('Why is this a guess?', isGuessed ? 'Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one.' : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 }

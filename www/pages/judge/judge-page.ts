@@ -186,7 +186,9 @@ class JudgePage extends Page {
   readonly #received = (event: Event): void => {
     const { dataTransfer, clipboardData } = event as DragEvent & ClipboardEvent;
     const [target] = event.composedPath();
-    if (!dataTransfer && target instanceof HTMLTextAreaElement && target.value !== '') return; // the reader edits lines
+    const isField = target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
+    const awaitsTrace = isField && target.name === 'lines' && target.value === '';
+    if (!dataTransfer && isField && target.matches(':read-write') && !awaitsTrace) return;
     event.preventDefault();
     const data = dataTransfer ?? clipboardData;
     const given = data?.files.length ? [...data.files] : [data?.getData('text') ?? ''];

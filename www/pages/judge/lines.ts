@@ -6,7 +6,7 @@ import { classes } from '../../diagrams/selectable.ts';
 import type { RecordedFault } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';
 import { actionsOf, causesOf, evidenceOf, sentenceOf } from './explain.ts';
-import { capital, lineLink, type Props } from './parts.ts';
+import { capital, lineLink, named, type Props } from './parts.ts';
 import { countWhile } from './replay.ts';
 import { faultSentence, faultSeq } from './world.ts';
 
@@ -43,11 +43,12 @@ function withFaults({ replay }: Props, steps: readonly number[]): number[] {
   return [...steps, ...faults].sort((a, b) => timeOf(a) - timeOf(b));
 }
 
-function faultRow({ replay, state, dispatch }: Props, seq: number): TemplateResult {
+function faultRow(props: Props, seq: number): TemplateResult {
+  const { replay, state, dispatch } = props;
   const fault = replay.faults[faultSeq(seq)] as RecordedFault;
   return html`<li class=${classes('event', fault.atUs > state.atUs && 'future')}>
     <button type="button" tabindex="-1" @click=${() => dispatch({ type: 'eventSelected', seq })}>
-      <span class="when"></span><b class="what">${faultSentence(fault)}</b>
+      <span class="when"></span><b class="what">${named(props, faultSentence(fault))}</b>
     </button>
   </li>`;
 }
@@ -58,7 +59,7 @@ function row(props: Props, at: number, isEvidence: boolean): TemplateResult {
   return html`<li class=${classes('event', at > props.at && 'future', isCurrent && 'current', isEvidence && 'guilty')}>
     <button type="button" aria-pressed=${isCurrent} tabindex=${isCurrent ? 0 : -1} @click=${() => dispatch({ type: 'eventSelected', seq: at })}>
       <span class="when">${replay.step(at).line}</span>
-      <span class="what">${isEvidence ? html`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : nothing}${sentenceOf(replay, at)}</span>
+      <span class="what">${isEvidence ? html`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : nothing}${named(props, sentenceOf(replay, at))}</span>
     </button>
     ${isCurrent && !state.playing ? details(props) : nothing}
   </li>`;
@@ -68,8 +69,8 @@ function details(props: Props): TemplateResult {
   const { replay, at } = props;
   const causes = causesOf(replay, at).slice(0, MOST_CAUSES);
   return html`<div class="line-details">
-    ${actionsOf(replay, at).map(({ why, isWrong }) => (why ? html`<p class=${isWrong ? 'wrong' : 'soft'}>${why}</p>` : nothing))}
+    ${actionsOf(replay, at).map(({ why, isWrong }) => (why ? html`<p class=${isWrong ? 'wrong' : 'soft'}>${named(props, why)}</p>` : nothing))}
     <code class="quoted">${replay.step(at).text}</code>
-    ${causes.length === 0 ? nothing : html`<b>What led to it</b><ul>${causes.map((cause) => html`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
+    ${causes.length === 0 ? nothing : html`<b>What led to it</b><ul>${causes.map((cause) => html`<li>${lineLink(props, cause)} ${named(props, sentenceOf(replay, cause))}</li>`)}</ul>`}
   </div>`;
 }

@@ -2,12 +2,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { logColumns, minLogsHeight } from '../../diagrams/logs/layout.ts';
 import { minSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { type Size, type Ui, UNTOUCHED } from '../../diagrams/types.ts';
 import { type Highlight, NO_HIGHLIGHT } from '../../explain/violations.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
 import type { FailedTest, RecordedFinding, Recordings } from '../../generated/recording.ts';
+import { renamed } from '../../panels/renamed.ts';
 import { evidenceOf } from './explain.ts';
 import { firstIndex, type Moment } from './frames.ts';
 import { labelsOf } from './labels.ts';
@@ -46,6 +48,8 @@ export function uiFor({ replay, state, at }: Props, moment: Moment, size: Size):
   const logCount = logColumns(size.width);
   return {
     ...UNTOUCHED,
+    names: replay.printed,
+    appearance: replay.printed && appearanceOf({ names: Object.fromEntries(replay.printed) }),
     size: {
       cluster: size,
       timeline: size,
@@ -77,6 +81,10 @@ function highlightOf(replay: Replay, finding: RecordedFinding, at: number): High
     places: evidence.map((seq) => ({ seq, atUs: replay.timeOf(seq), name: replay.step(seq).server })),
   };
 }
+
+/** Puts the trace's own names into sentences. Lines of the trace and scenarios must stay as they are. */
+export const named = <Part>({ replay }: Pick<Props, 'replay'>, part: Part): Part =>
+  renamed(part, { names: replay.printed });
 
 /** `line 79`, as a link to that step. */
 export const lineLink = ({ replay, dispatch }: Props, at: number): TemplateResult =>

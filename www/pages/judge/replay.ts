@@ -66,9 +66,13 @@ export function countWhile<T>(sorted: readonly T[], meets: (item: T) => boolean)
   return low;
 }
 
+const LONGEST_NAME = 16;
+
 export class Replay {
   readonly run: Recording;
   readonly names: readonly Name[];
+  /** The trace's own names, where `names` are S1, S2 and so on instead. Missing if they are too long for a diagram. */
+  readonly printed: ReadonlyMap<Name, string> | undefined;
   readonly endUs: number;
   /** What the page calls a step. A simulated run has no file with lines. */
   readonly unit: 'line' | 'step';
@@ -82,6 +86,9 @@ export class Replay {
   constructor(run: Recording) {
     this.run = run;
     this.names = run.servers.map(({ id }) => id);
+    const differ = run.servers.some(({ id, printed }) => id !== printed);
+    if (differ && run.servers.every(({ printed }) => printed.length <= LONGEST_NAME))
+      this.printed = new Map(run.servers.map(({ id, printed }) => [id, printed]));
     this.endUs = run.simulation?.endUs ?? run.steps.at(-1)?.atUs ?? 0;
     this.unit = run.simulation ? 'step' : 'line';
     this.faults = run.simulation?.faults ?? [];

@@ -7,6 +7,7 @@ import { wave } from '../../diagrams/space-time/arrows.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { runRows } from '../../diagrams/timeline/run-rows.ts';
 import type { Ui } from '../../diagrams/types.ts';
+import { list } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { icons } from '../../panels/icons.ts';
 import { playback } from '../../panels/playback.ts';
@@ -16,7 +17,7 @@ import { checks } from './checks.ts';
 import { frameAt, momentAt } from './frames.ts';
 import { inspector } from './inspector.ts';
 import { lines } from './lines.ts';
-import { area, capital, type Props, uiFor } from './parts.ts';
+import { area, capital, named, type Props, uiFor } from './parts.ts';
 import { SPEEDS, type Tab } from './state.ts';
 import { verdictNote } from './verdict.ts';
 
@@ -41,9 +42,16 @@ export function recordingPage(
   return html`<div class="page recording ${isNarrow ? 'narrow' : 'wide'}" data-area="page">
     <section class="bar" aria-label="Trace">${bar}</section>
     ${isNarrow ? nothing : timeControls(props)}
-    <main>${verdictNote(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    <main>${named(props, verdictNote(props))}${namesKey(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
     ${isNarrow ? timeControls(props) : nothing}
   </div>`;
+}
+
+/** Says which server is which, if their names are too long to be used. */
+function namesKey({ replay }: Props): TemplateResult | typeof nothing {
+  const others = replay.printed ? [] : replay.run.servers.filter(({ id, printed }) => id !== printed);
+  if (others.length === 0) return nothing;
+  return html`<p class="soft">${list(others.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`;
 }
 
 function timeControls(props: Props): TemplateResult {
@@ -80,6 +88,7 @@ const wholeRun = ({ replay, lanes, state, dispatch }: Props, width: number): Tem
     width,
     rows: runRows(0, 12),
     servers: replay.names,
+    names: replay.printed,
     commandsUs: lanes.faultsUs,
     violationsUs: replay.run.findings.map(({ step }) => replay.timeOf(step)),
     windowAt: () => ({ fromUs: 0, toUs: Math.max(1, replay.endUs) }),

@@ -14,7 +14,7 @@ import { type Continuation, continuationOf } from './continuation.ts';
 import { sentenceOf } from './explain.ts';
 import { type Choice, choiceLabel, firstChoice } from './gravity.ts';
 import { RunLanes } from './lanes.ts';
-import { capital } from './parts.ts';
+import { capital, named } from './parts.ts';
 import { Replay } from './replay.ts';
 import { type Action, initialState, type JudgeState, KEYS, update } from './state.ts';
 import { recordingPage } from './view.ts';
@@ -132,7 +132,7 @@ export class Viewer {
       answer: this.#host.answer,
     };
     const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
-    const told = state.playing ? '' : toldAt(replay, state.atUs);
+    const told = state.playing ? '' : named(props, toldAt(replay, state.atUs));
     render(
       html`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`,
       this.element,

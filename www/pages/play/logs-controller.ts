@@ -1,5 +1,6 @@
 // Keeps the answers of *Ask the logs* up to date with its logs, and plays them on the stage.
 
+import { tableNames } from '../../diagrams/log-table/names.ts';
 import { clusterState } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import { type Answers, answers } from '../../engine/outlook.ts';
@@ -164,11 +165,17 @@ class LogsController implements Controller {
       apply(problem({ type: 'answerTooLong' }));
       return;
     }
-    const { names, logs } = asked;
-    this.#run.open(names?.length === logs.length ? withServerNames(shown.text, names) : shown.text);
+    const { names = [], logs } = asked;
+    const text = names.length === logs.length ? withServerNames(shown.text, names) : shown.text;
+    // The language refuses names such as S0, so the scene has to carry them.
+    const refused = text === shown.text && tableNames(asked).names;
+    this.#run.open(text);
     this.#run.seek(reign === undefined ? 0 : (shown.startsUs[reign] ?? 0));
     this.#played = { session: this.#run.session, view: state.scene.view };
-    const mode = modeOf('play', { question: termsOf(asked) });
+    const mode = modeOf('play', {
+      question: termsOf(asked),
+      clientNames: refused ? Object.fromEntries(refused) : null,
+    });
     apply({
       type: 'sceneChanged',
       changes: { mode, view: 'stage', editing: false, playing: !state.prefersStill },

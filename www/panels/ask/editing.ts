@@ -10,7 +10,7 @@ import { scopeOf } from '../../explain/logs/answers.ts';
 import { isDown, logOf, shownIndex, termAt } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
 import { PUZZLES } from '../../scenario/logs/prepared.ts';
-import { HIGHEST_TERM, type ReadLogs } from '../../scenario/logs/read.ts';
+import { HIGHEST_TERM } from '../../scenario/logs/read.ts';
 import { isEditable, wrongChoices } from '../../state/ask/exercise.ts';
 import { isLow } from '../../state/page-shape.ts';
 import { icons, lines } from '../icons.ts';
@@ -37,7 +37,7 @@ export function textField({
   return html`<div class="ask-field">
     <textarea class="field mono" aria-label="Logs as text, one per line" aria-describedby="ask-reading" aria-invalid=${'error' in read} placeholder=${'S1: 1 1 2\nS2: 1 1\nS3: 1 3'}
       wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} @input=${edited} ${ref(state.isQuestionSet ? undefined : selectAll)}></textarea>
-    <p class="soft" id="ask-reading">${readings}${('error' in read ? '' : howRead(read)) || hint}</p>
+    <p class="soft" id="ask-reading">${readings}${hint}</p>
   </div>`;
 }
 
@@ -47,14 +47,6 @@ const selectAll = (field?: Element): void =>
     (field as HTMLTextAreaElement | undefined)?.focus({ preventScroll: true });
     (field as HTMLTextAreaElement | undefined)?.select();
   });
-
-/** What the table shows differently from the text. */
-function howRead({ names }: ReadLogs): string {
-  const renamed = names.flatMap((name, at) =>
-    name === '' || name.replace(/\D/g, '') === String(at + 1) ? [] : [`S${at + 1} is “${name.slice(0, 24)}”`],
-  );
-  return renamed.length > 0 ? `${renamed.join(', ')}.` : '';
-}
 
 /** The row below the table. */
 export function tools(props: AskProps): TemplateResult {

@@ -2,7 +2,8 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
-import { NAMES_WIDTH, reignLogs } from '../../diagrams/log-table/reign.ts';
+import { widestName } from '../../diagrams/log-table/names.ts';
+import { namesWidth, reignLogs } from '../../diagrams/log-table/reign.ts';
 import { type Size, termClass } from '../../diagrams/types.ts';
 import { serverName } from '../../explain/format.ts';
 import { aboutReign } from '../../explain/logs/origin.ts';
@@ -15,25 +16,26 @@ const NARROWEST_CARD = 150;
 const SMALLEST_CELL = 19;
 const LARGEST_CELL = 48;
 
-export function storyCards(reigns: Reign[], area: Size, command: AskProps['command']): TemplateResult {
-  const { across, cell } = arrange(reigns, area);
+export function storyCards(reigns: Reign[], area: Size, { answered, command }: AskProps): TemplateResult {
+  const left = namesWidth(widestName(answered.asked));
+  const { across, cell } = arrange(reigns, area, left);
   const card = (reign: Reign, at: number) => {
     const { text, aside } = aboutReign(reign);
     const play = () => command({ type: 'shown', what: { type: 'Story', reigns }, reign: at });
     return html`<li><button type="button" class=${termClass(reign.term)} title="Play term ${reign.term}" @click=${play}>
-      <span class="heading"><b>Term ${reign.term}</b> ${serverName(reign.leader)} leads</span>${reignLogs(reign, cell)}<span>${text} <span class="soft">${aside}</span></span></button></li>`;
+      <span class="heading"><b>Term ${reign.term}</b> ${serverName(reign.leader)} leads</span>${reignLogs(reign, cell, left)}<span>${text} <span class="soft">${aside}</span></span></button></li>`;
   };
   return html`<ol class="ask-story" aria-label="The story, term by term" .style=${`--across:${across};--down:${Math.ceil(reigns.length / across)}`}>${reigns.map(card)}</ol>`;
 }
 
 /** How many cards stand side by side, so that their cells are largest. Cards that do not fit scroll. */
-function arrange(reigns: readonly Reign[], area: Size): { across: number; cell: Size } {
+function arrange(reigns: readonly Reign[], area: Size, left: number): { across: number; cell: Size } {
   const columns = Math.max(1, ...reigns.flatMap(({ logs }) => logs.map(({ length }) => length)));
   const servers = reigns[0]?.logs.length ?? 1;
   const narrowest = SMALLEST_CELL + 6 * (String(reigns.at(-1)?.term).length - 1);
   const options = reigns.map((_, at) => {
     const across = at + 1;
-    const width = (area.width / across - AROUND.width - NAMES_WIDTH) / columns;
+    const width = (area.width / across - AROUND.width - left) / columns;
     const height = (area.height / Math.ceil(reigns.length / across) - AROUND.height) / servers;
     return { across, width, height, size: Math.min(width, height, LARGEST_CELL) };
   });

@@ -97,10 +97,9 @@ function picture(props: AskProps): TemplateResult {
   // Phones show no scrollbar.
   const isCutOff = !reigns && area.height > 0 && hidesRows(tableLayout(table, area), rows, area);
   const draw = () =>
-    renamed(
-      reigns ? storyCards(reigns, area, command) : logTable(table, area, command),
-      tableNames(table.asked),
-    );
+    reigns
+      ? renamed(storyCards(reigns, area, props), tableNames(table.asked))
+      : logTable(table, area, command);
   return html`<div class="ask-table" ?inert=${isOutdated(answered)}>${diagramArea('logs', viewModel.ui, draw)}
     ${isCutOff ? html`<p class="ask-more">↓ Scroll to see all ${rows} logs</p>` : nothing}</div>`;
 }

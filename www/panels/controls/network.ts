@@ -7,8 +7,9 @@ import { isPartitioned } from '../../explain/quorum.ts';
 import type { Command, Frame, Handling } from '../../generated/engine.ts';
 import { HEAL, partition } from '../../scenario/commands.ts';
 import { COMMANDS } from '../../scenario/language.ts';
-import { moveCommand } from '../../scenario/partition.ts';
+import { inOrder, leftToRight, moveCommand } from '../../scenario/partition.ts';
 import { findCommand, kindsOf } from '../../scenario/vocabulary.ts';
+import type { Action } from '../../state/actions.ts';
 import { t } from '../../translations/t.ts';
 import { linesOf } from '../command-lines.ts';
 import { linkRow, linksOf } from './links.ts';
@@ -136,19 +137,43 @@ function partitionButtons(panel: ControlsProps): TemplateResult {
   ${frame.groups ? html`<p class="soft">${t('Current split: #', frame.groups.map(namesOrCount).join(' | '))}</p>` : nothing}`;
 }
 
-function partitionForm(frame: Frame, { state, dispatch }: ControlsProps): TemplateResult {
+const OTHER_SIDE = 'other-side';
+
+function partitionForm(frame: Frame, panel: ControlsProps): TemplateResult {
+  const { state, dispatch } = panel;
   const side = state.partitionChoice ?? [];
-  const commands = moveCommand({ ...frame, groups: null }, side, 'alone') ?? [];
+  const names = [...frame.servers, ...frame.clients].map(({ id }) => id);
+  const rest = names.filter((id) => !side.includes(id));
+  const other = rest.filter((id) => field(panel, OTHER_SIDE, '').split(' ').includes(id));
+  const commands =
+    side.length > 0 && other.length > 0
+      ? [partition(...leftToRight([inOrder(side), other]))]
+      : (moveCommand({ ...frame, groups: null }, side, 'alone') ?? []);
+  const chooseOther = (ids: readonly string[]) =>
+    dispatch({ type: 'fieldEdited', name: OTHER_SIDE, value: ids.join(' ') });
+  const close = (action: Action) => {
+    chooseOther([]);
+    dispatch(action);
+  };
+  const chip = (id: string, isOn: boolean, press: () => void) =>
+    html`<button type="button" class="chip toggle" aria-pressed=${isOn} @click=${press}>${id}</button>`;
   return html`<div class="notice" role="group" aria-label=${t('New split')}>
     <p>${t('Select the servers and clients of one side, here or in the cluster.')}</p>
-    <div class="row wrap">${[...frame.servers, ...frame.clients].map(
-      ({ id }) =>
-        html`<button type="button" class="chip toggle" aria-pressed=${side.includes(id)} @click=${() => dispatch({ type: id.startsWith('S') ? 'serverSelected' : 'clientSelected', id })}>${id}</button>`,
+    <div class="row wrap">${names.map((id) =>
+      chip(id, side.includes(id), () =>
+        dispatch({ type: id.startsWith('S') ? 'serverSelected' : 'clientSelected', id }),
+      ),
+    )}</div>
+    <p>${t('The other side is everyone else, unless you select it here. Those on neither side reach both.')}</p>
+    <div class="row wrap" role="group" aria-label=${t('The other side')}>${rest.map((id) =>
+      chip(id, other.includes(id), () =>
+        chooseOther(other.includes(id) ? other.filter((one) => one !== id) : [...other, id]),
+      ),
     )}</div>
     <div class="row wrap">
       <button type="button" class="button primary" title=${linesOf(commands)} ?disabled=${commands.length === 0}
-        @click=${() => dispatch({ type: 'partitionConfirmed', commands })}>${t('Split them off')}</button>
-      <button type="button" class="button" @click=${() => dispatch({ type: 'partitionCancelled' })}>${t('Cancel')}</button>
+        @click=${() => close({ type: 'partitionConfirmed', commands })}>${t('Split them off')}</button>
+      <button type="button" class="button" @click=${() => close({ type: 'partitionCancelled' })}>${t('Cancel')}</button>
     </div>
   </div>`;
 }

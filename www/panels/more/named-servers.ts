@@ -7,7 +7,7 @@ import type { ServerRule } from './findable.ts';
 
 /** The query with the names of `servers A B C` as S1, S2 and S3. Case matters, because “a” is a word too. */
 export function withIds(query: string, names: Ui['names']): string {
-  const ids = new Map([...(names ?? [])].map(([id, name]) => [name, id]));
+  const ids = new Map([...(names ?? [])].map(([id, name]) => [name.replace(/\p{Cf}/gu, ''), id]));
   return query.replace(/[\p{L}\d_]+/gu, (word) => ids.get(word) ?? word);
 }
 

@@ -20,8 +20,8 @@ export interface TaskCard {
   readonly moves?: number | undefined;
   /** How to begin. A hint replaces it. */
   readonly advice?: string | undefined;
-  /** Only once the visitor has asked for it. */
-  readonly hint?: string | undefined;
+  /** Only once the visitor has asked for it. A template has its own heading. */
+  readonly hint?: TemplateResult | string | undefined;
   /** Keeps the button *Hint* after the first one. */
   readonly hasMoreHints?: boolean | undefined;
   /** The rules to choose from, after *It cannot be done*. */
@@ -105,9 +105,12 @@ function progress(card: TaskCard): Content {
       <span>${isMet ? html`<span class="visually-hidden">${t('Done:')} </span>` : nothing}${text}</span></li>`;
   return html`${parts.length > 0 ? html`<ul class="task-goal" aria-label=${t('Goal')}>${parts.map(part)}</ul>` : nothing}
     ${card.advice && !hint && !isBrief ? html`<p class="task-note">${card.advice}</p>` : nothing}
-    ${hint && !rules && !isBrief ? html`<p class="task-note"><b>${t('Hint:')}</b> ${hint}</p>` : nothing}
+    ${hint && !rules && !isBrief ? hintNote(hint) : nothing}
     ${unchecked && !rules && !isBrief ? uncheckedAnswer(unchecked) : nothing}`;
 }
+
+const hintNote = (hint: TemplateResult | string): TemplateResult =>
+  typeof hint === 'string' ? html`<p class="task-note"><b>${t('Hint:')}</b> ${hint}</p>` : hint;
 
 function uncheckedAnswer({ rule, code }: NonNullable<TaskCard['unchecked']>): TemplateResult {
   return html`<p class="task-note"><b>${t('Answer: it cannot be done.')}</b> ${rule}</p>

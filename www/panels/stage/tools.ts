@@ -75,14 +75,17 @@ export const sizeOf = ({ frame }: ViewModel): number =>
 
 const sizeLabel = (size: number): string => t(size === 1 ? '# server' : '# servers', size);
 
+/** Another size starts a new cluster, in which the rule of a challenge would be on again. */
+const isSizeFixed = (state: State): boolean => isRunFixed(state) || state.challengeCard !== undefined;
+
 function sizeMenu(props: PageProps): Content {
-  if (isRunFixed(props.state)) return nothing;
+  if (isSizeFixed(props.state)) return nothing;
   const label = sizeLabel(sizeOf(props.viewModel));
   return toolsMenu({ id: 'size', label }, html`${sizeItems(props)}`);
 }
 
 function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
-  if (isRunFixed(state)) return nothing;
+  if (isSizeFixed(state)) return nothing;
   const replays = isMoveByMove(viewModel.scenario);
   const count = sizeOf(viewModel);
   const add = menuItem({

@@ -1,8 +1,10 @@
 // Reads logs as people type and paste them: `S1: 1 1 2`, `[1,1,2]`, `112 / 11 / 13`, a Markdown table, or the cells of a spreadsheet.
 
+import { countsUp } from './columns.ts';
+import { namesOf } from './names.ts';
 import { withoutPairs } from './pairs.ts';
-import { type Ambiguity, type Reading, Readings } from './readings.ts';
-import { type Row, rowsOf, type Unreadable } from './rows.ts';
+import { type Ambiguity, type Reading, Readings, type Unreadable } from './readings.ts';
+import { type Row, rowsOf } from './rows.ts';
 import { withoutStrays } from './strays.ts';
 
 export const MOST_SERVERS = 9;
@@ -14,7 +16,7 @@ export const LONGEST_LOGS_TEXT = 20_000;
 export interface ReadLogs {
   /** The terms of each server's entries. A hole is 0. */
   readonly logs: number[][];
-  /** What the text calls each server; empty where it has no name. */
+  /** What the text calls each server. Empty for S1, S2 and so on. */
   readonly names: readonly string[];
   /** The index of the first column. It is above 1 if a header begins later, as in `10 11 12`. */
   readonly firstIndex: number;
@@ -45,7 +47,9 @@ function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
     return { error: 'This is a scenario. Close this view, paste it there, then choose Ask the logs.' };
   const isHeader = (row: Row): boolean =>
     row.isAboveRule || (NAMES_INDEXES.test(row.name) && termsIn(row).length > 0);
-  const all = withoutBlocks(withoutStrays(rowsOf(text, readings), isHeader, readings));
+  const written = rowsOf(text, readings);
+  if ('error' in written) return written;
+  const all = withoutBlocks(withoutStrays(written, isHeader, readings));
   const hasHeader = takesHeader(all, readings);
   const { rows, firstIndex: ofPairs } = withoutPairs(
     inOrder(withoutPadding(hasHeader ? belowHeader(all) : all)),
@@ -63,14 +67,11 @@ function logsIn(text: string, readings: Readings): ReadLogs | Unreadable {
   }
   const indexes = hasHeader && all[0] ? termsIn(all[0]) : [];
   const firstIndex = countsUp(indexes) ? Math.min(indexes[0] || ofPairs || 1, HIGHEST_TERM) : 1;
-  return { logs, firstIndex, names: rows.map(({ name }) => name) };
+  return { logs, firstIndex, names: namesOf(rows.map(({ name }) => name)) };
 }
 
 const termsIn = ({ cells }: Row): number[] =>
   cells.flatMap((cell) => TERM.exec(cell)?.slice(1).map(Number) ?? []);
-
-const countsUp = (numbers: readonly number[], from = numbers[0] ?? 0): boolean =>
-  numbers.every((number, i) => number === from + i);
 
 /** The numbers 1 2 3 are also a log. They are indexes if their name says so, or if the row differs in kind from the others. */
 function beginsWithHeader([first, ...others]: readonly Row[]): boolean {

@@ -1,6 +1,10 @@
 // Notations that can be read in two ways. The parser takes the likelier one, and the reader can switch to the other.
 
-export type Ambiguity = 'pairs' | 'boxes' | 'digits' | 'header' | 'strays';
+export type Ambiguity = 'pairs' | 'boxes' | 'digits' | 'header' | 'strays' | 'columns';
+
+export interface Unreadable {
+  readonly error: string;
+}
 
 /** The reading that was taken. */
 export interface Reading {

@@ -1,28 +1,15 @@
 // Cuts a text with logs into rows, and each row into its name and its cells. `read.ts` decides what the cells mean.
 
-import type { Readings } from './readings.ts';
+import { BETWEEN_CELLS, type Line, transposed } from './columns.ts';
+import type { Readings, Unreadable } from './readings.ts';
 import { withoutRecords } from './records.ts';
 import { variableColumns, withoutVariables } from './variables.ts';
 
-export interface Unreadable {
-  readonly error: string;
-}
-
-export interface Row {
-  /** Where the text has it: `Line 2`, or `Log 2` if all logs are on one line. */
-  readonly place: string;
-  /** Whether the text has its rows one below the other. */
-  readonly isStacked: boolean;
+export interface Row extends Omit<Line, 'text'> {
   /** Empty if the row has no name. */
   readonly name: string;
   /** An empty cell is a gap in a table. */
   readonly cells: readonly string[];
-  /** Whether it is the heading of a Markdown table. */
-  readonly isAboveRule: boolean;
-}
-
-interface Line extends Pick<Row, 'place' | 'isStacked' | 'isAboveRule'> {
-  readonly text: string;
 }
 
 // Lines.
@@ -34,7 +21,7 @@ const MARKDOWN_RULE = /^[\s:-]*\|[\s|:-]*$/;
 /** Code fences, comments, captions, and the brackets around a list of logs. */
 const NO_LOG = /^\s*(```|~~~|\/\/|#+\s*\p{L}|(figure|fig\.|question|exercise) ?\d|[[\]{}][\s,;]*$)|^ *$/iu;
 /** A remark after a log, such as `(leader)` or `<- crashed`. */
-const REMARK = /(?<=[\d\]|:] *)(\((?!t\d|term \d)\p{L}[^()]*\)|(<-+|←) *\p{L}.*|(#|\/\/).*) *$/iu;
+const REMARK = /(?<=[\d\]|:] *)(\((?!t\d|term \d)\p{L}[^()]*\)|(<-+|←) *\p{L}.*|(#(?! ?\|)|\/\/).*) *$/iu;
 /** Nine logs of 64 entries fit. A longer line has too many entries, also after it is cut. */
 const LONGEST_LINE = 4000;
 const LONGEST_NAME = 100;
@@ -62,8 +49,6 @@ const NUMBERED = /^[^\p{L}\d]*(server|node|peer|replica|follower|log|s)[ #]+(\d+
 /** A server with an empty log: `S3`, `(b)`, `Follower C` or `Ann:`. Other words without entries, before the logs or after them, are prose. */
 const SERVER =
   /^\W*(\p{L}{0,8}[ _-]?\d{1,2}|\p{L}|(leader|follower|server|node|peer|replica)( \p{L})?|(?!logs|terms|servers|question)\p{L}+:)( ?\(.*\))?\W*$/iu;
-/** `S1` or `Node 1`, above a column. */
-const COLUMN_HEAD = /^(s|server|node) ?\d$/i;
 /** All before the terms of `begin S1 term 3 log 1 1 2`. */
 const UP_TO_LOG = /^\W*\p{L}.*\blog\b[\s:=]*(?=[\d[][^:]*$)/iu;
 /** In `S1 1 x=3`, the equals sign does not end the name. */
@@ -96,11 +81,10 @@ const BOXED_COMMAND = /[([<](t?\d+) ?[:,] ?(?!t\d|term)["']?\p{L}[^()[\]<>,:]*[)
 const WITH_COMMAND = /\b(t?\d+)([:.](?!t\d)\p{L}\w*|[a-z]\b)/giu;
 /** The signs of `[1]`, `**1**`, `1 -> 2` and `1-2`. */
 const DECORATION = /[()[\]{}<"'`]|\*\*|-?>|→|(?<=\d)-(?=\d)|\.\.\./g;
-/** What separates the cells of a table. */
-const BETWEEN_CELLS = /[|\t,;]/;
 
-export function rowsOf(text: string, readings: Readings): Row[] {
-  const lines = transposed(withoutVariableColumns(linesOf(text, readings)));
+export function rowsOf(text: string, readings: Readings): Row[] | Unreadable {
+  const lines = transposed(withoutVariableColumns(linesOf(text, readings)), readings);
+  if ('error' in lines) return lines;
   const hasBoxedPairs = lines.some(({ text }) => BOXED_PAIRS.test(text));
   // In “follower 1 1 2” and “follower 1 1 3”, the first number cannot be a name.
   const numbers = lines.flatMap(({ text }) => NUMBERED.exec(text)?.[2] ?? []);
@@ -192,19 +176,6 @@ function withoutVariableColumns(lines: readonly Line[]): readonly Line[] {
     const cells = line.text.split(separator).filter((_, at) => !columns.includes(at));
     return { ...line, text: cells.join(separator) };
   });
-}
-
-/** A table with a column for each server becomes one with a row for each. */
-function transposed(lines: readonly Line[]): readonly Line[] {
-  const [heads = [], ...rows] = lines.map(({ text }) => text.split(BETWEEN_CELLS).map((cell) => cell.trim()));
-  const columns = heads.flatMap((head, at) => (COLUMN_HEAD.test(head) ? [at] : []));
-  if (columns.length < 2 || rows.length === 0) return lines;
-  return columns.map((at, n) => ({
-    text: `${heads[at]}:${rows.map((cells) => cells[at] ?? '').join('|')}`,
-    place: `Column ${n + 1} of the logs`,
-    isStacked: false,
-    isAboveRule: false,
-  }));
 }
 
 /** The start of a line, up to the end of its name. */

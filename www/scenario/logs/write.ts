@@ -3,6 +3,7 @@
 interface Logs {
   readonly logs: readonly (readonly number[])[];
   readonly firstIndex?: number;
+  readonly names?: readonly string[];
 }
 
 /** A log of one entry says `t12`, because `12` would be two entries. */
@@ -10,8 +11,8 @@ const termsOf = (log: readonly number[]): string[] =>
   log.map((term) => (term === 0 ? '_' : log.length === 1 && term > 9 ? `t${term}` : String(term)));
 
 /** One line for each server: `S1: 1 1 2`. */
-export function logsAsLines({ logs, firstIndex = 1 }: Logs): string {
-  const lines = logs.map((log, i) => `S${i + 1}: ${termsOf(log).join(' ') || '-'}`);
+export function logsAsLines({ logs, firstIndex = 1, names = [] }: Logs): string {
+  const lines = logs.map((log, i) => `${names[i] ?? `S${i + 1}`}: ${termsOf(log).join(' ') || '-'}`);
   return [...(firstIndex > 1 ? [`index: ${firstIndex}`] : []), ...lines].join('\n');
 }
 

@@ -4,7 +4,7 @@ import type { AskedLogs } from '../../explain/logs/table.ts';
 import type { LogsAddress } from './asking.ts';
 
 const DOWN = /(?:^|\/)\s*down: ?([\p{L}\d_-]+(?:[ ,]+[\p{L}\d_-]+)*)\s*$/iu;
-const NAMES = /\/names:([\p{L}\d_-]{1,16}(?:,[\p{L}\d_-]{1,16})*)$/u;
+const NAMES = /\/names:((?! )[\p{L}\p{M}\d _-]{1,16}(?:,(?! )[\p{L}\p{M}\d _-]{1,16})*)$/u;
 
 /** Splits `112/11/13/names:A,B,C/down:S2` into the logs, the servers' names, and the servers that are down. */
 export function splitAddress(text: string): { logs: string; names: string[]; down: number[] } {

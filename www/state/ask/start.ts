@@ -37,7 +37,8 @@ function fromText(text: string): Asking {
   // The page's own links have one digit for each term, so that needs no notice.
   const readings = read.readings.filter(({ about }) => about !== 'digits');
   const notice = readings.map(({ sentence }) => sentence).join(' ');
-  return { ...BLANK, notice, asked: { ...BLANK.asked, logs: read.logs, firstIndex: read.firstIndex } };
+  const { logs, firstIndex, names } = read;
+  return { ...BLANK, notice, asked: { ...BLANK.asked, logs, firstIndex, names } };
 }
 
 export const fromFigure = (figure: keyof typeof FIGURES): Asking => ({

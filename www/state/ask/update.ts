@@ -9,6 +9,7 @@ import {
   termAt,
 } from '../../explain/logs/table.ts';
 import type { Cell } from '../../generated/outlook.ts';
+import { withNumbers } from '../../scenario/logs/names.ts';
 import { HIGHEST_TERM, MOST_ENTRIES, MOST_SERVERS, readLogs } from '../../scenario/logs/read.ts';
 import type { Ambiguity } from '../../scenario/logs/readings.ts';
 import { logsAsLines } from '../../scenario/logs/write.ts';
@@ -86,16 +87,13 @@ const toggled = <T>(items: readonly T[], item: T): T[] =>
 function undo(asking: Asking): Asking {
   const last = asking.earlier.at(-1);
   if (last === undefined) return asking;
-  const restored = withDown(
-    withLogs({ ...asking, asked: last }, last.logs, null, last.firstIndex ?? 1),
-    last.down,
-  );
+  const restored = withDown(withLogs({ ...asking, asked: last }, last.logs, null), last.down);
   return { ...restored, earlier: asking.earlier.slice(0, -1) };
 }
 
 function withText(asking: Asking, text: string, switched: readonly Ambiguity[]): Asking {
   const read = readLogs(text, switched);
-  const next = 'error' in read ? asking : withLogs(asking, read.logs, null, read.firstIndex);
+  const next = 'error' in read ? asking : withLogs(asking, read.logs, null, read);
   return { ...next, cursor: null, showsStory: false, field: { text, read, switched } };
 }
 
@@ -147,7 +145,8 @@ function remove(asking: Asking, { server, index }: Cell): Asking {
     const down = asking.asked.down
       ?.filter((one) => one !== server)
       .map((one) => (one > server ? one - 1 : one));
-    return withDown(withLogs(asking, logs.toSpliced(server - 1, 1), null), down);
+    const names = asking.asked.names?.toSpliced(server - 1, 1) ?? [];
+    return withDown(withLogs(asking, logs.toSpliced(server - 1, 1), null, { ...asking.asked, names }), down);
   }
   if (log.length === 0) return asking;
   const rest = log.toSpliced(Math.min(index, log.length) - 1, 1);
@@ -163,11 +162,10 @@ function withLogs(
   asking: Asking,
   logs: number[][],
   cursor: Cell | null,
-  firstIndex = asking.asked.firstIndex ?? 1,
+  { firstIndex = 1, names: known = [] }: Pick<AskedLogs, 'firstIndex' | 'names'> = asking.asked,
 ): Asking {
   const down = asking.asked.down?.filter((server) => server <= logs.length) ?? [];
-  // Once a server is added or removed, the names no longer match the rows.
-  const names = logs.length === asking.asked.logs.length ? (asking.asked.names ?? []) : [];
+  const names = known.length === 0 ? [] : withNumbers(logs.map((_, at) => known[at] ?? ''));
   const asked = { logs, learners: [], term: 0, firstIndex, down, names };
   return {
     ...asking,
@@ -182,8 +180,8 @@ function withLogs(
   };
 }
 
-const fieldOf = ({ logs, firstIndex = 1 }: AskedLogs): Asking['field'] => ({
-  text: logsAsLines({ logs, firstIndex }),
-  read: { logs, firstIndex, names: [], readings: [] },
+const fieldOf = ({ logs, firstIndex = 1, names = [] }: AskedLogs): Asking['field'] => ({
+  text: logsAsLines({ logs, firstIndex, names }),
+  read: { logs, firstIndex, names, readings: [] },
   switched: [],
 });

@@ -1,6 +1,5 @@
 // The sentence of *Ask the logs*, and the buttons that show what it claims.
 
-import { namesKey } from '../../diagrams/log-table/names.ts';
 import { capitalized } from '../../explain/format.ts';
 import {
   aboutEntry,
@@ -86,7 +85,7 @@ function remark({ notice, exercise, origin, outlook, gap, asked }: Answered): st
   if (notice !== '' || gap !== null || outlook.broken !== null) return notice;
   if (exercise) return 'Choose an entry or a server to see why.';
   if (origin?.type === 'NoVotes') return aboutOrigin(origin, asked).aside;
-  return namesKey(asked) || 'Choose an entry or a server to see why, or to change it.';
+  return 'Choose an entry or a server to see why, or to change it.';
 }
 
 /** `null` if nothing is chosen about which there is an answer. */

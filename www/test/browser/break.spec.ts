@@ -106,7 +106,7 @@ test('a reader breaks a scenario that comes from the playground, and shortens an
 test('a reader is challenged on the stage, takes a hint and starts over', async ({ page }) => {
   await page.goto('./?break=up-to-date-vote&challenge=4');
   await page.getByRole('button', { name: 'Hint' }).click();
-  await expect(page.getByText('Hint: Let S1 time out.')).toBeVisible();
+  await expect(page.getByText('At 200 ms: Let S1 time out.')).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.getByRole('button', { name: /^Write/ }).click();
   await expect(page.getByText('1 of 4 commands used')).toBeVisible();

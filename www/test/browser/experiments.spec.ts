@@ -59,6 +59,25 @@ test('a link shows the same numbers, with and without workers', async ({ page, c
   expect(await other.getByRole('table').innerText()).toBe(numbers);
 });
 
+test('a changed experiment has no conclusion, and Back returns to it and to an edit that has not run', async ({
+  page,
+}) => {
+  await page.goto('./?experiments');
+  await expect(page.locator('.look-for')).toBeVisible();
+  await runSmall(page);
+  await expect(page.locator('.look-for')).toHaveCount(0);
+  const edit = SMALL.replace('runs 40', 'runs 4');
+  await lines(page).fill(edit);
+  await page.getByRole('link', { name: 'Batching' }).click();
+  await expect(page.locator('.look-for')).toBeVisible();
+  await page.goBack();
+  await expect(status(page)).toHaveText('80 runs');
+  await expect(lines(page)).toHaveValue(edit);
+  await expect(page.locator('.look-for')).toHaveCount(0);
+  await page.goForward();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('per message?');
+});
+
 test('a mistake is shown at its line, and can be corrected', async ({ page }) => {
   await page.goto('./?experiments');
   await lines(page).fill(SMALL.replace('runs 40', 'runs many'));

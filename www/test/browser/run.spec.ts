@@ -129,3 +129,25 @@ test('the page asks what it cannot tell, judges the files of one cluster, and sh
   await expect(page.locator('.output')).toContainText('<b>no leader');
   expect(await accessibilityProblems(page)).toEqual([]);
 });
+
+test('a paste into the search is no trace, and a trace keeps the names of its servers', async ({ page }) => {
+  await page.goto('./?run');
+  await expect(page.getByRole('heading', { name: /^Judge a trace/ })).toBeVisible();
+  await page.keyboard.press('/');
+  const isLeftToField = await page
+    .getByRole('combobox', { name: 'Search' })
+    .evaluate((field) =>
+      field.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, composed: true, cancelable: true })),
+    );
+  expect(isLeftToField).toBe(true);
+  await page.keyboard.press('Escape');
+
+  const leaders = (...names: string[]) =>
+    names.map((s) => JSON.stringify({ s, term: 1, role: 'leader', vote: s })).join('\n');
+  await paste(page, leaders('alice', 'carol'));
+  await expect(page.locator('.fall')).toContainText(/alice.*carol|carol.*alice/s);
+  await expect(server(page, /^carol, term 1, leader/)).toBeVisible();
+  await expect(page.locator('.recording')).not.toContainText(/\bS\d/);
+  await paste(page, leaders('raft-0.raft.svc.cluster.local', 'raft-1.raft.svc.cluster.local'));
+  await expect(page.getByText('S1 is raft-0.raft.svc.cluster.local and S2 is')).toBeVisible();
+});

@@ -47,7 +47,7 @@ test('a challenge keeps the attempt and the hints across a reload', async ({ pag
   await expect(page.getByText('1 of 2 commands used')).toBeVisible();
   await page.reload();
   await expect(page.getByText('1 of 2 commands used')).toBeVisible();
-  await expect(page.getByText('Hint: At 200 ms: Let S1 time out.')).toBeVisible();
+  await expect(page.getByText('At 200 ms: Let S1 time out.')).toBeVisible();
 });
 
 test('an experiment restores the kind of chart', async ({ page }) => {

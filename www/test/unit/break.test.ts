@@ -6,7 +6,7 @@ import { openSession, parseScenario } from '../../engine/engine.ts';
 import { headline } from '../../explain/harm.ts';
 import type { ServerFrame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
-import { challengeCard, progressIn } from '../../pages/break/challenge-card.ts';
+import { challengeCard, challengeOf, progressIn } from '../../pages/break/challenge-card.ts';
 import { tellHarm, withRule } from '../../pages/break/rescue.ts';
 import { beginSearch, type FoundRun, type SearchTask } from '../../pages/break/search-task.ts';
 import {
@@ -223,8 +223,7 @@ test('a challenge counts the commands and the changes of the start, but no capti
 
 test('a challenge is met by the harm, and later commands do not count', () => {
   const solution = find('up-to-date-vote');
-  const scenario = parseScenario(solution.text);
-  const challenge = { rule: 'up-to-date-vote', solution, scenario, hints: [], beat: solution.commands };
+  const challenge = challengeOf(ENGINE, 'up-to-date-vote', solution);
   function cardAfter(text: string) {
     const session = openSession(text);
     session.seek(session.scenario().endUs);

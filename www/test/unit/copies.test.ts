@@ -90,7 +90,7 @@ test('entries that were given as terms stay terms beside a written value', () =>
 });
 
 test('Ask the logs shows all seven logs of Figure 7 in an article on a phone', () => {
-  const shape = { rows: 7, columns: 13, highestTerm: 7, highestIndex: 12, hasFoot: true };
+  const shape = { rows: 7, columns: 13, widestName: 'S1', highestTerm: 7, highestIndex: 12, hasFoot: true };
   const area = { width: 340, height: 260 };
   const layout = layOutTable({ ...shape, side: 'verdicts' }, area);
   expect(hidesRows(layout, 7, area)).toBe(false);

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readLogs } from '../../scenario/logs/read.ts';
 import type { Ambiguity } from '../../scenario/logs/readings.ts';
 import { logsAsLines, logsInAddress } from '../../scenario/logs/write.ts';
+import { joinAddress, splitAddress } from '../../state/ask/query.ts';
 
 /** The logs as `1 1 2 / 1 1`, or the error. */
 function read(text: string, switched: Ambiguity[] = []): string {
@@ -74,6 +75,14 @@ describe('one set of logs in many styles', () => {
     '| Server | 1 | 2 | 3 |\n| - | - | - | - |\n| 1 | 1 | 1 | 2 |\n| 2 | 1 | 1 | |\n| 3 | | | |\n| 4 | 1 | 3 | |',
     '| S1 | 1 | 1 | 2 |\n|--|--|--|--|\n| S2 | 1 | 1 | |\n| S3 | | | |\n| S4 | 1 | 3 | |',
     '| index | S1 | S2 | S3 | S4 |\n|--|--|--|--|--|\n| 1 | 1 | 1 | | 1 |\n| 2 | 1 | 1 | | 3 |\n| 3 | 2 | | | |',
+    'Index, A, B, C, D\n1, 1, 1, , 1\n2, 1, 1, , 3\n3, 2, , ,',
+    'Index,Ann,Bob,Cy,Dee\n1,1,1,,1\n2,1,1,,3\n3,2',
+    '\tLeader\tS2\tS3\tS4\n1\t1\t1\t\t1\n2\t1\t1\t\t3\n3\t2\t\t\t',
+    '| # | **A** | **B** | **C** | **D** |\n|--|--|--|--|--|\n| 1 | 1 | 1 | | 1 |\n| 2 | 1 | 1 | | 3 |\n| 3 | 2 | | | |',
+    'index  A  B  C  D\n1      1  1  -  1\n2      1  1  -  3\n3      2  -  -  -',
+    'index;command;A;B;C;D\n0;;0;0;0;0\n1;p;1;1;;1\n2;q;1;1;;3\n3;r;2;;;',
+    'S1,S2,S3,S4\n1,1,,1\n1,1,,3\n2,,,',
+    'The logs are\n1 1 2\n1 1\n-\n1 3',
     '   ┌─┬─┬─┐\nS1 │1│1│2│\n   ├─┼─┼─┘\nS2 │1│1│\nS3\nS4 │1│3│\n   └─┴─┘',
     '+---+---+---+\n| 1 | 1 | 2 |\n+---+---+---+\n| 1 | 1 |\n+---+---+\n| - |\n+---+---+\n| 1 | 3 |',
     '\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\t\nS3\t\t\t\nS4\t1\t3\t\n',
@@ -143,6 +152,7 @@ test.each([
     '1 12\n112',
     'Line 2: “112” can be one term or several, because another log has term 12. Put spaces between the terms.',
   ],
+  ['index A B\n1 1 1\n2   1', 'Line 3: expected a term for each server. Write - where a log has no entry.'],
   ['S1: 1 99999999999', 'Log 1: 99999999999 is too high for a term.'],
   ['1\n'.repeat(10), 'Line 10: this is the tenth log. The limit is nine servers.'],
   [`1\n${'1 '.repeat(65)}`, 'Line 2: this log has 65 entries. The limit is 64.'],
@@ -160,6 +170,9 @@ test.each<[string, Ambiguity, string, string]>([
   ['S1: 1.1 2.1\nS2: 1.1', 'pairs', '1 1 / 1', '1 2 / 1'],
   ['S1: 10:3 11:4\nS2: 10:3', 'pairs', '3 4 / 3', '10 11 / 10'],
   ['Runde: 4\nS1: 1\nS2: 2', 'strays', '4 / 1 / 2', '1 / 2'],
+  ['Index,1,2,3\n1,1,1,1\n2,2,2,', 'columns', '1 2 / 1 2 / 1', '1 1 1 / 2 2'],
+  [',1,2,3\n1,1,1,1\n2,2,2,', 'columns', '1 1 1 / 2 2', '1 2 / 1 2 / 1'],
+  ['Ann,Bob,Cy\n1,1,1\n2,2,', 'columns', '1 2 / 1 2 / 1', '1 1 1 / 2 2'],
   ['S1: 12\nS2: 3', 'digits', '1 2 / 3', '12 / 3'],
   ['1 2\nS1: 1 1\nS2: 1', 'header', '1 1 / 1', '1 2 / 1 1 / 1'],
 ])('%j has two readings', (text, about, likelier, other) => {
@@ -187,6 +200,33 @@ test.each([
     expect(read(text)).toBe('1 1 / 1 2 / 1 2');
     expect(readLogs(text)).toMatchObject({ firstIndex: 1, readings: [{ about: 'strays' }] });
   }
+});
+
+test.each([
+  ['S0: 1 1 2\nS1: 1 1\nS2: 1', 'S0,S1,S2'],
+  ['Server 0: 1\nServer 1: 1', 'S0,S1'],
+  ['begin S2 term 3 log 1\nbegin S5 log 1', 'S2,S5'],
+  ['Alice (leader): 1\nBob: 1\nCarol: 1', 'Alice,Bob,Carol'],
+  ['node1 -> 1\nnode2 -> 1', 'node1,node2'],
+  ['leader for term 8  1\n(a) 1\n(b) 1', 'leader,a,b'],
+  ['Leader (term 3): 1\nFollower A: 1\nFollower B: 1', 'Leader,Follower A,Follower B'],
+  ['leader 1 1\nfollower 1 1\nfollower 1 2', 'leader,S2,S3'],
+  ['Index, A, B, C\n1, 1, 1, 1', 'A,B,C'],
+  ['Index, S0, S1\n1, 1, 1', 'S0,S1'],
+  ['Server 2: 1\nServer 1: 1', ''],
+  ['S1.log = [1]\nS2.log = [1]', ''],
+  ['1. 1 1\n2. 1', ''],
+  ['11/1', ''],
+])('the servers of %j are called %j, also when they are written again', (text, called) => {
+  const logs = readLogs(text);
+  if ('error' in logs) throw new Error(logs.error);
+  expect(logs.names.join()).toBe(called);
+  expect(readLogs(logsAsLines(logs))).toMatchObject({ logs: logs.logs, names: logs.names });
+  expect(splitAddress(joinAddress('1/1', logs)).names).toEqual(logs.names);
+});
+
+test('a column of indexes says where the logs begin', () => {
+  expect(readLogs('Index,A,B\n10,3,3\n11,4,')).toMatchObject({ logs: [[3, 4], [3]], firstIndex: 10 });
 });
 
 test('what is written is read back', () => {

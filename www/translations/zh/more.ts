@@ -249,6 +249,9 @@ export const MORE_LABELS = {
   'Other…': '自定义…',
   'Current split: #': '当前分区：#',
   'New split': '新分区',
+  'The other side is everyone else, unless you select it here. Those on neither side reach both.':
+    '另一侧默认是其余所有成员，也可以在这里选择。不属于任何一侧的成员与两侧都连通。',
+  'The other side': '另一侧',
   'Select the servers and clients of one side, here or in the cluster.':
     '在这里或图中选出其中一侧的节点和客户端。',
   'Split them off': '隔离它们',
