@@ -7,7 +7,7 @@ import { t } from '../translations/t.ts';
 
 export function presetNotes(system: SystemPreset): TemplateResult {
   const { summary, notes } = systemNotes(system);
-  return html`<details class="soft preset-notes"><summary><span lang="en">${summary}</span> <u>${t('What is left out?')}</u></summary>
+  return html`<details class="soft preset-notes"><summary>${t(summary)} <u>${t('What is left out?')}</u></summary>
     ${notes.map((paragraph) => html`<p lang="en">${paragraph}</p>`)}
   </details>`;
 }

@@ -1,7 +1,15 @@
 // Makes commands from what a reader has entered into fields. The engine parses each text.
 
-import { type Field, parseValue } from '../engine/engine.ts';
+import {
+  commandText,
+  type Field,
+  isParseError,
+  isRefusal,
+  parseCommands,
+  parseValue,
+} from '../engine/engine.ts';
 import type { Command } from '../generated/engine.ts';
+import { t, translatable } from '../translations/t.ts';
 
 /** Commands, or the sentence that says why a field gives none. */
 export type Entered = readonly Command[] | string;
@@ -10,18 +18,38 @@ export type Entered = readonly Command[] | string;
 export type ReadNumber = (field: Field, text: string, isSigned?: boolean) => number;
 
 const EXAMPLES: Readonly<Record<Field, string>> = {
-  time: 'a time, such as 50ms',
-  share: 'a percentage, such as 10%',
-  rate: 'a bandwidth, such as 100kB/s',
-  number: 'a whole number, such as 10',
-  rare: 'a time and a percentage, such as 500ms 1%',
+  time: translatable('a time, such as 50ms'),
+  share: translatable('a percentage, such as 10%'),
+  rate: translatable('a bandwidth, such as 100kB/s'),
+  number: translatable('a whole number, such as 10'),
+  rare: translatable('a time and a percentage, such as 500ms 1%'),
 };
 
-/** Says that a field cannot hold this text. */
-export const refusalOf = (field: Field, text: string): string =>
-  `Enter ${EXAMPLES[field]}, instead of “${text.trim().slice(0, 40)}”.`;
+/** Asks for `expected` in place of a text. */
+export const askingFor = (expected: string, text: string): string =>
+  text.trim() === ''
+    ? t('Enter #.', expected)
+    : t('Enter #, instead of “#”.', expected, text.trim().slice(0, 40));
 
-/** The commands that `make` builds, unless a field that it reads has no number. */
+/** Says that a field cannot hold this text. */
+export const refusalOf = (field: Field, text: string): string => askingFor(t(EXAMPLES[field]), text);
+
+/** Why the engine refuses this call; `null` if it does not. */
+export function engineRefusal(call: () => unknown): string | null {
+  try {
+    call();
+    return null;
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    if (!isParseError(thrown)) return thrown.message;
+    return t(thrown.found ? 'Expected #, not “#”.' : 'Expected #.', thrown.expected, thrown.found);
+  }
+}
+
+/** A scenario that has every server and client that a command can name. */
+const LARGEST = 'raft 1;servers 101;clients 9';
+
+/** The commands that `make` builds, unless a field that it reads has no number, or the engine would refuse a value. */
 export function entered(make: (read: ReadNumber) => readonly Command[]): Entered {
   let refusal: string | undefined;
   const commands = make((field, text, isSigned = false) => {
@@ -30,5 +58,7 @@ export function entered(make: (read: ReadNumber) => readonly Command[]): Entered
     refusal ??= refusalOf(field, text);
     return 0;
   });
-  return refusal ?? commands;
+  // The commands of one form differ only in their servers.
+  const [first] = commands;
+  return refusal ?? (first && engineRefusal(() => parseCommands(LARGEST, commandText(first)))) ?? commands;
 }

@@ -1,7 +1,9 @@
 // Besides its settings, a preset of the panel Timeouts starts something that shows their effect: a failover, or a client that keeps
 // writing. The next preset ends it.
 
-import { duration, list } from '../explain/format.ts';
+import { duration } from '../explain/format.ts';
+import { listOf, named } from '../explain/phrases.ts';
+import { leaderOf, reachedBy } from '../explain/quorum.ts';
 import type { Command, Frame, Procedure, Scenario } from '../generated/engine.ts';
 import { t } from '../translations/t.ts';
 import { cameWithPreset, runningLoads } from './script-lines.ts';
@@ -19,7 +21,8 @@ const WRITE_INTERVAL_US = 500_000;
 
 /** Lets a client write, unless one has a load already. */
 export function startWriter({ frame, scenario }: PresetContext): Command[] {
-  const [client] = frame.clients;
+  const leader = leaderOf(frame)?.id ?? '';
+  const client = frame.clients.find(({ id }) => reachedBy(frame, id).includes(leader)) ?? frame.clients[0];
   if (!client || runningLoads(scenario, frame.atUs).length > 0) return [];
   return [{ type: 'load', client: client.id, load: { kind: 'put', pace: 'every', us: WRITE_INTERVAL_US } }];
 }
@@ -51,6 +54,6 @@ export function presetEffectText(scenario: Scenario, nowUs: number): string | nu
   if (last.command.procedure.kind !== 'failover') return null;
   for (const { atUs, command } of scenario.script)
     if (atUs === last.atUs && command.type === 'fault' && command.fault === 'restart')
-      return t('This also restarts #, and then crashes the leader.', list(command.servers));
+      return t('This also restarts #, and then crashes the leader.', listOf(command.servers.map(named)));
   return t('This also crashes the leader.');
 }

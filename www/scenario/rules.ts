@@ -1,6 +1,7 @@
 // The rules of the protocol, each with a label and a description.
 
 import { ruleText } from '../explain/rule-sentences.ts';
+import { SWITCH_LABELS } from '../explain/switch-labels.ts';
 import { withSpaces } from '../explain/violations.ts';
 import { RULES as ENGINE_RULES } from '../generated/rules.ts';
 import { t, withLabels } from '../translations/t.ts';
@@ -12,81 +13,7 @@ export interface Rule {
   readonly description: string;
 }
 
-/** The labels of the rules, by chapter. */
-const RULE_LABELS = {
-  Elections: {
-    'up-to-date-vote': 'Vote only for an up-to-date log',
-    'term-before-index': 'A later term beats a longer log',
-    'one-vote': 'One vote per term',
-    'election-majority': 'A leader needs a majority of votes',
-    'count-voters-once': 'Count each voter once',
-    'votes-of-this-term': 'Count only votes of this term',
-    'timer-only-when-heard': 'Only a leader or a vote resets the timer',
-    'timer-on-vote': 'Granting a vote resets the timer',
-    'pre-vote': 'Ask before starting an election',
-    'pre-vote-answered': 'Answer pre-votes of earlier terms',
-    'pre-vote-stickiness': 'No pre-vote while a leader is heard',
-    'leader-stickiness': 'No vote while a leader is heard',
-    'check-quorum': 'A leader without replies steps down',
-  },
-  'Stable storage': {
-    'durable-vote': 'Write votes to disk',
-    'synced-vote': 'Sync a vote before sending it',
-    'synced-ack': 'Sync before acknowledging',
-    'synced-own-copy': 'Count own copy only once synced',
-    'synced-as-stands': 'A sync does not cover replaced entries',
-  },
-  Replication: {
-    'log-check': 'Check the previous entry',
-    'truncate-on-conflict': 'Remove only conflicting entries',
-    'ack-what-was-sent': 'Acknowledge only what was checked',
-    'stale-append': 'Refuse leaders of earlier terms',
-    'stale-ack': 'Ignore replies of earlier terms',
-    'ask-for-all': 'Heartbeats check all sent entries',
-  },
-  Snapshots: {
-    'keep-what-follows': 'Keep the entries after a snapshot',
-    'drop-what-conflicts': 'Drop a log that a snapshot contradicts',
-  },
-  Membership: {
-    'effective-when-appended': 'Use a configuration once appended',
-    'one-change-at-a-time': 'One change at a time',
-    'own-term-change': 'Commit in this term before a change',
-    'both-majorities': 'Joint consensus needs both majorities',
-    'roll-back-configuration': 'Undo a removed configuration',
-    'configuration-from-disk': 'Restart with the latest configuration',
-    'removed-does-not-count': 'A removed leader does not count itself',
-    'leave-joint': 'Complete joint consensus',
-    'learners-vote': 'Learners grant votes too',
-    'promote-caught-up': 'Promote only learners that caught up',
-    'serve-strangers': 'Accept requests from unknown servers',
-  },
-  Commitment: {
-    'own-term-commit': 'Commit only current-term entries',
-    'commit-majority': 'A commit needs a majority',
-    'commit-what-was-sent': 'Commit no further than was sent',
-    'commit-after-check': 'Commit only after the log check',
-  },
-  Reads: {
-    'own-term-read': 'Commit in this term before reads',
-    'read-round': 'Confirm leadership before a read',
-    'read-majority': 'A majority confirms reads',
-    'read-round-after': 'Confirm after the read began',
-    'fresh-rounds': 'Number each round of heartbeats',
-    'lease-drift': 'Leases allow for clock drift',
-    'lease-from-sending': 'A lease starts when heartbeats are sent',
-    'lease-after-restart': 'Assume a leader after a restart',
-    'lease-lost-by-transfer': 'A transfer ends the lease',
-  },
-  'Leadership transfer': {
-    'transfer-caught-up': 'Transfer only to a complete log',
-    'transfer-refuses-proposals': 'Accept no commands during a transfer',
-    'transfer-aborts': 'Cancel a slow transfer',
-  },
-  Clients: { 'client-session': 'Apply a repeated command once' },
-} as const;
-
-type Chapters = typeof RULE_LABELS;
+type Chapters = typeof SWITCH_LABELS;
 type Labelled = { [Title in keyof Chapters]: keyof Chapters[Title] }[keyof Chapters];
 
 // A rule of the engine without a label does not compile.
@@ -94,7 +21,7 @@ const rules = new Map(ENGINE_RULES.map((rule) => [rule[0] satisfies Labelled as 
 
 /** All rules, by chapter. */
 export const RULE_CHAPTERS: readonly { readonly title: string; readonly rules: readonly Rule[] }[] =
-  Object.entries(RULE_LABELS).map(([title, labels]) => ({
+  Object.entries(SWITCH_LABELS).map(([title, labels]) => ({
     title,
     rules: Object.entries(labels).map(([name, label]) => ({
       name,
@@ -103,9 +30,7 @@ export const RULE_CHAPTERS: readonly { readonly title: string; readonly rules: r
     })),
   }));
 
-/** The label of the rule with this name. */
-export const labelOf = (rule: string): string =>
-  RULE_CHAPTERS.flatMap(({ rules }) => rules).find(({ name }) => name === rule)?.label ?? rule;
+export { switchLabel as labelOf } from '../explain/switch-labels.ts';
 
 /** In the language of `t`. */
 export function descriptionOf(name: string): string {

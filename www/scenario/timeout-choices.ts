@@ -1,6 +1,6 @@
 // The prepared choices of the panel Timeouts. Each shows what one mistake in the election timeout does.
 
-import type { Settings } from '../engine/settings.ts';
+import { exceptions, isSameValue, type Settings } from '../engine/settings.ts';
 import { isMajority, leaderOf, majorities } from '../explain/quorum.ts';
 import type { Command, Frame, TimeRange } from '../generated/engine.ts';
 import { DEFAULTS } from '../generated/settings.ts';
@@ -28,19 +28,29 @@ const settingsOf = ({ timeout }: TimeoutChoice): Settings => [
   { name: 'heartbeat', value: DEFAULTS.heartbeat },
 ];
 
-/** Whether the cluster has the times of a choice. */
+/** The sliders' other setting. Few runs change it, so a choice sets it only if it differs. */
+const LATENCY = { name: 'latency', value: DEFAULTS.latency } as const;
+
+/** Whether all servers and links have these settings. */
+const haveAll = (now: Settings, settings: Settings): boolean =>
+  hasAll(now, settings) &&
+  settings.every(({ name, value }) => exceptions(now, name).every((own) => isSameValue(own.value, value)));
+
+/** Whether every slider of the panel stands where a choice puts it. */
 export const isChosen = (choice: TimeoutChoice, { settings }: Frame): boolean =>
-  hasAll(settings, settingsOf(choice));
+  haveAll(settings, [...settingsOf(choice), LATENCY]);
 
 /** The commands of a choice at this moment. It replaces all settings of a real system, because PreVote would hide its effect. */
 export function choiceCommands(choice: TimeoutChoice, run: PresetContext): readonly Command[] {
   const { frame } = run;
-  const settings = settingsOf(choice);
+  const settings = [...settingsOf(choice), ...(haveAll(frame.settings, [LATENCY]) ? [] : [LATENCY])];
+  const stop = stopWriter(run);
+  // After a slider has moved, only its client is left to tell that a system was chosen.
   const set =
-    systemLike(frame.settings) === null
+    systemLike(frame.settings) === null && stop.length === 0
       ? settings.map((setting): Command => ({ type: 'set', setting }))
       : applySystem({ settings }, frame.settings);
-  return [...set, ...stopWriter(run), ...(choice.crashes ? crashCommands(frame) : cancelFailover(run))];
+  return [...set, ...stop, ...(choice.crashes ? crashCommands(frame) : cancelFailover(run))];
 }
 
 /** Crashes the leader once every follower has set a timer with the new timeout. Restarts servers that the next election needs. */

@@ -23,7 +23,7 @@ import type { Problem } from './problems.ts';
 import type { PuzzleCommand } from './puzzle.ts';
 import type { ScenarioText } from './scenario-text.ts';
 import type { LeaseExperiment, PanelResults, StagePanels } from './stage-panels.ts';
-import type { BranchesState, Host, State } from './state.ts';
+import { type BranchesState, type Host, REFUSED, type State } from './state.ts';
 
 /** Applies an action to the page's state and runs its effects. */
 export type Dispatch = (action: Action) => void;
@@ -294,7 +294,7 @@ export const problem = (found: Problem): Action => ({ type: 'problemFound', prob
 /** Gives these commands, or says why the reader's fields give none. */
 export const giving = (commands: Entered): Action =>
   typeof commands === 'string'
-    ? problem({ type: 'commandRefused', reason: commands })
+    ? { type: 'fieldEdited', name: REFUSED, value: commands }
     : { type: 'commandGiven', commands };
 
 /** Asks about the logs at the playhead. */

@@ -38,6 +38,8 @@ export interface ReadsState {
 export type Fields = Readonly<Record<string, string>>;
 /** Names of fields with this prefix hold a setting that the reader is editing and that is not applied yet. */
 export const UNSENT_SETTING = 'set ';
+/** Among the fields: why the reader's last entry gave no command. A control shows that while its text is still wrong in the same way. */
+export const REFUSED = `${UNSENT_SETTING}refused`;
 
 /** The state of the dialog with the branches. */
 export interface BranchesState {

@@ -212,6 +212,9 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'undoRequested':
     case 'redoRequested':
       return AFTER_COMMAND;
+    case 'startChanged':
+    case 'freshSeedRequested':
+      return { fields: withoutUnsentSettings(fields) };
     case 'problemFound':
       return { problem: action.problem, fields: withoutUnsentSettings(fields) };
     case 'problemDismissed':

@@ -3,6 +3,7 @@
 import { serverName, serverNumber } from '../../explain/format.ts';
 import { isRead } from '../../explain/operation.ts';
 import { shortened } from '../../explain/operation-result.ts';
+import { settingChanges, settingNote } from '../../explain/setting-text.ts';
 import {
   type Event,
   type Frame,
@@ -11,7 +12,16 @@ import {
   type WordedOperation,
 } from '../../generated/engine.ts';
 import type { Label } from '../../translations/labels.ts';
-import { isHidden, labelOf, nameOf, operationText, type Styled, withNames } from '../appearance.ts';
+import { plainText, rendered } from '../../translations/phrase.ts';
+import {
+  isHidden,
+  labelOf,
+  nameOf,
+  operationText,
+  type Styled,
+  vocabularyOf,
+  withNames,
+} from '../appearance.ts';
 import { configurationTexts, serversText } from '../members.ts';
 import { countText, entryText, MAX_VALUE_LENGTH, messageText, refusalText } from '../sequence/words.ts';
 import { isClient, termOf, unwrapped } from '../transmission.ts';
@@ -312,7 +322,11 @@ export function bandText(ui: Styled, { events }: FlowBand): string {
     case 'Recovered':
       return labelOf(ui, 'forced recovery: #', namesText(ui, last.voters.map(serverName)));
     case 'SettingChanged': {
-      const settings = events.flatMap((event) => ('setting' in event ? withNames(ui, event.setting) : []));
+      const lines = events.flatMap((event) => ('setting' in event ? event.setting : []));
+      // A figure quotes its author's command.
+      const settings = ui.appearance
+        ? lines.map((line) => withNames(ui, line))
+        : settingChanges(lines).map((one) => plainText(rendered([settingNote(one)], vocabularyOf(ui), true)));
       return labelOf(ui, '#: #', labelOf(ui, 'setting'), joined(ui, settings));
     }
     default: {

@@ -1,9 +1,10 @@
 // What happens to the cluster besides crashes and pauses: partitions, cut links, transfers, snapshots, and changes of members, settings, clocks and disks.
 
-import { settingText } from '../../explain/setting-text.ts';
+import { phraseOf } from '../../explain/phrases.ts';
+import { settingChanges, settingNote, subjectOf } from '../../explain/setting-text.ts';
 import type { LaneMark, MarkWords, TimelineLanes, WallSpan } from '../../generated/engine.ts';
-import { filledIn } from '../../translations/phrase.ts';
-import { labelOf, nameOf, type Styled, translated, withNames } from '../appearance.ts';
+import { filledIn, type Phrase, plainText, rendered } from '../../translations/phrase.ts';
+import { labelOf, nameOf, type Styled, translated, vocabularyOf, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import type { Row, Sheet } from './sheet.ts';
 
@@ -66,7 +67,8 @@ function settingTexts(ui: Styled, mark: LaneMark, marks: readonly LaneMark[]): s
     (other) => other !== mark && other.atUs === mark.atUs && other.kind === 'setting',
   );
   // A figure quotes its author's command, whose words are the keys of its labels.
-  if (!ui.appearance) return plainSettingTexts([mark, ...others]).map((text) => withNames(ui, text));
+  if (!ui.appearance)
+    return settingPhrases([mark, ...others]).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
   const [full = '', ...shorter] = markTexts(ui, mark);
   return [
     others.length > 0 ? labelOf(ui, '#, #', full, labelOf(ui, '# more', others.length)) : full,
@@ -74,11 +76,13 @@ function settingTexts(ui: Styled, mark: LaneMark, marks: readonly LaneMark[]): s
   ];
 }
 
-function plainSettingTexts(marks: readonly LaneMark[]): string[] {
-  const [name = '', ...otherNames] = new Set(marks.map(({ words, text }) => words?.phrase ?? text));
-  const summary = `${otherNames.length > 0 ? 'settings' : settingText(name)} changed`;
-  if (marks.length > 2) return [summary];
-  return [marks.map(({ text }) => settingText(text)).join(', '), summary];
+function settingPhrases(marks: readonly LaneMark[]): Phrase[] {
+  const changes = settingChanges(marks.map(({ text }) => text));
+  const [only] = changes;
+  if (only && changes.length === 1)
+    return [settingNote(only), phraseOf('# changed|setting', subjectOf({ ...only, scopes: [] }))];
+  const summary = phraseOf('settings changed');
+  return changes.length === 2 ? [phraseOf('#, #', ...changes.map(settingNote)), summary] : [summary];
 }
 
 /** More snapshots than this are routine, and would crowd out the other notes. */

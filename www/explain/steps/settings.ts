@@ -8,8 +8,15 @@ import { narrated } from '../caption.ts';
 import type { Statement } from '../claims.ts';
 import { duration, verb } from '../format.ts';
 import { listOf, phraseOf } from '../phrases.ts';
-import { settingLabel, settingText } from '../setting-text.ts';
-import { namesOf, numberOf, printed, withNewAside } from '../wording.ts';
+import {
+  type SettingChange,
+  settingChanges,
+  settingNote,
+  slowDisksOf,
+  subjectOf,
+  valueWords,
+} from '../setting-text.ts';
+import { namesOf, numberOf, withNewAside } from '../wording.ts';
 import type { Say } from './narration.ts';
 
 /** More changes than this are not listed. */
@@ -31,15 +38,6 @@ function timeOf(name: SettingName, settings: Settings): Phrase | null {
   return minUs === maxUs ? duration(minUs) : phraseOf('# to #|range', duration(minUs), duration(maxUs));
 }
 
-/** The words of a `set` command. state/chinese.ts has a label for each name, and figures have those of the keywords. */
-function settingOf(words: string): Phrase {
-  const [name = ''] = words.split(' ');
-  const rest = settingText(words).slice(settingText(name).length);
-  const keyword = /(?<= )[a-z-]+$/.exec(rest)?.[0] ?? '';
-  const before = rest.slice(0, rest.length - keyword.length);
-  return phraseOf('###', phraseOf(settingLabel(name)), printed(before), phraseOf(keyword));
-}
-
 /** The settings that have changed in a narration. A step knows each by the words of its event. */
 export class SettingChanges {
   readonly #byWords = new Map<string, Setting>();
@@ -56,9 +54,6 @@ export class SettingChanges {
 }
 
 function sayChanges(settings: Settings, words: readonly string[]): Statement {
-  const [only] = settings;
-  if (only?.name === 'rule' && settings.length === 1)
-    return narrated(phraseOf('the rule # is now #', String(only.scope), phraseOf(String(only.value))));
   const links = settings.filter(({ name, scope }) => name === 'latency' && isLink(scope));
   const distance = sayDistance(links);
   if (distance !== null)
@@ -70,11 +65,21 @@ function sayChanges(settings: Settings, words: readonly string[]): Statement {
     return time === null ? [] : [{ long: phraseOf(long, time), short: phraseOf(short, time) }];
   });
   if (first && settings.length === (second ? 2 : 1)) return narrated(first.long, second?.short ?? null);
-  if (settings.length <= MOST_LISTED)
-    return narrated(
-      phraseOf(verb(words, 'a setting changed: #', 'the settings changed: #'), listOf(words.map(settingOf))),
-    );
-  return narrated(phraseOf('# settings changed', numberOf(settings.length)), first?.long ?? null);
+  const changes = settingChanges(words);
+  const [only] = changes;
+  if (only && changes.length === 1) return sayChange(only);
+  if (changes.length <= MOST_LISTED)
+    return narrated(phraseOf('the settings changed: #', listOf(changes.map(settingNote))));
+  return narrated(phraseOf('# settings changed', numberOf(changes.length)), first?.long ?? null);
+}
+
+function sayChange(change: SettingChange): Statement {
+  const disks = slowDisksOf(change);
+  if (!disks) return narrated(phraseOf('# is now #|setting', subjectOf(change), valueWords(change)));
+  return narrated(
+    phraseOf(verb(change.scopes, '# is now slow', '# are now slow'), disks),
+    phraseOf('fsync time: #', valueWords(change)),
+  );
 }
 
 /** Says a distance between two groups of servers, if that is all that changes. */

@@ -1,17 +1,21 @@
 // Words a move in a situation: “Crash the leader, S3”. The verbs that also have a button are in verbs.ts.
 
 import type { Name } from '../../diagrams/types.ts';
-import { valueText } from '../../engine/engine.ts';
-import { isLink, isSameValue } from '../../engine/settings.ts';
+import { commandText } from '../../engine/engine.ts';
+import { isSameValue } from '../../engine/settings.ts';
 import { isServer } from '../../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../../explain/operation.ts';
 import { verbatim } from '../../explain/phrases.ts';
-import { settingText } from '../../explain/setting-text.ts';
-import type { Command, Procedure, ReadMode, Scope, Setting } from '../../generated/engine.ts';
-import { SETTINGS } from '../../generated/language.ts';
+import {
+  disksOf,
+  settingChanges,
+  slowDisksOf,
+  subjectOf,
+  valueWords,
+} from '../../explain/setting-text.ts';
+import type { Command, Procedure, ReadMode, Setting } from '../../generated/engine.ts';
 import { DEFAULTS } from '../../generated/settings.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
-import { VALUE_FIELDS } from '../../scenario/slider-steps.ts';
 import { hasAll, systemPresets } from '../../scenario/system-presets.ts';
 import type { Phrase } from '../../translations/phrase.ts';
 import type { RunMove } from '../run-moves.ts';
@@ -75,15 +79,11 @@ export function typedHeading(move: Move, situation: Situation): Phrase {
 function timedHeading(commands: readonly Command[], situation: Situation): Phrase {
   const settings = commands.flatMap((command) => (command.type === 'set' ? command.setting : []));
   const system = settings.length > 2 && systemPresets().find((one) => hasAll(settings, one.settings));
-  if (system) return phrase('run like #', system.name);
-
-  // *Move far away* sets the latency of each link between two groups.
-  const [first] = settings;
-  const isOneValue = settings.every(
-    (one) => isLink(one.scope) && one.name === first?.name && isSameValue(one.value, first.value),
-  );
-  if (first && isOneValue && settings.length > 2 && settings.length === commands.length)
-    return phrase(...settingPart(first, phrase('# links', settings.length)));
+  if (system) return phrase('run like #', [system.name, []]);
+  const setsTimeout = settings.some(({ name, scope }) => name === 'election-timeout' && !scope);
+  if (setsTimeout && settings.length > 1 && settings.every(isDefault)) return phrase('restore the default timeouts');
+  const shared = settings.length === commands.length && settingsPart(settings);
+  if (shared) return phrase(...shared);
 
   const script = commands.map((command) => ({ atUs: 0, latestUs: 0, command }));
   const main = script.filter(
@@ -215,13 +215,8 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
     case 'mend':
       return say(command.type, link(command));
     case 'plan':
-    case 'planAll': {
-      const which = command.type === 'plan' ? 'the next' : 'every';
-      const message = command.kind
-        ? phrase(`${which} # #`, [command.kind, []], link(command))
-        : phrase(`${which} message #`, link(command));
-      return say(command.handling, message);
-    }
+    case 'planAll':
+      return say(command.handling, plannedMessage(command, command.type === 'plan'));
     case 'handle':
       return say(command.handling, situation.message(command.message));
     case 'servers':
@@ -237,7 +232,7 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
     case 'stopLoad':
       return ['stop the load on #', named(command.client)];
     case 'set':
-      return settingPart(command.setting);
+      return settingsPart([command.setting]);
     case 'steer':
     case 'say':
     case 'note':
@@ -245,6 +240,14 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
     case 'end':
       return null;
   }
+}
+
+function plannedMessage({ kind, from, to }: Extract<Command, { type: 'plan' | 'planAll' }>, isNext: boolean): Phrase {
+  if (isNext && kind === 'Response') return phrase('#’s next reply to #', named(from), named(to));
+  const which = isNext ? 'the next' : 'every';
+  return kind
+    ? phrase(`${which} # #`, [kind, []], link({ from, to }))
+    : phrase(`${which} message #`, link({ from, to }));
 }
 
 /** Of several servers, only the leader has its role. It comes last, so that its comma ends no item of the list. */
@@ -306,19 +309,22 @@ function operationPart(
   return say(verb, object);
 }
 
-function settingPart({ name, scope, value }: Setting, where?: Phrase): Part {
-  let subject: Phrase = [name, []];
-  if (name === 'rule') subject = phrase('the rule #', String(scope));
-  else if (scope) subject = phrase('# (#)', subject, where ?? scopeOf(scope));
-  if (value === 'on') return ['turn on #', subject];
-  if (value === 'off') return ['turn off #', subject];
-  const kind = SETTINGS.find((setting) => setting.name === name)?.kind ?? 'number';
-  // `settingText` takes the first word for a name, and would remove a minus sign from it.
-  const amount = settingText(` ${valueText(VALUE_FIELDS[kind], value)}`).trim();
-  return ['set #', phrase('# to #', subject, [amount, []])];
-}
+const isDefault = ({ name, value }: Setting): boolean => isSameValue(value, DEFAULTS[name]);
 
-function scopeOf(scope: Scope): Phrase {
-  if (typeof scope === 'string') return named(scope);
-  return 'regions' in scope ? listed(scope.regions.map(verbatim)) : link(scope);
+/** The words of a setting as the trace has them. */
+const lineOf = (setting: Setting): string =>
+  setting.name === 'rule'
+    ? `rule ${setting.scope} ${setting.value}`
+    : commandText({ type: 'set', setting }).replace('set ', '');
+
+/** One control can set many servers or links. `null` unless all get the same value. */
+function settingsPart(settings: readonly Setting[]): Part | null {
+  const [change, other] = settingChanges(settings.map(lineOf));
+  if (!change || other) return null;
+  const { name, scopes, value } = change;
+  const slowDisks = slowDisksOf(change);
+  if (slowDisks) return ['make # slow', slowDisks];
+  if (name === 'fsync' && scopes.length > 0 && settings.every(isDefault)) return ['make # normal', disksOf(scopes)];
+  if (value === 'on' || value === 'off') return [`turn ${value} #`, subjectOf(change)];
+  return ['set #', phrase('# to #', subjectOf(change), valueWords(change))];
 }

@@ -1,16 +1,17 @@
 // The controls for clients: a single operation, a continuous load, and the settings of all clients.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { leaderOf, reachedBy } from '../../explain/quorum.ts';
 import { wayOption } from '../../explain/ways-to-read.ts';
-import type { Load, Operation, ReadMode } from '../../generated/engine.ts';
-import { type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
+import type { Frame, Load, Operation, ReadMode } from '../../generated/engine.ts';
+import { askingFor, type Entered, entered, type ReadNumber } from '../../scenario/entered.ts';
 import { MOST_CLIENTS } from '../../scenario/instructive.ts';
+import { runningLoads } from '../../scenario/script-lines.ts';
 import { giving } from '../../state/actions.ts';
 import { t, translatable } from '../../translations/t.ts';
-import { linesOf } from '../command-lines.ts';
 import { type Content, type ControlsProps, field, preview, selectField } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
-import { textField } from './text-field.ts';
+import { type TextField, textForm } from './text-field.ts';
 
 /** Stands for a part of the command that is left out, so that the setting for all clients applies. */
 const DEFAULT = translatable('default');
@@ -35,7 +36,11 @@ export function clients(panel: ControlsProps): TemplateResult {
 export function addClient(panel: ControlsProps): TemplateResult {
   const count = panel.viewModel.frame.clients.length + 1;
   const description = t('Adds a client, which you can then give operations.');
-  const look = { text: t('Add C#', count), description, disabled: count > MOST_CLIENTS };
+  const look = {
+    text: t('Add C#', count),
+    description,
+    obstacle: count > MOST_CLIENTS ? t('A run has at most # clients.', MOST_CLIENTS) : null,
+  };
   return commandControl('clients', [{ type: 'clients', count }], panel, look);
 }
 
@@ -50,19 +55,28 @@ export function singleOperation(panel: ControlsProps): TemplateResult {
   const verb = field(panel, 'verb', 'put');
   const isPut = verb === 'put';
   const reads = verb === 'get' && frame.protocol === 'raft';
-  const commands = entered((read) => [
-    { type: 'operation', client, operation: operationOf(verb, panel), ...howToAsk(panel, '', read) },
-  ]);
+  const { commands, textField } = textForm(panel, ['key', 'value', 'within'], (form) =>
+    wordRefusal(field(form, 'key', 'x'), isPut ? field(form, 'value', '1') : '1') ??
+    entered((read) => [
+      { type: 'operation', client, operation: operationOf(verb, form), ...howToAsk(form, '', read) },
+    ]),
+  );
   return html`<div class="form" role="group" aria-label=${t('One operation')}>
-      ${selectField(panel, 'client', t('Client'), names)}
+      ${selectField(panel, 'client', t('Client'), names, {}, client)}
       ${selectField(panel, 'verb', t('Operation'), ['put', 'get', 'del'], { del: t('delete') })}
-      ${textField(panel, 'key', t('Key'), 'x')}
-      ${isPut ? textField(panel, 'value', t('Value'), '1') : nothing}
+      ${textField('key', t('Key'), 'x')}
+      ${isPut ? textField('value', t('Value'), '1') : nothing}
       ${reads ? selectField(panel, 'mode', t('Mode'), [DEFAULT, ...READ_MODES], modeNames()) : nothing}
       ${confirmationField(verb, panel, '')}
-      ${targetAndTimeout(panel, '')}
+      ${targetAndTimeout(panel, '', textField)}
     </div>
     ${commandPreview(t('Send'), commands, panel)}`;
+}
+
+/** The engine would take a second word for the next part of the command, and complain about that. */
+function wordRefusal(...texts: string[]): string | null {
+  const wrong = texts.find((text) => !/^\S+$/.test(text.trim()));
+  return wrong === undefined ? null : askingFor(t('one word'), wrong);
 }
 
 function operationOf(verb: string, panel: ControlsProps): Operation {
@@ -83,35 +97,51 @@ export function load(panel: ControlsProps): TemplateResult {
   const kind = LOAD_KINDS.find((one) => one === field(panel, 'load-kind', '')) ?? 'put';
   const pace = field(panel, 'pace', '') === 'after' ? 'after' : 'every';
   const keys = field(panel, 'keys', IN_TURN);
-  const queue = field(panel, 'queue', '1').trim();
-  const loadOf = (read: ReadNumber): Load => ({
+  const loadOf = (form: ControlsProps, read: ReadNumber): Load => ({
     kind,
-    getsPpm: kind === 'mixed' ? read('share', field(panel, 'share', '90%')) : null,
+    getsPpm: kind === 'mixed' ? read('share', field(form, 'share', '90%')) : null,
     pace,
-    us: read('time', field(panel, 'pace-time', '100ms')),
-    queue: pace === 'every' && queue !== '' ? read('number', queue) : null,
-    key: keys === 'one' ? field(panel, 'on', 'x').trim() : null,
-    keys: keys === 'many' ? read('number', field(panel, 'of', '10')) : null,
+    us: read('time', field(form, 'pace-time', '100ms')),
+    queue:
+      pace === 'every' && field(form, 'queue', '1').trim() !== ''
+        ? read('number', field(form, 'queue', '1'))
+        : null,
+    key: keys === 'one' ? field(form, 'on', 'x').trim() : null,
+    keys: keys === 'many' ? read('number', field(form, 'of', '10')) : null,
     acknowledgedByLeader: isForLeaderAlone(kind, panel, 'load-'),
-    ...howToAsk(panel, 'load-', read),
+    ...howToAsk(form, 'load-', read),
   });
-  const start = entered((read) => [{ type: 'load', client, load: loadOf(read) }]);
-  const stop = [{ type: 'stopLoad', client }] as const;
+  const { commands, textField } = textForm(panel, LOAD_FIELDS, (form) =>
+    wordRefusal(keys === 'one' ? field(form, 'on', 'x') : 'x') ??
+    entered((read) => [{ type: 'load', client, load: loadOf(form, read) }]),
+  );
   return html`<div class="form" role="group" aria-label=${t('Load')}>
-      ${selectField(panel, 'load-client', t('Client'), names)}
+      ${selectField(panel, 'load-client', t('Client'), names, {}, client)}
       ${selectField(panel, 'load-kind', t('Operation'), LOAD_KINDS, { del: t('delete'), mixed: t('gets and puts') })}
-      ${kind === 'mixed' ? textField(panel, 'share', t('Percent gets'), '90%') : nothing}
+      ${kind === 'mixed' ? textField('share', t('Percent gets'), '90%') : nothing}
       ${selectField(panel, 'pace', t('Pace'), ['every', 'after'], { every: t('at a fixed interval'), after: t('after the previous one') })}
-      ${textField(panel, 'pace-time', t('Time'), '100ms')}
-      ${pace === 'every' ? textField(panel, 'queue', t('Queue limit'), '1') : nothing}
+      ${textField('pace-time', t('Time'), '100ms')}
+      ${pace === 'every' ? textField('queue', t('Queue limit'), '1') : nothing}
       ${selectField(panel, 'keys', t('Keys'), [IN_TURN, 'one', 'many'], { one: t('one|key'), many: t('many|key') })}
-      ${keys === 'one' ? textField(panel, 'on', t('Key'), 'x') : nothing}
-      ${keys === 'many' ? textField(panel, 'of', t('How many'), '10') : nothing}
+      ${keys === 'one' ? textField('on', t('Key'), 'x') : nothing}
+      ${keys === 'many' ? textField('of', t('How many'), '10') : nothing}
       ${confirmationField(kind, panel, 'load-')}
-      ${targetAndTimeout(panel, 'load-')}
+      ${targetAndTimeout(panel, 'load-', textField)}
     </div>
-    ${commandPreview(t('Start'), start, panel)}
-    <button type="button" class="button" title=${linesOf(stop)} @click=${() => panel.dispatch(giving(stop))}>${t('Stop #', client)}</button>`;
+    ${commandPreview(t('Start'), commands, panel)}
+    ${stopControl(client, panel)}`;
+}
+
+const LOAD_FIELDS = ['share', 'pace-time', 'queue', 'on', 'of', 'load-within'];
+
+function stopControl(client: string, panel: ControlsProps): TemplateResult {
+  const { scenario, frame } = panel.viewModel;
+  const hasLoad = runningLoads(scenario, frame.atUs).some((one) => one.client === client);
+  return commandControl('load', [{ type: 'stopLoad', client }], panel, {
+    text: t('Stop #', client),
+    description: t('The client starts no more operations.'),
+    obstacle: hasLoad ? null : t('# has no load.', client),
+  });
 }
 
 const IN_TURN = translatable('x, y, z in turn');
@@ -132,10 +162,10 @@ const isForLeaderAlone = (operation: string, panel: ControlsProps, prefix: strin
   canChoose(operation, panel) && field(panel, `${prefix}confirmed`, '') === CONFIRMATIONS[1];
 
 /** The fields for the server that a client tries first and for its timeout. Both forms have them. */
-function targetAndTimeout(panel: ControlsProps, prefix: string): Content {
+function targetAndTimeout(panel: ControlsProps, prefix: string, textField: TextField): Content {
   const servers = panel.viewModel.frame.servers.map(({ id }) => id);
   return html`${selectField(panel, `${prefix}via`, t('First server'), [DEFAULT, ...servers])}
-    ${textField(panel, `${prefix}within`, t('Give up after'), '')}`;
+    ${textField(`${prefix}within`, t('Give up after'), '')}`;
 }
 
 /** What these two fields say. */
@@ -144,10 +174,18 @@ function howToAsk(panel: ControlsProps, prefix: string, read: ReadNumber): Pick<
   return { via: via === DEFAULT ? null : via, withinUs: within === '' ? null : read('time', within) };
 }
 
-/** The client that is chosen in a field, or the first one if it does not exist. */
+/** The first client that reaches a server, or else the first of all. */
+export function clientOf(server: string | undefined, frame: Frame): string {
+  const { clients } = frame;
+  return (clients.find(({ id }) => server && reachedBy(frame, id).includes(server)) ?? clients[0])?.id ?? '';
+}
+
+/** The client that is chosen in a field, or else one that reaches the leader. */
 function chosenClient(panel: ControlsProps, name: string, names: readonly string[]): string {
-  const client = field(panel, name, names[0] ?? '');
-  return names.includes(client) ? client : (names[0] ?? '');
+  const client = field(panel, name, '');
+  return names.includes(client)
+    ? client
+    : clientOf(leaderOf(panel.viewModel.frame)?.id, panel.viewModel.frame);
 }
 
 /** The command that a form gives, and the button for it. */

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
+import { leaderOf, reachedBy, reachOf } from '../../explain/quorum.ts';
 import { downReason } from '../../explain/server-down.ts';
 import { twoPhaseState } from '../../explain/two-phase-names.ts';
 import type { Command, Frame, ServerFrame } from '../../generated/engine.ts';
@@ -32,7 +33,23 @@ export function targetServers(
 ): readonly ServerFrame[] {
   const { servers } = viewModel.frame;
   if (state.targets.length > 0) return servers.filter(({ id }) => state.targets.includes(id));
-  return otherwise === 'all' ? servers : servers.filter(isLeading);
+  const leader = newestLeader(viewModel.frame);
+  return otherwise === 'all' ? servers : servers.filter((one) => one === leader);
+}
+
+/** The leader or coordinator. In a split, a replaced leader can still act as one. */
+export const newestLeader = (frame: Frame): ServerFrame | undefined =>
+  leaderOf(frame) ?? frame.servers.find(isLeading);
+
+export const noLeader = (frame: Frame): string | null =>
+  newestLeader(frame) ? null : t('There is no leader now.');
+
+/** What keeps an action from a server. */
+export function serverObstacle(server: ServerFrame | undefined): string {
+  if (!server) return t('Choose a server first.');
+  if (!server.up) return t('# is down.', server.id);
+  if (server.paused) return t('# is paused.', server.id);
+  return t('# is running.', server.id);
 }
 
 export const isLeading = ({ up, role, twoPhase }: ServerFrame): boolean =>
@@ -59,7 +76,7 @@ export function faultControl(
   const ids = affectedBy(name, panel);
   return faultButton(name, [fault(name, ids)], panel, {
     kind: name === 'crash' || name === 'power-off' ? 'danger' : '',
-    disabled: ids.length === 0,
+    obstacle: ids.length > 0 ? null : serverObstacle(targetServers(panel, 'leader')[0]),
     label: `${t(findCommand(name, FAULTS).label)} ${namesOrCount(ids) || t('no server')}`,
     ...look,
   });
@@ -87,26 +104,41 @@ function stateText(server: ServerFrame, frame: Frame): string {
 }
 
 export function transferForm(panel: ControlsProps): TemplateResult {
-  const { servers } = panel.viewModel.frame;
-  const leader = servers.find(isLeading)?.id;
-  const others = servers.map(({ id }) => id).filter((id) => id !== leader);
-  const to = field(panel, 'successor', '');
-  const successor = others.includes(to) ? to : (others[0] ?? '');
+  const { frame } = panel.viewModel;
+  const leader = leaderOf(frame)?.id ?? '';
+  const others = frame.servers.filter(({ id }) => id !== leader);
+  const successor =
+    others.find(({ id }) => id === field(panel, 'successor', '')) ??
+    others.find((one) => transferObstacle(one, frame) === null) ??
+    others[0];
+  const to = successor?.id ?? '';
+  const obstacle = successor ? transferObstacle(successor, frame) : t('There is no other server.');
   return html`<div class="form two">
-    ${selectField(panel, 'successor', t('New leader'), others)}
-    ${faultButton('transfer', [{ type: 'transfer', from: leader ?? '', to: successor }], panel, { disabled: leader === undefined || successor === '' })}
+    ${selectField(panel, 'successor', t('New leader'), idsOf(others), {}, to)}
+    ${faultButton('transfer', [{ type: 'transfer', from: leader, to }], panel, { obstacle })}
   </div>`;
+}
+
+function transferObstacle(successor: ServerFrame, frame: Frame): string | null {
+  const { id, up, paused } = successor;
+  const leader = leaderOf(frame)?.id;
+  if (!leader) return noLeader(frame);
+  if (!up || paused) return serverObstacle(successor);
+  if (!frame.configuration.voters.includes(id)) return t('# is not a voter.', id);
+  if (!reachedBy(frame, leader).includes(id)) return t('# cannot reach #.', leader, id);
+  return reachOf(frame.reach, id).canElect ? null : t('# cannot reach a majority.', id);
 }
 
 export function timeoutControl(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
-  const candidates = idsOf(
-    targetServers(panel, 'leader').filter((server) => serverActions(server, frame).timeout.can),
-  );
+  const chosen = targetServers(panel, 'leader');
+  const candidates = idsOf(chosen.filter((server) => serverActions(server, frame).timeout.can));
+  const [first] = chosen;
+  const obstacle = first && isLeading(first) ? t('A leader has no election timer.') : serverObstacle(first);
   return faultButton(
     'timeout',
     candidates.map((server) => ({ type: 'timeout', server })),
     panel,
-    { disabled: candidates.length === 0, label: t('Time out #', candidates.join(' ')) },
+    { obstacle: candidates.length > 0 ? null : obstacle, label: t('Time out #', candidates.join(' ')) },
   );
 }

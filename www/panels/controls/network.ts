@@ -12,15 +12,9 @@ import { findCommand, kindsOf } from '../../scenario/vocabulary.ts';
 import type { Action } from '../../state/actions.ts';
 import { t } from '../../translations/t.ts';
 import { linesOf } from '../command-lines.ts';
+import { newestLeader, noLeader } from './faults.ts';
 import { linkRow, linksOf } from './links.ts';
-import {
-  type Content,
-  type ControlsProps,
-  commandWithHelp,
-  field,
-  selectField,
-  withExplanation,
-} from './panel.ts';
+import { type Content, type ControlsProps, commandWithHelp, field, selectField } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
 
 export function network(panel: ControlsProps): TemplateResult {
@@ -40,6 +34,9 @@ interface PartitionPreset {
   readonly name: string;
   readonly description: string;
   readonly commands: readonly Command[];
+  /** The smallest cluster of which the description is true. */
+  readonly leastServers: number;
+  readonly needsLeader?: true;
 }
 
 /** The common partitions of these servers. `role` is what the protocol calls the `leader`. */
@@ -62,6 +59,8 @@ export function partitions(
       name: t('# split off', role),
       description: t('The leader cannot reach any other server. The others can reach each other.'),
       commands: [partition([leader], others)],
+      leastServers: 2,
+      needsLeader: true,
     },
     {
       name: t('# in minority', role),
@@ -69,21 +68,28 @@ export function partitions(
         'The leader can reach fewer than half of the servers, so it cannot commit entries. The other side can.',
       ),
       commands: [partition(half, rest)],
+      leastServers: 3,
+      needsLeader: true,
     },
     {
       name: t('# cannot receive', role),
       description: t('The other servers receive its messages, but it receives none of theirs.'),
       commands: cuts(others, [leader]),
+      leastServers: 2,
+      needsLeader: true,
     },
     {
       name: t('# cannot send', role),
       description: t('It receives the other servers’ messages, but nothing it sends reaches them.'),
       commands: cuts([leader], others),
+      leastServers: 2,
+      needsLeader: true,
     },
     {
       name: t('Bridge'),
       description: t('Two groups of servers are connected only through one server.'),
       commands: [...cuts(left, right), ...cuts(right, left)],
+      leastServers: 3,
     },
     {
       name: t('Ring'),
@@ -94,6 +100,7 @@ export function partitions(
           names.filter((_, j) => apart(i, j)),
         ),
       ),
+      leastServers: 4,
     },
   ];
 }
@@ -103,26 +110,27 @@ const MOST_CUTS = 330;
 
 /** A button for each common partition that this cluster can have, by the partition's position in `partitions`. */
 export function presetButtons(panel: ControlsProps): readonly Content[] {
-  const { viewModel, dispatch } = panel;
-  const { frame } = viewModel;
+  const { frame } = panel.viewModel;
   const names = frame.servers.map(({ id }) => id);
-  const leads = frame.servers.find((one) => one.up && (one.role === 'leader' || one.twoPhase?.coordinates));
-  const all = partitions(
-    names,
-    leads?.id ?? names[0] ?? '',
-    frame.protocol === 'raft' ? 'Leader' : t('Coordinator'),
-  );
-  return all.map(({ name, description, commands }, i) => {
-    if (names.length < 2 || commands.length > MOST_CUTS) return nothing;
-    const button = html`<button type="button" class="button" ?disabled=${commands.length === 0} aria-describedby="says-partition-${i}"
-      @click=${() => dispatch({ type: 'commandGiven', commands })}>${name}</button>`;
-    return withExplanation(`partition-${i}`, button, description, commands, panel);
+  const role = frame.protocol === 'raft' ? 'Leader' : t('Coordinator');
+  const all = partitions(names, newestLeader(frame)?.id ?? names[0] ?? '', role);
+  return all.map(({ name, description, commands, leastServers, needsLeader }, i) => {
+    if (commands.length > MOST_CUTS) return nothing;
+    let obstacle = needsLeader ? noLeader(frame) : null;
+    if (names.length < leastServers) obstacle = t('This needs at least # servers.', leastServers);
+    // The description is of the whole network, so earlier faults end. A partition replaces the one before it by itself.
+    const heals = commands[0]?.type === 'partition' ? frame.cuts.length > 0 : isPartitioned(frame);
+    const look = { id: `partition-${i}`, text: name, description, obstacle };
+    return commandControl('partition', heals ? [HEAL, ...commands] : commands, panel, look);
   });
 }
 
 export function healControl(panel: ControlsProps): TemplateResult {
   const isSplit = isPartitioned(panel.viewModel.frame);
-  return commandControl('heal', [HEAL], panel, { kind: isSplit ? 'primary' : '', disabled: !isSplit });
+  return commandControl('heal', [HEAL], panel, {
+    kind: isSplit ? 'primary' : '',
+    obstacle: isSplit ? null : t('The network is whole.'),
+  });
 }
 
 function partitionButtons(panel: ControlsProps): TemplateResult {
@@ -178,16 +186,20 @@ function partitionForm(frame: Frame, panel: ControlsProps): TemplateResult {
   </div>`;
 }
 
+const noLinks = (panel: ControlsProps): string | null =>
+  linksOf(panel)?.length ? null : t('Choose a link first.');
+
 export function cutButtons(panel: ControlsProps): TemplateResult {
   const { frame } = panel.viewModel;
   const isCut = (link: Link) => frame.cuts.some(({ from, to }) => link.from === from && link.to === to);
   const button = (type: 'cut' | 'mend') => {
     const links = (linksOf(panel) ?? []).filter((link) => isCut(link) === (type === 'mend'));
+    const needless = type === 'cut' ? t('The link is cut already.') : t('The link is not cut.');
     return commandControl(
       type,
       links.map((link) => ({ type, ...link })),
       panel,
-      { disabled: links.length === 0 },
+      { obstacle: noLinks(panel) ?? (links.length === 0 ? needless : null) },
     );
   };
   return html`<div class="buttons">${button('cut')}${button('mend')}</div>
@@ -213,12 +225,11 @@ export function messageButtons(panel: ControlsProps, handlings = HANDLINGS): Tem
       { ...word, description: word.description.replace(/ With “all”.*/, '') }, // only a script can say “all”
       links.map((link) => ({ type: 'plan', handling, kind, ...link })),
       panel,
-      { disabled: links.length === 0 },
+      { obstacle: noLinks(panel) },
     );
   };
   return html`<div class="form">${selectField(panel, 'kind', t('Kind'), ['message', ...kindsOf(frame.protocol)], { message: t('any kind') })}</div>
     <div class="buttons">${handlings.map(button)}</div>
-    ${links.length === 0 ? html`<p class="soft">${t('Select a link, above or in the cluster.')}</p>` : nothing}
     ${pendingPlans(frame)}`;
 }
 

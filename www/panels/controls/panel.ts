@@ -27,7 +27,8 @@ export interface ControlsProps {
 export interface ButtonOptions {
   /** Classes: `small`, `danger`, `primary`. */
   readonly kind?: string;
-  readonly disabled?: boolean;
+  /** Why the button is disabled. */
+  readonly obstacle?: string | null;
   /** The text on the button, if it differs from the label of the command. */
   readonly text?: string;
   /** The explanation, if that of the command does not fit the text on the button. */
@@ -45,16 +46,16 @@ export const commandButton = (
   dispatch: Dispatch,
   options: ButtonOptions = {},
 ): TemplateResult =>
-  html`<button type="button" class="button ${options.kind ?? ''}" title=${linesOf(commands)} aria-label=${options.label ?? nothing} ?disabled=${options.disabled ?? false}
+  html`<button type="button" class="button ${options.kind ?? ''}" title=${linesOf(commands)} aria-label=${options.label ?? nothing} ?disabled=${!!options.obstacle}
     @click=${() => dispatch({ type: 'commandGiven', commands })}>${words}</button>`;
 
 /** The time of the playhead as a line of a scenario begins with it. */
 export const timeTag = ({ viewModel }: ControlsProps): string =>
   `@${valueText('time', viewModel.frame.atUs)}`;
 
-/** The line that these commands add to the scenario, or why there is none. */
+/** The line that these commands add to the scenario. */
 export function preview(commands: Entered, panel: ControlsProps): Content {
-  if (typeof commands === 'string') return html`<code>${commands}</code>`;
+  if (typeof commands === 'string') return nothing;
   const [first] = commands;
   if (!first) return nothing;
   const isInitial = panel.viewModel.frame.atUs === 0 && first.type === 'set'; // it joins the header, without a time
@@ -66,7 +67,7 @@ export function preview(commands: Entered, panel: ControlsProps): Content {
 export function withExplanation(
   id: string,
   content: TemplateResult,
-  description: string,
+  description: unknown,
   commands: Entered,
   panel: ControlsProps,
   className = '',
@@ -99,15 +100,14 @@ export function commandWithHelp(
   const words = options.text ?? t(label);
   const id = `command-${options.id ?? name}`;
   const button = html`<button type="button" class="button ${options.kind ?? ''}" aria-describedby="says-${id}" aria-label=${options.label ?? nothing}
-    ?disabled=${options.disabled ?? false} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
-  return withExplanation(
-    id,
-    button,
-    options.description ?? t(description),
-    options.disabled ? [] : commands,
-    panel,
-  );
+    ?disabled=${!!options.obstacle} @click=${() => panel.dispatch(giving(commands))}>${words}</button>`;
+  const explanation = withObstacle(options.description ?? t(description), options.obstacle);
+  return withExplanation(id, button, explanation, options.obstacle ? [] : commands, panel);
 }
+
+/** What a control does, and why it cannot do that now. */
+export const withObstacle = (description: unknown, obstacle?: string | null): unknown =>
+  obstacle ? html`${description} <span class="obstacle">${obstacle}</span>` : description;
 
 /** Chooses the servers to which the controls apply. `none` is the label for no choice. */
 export function targetRow(panel: ControlsProps, none: string): TemplateResult {
@@ -136,8 +136,8 @@ export function selectField(
   label: string,
   options: readonly string[],
   names: Readonly<Record<string, string>> = {},
+  chosen = field(panel, name, options[0] ?? ''),
 ): TemplateResult {
-  const chosen = field(panel, name, options[0] ?? '');
   const edit = (event: Event) =>
     panel.dispatch({ type: 'fieldEdited', name, value: (event.target as HTMLSelectElement).value });
   return html`<label>${label}<select class="field" aria-label=${label} @change=${edit}>${options.map(

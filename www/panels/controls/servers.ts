@@ -1,15 +1,16 @@
 // The controls for the disks, clocks and logs of servers, and for the members of the cluster.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Command } from '../../generated/engine.ts';
+import type { Command, Frame } from '../../generated/engine.ts';
 import { DISK_REPLACEMENTS } from '../../generated/faults.ts';
 import { fault } from '../../scenario/commands.ts';
 import { entered } from '../../scenario/entered.ts';
+import { possibleActions } from '../../scenario/possible-actions.ts';
 import { t, tParts } from '../../translations/t.ts';
-import { idsOf, targetServers } from './faults.ts';
+import { idsOf, noLeader, targetServers } from './faults.ts';
 import { type Content, type ControlsProps, field, selectField, targetRow } from './panel.ts';
 import { commandControl, settings } from './setting.ts';
-import { textField } from './text-field.ts';
+import { textForm } from './text-field.ts';
 
 const DISK_COMMANDS = ['backup', ...DISK_REPLACEMENTS.toReversed()] as const;
 
@@ -23,20 +24,35 @@ export function disk(panel: ControlsProps): TemplateResult {
 }
 
 export function stallForm(panel: ControlsProps): TemplateResult {
-  const stall = entered((read) =>
-    idsOf(targetServers(panel, 'all')).map((server) => ({
-      type: 'stall',
-      server,
-      us: read('time', field(panel, 'stall', '300ms')),
-    })),
+  const { commands, textField } = textForm(panel, ['stall'], (form) =>
+    entered((read) =>
+      idsOf(targetServers(panel, 'all')).map((server) => ({
+        type: 'stall',
+        server,
+        us: read('time', field(form, 'stall', '300ms')),
+      })),
+    ),
   );
-  return html`<div class="form two">${textField(panel, 'stall', t('For'), '300ms')}${commandControl('stall', stall, panel)}</div>`;
+  return html`<div class="form two">${textField('stall', t('For'), '300ms')}${commandControl('stall', commands, panel)}</div>`;
 }
 
 export function diskControl(name: (typeof DISK_COMMANDS)[number], panel: ControlsProps): TemplateResult {
   const commands = [fault(name, idsOf(targetServers(panel, 'all')))];
-  const look = name === 'backup' ? {} : { kind: 'danger', disabled: panel.state.targets.length === 0 };
-  return commandControl(name, commands, panel, look);
+  if (name === 'backup') return commandControl(name, commands, panel);
+  const obstacle = noTargets(panel) ?? (name === 'restore-backup' ? missingBackup(panel) : null);
+  return commandControl(name, commands, panel, { kind: 'danger', obstacle });
+}
+
+const noTargets = ({ state }: ControlsProps): string | null =>
+  state.targets.length === 0 ? t('Choose a server first.') : null;
+
+function missingBackup({ viewModel: { scenario, frame }, state }: ControlsProps): string | null {
+  const saved = scenario.script.flatMap(({ atUs, command }) =>
+    atUs <= frame.atUs && command.type === 'fault' && command.fault === 'backup' ? command.servers : [],
+  );
+  // A script can back up “the leader”, and only the engine knows which server that was.
+  const lacking = saved.includes('leader') ? undefined : state.targets.find((id) => !saved.includes(id));
+  return lacking ? t('# has no backup.', lacking) : null;
 }
 
 export function clocks(panel: ControlsProps): TemplateResult {
@@ -48,14 +64,16 @@ export function clocks(panel: ControlsProps): TemplateResult {
 }
 
 export function jumpForm(panel: ControlsProps): TemplateResult {
-  const jump = entered((read) =>
-    idsOf(targetServers(panel, 'all')).map((server) => ({
-      type: 'clockJump',
-      server,
-      us: read('time', field(panel, 'jump', '+500ms'), true),
-    })),
+  const { commands, textField } = textForm(panel, ['jump'], (form) =>
+    entered((read) =>
+      idsOf(targetServers(panel, 'all')).map((server) => ({
+        type: 'clockJump',
+        server,
+        us: read('time', field(form, 'jump', '+500ms'), true),
+      })),
+    ),
   );
-  return html`<div class="form two">${textField(panel, 'jump', t('By'), '+500ms')}${commandControl('clock-jump', jump, panel)}</div>`;
+  return html`<div class="form two">${textField('jump', t('By'), '+500ms')}${commandControl('clock-jump', commands, panel)}</div>`;
 }
 
 export function log(panel: ControlsProps): TemplateResult {
@@ -66,11 +84,13 @@ export function log(panel: ControlsProps): TemplateResult {
 }
 
 export function snapshotControl(panel: ControlsProps): TemplateResult {
-  const running = idsOf(targetServers(panel, 'all').filter(({ up }) => up));
+  const { frame } = panel.viewModel;
+  const servers = idsOf(targetServers(panel, 'all').filter((one) => possibleActions(one, frame).snapshot));
   return commandControl(
     'snapshot',
-    running.map((server) => ({ type: 'snapshot', server })),
+    servers.map((server) => ({ type: 'snapshot', server })),
     panel,
+    { obstacle: servers.length > 0 ? null : t('No chosen server runs and has applied entries in its log.') },
   );
 }
 
@@ -90,12 +110,36 @@ export function members(panel: ControlsProps): TemplateResult {
 
 export function memberControl(change: (typeof MEMBER_CHANGES)[number], panel: ControlsProps): TemplateResult {
   const servers = idsOf(targetServers(panel, 'leader'));
-  const disabled = panel.state.targets.length === 0;
   if (change === 'recover')
-    return commandControl(change, [{ type: 'recover', servers }], panel, { kind: 'danger', disabled });
+    return commandControl(change, [{ type: 'recover', servers }], panel, {
+      kind: 'danger',
+      obstacle: noTargets(panel),
+    });
+  const { frame } = panel.viewModel;
   const receiver = field(panel, 'via', ANYONE);
   const via = receiver === ANYONE ? null : receiver;
   const sets = change === 'voters' ? [servers] : servers.map((id) => [id]);
   const commands = sets.map((servers): Command => ({ type: 'change', change, servers, via }));
-  return commandControl(change, commands, panel, { disabled });
+  // Whoever chooses the receiver may want to see it refuse.
+  const obstacle =
+    noTargets(panel) ?? (via ? null : (noLeader(frame) ?? memberObstacle(change, servers, frame)));
+  return commandControl(change, commands, panel, { obstacle });
+}
+
+function memberObstacle(
+  change: (typeof MEMBER_CHANGES)[number],
+  servers: readonly string[],
+  frame: Frame,
+): string | null {
+  const { voters, learners } = frame.configuration;
+  if (change === 'voters')
+    return String(servers) === String(voters) ? t('These are the voters already.') : null;
+  for (const id of servers) {
+    const [isVoter, isLearner] = [voters.includes(id), learners.includes(id)];
+    if (change === 'remove' && !isVoter && !isLearner) return t('# is not a member.', id);
+    if (change === 'remove' && isVoter && voters.length === 1) return t('# is the only voter.', id);
+    if (change === 'add' && isVoter) return t('# is a voter already.', id);
+    if (change === 'learner' && isLearner) return t('# is a learner already.', id);
+  }
+  return null;
 }

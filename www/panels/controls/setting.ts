@@ -16,15 +16,15 @@ import {
 import { wayOption } from '../../explain/ways-to-read.ts';
 import type { Command, Scenario, Scope, TimeRange, Value } from '../../generated/engine.ts';
 import type { Group } from '../../scenario/control-groups.ts';
-import { type Entered, entered, refusalOf } from '../../scenario/entered.ts';
+import { askingFor, type Entered, entered, refusalOf } from '../../scenario/entered.ts';
 import { COMMANDS, canBeRare, SETTINGS, type SettingWord } from '../../scenario/language.ts';
 import { nearestStep, sliderSteps, VALUE_FIELDS } from '../../scenario/slider-steps.ts';
 import { findCommand, isAvailable } from '../../scenario/vocabulary.ts';
 import { giving } from '../../state/actions.ts';
 import { UNSENT_SETTING } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
+import { errorOf, fieldError } from '../field-error.ts';
 import { icons } from '../icons.ts';
-import { unlessTyping } from '../unless-typing.ts';
 import { linksOf, targetLink } from './links.ts';
 import {
   type ButtonOptions,
@@ -79,14 +79,14 @@ export function settingRow(
   const commandsFor = (value: Value) =>
     scopes.map((one): Command => ({ type: 'set', setting: { name, scope: one, value } }));
   const apply = (value: Value) => dispatch(giving(commandsFor(value)));
-  const fieldOf = (end: number) => `${UNSENT_SETTING}${targetOf({ name, scope })} ${end}`;
+  const fieldOf = (end: number | 'rare') => `${UNSENT_SETTING}${targetOf({ name, scope })} ${end}`;
   const ends = (typeof current === 'object' ? [current.minUs, current.maxUs] : [current]).map((end) =>
     valueText(VALUE_FIELDS[kind], end),
   );
   const shown = ends.map((text, end) => state.fields[fieldOf(end)] ?? text);
   /** The commands for these texts in the fields. A range keeps its rare part. */
   const commandsIn = (texts: readonly string[]) =>
-    percentageRefusal(word, texts) ??
+    limitRefusal(word, texts) ??
     entered((read) => {
       const [first = '', last = first] = texts;
       if (typeof current === 'object')
@@ -94,8 +94,11 @@ export function settingRow(
       const isWord = word.values.slice(word.limits.length).includes(first.trim());
       return commandsFor(isWord ? first.trim() : read(VALUE_FIELDS[kind], first, kind === 'drift'));
     });
+  const error = errorOf(commandsIn(shown), state);
   const fields: ValueFields = {
     shown,
+    error,
+    commandsIn,
     isEdited: String(shown) !== String(ends),
     edit: (texts) => {
       for (const [end, value] of texts.entries())
@@ -106,20 +109,21 @@ export function settingRow(
   const before = resetValue(viewModel.frame.settings, name, scope, defaultsOf(viewModel.scenario));
   const content = html`<span class="setting-name">${lead ?? label}${before === null ? nothing : resetButton(word, before, apply)}</span>
   ${kind === 'choice' ? choice(word, current, apply) : quantity(word, fields)}
-  ${canBeRare(word) && typeof current === 'object' && (current.rare || !isBrief) ? sometimesField(word, current, apply, panel) : nothing}`;
+  ${canBeRare(word) && typeof current === 'object' && (current.rare || !isBrief) ? sometimesField(word, current, commandsFor, fieldOf('rare'), panel) : nothing}`;
   const className = `setting ${before === null ? '' : 'changed'} ${kind === 'range' ? kind : ''}`;
   return html`${withExplanation(name, content, description, commandsIn(shown), panel, className)}${exceptionChips(word, scopes, panel)}`;
 }
 
-/** The engine would refuse a percentage beyond its limits too, but may word that in ppm, which the field does not show. */
-function percentageRefusal(
-  { kind, limits, values }: SettingWord,
-  [text = '']: readonly string[],
-): string | null {
-  const value = VALUE_FIELDS[kind] === 'share' ? parseValue('share', text) : null;
+/** The engine would refuse a number beyond its limits too, but may word that in units which the field does not show. */
+function limitRefusal({ kind, limits, values }: SettingWord, texts: readonly string[]): string | null {
   const [least = -Infinity, most = Infinity] = limits;
-  if (typeof value !== 'number' || (least <= value && value <= most)) return null;
-  return t('Enter a percentage from # to #, instead of “#”.', values[0] ?? '', values[1] ?? '', text.trim());
+  const wrong = texts.find((text) => {
+    const value = parseValue(VALUE_FIELDS[kind], text);
+    return typeof value === 'number' && (value < least || value > most);
+  });
+  return wrong === undefined
+    ? null
+    : askingFor(t('a value from # to #', values[0] ?? '', values[1] ?? ''), wrong);
 }
 
 let stepDefaults: Settings | undefined;
@@ -145,17 +149,21 @@ const inputValue = (event: Event): string => (event.target as HTMLInputElement).
 function sometimesField(
   { label, name }: SettingWord,
   range: TimeRange,
-  apply: Apply,
-  { dispatch }: ControlsProps,
+  commandsFor: (value: Value) => readonly Command[],
+  field: string,
+  { state, dispatch }: ControlsProps,
 ): TemplateResult {
-  const change = (event: Event) => {
-    const text = inputValue(event).trim();
-    const value = parseValue('rare', text);
-    if (text !== '' && value === null) dispatch(giving(refusalOf('rare', text)));
-    else apply({ ...range, rare: (typeof value === 'object' && value?.rare) || null });
+  const shown = state.fields[field] ?? valueText('rare', range);
+  const commandsIn = (text: string): Entered => {
+    const value = parseValue('rare', text.trim());
+    if (text.trim() !== '' && value === null) return refusalOf('rare', text);
+    return entered(() => commandsFor({ ...range, rare: (typeof value === 'object' && value?.rare) || null }));
   };
+  const error = errorOf(commandsIn(shown), state);
   return html`<label class="sometimes soft">${t('sometimes')} <input class="field number" aria-label=${t('#, sometimes', t(label))} aria-describedby="says-${name}"
-    autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${unlessTyping(valueText('rare', range))} @change=${change} /></label>`;
+    aria-invalid=${error !== null} autocomplete="off" spellcheck="false" placeholder="500ms 1%" .value=${live(shown)}
+    @input=${(event: Event) => dispatch({ type: 'fieldEdited', name: field, value: inputValue(event) })}
+    @change=${(event: Event) => dispatch(giving(commandsIn(inputValue(event))))} /></label>${fieldError(error)}`;
 }
 
 function choice({ name, label, values }: SettingWord, current: Value, apply: Apply): TemplateResult {
@@ -179,13 +187,18 @@ export const toggle = (
 /** The fields of a number, or of both ends of a range, while the reader edits them. `edit` changes what they show, `apply` gives the command. */
 interface ValueFields {
   readonly shown: readonly string[];
+  readonly error: string | null;
   readonly isEdited: boolean;
+  readonly commandsIn: (texts: readonly string[]) => Entered;
   readonly edit: (texts: readonly string[]) => void;
   readonly apply: (texts: readonly string[]) => void;
 }
 
 /** A number or a range, with a text field and a slider for each end. */
-function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFields): TemplateResult {
+function quantity(
+  word: SettingWord,
+  { shown, error, isEdited, commandsIn, apply, edit }: ValueFields,
+): TemplateResult {
   const { kind, name } = word;
   const label = t(word.label);
   const all = sliderSteps(word);
@@ -195,7 +208,7 @@ function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFiel
   const withEnd = (at: number, text: string): readonly string[] => {
     const texts = shown.with(at, text);
     const [min = 0, max = min] = texts.map(numberIn);
-    return min > max ? [text, text] : texts;
+    return min > max && min < Infinity ? [text, text] : texts;
   };
   const names = shown.length === 1 ? [label] : [t('#, at least', label), t('#, at most', label)];
   // A slider that is moved with keys applies its value on Enter or when it loses the focus, not after each key.
@@ -217,10 +230,10 @@ function quantity(word: SettingWord, { shown, isEdited, apply, edit }: ValueFiel
       end,
       at,
     ) => html`${at === 1 ? html`<span class="soft" aria-hidden="true">–</span>` : nothing}<input class="field number" aria-label=${names[at] ?? ''}
-      aria-describedby="says-${name}" autocomplete="off" spellcheck="false" .value=${live(end)}
+      aria-describedby="says-${name}" aria-invalid=${error !== null && typeof commandsIn([end]) === 'string'} autocomplete="off" spellcheck="false" .value=${live(end)}
       @input=${(event: Event) => edit(shown.with(at, inputValue(event)))}
       @change=${(event: Event) => apply(withEnd(at, inputValue(event)))} />`,
-  )}</span>
+  )}</span>${fieldError(error)}
   <span class="sliders">${shown.map(
     (
       end,

@@ -1,16 +1,21 @@
 // The controls for the start of the scenario: title, protocol, servers, clients, seed, and settings of real systems. Also captions.
 
 import { html, type TemplateResult } from 'lit-html';
-import { commandText } from '../../engine/engine.ts';
+import { live } from 'lit-html/directives/live.js';
+import { commandText, editScenario, parseScenario } from '../../engine/engine.ts';
+import { engineRefusal, entered } from '../../scenario/entered.ts';
 import { HEADERS } from '../../scenario/language.ts';
 import { systemNotes } from '../../scenario/system-notes.ts';
 import { applySystem, type SystemPreset, systemPresets } from '../../scenario/system-presets.ts';
+import { giving } from '../../state/actions.ts';
+import { UNSENT_SETTING } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
+import { errorOf, fieldError } from '../field-error.ts';
 import { lines } from '../icons.ts';
 import { presetNotes } from '../preset-notes.ts';
 import { type ControlsProps, field, selectField, withExplanation } from './panel.ts';
 import { commandControl } from './setting.ts';
-import { textField } from './text-field.ts';
+import { textForm } from './text-field.ts';
 
 const DICE = lines(
   'M5 2.5h6a2.5 2.5 0 0 1 2.5 2.5v6a2.5 2.5 0 0 1-2.5 2.5h-6a2.5 2.5 0 0 1-2.5-2.5v-6a2.5 2.5 0 0 1 2.5-2.5z',
@@ -45,18 +50,39 @@ export const START_ROWS = {
   clients: (panel) => stepper('clients', panel.viewModel.scenario.clients, 0, 9, panel),
   seed(panel) {
     const dice = html`<button type="button" class="tool" aria-label=${t('Fresh seed')} title=${t('New random seed')} @click=${() => panel.dispatch({ type: 'freshSeedRequested' })}>${DICE}</button>`;
-    return row('seed', panel, html`<span class="quantity">${headerField('seed', panel)}${dice}</span>`);
+    return row('seed', panel, headerField('seed', panel, dice));
   },
 } satisfies Record<string, (panel: ControlsProps) => TemplateResult>;
 
-const headerField = (name: 'title' | 'seed', { viewModel, dispatch }: ControlsProps): TemplateResult =>
-  html`<input class="field of-${name}" aria-label=${labelOf(name)} autocomplete="off" spellcheck="false" .value=${viewModel.frame[name]}
-    @change=${(event: Event) => dispatch({ type: 'startChanged', changes: { [name]: (event.target as HTMLInputElement).value.trim() } })} />`;
+function headerField(
+  name: 'title' | 'seed',
+  { viewModel, state, dispatch }: ControlsProps,
+  beside?: TemplateResult,
+): TemplateResult {
+  const key = UNSENT_SETTING + name;
+  const shown = state.fields[key] ?? viewModel.frame[name];
+  const refusalIn = (text: string) =>
+    engineRefusal(() => parseScenario(editScenario('raft 1', { [name]: text.trim() })));
+  const error = errorOf(refusalIn(shown), state);
+  const edit = ({ target }: Event) =>
+    dispatch({ type: 'fieldEdited', name: key, value: (target as HTMLInputElement).value });
+  const apply = ({ target }: Event) => {
+    const { value } = target as HTMLInputElement;
+    const refusal = refusalIn(value);
+    dispatch(refusal ? giving(refusal) : { type: 'startChanged', changes: { [name]: value.trim() } });
+  };
+  const input = html`<input class="field of-${name}" aria-label=${labelOf(name)} aria-invalid=${error !== null} autocomplete="off" spellcheck="false"
+    .value=${live(shown)} @input=${edit} @change=${apply} />`;
+  return html`${beside ? html`<span class="quantity">${input}${beside}</span>` : input}${fieldError(error)}`;
+}
 
 export function captionForm(panel: ControlsProps): TemplateResult {
-  const caption = field(panel, 'say', '').trim();
-  return html`<div class="form two">${textField(panel, 'say', t('Text'), '')}
-    ${commandControl('say', [{ type: 'say', text: caption }], panel, { disabled: caption === '' })}</div>`;
+  const captionIn = (form: ControlsProps) => field(form, 'say', '').trim();
+  const { commands, textField } = textForm(panel, ['say'], (form) =>
+    entered(() => [{ type: 'say', text: captionIn(form) }]),
+  );
+  return html`<div class="form two">${textField('say', t('Text'), '')}
+    ${commandControl('say', commands, panel, { obstacle: captionIn(panel) === '' ? t('Enter a text first.') : null })}</div>`;
 }
 
 export const endControl = (panel: ControlsProps): TemplateResult =>

@@ -1,10 +1,13 @@
 // The faults and commands that a search finds, each with the words that people use for it.
 
 import { html, type TemplateResult } from 'lit-html';
+import { sideOf } from '../../diagrams/cluster/partition-sides.ts';
 import { namesOrCount } from '../../diagrams/large-clusters.ts';
-import { settingValue } from '../../engine/settings.ts';
+import { isMoveByMove } from '../../engine/scenario.ts';
+import { givenFor, settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
-import { currentConfiguration } from '../../explain/quorum.ts';
+import { currentConfiguration, hasMajority, reachedBy } from '../../explain/quorum.ts';
+import { SLOW_SYNC_US } from '../../explain/setting-text.ts';
 import {
   type Command,
   type Frame,
@@ -12,20 +15,23 @@ import {
   MESSAGES,
   type PacketKind,
 } from '../../generated/engine.ts';
+import { DEFAULTS } from '../../generated/settings.ts';
 import { addServer } from '../../scenario/add-server.ts';
-import { mainServer, splitCommand } from '../../scenario/instructive.ts';
+import { set } from '../../scenario/commands.ts';
+import { clientsOn, mainServer, splitCommand } from '../../scenario/instructive.ts';
 import { COMMANDS } from '../../scenario/language.ts';
 import { moveCommand } from '../../scenario/partition.ts';
 import { type PossibleActions, possibleActions } from '../../scenario/possible-actions.ts';
 import { findCommand } from '../../scenario/vocabulary.ts';
 import { canChangeMembers, type Fields } from '../../state/state.ts';
 import { t, translatable, withLabels } from '../../translations/t.ts';
-import { addClient, CONFIRMATIONS, load, noClients, singleOperation } from '../controls/clients.ts';
+import { addClient, CONFIRMATIONS, clientOf, load, noClients, singleOperation } from '../controls/clients.ts';
 import {
   affectedBy,
   faultControl,
   idsOf,
   isLeading,
+  noLeader,
   type ServerFault,
   timeoutControl,
   transferForm,
@@ -60,13 +66,22 @@ const ENDED_BY: Partial<Record<ServerFault, ServerFault>> = {
   freeze: 'resume',
 };
 
+/** Why no server can have a fault, unless it is because none runs. */
+const NOBODY: Partial<Record<ServerFault, string>> = {
+  restart: translatable('No server is down.'),
+  'power-on': translatable('No server is down.'),
+  'power-off': translatable('No server has power.'),
+  resume: translatable('No server is paused.'),
+};
+
 function serverFault(name: ServerFault, servers: ServerRule, weight = 1): Rest {
   function draw(panel: ControlsProps): TemplateResult {
-    if (panel.state.targets.length === 0) return commandControl(name, [], panel, { disabled: true });
+    if (panel.state.targets.length === 0)
+      return commandControl(name, [], panel, { obstacle: t(NOBODY[name] ?? 'No server is running.') });
     const end = ENDED_BY[name];
     const isOver = end && affectedBy(name, panel).length === 0 && affectedBy(end, panel).length > 0;
     const shown = isOver ? end : name;
-    const text = `${t(findCommand(shown, COMMANDS).label)} ${namesOrCount(affectedBy(shown, panel))}`;
+    const text = `${t(findCommand(shown, COMMANDS).label)} ${namesOrCount(affectedBy(shown, panel))}`.trim();
     return faultControl(shown, panel, { id: name, text });
   }
   return { servers, weight, draw };
@@ -78,7 +93,7 @@ function button(
   description: string,
   commands: readonly Command[],
   panel: ControlsProps,
-  isPossible = true,
+  obstacle: string | null,
 ) {
   const word = {
     name: label.replace(/\W/g, ''),
@@ -88,7 +103,7 @@ function button(
     group: '',
     protocol: '',
   } as const;
-  return commandWithHelp(word, commands, panel, { disabled: !isPossible || commands.length === 0 });
+  return commandWithHelp(word, commands, panel, { obstacle });
 }
 
 const SERVERS: readonly Findable[] = [
@@ -153,8 +168,6 @@ function timeIn(query: string): string | undefined {
   const [, number, unit = ''] = /\b(\d+(?:\.\d+)?) ?(ms|milliseconds?|s|secs?|seconds?)\b/i.exec(query) ?? [];
   return number && number + (/^m/i.test(unit) ? 'ms' : 's');
 }
-
-const SLOW_SYNC_US = 100_000;
 
 /** Sets the fsync time of the chosen servers, or takes that back. */
 function slowDisk(panel: ControlsProps): TemplateResult {
@@ -236,7 +249,8 @@ const leaderIn = (frame: Frame): string => mainServer(frame)?.id ?? 'S1';
 /** The link between the servers that the query names. The leader and a follower stand in for missing ones. */
 function linkFields(named: readonly string[], frame: Frame): Fields {
   const leader = leaderIn(frame);
-  const ends = named.length > 1 ? named : [leader, ...named, ...idsOf(frame.servers)];
+  const ends =
+    named.length > 1 ? named : [leader, ...named, ...reachedBy(frame, leader), ...idsOf(frame.servers)];
   const [from = '', to = ''] = new Set(ends);
   return { from, to };
 }
@@ -275,6 +289,34 @@ const SPLIT_OFF = translatable('They can no longer reach the other servers.');
 const DISTANCE = 'Choose the servers of another site, and the latency to it.';
 const LOST_REPLY = 'The next reply to the client is lost, so it sends its operation again.';
 
+/** Drops the leader's next reply to the client that *Write* would use. */
+function lostReply(panel: ControlsProps): TemplateResult {
+  const { frame, scenario } = panel.viewModel;
+  const from = leaderIn(frame);
+  const { clients, setup } = clientsOn([sideOf(from, frame)], frame);
+  const [to = ''] = clients;
+  const commands: Command[] = [...setup, { type: 'plan', handling: 'drop', kind: 'Response', from, to }];
+  const isStuck = frame.protocol === 'raft' && !hasMajority(frame, from);
+  const obstacle = noLeader(frame) ?? (isStuck ? t('# cannot reach a majority.', from) : null);
+  let description = t('#’s next reply to # is lost.', from, to);
+  // Move by move holds the retries. While time runs, *Write* would turn them off unless they are set.
+  if (!isMoveByMove(scenario)) {
+    const given = givenFor(frame.settings, 'client-retry')?.value;
+    const timeoutUs = settingValue(frame.settings, 'client-timeout');
+    const retries = typeof given === 'number' && given < timeoutUs;
+    const retryUs = retries ? given : Math.min(Number(DEFAULTS['client-retry']), Math.ceil(timeoutUs / 2));
+    if (!retries) commands.unshift(set('client-retry', retryUs));
+    description = t(
+      '#’s next reply to # is lost. From now on, a client without a reply retries after #.',
+      from,
+      to,
+      duration(retryUs),
+    );
+  }
+  const look = { id: 'lost-reply', text: t('Drop the reply'), description, obstacle };
+  return commandControl('drop', commands, panel, look);
+}
+
 const NETWORK: readonly Findable[] = [
   command(
     'partition',
@@ -299,13 +341,16 @@ const NETWORK: readonly Findable[] = [
     {
       weight: 1.1,
       servers: { usual: 'leader' },
-      draw: (panel) =>
-        button(
+      draw(panel) {
+        const commands = moveCommand(panel.viewModel.frame, panel.state.targets, 'alone');
+        return button(
           t('Split off'),
           SPLIT_OFF,
-          moveCommand(panel.viewModel.frame, panel.state.targets, 'alone') ?? [],
+          commands ?? [],
           panel,
-        ),
+          commands ? null : t('They have a side of their own already.'),
+        );
+      },
     },
   ),
   command(
@@ -346,14 +391,7 @@ const NETWORK: readonly Findable[] = [
     words:
       'reply lost, client never gets the answer, client does not hear back, client times out, committed but the client does not know, confirmation, response to the client is dropped, client retries, write applied twice, duplicate request, exactly once, idempotent, unknown outcome, lost acknowledgement',
     description: LOST_REPLY,
-    draw(panel) {
-      const { frame } = panel.viewModel;
-      const from = leaderIn(frame);
-      const commands = frame.clients
-        .slice(0, 1)
-        .map(({ id }): Command => ({ type: 'plan', handling: 'drop', kind: 'Response', from, to: id }));
-      return button(t('Drop the reply'), LOST_REPLY, commands, panel);
-    },
+    draw: lostReply,
   },
   command(
     'hold',
@@ -416,8 +454,10 @@ const MEMBERS: readonly Findable[] = [
       weight: 1.2,
       draw(panel) {
         const { frame, scenario, procedures } = panel.viewModel;
-        const isPossible = canChangeMembers(panel.state, scenario);
-        return button('Add a server', JOIN, addServer(frame, procedures()), panel, isPossible);
+        const obstacle = canChangeMembers(panel.state, scenario)
+          ? null
+          : t('This run cannot change its members.');
+        return button('Add a server', JOIN, addServer(frame, procedures()), panel, obstacle);
       },
     },
   ),
@@ -461,8 +501,10 @@ const withClients = (draw: (panel: ControlsProps) => unknown) => (panel: Control
 /** The form for one operation, which begins with these fields and with the client and the server that the query names. */
 const operation = (fields: (frame: Frame) => Fields): Rest => ({
   fields(named, frame) {
-    const [via, client = ''] = ['S', 'C'].map((kind) => named.find((id) => id.startsWith(kind)));
-    return { ...fields(frame), client, ...(via && { via }) };
+    const [server, client] = ['S', 'C'].map((kind) => named.find((id) => id.startsWith(kind)));
+    // A client that does not retry gives up at the first server that is not the leader.
+    const { via = leaderIn(frame), ...others } = { ...fields(frame), ...(server && { via: server }) };
+    return { ...others, via, client: client ?? clientOf(via, frame) };
   },
   draw: withClients(singleOperation),
 });

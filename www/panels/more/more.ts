@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { isMoveByMove } from '../../engine/scenario.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { movesFor } from '../../moves/typed/from-commands.ts';
 import { GROUPS, type Group } from '../../scenario/control-groups.ts';
 import type { Entered } from '../../scenario/entered.ts';
@@ -16,7 +17,6 @@ import { groupControls, groupsWithWarnings } from '../controls/groups.ts';
 import { type Content, type ControlsProps, field, hasGroup, withKnownTargets } from '../controls/panel.ts';
 import { lines } from '../icons.ts';
 import { withServerNames } from '../renamed.ts';
-import { panelFrame } from '../stage/panel-frame.ts';
 import { CHANGE_NAME } from '../undo-button.ts';
 import { find } from './find.ts';
 import type { Findable } from './findable.ts';
@@ -47,21 +47,17 @@ const CONTENTS: Readonly<Record<Group, string>> = {
 // As a button, “Start” is a verb.
 const groupName = (group: Group): string => t(group === 'start' ? 'Start|group' : GROUPS[group]);
 
-export function morePanel(props: PageProps): TemplateResult {
-  const label = t('More…');
-  const content = renderIfChanged('controls', props.viewModel, () => contentOf(props));
-  return panelFrame(props, { panel: 'more', label, look: 'more-panel', field: '[type=search]' }, content);
-}
+/** What stands below the search field. */
+export const moreContent = (props: PageProps): unknown =>
+  renderIfChanged('controls', props.viewModel, () => contentOf(props));
 
 function contentOf(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
+  const { viewModel, state } = props;
   const panel = withKnownTargets({ ...props, remarkOn: (commands) => timerRemark(commands, props) });
   const typed = field(panel, 'find', '');
   const query = withIds(typed.trim(), viewModel.ui.names);
   const found = query === '' ? null : find(query, 'stage', viewModel.frame.protocol);
   const group = state.scene.group !== null && hasGroup(panel, state.scene.group) ? state.scene.group : null;
-  const edit = ({ target }: Event) =>
-    dispatch({ type: 'fieldEdited', name: 'find', value: (target as HTMLInputElement).value });
   let body: TemplateResult;
   if (found?.length)
     body = html`<h2 class="visually-hidden">${t('Results')}</h2>${results(found, query, panel)}${backButton(null, panel)}`;
@@ -69,11 +65,7 @@ function contentOf(props: PageProps): TemplateResult {
     body = html`<p class="soft">${t('Nothing matches. Try other words, or look in a group.')}</p>${groupList(panel)}`;
   else if (group) body = group === 'faults' ? faults(panel) : groupControls(group, panel);
   else body = html`${otherMoves(panel)}${groupList(panel)}`;
-  return html`<div class="more-search" role="search">
-      <input type="search" class="field" aria-label=${t('Find a move, fault or setting')} placeholder=${t('Find: slow disk, reply lost, clock…')}
-        autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="search" .value=${typed} @input=${edit} @keydown=${toFirstControl} />
-      <span class="visually-hidden" role="status">${found && t('# found#', found.length, found[0] ? t(', first: #', t(found[0].title)) : '')}</span>
-    </div>
+  return html`<span class="visually-hidden" role="status">${found && t('# found#', found.length, found[0] ? t(', first: #', t(found[0].title)) : '')}</span>
     ${group && !found ? html`<div class="more-head"><h2>${groupName(group)}</h2>${backButton(group, panel)}</div>` : nothing}
     ${keyed(query || group, html`<div class="more-body described">${withServerNames(body, viewModel.ui)}</div>`)}
     <div role="status">${lastMove(props)}</div>`;
@@ -99,8 +91,8 @@ function timerRemark(commands: Entered, { viewModel }: PageProps): Content {
 }
 
 /** Enter does not act at once, because the first result may be a fault that the visitor did not mean. */
-function toFirstControl(event: KeyboardEvent): void {
-  if ((event.key !== 'Enter' && event.key !== 'ArrowDown') || event.isComposing) return;
+export function toFirstControl(event: KeyboardEvent): void {
+  if ((event.key !== 'Enter' && event.key !== 'ArrowDown') || belongsToInputMethod(event)) return;
   event.preventDefault();
   focusSoon(
     event,

@@ -38,6 +38,7 @@ export function serversFor(query: string, { usual, fits }: ServerRule, frame: Fr
   if (named.length > 0) return named;
   const possible = frame.servers.filter((server) => fits?.(server, frame) ?? true);
   const [leaders, followers] = [possible.filter(isLeading), possible.filter((server) => !isLeading(server))];
+  leaders.sort((a, b) => b.term - a.term); // a replaced leader can still act as one
   let role = usual;
   if (/\b(followers?|(one|single|slow) (server|node|replica|machine))\b/i.test(query)) role = 'follower';
   else if (/\b(leader|coordinator|master|primary)\b/i.test(query) && leaders.length > 0) role = 'leader';

@@ -10,10 +10,11 @@ import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../st
 import { VIEW_NAMES } from '../../state/layout.ts';
 import { canSwitch } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
-import type { ControlsProps } from '../controls/panel.ts';
+import { type ControlsProps, withObstacle } from '../controls/panel.ts';
 import { EDIT_RUN } from '../edit-run.ts';
 import { speedList } from '../playback.ts';
 import { RULE_TEXTS, SIZES, sizeOf } from '../stage/tools.ts';
+import { canRedo } from '../undo-button.ts';
 import { actionButton, explained, explainedRow } from './buttons.ts';
 import type { Findable } from './findable.ts';
 
@@ -56,6 +57,15 @@ const chip = (
   isPossible = true,
 ) =>
   html`<button type="button" class="chip toggle" aria-pressed=${isOn} ?disabled=${!isPossible} @click=${() => dispatch(action)}>${label}</button>`;
+
+function undoAndRedo(panel: ControlsProps): unknown {
+  const [undoes, redoes] = [panel.viewModel.undoable !== null, canRedo(panel.state)];
+  const obstacles = [
+    undoes ? '' : t('There is nothing to undo.'),
+    redoes ? '' : t('There is nothing to redo.'),
+  ];
+  return html`${actionButton('Undo', { type: 'undoRequested' }, panel, undoes)}${actionButton(translatable('Redo'), { type: 'redoRequested' }, panel, redoes)}${withObstacle('', obstacles.find(Boolean))}`;
+}
 
 const LARGE_SIZES = [11, 21, 51, 101];
 
@@ -177,7 +187,7 @@ const RUN: readonly Findable[] = [
     ...row(
       'Undo and redo',
       'Takes back your last move, or makes it again.',
-      buttons({ Undo: { type: 'undoRequested' }, [translatable('Redo')]: { type: 'redoRequested' } }),
+      undoAndRedo,
       'undo my last action, take back, mistake, oops, cancel',
     ),
     names: ['undo', 'redo'],

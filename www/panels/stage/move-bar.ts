@@ -1,6 +1,7 @@
 // What the stage shows while *Move by move* is on. The buttons of the moves are those of *What if…?* (what-if/menus.ts).
 // The bar is as high as the main controls that it replaces, and its menus float above it, so the rest of the stage stays in place.
 
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { directive } from 'lit-html/directive.js';
 import { guard } from 'lit-html/directives/guard.js';
@@ -252,7 +253,7 @@ class Dismissible extends Popup<DismissOptions> {
     this.#listeners = new AbortController();
     const options = { capture: true, signal: this.#listeners.signal };
     function keyPressed(event: Event): void {
-      if ((event as KeyboardEvent).key !== 'Escape') return;
+      if ((event as KeyboardEvent).key !== 'Escape' || belongsToInputMethod(event as KeyboardEvent)) return;
       event.preventDefault();
       close();
     }

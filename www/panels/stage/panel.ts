@@ -13,7 +13,7 @@ import type { FiveReads } from '../../state/stage-panels.ts';
 import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
 import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
-import { MORE } from '../more/load.ts';
+import { morePanel } from '../more/frame.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { timelineRows } from './timeline-rows.ts';
 
@@ -35,7 +35,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
   // A panel stays in the page while the messages hide it, so that the focus can return to it.
   const content = html`${panel === 'reads' ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props)) : nothing}
     ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
-    ${panel === 'more' ? withPart(MORE, ({ morePanel }) => morePanel(props)) : nothing}
+    ${panel === 'more' ? morePanel(props) : nothing}
     ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
   const isWide = hasMessages || panel === 'reads';
   const lacksTimers =

@@ -11,7 +11,7 @@ import { isPartitioned } from '../../explain/quorum.ts';
 import type { Command, Frame, TimeRange } from '../../generated/engine.ts';
 import { buttonLabel } from '../../moves/verbs.ts';
 import { HEAL, partition, set } from '../../scenario/commands.ts';
-import { refusalOf } from '../../scenario/entered.ts';
+import { entered } from '../../scenario/entered.ts';
 import { leftToRight } from '../../scenario/partition.ts';
 import { siteReport } from '../../scenario/site-report.ts';
 import { giving } from '../../state/actions.ts';
@@ -19,6 +19,7 @@ import { UNSENT_SETTING } from '../../state/state.ts';
 import { toggleName } from '../../state/update.ts';
 import { t, tParts } from '../../translations/t.ts';
 import type { PageProps, SitePlace } from '../card.ts';
+import { errorOf, fieldError } from '../field-error.ts';
 import { icons } from '../icons.ts';
 import { popup } from '../popup.ts';
 
@@ -139,11 +140,12 @@ function distanceForm(
   const { frame, lastCommands } = viewModel;
   const typed = state.fields[FIELD] ?? (current ? String(current.minUs / 1000) : '');
   const us = parseValue('time', typed);
+  const commands = entered((read) => distanceCommands(sides, read('time', typed)));
+  const error = errorOf(commands, state);
   const apply = (event: Event) => {
     event.preventDefault();
     if (typed.trim() === '') return;
-    if (typeof us !== 'number' || us < 0) return dispatch(giving(refusalOf('time', typed)));
-    const commands = distanceCommands(sides, us);
+    if (typeof commands === 'string') return dispatch(giving(commands));
     const isSplit = frame.groups !== null;
     const replacesLast = isSplit && lastCommands[0]?.type === 'partition';
     dispatch({
@@ -157,8 +159,9 @@ function distanceForm(
   const isApplied = current?.minUs === us;
   return html`<form class="distance" @submit=${apply}>
       <label for="distance">${current === null ? t('Or add latency') : t('Latency to the others')}</label>
-      <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" .value=${typed} @input=${edit} />
+      <input id="distance" class="field" data-keys="number" inputmode="decimal" autocomplete="off" aria-describedby="each-way" aria-invalid=${error !== null} .value=${typed} @input=${edit} />
       <span id="each-way">${tParts('ms each way#', typeof us === 'number' && us > 0 ? html` <span class="soft">${t('# round trip', duration(2 * us))}</span>` : nothing)}</span>
       <button type="submit" class="button ${isApplied || typed === '' ? '' : 'primary'}">${t('Set')}</button>
+      ${fieldError(error)}
     </form>`;
 }

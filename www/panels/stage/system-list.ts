@@ -17,7 +17,7 @@ export function systemList(props: PageProps): TemplateResult {
   if (!systems) return placeholder(PRESETS);
   const current = systemOf(props);
   const choices = [{ id: null, name: null }, ...systems].map(({ id, name }) => ({
-    label: name ?? t('none'),
+    label: t(name ?? 'none'),
     isCurrent: name === current,
     press: () => props.dispatch({ type: 'runEdited', edit: { type: 'system', id } }),
   }));

@@ -42,7 +42,7 @@ function choices({ viewModel, dispatch }: PageProps): TemplateResult {
   const current = systemLike(frame.settings) ?? '';
   const preset = systemPresets().find(({ name }) => name === current);
   const systems = systemPresets().map(({ name }) => ({
-    label: name,
+    label: t(name),
     isCurrent: name === current,
     press: () => give(runLike(name, viewModel)),
   }));
@@ -61,7 +61,7 @@ function choices({ viewModel, dispatch }: PageProps): TemplateResult {
     ${toolsMenu(
       {
         id: 'systems',
-        label: current || t('Like etcd, Consul…'),
+        label: t(current || 'Like etcd, Consul…'),
         look: current ? 'choice chosen' : 'choice',
       },
       menuChoices(t('Use the settings of a real system, and a client that keeps writing'), systems),

@@ -2,7 +2,9 @@
 
 import type { StepWording } from '../../diagrams/appearance/build.ts';
 import { hasSteps } from '../../engine/scenario.ts';
+import { settingLabel } from '../../explain/setting-text.ts';
 import type { Scenario } from '../../generated/engine.ts';
+import { DEFAULTS } from '../../generated/settings.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { FORMER_RESULT_LABELS, RETIRED_LABELS } from '../../translations/former-results.ts';
 import { isLabel, labelsFor } from '../../translations/labels.ts';
@@ -56,6 +58,11 @@ export function stepWording(
     if (text !== undefined) own.set(label, text);
   }
   const labels = labelsFor(lang ?? '', own, WITH_RULES);
+  // The key of a setting is its name in the scenario.
+  for (const name of Object.keys(DEFAULTS)) {
+    const text = labels.get(name);
+    if (text !== undefined) labels.set(settingLabel(name), text);
+  }
   const resultLabels = [...labels];
   if (!hasSteps(scenario) || !(isChinese(lang ?? '') || own.has(OPENING))) return { resultLabels };
   const opening: Phrase[] = scenario.protocol === 'raft' ? [[OPENING, [String(scenario.servers)]]] : [];

@@ -77,7 +77,7 @@ test.describe('on the stage', () => {
     // A client writes, and the leader stays.
     await playUntil(page, sentence(page).filter({ hasText: /\w=\d+ is committed/ }), 'ArrowRight');
     await expect(server(page, /^S1, term 1, leader/)).toBeVisible();
-    await page.getByTitle(/^Undo “Set latency /).click();
+    await page.getByTitle(/^Undo “Set network latency /).click();
     await expect(page.getByTitle(/^Undo “Run like etcd”/)).toBeVisible();
   });
 

@@ -89,7 +89,7 @@ test('a drag or a held key is one change of a timeout, and the timeline shows th
   await panel.getByRole('slider', { name: 'Election timeout, at most' }).focus();
   for (let n = 0; n < 3; n += 1) await page.keyboard.down('ArrowLeft');
   await page.keyboard.up('ArrowLeft');
-  await expect(undo).toHaveAttribute('title', 'Undo “Set election-timeout to 150 ms” (Z)');
+  await expect(undo).toHaveAttribute('title', 'Undo “Set election timeout to 150 ms” (Z)');
   await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText(/timeout\s*150 ms/);
   await undo.click();
   await expect(panel.getByRole('group', { name: 'Election timeout' })).toContainText('150–300 ms');

@@ -2,7 +2,13 @@ import { expect } from 'vitest';
 import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
 import { editScenario, parseScenario, type Session } from '../../engine/engine.ts';
-import { isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
+import { valueText } from '../../engine/engine.ts';
+import { settingName, valueWords } from '../../explain/setting-text.ts';
+import { switchLabel } from '../../explain/switch-labels.ts';
+import { SETTINGS } from '../../scenario/language.ts';
+import { VALUE_FIELDS } from '../../scenario/slider-steps.ts';
+import { t } from '../../translations/t.ts';
+import { exceptions, isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
 import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
@@ -157,9 +163,22 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
     (frame, ids) => names(ids).every((id) => !canDecide(frame, reachedBy(frame, id), 'commit')),
   ],
   [
-    /^The rule (\S+) is now (on|off)\./,
-    (frame, rule = '', state) => rulesOffIn(frame).has(rule) === (state === 'off'),
+    /^The rule “(.+)” is now (on|off)\./,
+    (frame, label, state) => [...rulesOffIn(frame)].some((rule) => switchLabel(rule) === label) === (state === 'off'),
   ],
+  [
+    /^(?:(S\d+)’s disk is|\d+ disks are) now slow\./,
+    ({ settings }, id) => exceptions(settings, 'fsync').some(({ scope, value }) => scope === (id ?? scope) && value.minUs >= 100_000),
+  ],
+  ...SETTINGS.map(({ name, kind }): readonly [RegExp, Claim] => [
+    new RegExp(`^(?:(S\\d+)’s )?${settingName(name)}(?: \\(.+\\))? is now (.+?)\\.(?: |$)`, 'i'),
+    ({ settings }, id, said) =>
+      settings.some((one) => {
+        const value = valueText(VALUE_FIELDS[kind], one.value);
+        const words = t(valueWords({ name, scopes: [], value }));
+        return one.name === name && (!id || one.scope === id) && said?.split(',')[0] === words;
+      }),
+  ]),
   [/^(S\d) adds (.+) to its log/, each(isPending)],
   [/^(S\d) waits for a majority to confirm (.+)\./, each(isPending)],
   [/^(.+) ha(?:ve|s) (.+) too\./, each((one, entry) => placesOf(one, entry).length > 0)],
@@ -371,6 +390,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       return !canDecide(frame, left, 'majority');
     },
   ],
+  [/^Fsync time: (.+)\./, ({ settings }, time) => exceptions(settings, 'fsync').some(({ value }) => duration(value.minUs) === time)],
   [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],
   [
     / (?:left:|new voters are) still a majority\./,

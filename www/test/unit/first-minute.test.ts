@@ -6,7 +6,6 @@ import { beforeAll, expect, test } from 'vitest';
 import { notesOf } from '../../diagrams/timeline/faults.ts';
 import { parseScenario } from '../../engine/engine.ts';
 import { FIRST_PICTURE_US, INVITATION } from '../../explain/opening.ts';
-import { settingText } from '../../explain/setting-text.ts';
 import { wordCount } from '../../explain/word-count.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { loadedText, OPENING, scenarioText } from '../../scenario/catalog.ts';
@@ -159,22 +158,13 @@ test('Escape clears the selection in Ask the logs, and then closes it', async ()
 test('the timeline and Undo name a preset in plain words', async () => {
   const page = await opening();
   for (const label of ['Skip', 'Timeouts', 'Too similar']) await page.click(label);
-  expect(names(page, '.undo')).toEqual(['Undo “Set election-timeout to 150–152 ms; crash the leader”']);
+  expect(names(page, '.undo')).toEqual(['Undo “Set election timeout to 150–152 ms; crash the leader”']);
   page.dispatch({ type: 'scrubbed', atUs: 300_000 });
   const lanes = page.session().timelineLanes(0, 300_000, true);
   expect(notesOf({}, lanes, { fromUs: 0, toUs: 300_000 })[0]?.texts).toEqual([
-    'election timeout 150–152 ms, heartbeat 50 ms',
+    'election timeout 150–152 ms, heartbeat interval 50 ms',
     'settings changed',
   ]);
-});
-
-test.each([
-  ['election-timeout 800ms..2s', 'election timeout 800 ms–2 s'],
-  ['latency S1->S2 500us', 'latency S1 → S2 500 µs'],
-  ['loss 2.5%', 'loss 2.5 %'],
-  ['pre-vote on', 'pre-vote on'],
-])('the stage spells “%s” as “%s”', (words, text) => {
-  expect(settingText(words)).toBe(text);
 });
 
 test('on a phone, one election has labels, but in a split vote only the selected message has one', async () => {

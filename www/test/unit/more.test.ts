@@ -269,15 +269,6 @@ test('the panel Controls has the same search, which accepts each spelling of a t
   }
 });
 
-test('a drift beyond its limits is refused in percent', async () => {
-  const page = await usedPage(`${RUNNING}/panel=more`);
-  await page.fill(FIELD, 'drift');
-  await page.fill('Clock drift', '-60%');
-  expect(page.texts('[role=alert]').join()).toContain('from -50% to 50%, instead of “-60%”');
-  await page.fill('Clock drift', '-50%');
-  expect(page.names(/^Reset Clock drift/)).toHaveLength(1);
-});
-
 test('a client’s card leads to its group', async () => {
   const page = await usedPage(`${RUNNING}/select=C1`);
   await page.click('Other operations…');

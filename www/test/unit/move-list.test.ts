@@ -103,11 +103,11 @@ test('each kind of command has a heading', () => {
       "1. Write x=2 at S1. x=2 is refused.",
       "1. Read x with ReadIndex at S3. The read returns x=1.",
       "1. Start a load on C1. S3 stays the leader. Writes committed: 12.",
-      "1. Turn on pre-vote. S3 stays the leader.",
-      "1. Set drift (S1) to -5 %. S3 stays the leader.",
-      "1. Set election-timeout to 150–152 ms; crash the leader. S3 crashes. No working leader yet. S1, S2, S4 and S5 campaign, and their terms rise.",
-      "1. Set election-timeout to 20–40 ms. S3 steps down. 3 leaders in a row. S3 is re-elected. No working leader for 504 ms in total.",
-      "1. Turn off the rule one-vote. S3 stays the leader.",
+      "1. Turn on PreVote. S3 stays the leader.",
+      "1. Set S1’s clock drift to -5 %. S3 stays the leader.",
+      "1. Set election timeout to 150–152 ms; crash the leader. S3 crashes. No working leader yet. S1, S2, S4 and S5 campaign, and their terms rise.",
+      "1. Set election timeout to 20–40 ms. S3 steps down. 3 leaders in a row. S3 is re-elected. No working leader for 504 ms in total.",
+      "1. Turn off the rule “One vote per term”. S3 stays the leader.",
     ]
   `);
 });

@@ -20,6 +20,8 @@ import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { COMMANDS } from '../../scenario/language.ts';
 import { publicTitle } from '../../scenario/public-title.ts';
 import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { systemNotes } from '../../scenario/system-notes.ts';
+import { systemPresets } from '../../scenario/system-presets.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { LABELS } from '../../state/chinese.ts';
 import { allInChinese } from '../../state/figure/wording.ts';
@@ -99,6 +101,8 @@ const TABLED = [
   ...Object.values(MESSAGES).map(({ does }) => does),
   ...SCENARIO_GROUPS.map(({ question }) => question).filter((text) => !text.startsWith('What breaks')),
   ...SCENARIOS.map(({ title }) => title),
+  ...systemPresets().map((system) => systemNotes(system).summary),
+  ...systemPresets().flatMap(({ name }) => (/ [a-z]/.test(name) ? name : [])),
   ...Object.values(NOTICES),
   ...SHORTCUTS.map(([, effect]) => effect),
   ...GESTURES.flat(),

@@ -117,15 +117,15 @@ test.each([
     '@1s partition S1 | S2 S3 S4 S5; @2s partition S2 S3 S4 S5 | S1 C1; @2s C1 put x=1',
     'split off S1, write x=1',
   ],
-  ['servers 7; set heartbeat 20ms', 'seven servers, set heartbeat to 20 ms'],
+  ['servers 7; set heartbeat 20ms', 'seven servers, set heartbeat interval to 20 ms'],
   ['@1s crash S1; @1s heal; @2s heal; @3s heal', 'crash S1, heal the network, heal the network'],
   [
     '@1s transfer S1->S2; @2s transfer S2->S3; @3s transfer S3->S4',
     'transfer leadership to S3, transfer leadership to S4',
   ],
   [`move-by-move; move; elect S1; say "#1; ${'a'.repeat(80)}"`, `1, ${'a'.repeat(66)}…`],
-  ['@1s set pre-vote on; @2s set latency 80ms', 'turn on pre-vote, set latency to 80 ms'],
-  ['@1s set latency S1<->S2 80ms; @1s set latency S1<->S3 80ms', 'set latency (4 links) to 80 ms'],
+  ['@1s set pre-vote on; @2s set latency 80ms', 'turn on PreVote, set network latency to 80 ms'],
+  ['@1s set latency S1<->S2 80ms; @1s set latency S1<->S3 80ms', 'set network latency (4 links) to 80 ms'],
   ['', 'five servers'],
 ])('“%s” is told as “%s”', (lines, moves) => {
   const start = 'raft 1; seed 1;';

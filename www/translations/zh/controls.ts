@@ -67,7 +67,7 @@ export const CONTROLS_LABELS = {
   'Reload the page': '刷新页面',
   'This part of the page could not be loaded. Are you offline? #': '这部分页面加载失败，请检查网络。#',
   'Disabled rules': '已关闭的规则',
-  'What is left out?': '哪些没有模拟？',
+  'What is left out?': '哪些没有模拟？（英文）',
   Cases: '情形',
   'See a short run that violates a property without #': '看一段简短的运行：去掉#后，某条性质会被违反',
   'a rule of Raft': 'Raft 的一条规则',

@@ -29,7 +29,6 @@ export const STAGE_LABELS = {
 
   // The size.
   '# server': '# 个节点',
-  '# servers': '# 个节点',
   'Add a server': '添加节点',
   'Now, in this run': '立即作用于本次运行',
   'Start over with this many servers': '以此节点数重新开始',
