@@ -23,7 +23,7 @@ const AFTER_OPENING = [
   'pages/play/figure-text.ts',
 ];
 /** No figure needs these, whereas many need the narrator. */
-const HISTORY_AND_STOPS = ['pages/play/history-parts.ts', 'state/stops/route.ts'];
+const HISTORY_AND_STOPS = ['pages/play/history-parts.ts', 'state/stops/moment.ts'];
 /** What every figure needs. */
 const PLAIN_FIGURE = ['panels/figure/live.ts', 'pages/play/figure/controller.ts'];
 const LAYERS = 'diagrams/appearance/extra-layers.ts';

@@ -5,8 +5,10 @@ import type { Refusal } from '../generated/engine.ts';
 export const ANSWER_SLUGS = [
   'both-majorities',
   'check-quorum',
+  'client-finds-leader',
   'client-session',
   'commit-majority',
+  'election-majority',
   'heartbeats',
   'how-reads-work',
   'install-snapshot',
@@ -28,6 +30,7 @@ export const ANSWER_SLUGS = [
   'stale-append',
   'stale-read',
   'terms',
+  'transfer-caught-up',
   'up-to-date-vote',
 ] as const;
 

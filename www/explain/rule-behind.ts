@@ -15,7 +15,7 @@ export interface RuleBehind {
 
 type Of<Kind extends RuleFact['kind']> = Extract<RuleFact, { kind: Kind }>;
 
-/** More holders of an entry than this are counted. */
+/** More servers than this are counted, and not named. */
 const MOST_NAMED = 3;
 
 const phrase = phraseOf<RuleLabel>;
@@ -33,6 +33,20 @@ function answerOf(fact: RuleFact): AnswerSlug {
     case 'vote-refused':
       if (fact.because.type === 'HearsLeader' && fact.isPreVote) return 'pre-vote';
       return hasVotedForItself(fact) ? 'split-vote' : REFUSAL_ANSWERS[fact.because.type];
+    case 'won':
+      return fact.sets.length > 1 ? 'both-majorities' : 'election-majority';
+    case 'timed-out':
+      return 'heartbeats';
+    case 'pre-vote':
+      return 'pre-vote';
+    case 'split-vote':
+      return 'split-vote';
+    case 'transfer-waits':
+      return 'transfer-caught-up';
+    case 'lost-forward':
+      return 'client-finds-leader';
+    case 'read-needs-index':
+      return 'how-reads-work';
     case 'append-refused':
       return fact.because.type === 'StaleTerm' ? 'stale-append' : REFUSAL_ANSWERS[fact.because.type];
     case 'committed':
@@ -72,6 +86,19 @@ function clauseOf(fact: RuleFact): Phrase {
     case 'vote-refused':
     case 'append-refused':
       return refusalClause(fact);
+    case 'won':
+    case 'timed-out':
+    case 'pre-vote':
+    case 'split-vote':
+    case 'transfer-waits':
+      return electionClause(fact);
+    case 'lost-forward':
+      return phrase(
+        'Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again',
+        server,
+        named(fact.leader),
+        named(fact.client),
+      );
     case 'committed':
       return commitClause(fact);
     case 'too-few-copies':
@@ -112,6 +139,7 @@ function clauseOf(fact: RuleFact): Phrase {
       );
     case 'read-needs-majority':
     case 'read-needs-commit':
+    case 'read-needs-index':
     case 'stale-copy':
     case 'stale-leader':
     case 'stale-lease':
@@ -134,6 +162,67 @@ const conflict = (index: number, terms: { ours: number; theirs: number }, own: P
     termOf(terms.theirs),
     leader,
   );
+
+function electionClause(
+  fact: Of<'won' | 'timed-out' | 'pre-vote' | 'split-vote' | 'transfer-waits'>,
+): Phrase {
+  const server = named(fact.server);
+  switch (fact.kind) {
+    case 'won':
+      return winClause(fact);
+    case 'timed-out':
+      return phrase(
+        'A server starts an election when its election timer runs out: # moves to term # and votes for itself',
+        server,
+        termOf(fact.term),
+      );
+    case 'pre-vote':
+      return phrase(
+        'With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it',
+        server,
+        majority(fact.sets),
+      );
+    case 'split-vote':
+      return splitClause(fact);
+    case 'transfer-waits':
+      return phrase(
+        'A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer',
+        named(fact.successor),
+        server,
+      );
+  }
+}
+
+function winClause({ server, term, sets, voters }: Of<'won'>): Phrase {
+  const [winner, now] = [named(server), termOf(term)];
+  const others = voters.filter((name) => name !== server);
+  let votes = phrase('# got # votes in term #', winner, voters.length, now);
+  if (others.length === 0) votes = phrase('# is the only voter', winner);
+  else if (others.length < voters.length && others.length <= MOST_NAMED)
+    votes = phrase(
+      'in term #, # got its own vote and #',
+      now,
+      winner,
+      phrase(others.length > 1 ? 'those of #' : 'that of #', listOf(others.map(named))),
+    );
+  return phrase('A candidate needs votes from a majority (#) to become the leader: #', majority(sets), votes);
+}
+
+function splitClause({ term, sets, candidates }: Of<'split-vote'>): Phrase {
+  let tally = listOf(candidates.map(({ name, votes }) => phrase('# got #', named(name), votes)));
+  if (candidates.length > MOST_NAMED)
+    tally = phrase(
+      'the best of # candidates got #',
+      candidates.length,
+      Math.max(...candidates.map(({ votes }) => votes)),
+    );
+  return phrase(
+    'A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #',
+    majority(sets),
+    termOf(term),
+    tally,
+  );
+}
 
 function refusalClause(fact: Of<'vote-refused' | 'append-refused'>): Phrase {
   const { because } = fact;
@@ -270,7 +359,14 @@ function skipClause({ client, entry, appliedAt, isSameRequest }: Of<'skipped-ret
 }
 
 function readClause(
-  fact: Of<'read-needs-majority' | 'read-needs-commit' | 'stale-copy' | 'stale-leader' | 'stale-lease'>,
+  fact: Of<
+    | 'read-needs-majority'
+    | 'read-needs-commit'
+    | 'read-needs-index'
+    | 'stale-copy'
+    | 'stale-leader'
+    | 'stale-lease'
+  >,
 ): Phrase {
   const server = named(fact.server);
   switch (fact.kind) {
@@ -287,6 +383,12 @@ function readClause(
         'A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #',
         server,
         termOf(fact.term),
+      );
+    case 'read-needs-index':
+      return phrase(
+        'A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet',
+        server,
+        fact.index,
       );
     case 'stale-copy':
       return phrase(

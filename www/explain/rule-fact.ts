@@ -26,6 +26,23 @@ export type RuleFact = { readonly server: string } & (
       readonly term: number;
       readonly isPreVote: boolean;
     }
+  | {
+      readonly kind: 'won';
+      readonly term: number;
+      readonly sets: readonly VoterSet[];
+      readonly voters: readonly string[];
+    }
+  | { readonly kind: 'timed-out'; readonly term: number }
+  | { readonly kind: 'pre-vote'; readonly sets: readonly VoterSet[] }
+  /** `server` is the first of the candidates. */
+  | {
+      readonly kind: 'split-vote';
+      readonly term: number;
+      readonly sets: readonly VoterSet[];
+      readonly candidates: readonly { readonly name: string; readonly votes: number }[];
+    }
+  | { readonly kind: 'transfer-waits'; readonly successor: string }
+  | { readonly kind: 'lost-forward'; readonly leader: string; readonly client: string }
   | { readonly kind: 'append-refused'; readonly leader: string; readonly because: Refusal }
   | {
       readonly kind: 'committed';
@@ -70,6 +87,7 @@ export type RuleFact = { readonly server: string } & (
   | { readonly kind: 'snapshot'; readonly follower: string; readonly through: number }
   | { readonly kind: 'read-needs-majority'; readonly sets: readonly VoterSet[]; readonly hasNoLease: boolean }
   | { readonly kind: 'read-needs-commit'; readonly term: number }
+  | { readonly kind: 'read-needs-index'; readonly index: number }
   | { readonly kind: 'stale-copy' }
   | { readonly kind: 'stale-leader' | 'stale-lease'; readonly successor: string | null }
 );

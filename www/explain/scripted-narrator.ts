@@ -36,6 +36,8 @@ export class ScriptedNarrator {
   knownUs: number;
   /** When a log, a commit index, a role or a client changed last. */
   changedUs = 0;
+  /** Without captions, the narration also tells the moments that an author has described. */
+  tellsCaptions = true;
 
   /** Without a frame, the narration begins with the run. */
   constructor(run: SessionView, from?: Frame, omitsClients = false) {
@@ -117,7 +119,7 @@ export class ScriptedNarrator {
     if (isChange(event.event)) this.changedUs = event.atUs;
     if (event.event.type === 'Began') this.#begin(event);
     for (const teller of this.#tellers) teller.read(event);
-    if (event.event.type === 'Said') {
+    if (event.event.type === 'Said' && this.tellsCaptions) {
       const caption = shownCaption(this.trace.scenario(), { atUs: event.atUs, said: event.event.text });
       if (caption.text !== '') this.#narration.caption(event, caption);
     }

@@ -58,7 +58,10 @@ export function runTitle({ viewModel, state }: PageProps): TemplateResult {
     state.puzzle?.title ??
     PARTS.yourRun.value?.titleOf(viewModel, state) ??
     publicTitle(viewModel.frame.title);
-  return heading(state, tIfLabel(title) || (state.isQuestionSet ? '' : t('Untitled scenario')));
+  return heading(
+    state,
+    tIfLabel(title) || (state.isQuestionSet || state.scene.asked ? '' : t('Untitled scenario')),
+  );
 }
 
 export const scenariosButton = ({ dispatch }: PageProps): TemplateResult =>

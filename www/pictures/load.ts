@@ -8,6 +8,7 @@ import type { Scene } from '../scene/scene.ts';
 import { type FigurePicture, statedPictures } from '../state/figure/outline.ts';
 import type { Painters } from '../state/figure/painters.ts';
 import { WORDING } from '../state/figure/wording-code.ts';
+import { STOPS } from '../state/stops/load.ts';
 import { VIEW_DETAILS } from '../state/view-details-code.ts';
 import { isChinese } from '../translations/language.ts';
 import cluster from './cluster.ts';
@@ -61,6 +62,7 @@ export async function loadPainters(scene: Scene, needsNarrator = true): Promise<
     scene.readouts?.length ? READOUTS.load() : undefined,
     needsExtraLayers(scene.pictures ?? []) && EXTRA_LAYERS.load(),
     VIEW_DETAILS.load(),
+    (scene.isRecap || (scene.isPointed && needsNarrator)) && STOPS.load(),
   ]);
   return Object.assign(new Map([...BUNDLED, ...pictures]), {
     wording,

@@ -109,6 +109,8 @@ export const FIELDS = {
     deciding: optional('deciding', COUNT),
     /** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
     isPointed: field('pointed', FLAG, false),
+    /** The event that the rule of a `pointed` caption is about, such as `commit 412.5ms entry 3`, or `none`. *Share* writes it for a run with times. Without it, the rule follows from the last event before the caption. */
+    ruleEvent: optional('rule', TEXT),
     /** A text of up to 600 characters in the answer, marked as the sender's. In a `pointed` story, it replaces the panel's caption there. */
     comment: optional('comment', COMMENT),
     /** The time at which the run opens, such as `600ms`. `end` is the end of the clip or the scenario. */

@@ -22,6 +22,7 @@ const {
   isBrief,
   deciding,
   isPointed,
+  ruleEvent,
   comment,
   atUs,
   playing,
@@ -38,7 +39,7 @@ const TEXT_FIELDS = [
   FIELDS.play.read,
   ...Object.values(FIELDS.puzzle),
   ...[atUs, playing, speed, controls, theme, caption, alt, source, zoom, logFrom, selection],
-  ...[asked, answers, answeredUs, isBrief, deciding, isPointed, comment],
+  ...[asked, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment],
 ];
 
 /** The text of a figure whose fields come from a link or from attributes. Invalid fields are left out. */

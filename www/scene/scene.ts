@@ -67,6 +67,7 @@ export const NO_ANSWER = {
   isBrief: false,
   deciding: null,
   isPointed: false,
+  ruleEvent: null,
   comment: null,
 };
 

@@ -155,7 +155,7 @@ function withLulls(steps: readonly NarrationStep[], frame: Frame): NarrationStep
 }
 
 /** The step at the playhead, with a sentence that is true there. */
-function asOfNow(step: NarrationStep, frame: Frame, { changedUs }: Narrator): NarrationStep {
+function asOfNow(step: NarrationStep, frame: Frame, { changedUs, start }: Narrator): NarrationStep {
   const hasExpired = frame.atUs >= (step.expiresUs ?? Infinity);
   if (step.kind === 'outcome' && step.untilUs > step.atUs) return { ...step, ...outcome(frame) }; // a lull
   const asOutcome = () => ({
@@ -164,7 +164,9 @@ function asOfNow(step: NarrationStep, frame: Frame, { changedUs }: Narrator): Na
     way: undefined,
     ...outcome(frame, changedUs <= frame.atUs),
   });
-  if (step.kind === 'outcome' || hasExpired) return asOutcome();
+  // A narration that begins in the middle of a run first says how things stood then.
+  const isResumed = step.kind === 'start' && start.seq > 0;
+  if (step.kind === 'outcome' || hasExpired || isResumed) return asOutcome();
   if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
   // A link to this moment would not read back as far as the last sentence.
   const isLongAgo = step.kind !== 'opening' && frame.seq > step.seq + PAST_EVENTS;
@@ -227,14 +229,15 @@ function nextRest(steps: readonly NarrationStep[], commandedUs: number, frame: F
   return frame.atUs + everyUs - ((frame.atUs - last.atUs) % everyUs);
 }
 
-/** The frame with which the narration of a long run begins. */
+/** The frame with which the narration of a long run begins: so many events before `beforeSeq`. */
 export function earlierFrame(
   session: SessionView,
   { scenarioEndUs }: Frame,
   events = PAST_EVENTS,
+  beforeSeq = session.seq(),
 ): Frame | undefined {
   const [seq, atUs] = [session.seq(), session.atUs()];
-  const fromUs = seq > 2 * events ? session.events(seq - events, 1)[0]?.atUs : undefined;
+  const fromUs = beforeSeq > 2 * events ? session.events(beforeSeq - events, 1)[0]?.atUs : undefined;
   if (fromUs === undefined) return undefined;
   // Seeking back over the scenario's end would discard everything after it.
   const earlier = atUs >= (scenarioEndUs ?? Infinity) && !session.isOver() ? session.copy() : session;

@@ -2,15 +2,17 @@
 
 import { captionRuns, captionText, type Styled } from '../diagrams/appearance.ts';
 import type { ColouredRange } from '../diagrams/coloured-text.ts';
+import type { Ui } from '../diagrams/types.ts';
 import { isResult, withAside } from '../explain/caption.ts';
 import type { Statement } from '../explain/claims.ts';
 import type { StepKind } from '../explain/steps.ts';
+import type { ShownViolation } from '../explain/violations.ts';
+import type { Frame } from '../generated/engine.ts';
 import { plainText } from '../translations/phrase.ts';
-import { isLatest } from './narration.ts';
+import { isLatest, type NarrationView } from './narration.ts';
 import { coloursOf } from './sentence-colours.ts';
 import { spotlightOf } from './spotlight.ts';
 import { VIEW_DETAILS } from './view-details-code.ts';
-import type { ViewModel } from './view-model.ts';
 
 export interface Sentence extends Statement {
   readonly isBad?: boolean;
@@ -22,7 +24,12 @@ export interface Sentence extends Statement {
 }
 
 /** The part of a view model from which the sentence and its picture follow. */
-export type ToldMoment = Pick<ViewModel, 'frame' | 'ui' | 'narration' | 'violation'>;
+export interface ToldMoment {
+  readonly frame: Frame;
+  readonly ui: Ui;
+  readonly narration: NarrationView | null;
+  readonly violation: ShownViolation | null;
+}
 
 /** The sentence at the playhead, or the given one, with the author's names. */
 export const sentenceOf = (moment: ToldMoment, said = chooseSentence(moment)): Sentence =>
@@ -60,7 +67,12 @@ export function withHeadline(sentence: Sentence): string {
 const OF_STEPS: readonly StepKind[] = ['running', 'waiting', 'result', 'stopped', 'caption'];
 
 /** Why the run cannot go on, a new violation, or else the current step of the story. */
-export function chooseSentence({ narration, violation, frame, ui }: ToldMoment): Sentence {
+export function chooseSentence({
+  narration,
+  violation,
+  frame,
+  ui,
+}: Omit<ToldMoment, 'ui'> & { readonly ui: Styled }): Sentence {
   if (frame.live && frame.limit !== null) return { text: frame.limit, isBad: true };
   // A figure's automatic narration is English, so within the steps another language keeps to their own sentences.
   const opening =
@@ -99,7 +111,7 @@ export function chooseSentence({ narration, violation, frame, ui }: ToldMoment):
 }
 
 /** The same view, with a picture that shows what this sentence says. */
-export const showing = (said: Sentence, viewModel: ViewModel): ViewModel => ({
+export const showing = <View extends ToldMoment>(said: Sentence, viewModel: View): View => ({
   ...viewModel,
   ui: { ...viewModel.ui, spotlight: spotlightOf(said) },
 });

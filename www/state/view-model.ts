@@ -30,7 +30,7 @@ import type {
   Scenario,
 } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
-import type { Scene } from '../scene/scene.ts';
+import { hasOwnNarration, type Scene } from '../scene/scene.ts';
 import { drawerOf, isNarrated, screenOf } from '../scene/screen.ts';
 import type { Analyst, ShownAnalysis } from './analyst.ts';
 import { hasEventColumn } from './column.ts';
@@ -47,6 +47,7 @@ import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
 import { hasVariations, isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
+import { STOPS } from './stops/load.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 import { VIEW_DETAILS } from './view-details-code.ts';
 
@@ -101,7 +102,6 @@ export interface ViewModel extends EventList {
 
 export const ANALYST = new Lazy(() => import('./analyst.ts'));
 export const MOVE_NARRATION = new Lazy(() => import('./move-narration.ts'));
-export const STOPS = new Lazy(() => import('./stops/route.ts'));
 export const INSPECTOR = new Lazy(() => import('./inspection.ts'));
 
 /** How many causes are followed back from the selected event. This covers some seconds of simulated time. */
@@ -296,10 +296,12 @@ export class ViewModelBuilder {
       isMoveByMove(scenario) && layout === 'stage'
         ? (MOVE_NARRATION.request()?.withMoves(automatic, scenario, frame.atUs) ?? automatic)
         : details.shownNarration(automatic, state, frame, scenario);
-    if (layout !== 'stage' || !isWholePage || options.builtIn === OPENING) return shown;
+    const isOwnStage = layout === 'stage' && isWholePage;
+    const isShared = (state.scene.isRecap || state.scene.sinceUs !== null) && !hasOwnNarration(state.scene);
+    if (options.builtIn === OPENING || !(isOwnStage || isShared)) return shown;
     const isResting = !options.playing && !state.isScrubbing;
     const moment = { session: this.session, frame, scenario, text, options, isResting };
-    return STOPS.request()?.withStops(shown, moment) ?? shown;
+    return STOPS.request()?.withPausedSentence(shown, moment, layout, isOwnStage) ?? shown;
   }
 
   #events(

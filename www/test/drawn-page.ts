@@ -13,7 +13,8 @@ import { GRID } from '../panels/stage/grid-code.ts';
 import { PRESENT } from '../panels/stage/present-code.ts';
 import { LOADERS } from '../pictures/load.ts';
 import { layoutFor } from '../state/layout.ts';
-import { isCatchingUp, STOPS, ViewModelBuilder } from '../state/view-model.ts';
+import { STOPS } from '../state/stops/load.ts';
+import { isCatchingUp, ViewModelBuilder } from '../state/view-model.ts';
 import { startEngine } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 

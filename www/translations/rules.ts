@@ -1,6 +1,24 @@
 // The labels of the rule behind an outcome, as in results.ts (model-translated).
 
 export const RULE_LABELS = {
+  // Elections.
+  'A candidate needs votes from a majority (#) to become the leader: #':
+    'Candidate 要获得多数派（#）的选票才能成为 Leader：#',
+  'in term #, # got its own vote and #': '在任期 #，# 得到了自己的一票和 #',
+  'that of #': '# 的一票',
+  'those of #': '# 的选票',
+  '# got # votes in term #': '#1 在任期 #3 得到了 #2 票',
+  'A server starts an election when its election timer runs out: # moves to term # and votes for itself':
+    '选举计时器到期后，节点就发起选举：# 进入任期 #，并投票给自己',
+  'With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it':
+    '启用 PreVote 后，计时器到期的节点会先询问其他节点，所以 # 要等多数派（#）愿意投给它，才发起选举',
+  'A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #':
+    '每个节点在一个任期内只投一票，所以选票可能被瓜分，谁都得不到多数派（#）：在任期 #，#',
+  '# got #': '# 得到 # 票',
+  'the best of # candidates got #': '# 个 Candidate 中，得票最多的也只有 # 票',
+  'A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer':
+    '继任者确认了完整的日志之后，Leader 才会移交，而 #2 开始移交时，#1 还没有确认',
+
   // Refused votes.
   'A server rejects any request from an earlier term: #’s is from term #, and # is already in term #':
     '节点会拒绝任期更低的请求：# 的请求来自任期 #，而 # 已进入任期 #',
@@ -60,6 +78,8 @@ export const RULE_LABELS = {
     '节点会记住每个客户端最近的请求，并跳过重复的请求：# 已作为条目 # 应用过，所以条目 # 不会再生效',
   'Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing':
     '节点会记住每个客户端最近的请求，并跳过更早的请求：条目 # 是 # 之后发出的请求，所以 # 不会生效',
+  'Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again':
+    '只有 Leader 能把写入加进日志，所以 # 把它转发给了 #，自己没有保留。这条消息丢失了，只有 # 能重新发送这次写入',
 
   // Leaders that step down.
   'A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #':
@@ -75,6 +95,8 @@ export const RULE_LABELS = {
     '没有有效的租约，# 要等多数派（#）确认它仍是 Leader，才响应读请求',
   'A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #':
     '新 Leader 提交自己任期内的条目之前，并不知道哪些条目已提交，所以 # 要先提交任期 # 的条目，才响应读请求',
+  'A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet':
+    'Follower 要把日志应用到 Leader 给出的索引，才响应读请求，而 # 还没有应用条目 #',
   'In this read mode, # answers from its own copy without asking any other server, so it can miss newer writes. Raft as in the paper does not read like this: only a leader answers, once a majority confirms that it still leads':
     '在这种读取方式下，# 不询问其他节点，直接用自己的副本响应，因此可能读不到较新的写入。论文中的算法不会这样读：只有 Leader 响应，而且要先由多数派确认它仍是 Leader',
   'In this read mode, # answers without checking that it still leads, so it does not notice that #':

@@ -43,8 +43,10 @@ interface ShownMoment {
   readonly atUs: number;
   /** For a story without typed moves, which would give it a title. */
   readonly title?: string;
-  /** If the run ends at this moment and timers have run until then, this sentence gets the last panel. */
+  /** If timers run at this moment, this sentence gets a panel. */
   readonly sentence?: string;
+  /** The field `rule` of that panel. */
+  readonly ruleEvent?: string;
 }
 
 /** A language other than English needs `WORDING` to be loaded. */
@@ -58,6 +60,9 @@ interface Telling {
   readonly wording: MoveWording;
   readonly shown: ShownMoment;
 }
+
+/** A panel that followed the sender's within this time would look the same. */
+const SAME_PICTURE_US = 1000;
 
 const WITH_VALUES: readonly Picture[] = ['cluster', 'logs', 'values'];
 
@@ -77,11 +82,10 @@ export function storyOfRun(
     if (firstSeqAt(session, fork.atUs) > MAX_EVENTS) return { obstacle: 'tooLong' };
     const names = new Map([...serverNames(scenario), ...Object.entries(look.names ?? {})]);
     const wording = new MoveWording(withDefaults(look), names);
-    const { text, stopsUs } = storyText({ session, scenario, fork, look, wording, shown });
+    const { text, stopsUs, panel } = storyText({ session, scenario, fork, look, wording, shown });
     if (stopsUs.length < 2) return { obstacle: 'noMoves' };
     const obstacle = obstacleIn(text, session);
     if (obstacle) return { obstacle };
-    const panel = Math.min(stopsUs.filter((atUs) => atUs < shown.atUs).length + 1, stopsUs.length);
     return { text, panel, stopsUs };
   } catch (thrown) {
     if (isRefusal(thrown)) return { obstacle: 'tooLong' }; // the captions exceed a limit of the language
@@ -92,32 +96,35 @@ export function storyOfRun(
 }
 
 /** `stopsUs` has the time of each panel in the run, where no caption takes time. */
-function storyText(telling: Telling): { text: string; stopsUs: number[] } {
+function storyText(telling: Telling): { text: string; stopsUs: number[]; panel: number } {
   const { session, scenario, fork, look, wording, shown } = telling;
   const moves = fork.moves.map(({ words }) => readMove(words));
   const past = fork.isTimed ? captionedPast(telling) : captionedSteps(telling);
+  const endsUs = fork.moves.map(
+    ({ endStep }) =>
+      scenario.steps.slice(0, endStep).findLast(({ result }) => result)?.result?.toUs ?? fork.atUs,
+  );
+  // *Let it run* extends the panel of a fault, unless the sender points at that fault.
+  const endsPanel = moves.map((move, i) => !sharePanel(move, moves[i + 1]) || endsUs[i] === shown.atUs);
   const text = withPastAndSteps(
     session.text(),
     'lines' in past ? past.lines : past,
-    captionedMoves(telling, moves),
+    captionedMoves(telling, moves, endsPanel),
   );
   const typed = moves.filter((move) => move !== null);
   const title = typed.length > 0 ? wording.title(typed) : (shown.title ?? scenario.title);
   const whatIfAfter = fork.isTimed ? 1 : past.stopsUs.length;
-  const endsUs = fork.moves
-    .filter((_, i) => !sharePanel(moves[i], moves[i + 1]))
-    .map(
-      ({ endStep }) =>
-        scenario.steps.slice(0, endStep).findLast(({ result }) => result)?.result?.toUs ?? fork.atUs,
-    );
-  const stopsUs = [...past.stopsUs, ...endsUs];
+  const stopsUs = [...past.stopsUs, ...endsUs.filter((_, i) => endsPanel[i])];
+  const panel = Math.min(stopsUs.filter((atUs) => atUs < shown.atUs).length + 1, stopsUs.length);
+  const { sentence, ruleEvent = null } = shown;
   const scene = {
     ...look,
     story: true,
     whatIfAfter,
+    ...(fork.isTimed && sentence && { deciding: panel, isPointed: true, ruleEvent }),
     ...(skipsRetry(session, stopsUs) && { pictures: WITH_VALUES }),
   };
-  return { text: asFigureText(editScenario(text, { title }), writeScene(scene)), stopsUs };
+  return { text: asFigureText(editScenario(text, { title }), writeScene(scene)), stopsUs, panel };
 }
 
 /** A skipped retry is in the logs like any other write. Only the servers' values show that it has changed nothing. */
@@ -137,7 +144,7 @@ function captionedSteps(telling: Telling): { lines: string[]; stopsUs: number[] 
   return { lines: [...past.steps.map(({ text }) => text), caption], stopsUs: [fork.atUs] };
 }
 
-/** The timed commands, with a caption at the last instant of the start and of each move. */
+/** The timed commands, with a caption at the last instant of the start and of each move, and at the sender's moment. */
 function captionedPast(telling: Telling): { script: TimedCommand[]; forkUs: number; stopsUs: number[] } {
   const { session, scenario, fork, look, shown } = telling;
   const reader = new FlowReader(session, 0);
@@ -156,17 +163,32 @@ function captionedPast(telling: Telling): { script: TimedCommand[]; forkUs: numb
     stopsUs.push(atUs);
   }
   for (const { number, heading, outcome, atUs: madeUs } of list) {
-    const atUs = (list[number + 1]?.atUs ?? fork.atUs + 1) - 1;
-    if (number === 0) say(atUs, openingAt(telling, atUs));
-    else if (number === list.length - 1 && shown.sentence) {
-      if (madeUs < atUs) say(madeUs, sentencesText(ui, [heading]));
-      say(atUs, shown.sentence);
-    } else say(atUs, sentencesText(ui, [heading, ...outcome.map(({ clause }) => clause)]));
+    const endUs = (list[number + 1]?.atUs ?? fork.atUs + 1) - 1;
+    const clauses = outcome.map(({ clause }) => clause);
+    const sentence = (number === 0 || madeUs <= shown.atUs) && shown.atUs <= endUs && shown.sentence;
+    // A run without moves makes no story.
+    if (!sentence || list.length + fork.moves.length === 1) {
+      say(endUs, number === 0 ? openingAt(telling, endUs) : sentencesText(ui, [heading, ...clauses]));
+      continue;
+    }
+    if (number > 0 && madeUs < shown.atUs) say(madeUs, sentencesText(ui, [heading]));
+    say(shown.atUs, sentence);
+    if (endUs - shown.atUs >= SAME_PICTURE_US)
+      say(
+        endUs,
+        number === 0
+          ? openingAt(telling, endUs)
+          : sentencesText(ui, clauses.length > 0 ? clauses : [heading]),
+      );
   }
   return { script: script.sort((a, b) => a.atUs - b.atUs), forkUs: fork.atUs, stopsUs };
 }
 
-function captionedMoves({ scenario, fork }: Telling, moves: readonly (Move | null)[]): string[] {
+function captionedMoves(
+  { scenario, fork }: Telling,
+  moves: readonly (Move | null)[],
+  endsPanel: readonly boolean[],
+): string[] {
   const lines: string[] = [];
   for (const [i, { words, firstStep, endStep }] of fork.moves.entries()) {
     const steps = scenario.steps
@@ -175,7 +197,7 @@ function captionedMoves({ scenario, fork }: Telling, moves: readonly (Move | nul
       .map(({ text }) => text);
     if (moves[i] && steps.length > 1) steps.splice(-1, 0, 'say ""'); // the caption leaves out the preparation
     lines.push(moveLine(words), ...steps);
-    if (!sharePanel(moves[i], moves[i + 1])) lines.push('say');
+    if (endsPanel[i]) lines.push('say');
   }
   return lines;
 }

@@ -6,11 +6,7 @@ import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { Plan } from '../../engine/experiment-task.ts';
 import { EMPTY, NEVER } from '../../engine/samples.ts';
-import { TraceReader } from '../../engine/trace-reader.ts';
-import { staleAnswerIn } from '../../explain/stale-answer.ts';
 import { Narrator } from '../../explain/steps.ts';
-import { type ShownViolation, violationAt } from '../../explain/violations.ts';
-import type { Frame } from '../../generated/engine.ts';
 import { answerOf } from '../../pictures/analysis/answer.ts';
 import { CHART_STYLES, chartPainting } from '../../pictures/chart.ts';
 import { PICTURES } from '../../pictures/table.ts';
@@ -26,12 +22,15 @@ import { NarrationBuilder } from '../../state/narration-builder.ts';
 import { ownNarration } from '../../state/own-narration.ts';
 import { invalidField } from '../../state/problems.ts';
 import type { ToldMoment } from '../../state/sentence.ts';
+import { STOPS } from '../../state/stops/load.ts';
+import * as moments from '../../state/stops/moment.ts';
 import * as viewDetails from '../../state/view-details.ts';
 import { VIEW_DETAILS } from '../../state/view-details-code.ts';
 import type { PlannedFigure } from '../figure.ts';
 
 // The command line cannot wait for an import.
 VIEW_DETAILS.value = viewDetails;
+STOPS.value = moments;
 
 export interface FinishedSweep extends Plan {
   readonly unit: string;
@@ -92,24 +91,11 @@ export function toldMoment(session: SessionView, scene: Scene, ui: Ui): ToldMome
   const builder = new NarrationBuilder(() => Narrator);
   let narration = builder.build(session, frame, '');
   while (narration.isReading) narration = builder.build(session, frame, '');
+  if (scene.isRecap) narration = moments.pausedNarration(session, null);
   return {
     frame,
     ui: { ...ui, logCount, logFrom: scene.logFrom ?? firstIndexAtEnd(frame, logCount) },
     narration: hasOwnNarration(scene) ? ownNarration(narration, frame, session.scenario(), scene) : narration,
-    violation: shownViolation(session, frame),
-  };
-}
-
-function shownViolation(session: SessionView, frame: Frame): ShownViolation | null {
-  const violation = violationAt(frame);
-  if (violation === null) return null;
-  const context = session.violationContext(violation.seq);
-  const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
-  return {
-    ...violation,
-    events: context.events,
-    at: context.events.length - 1,
-    isSteppedThrough: false,
-    stale,
+    violation: moments.latestViolation(session, frame),
   };
 }

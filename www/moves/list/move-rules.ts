@@ -25,6 +25,11 @@ function topicsOfFact(fact: OutcomeFact): RuleTopic[] {
   switch (fact.kind) {
     case 'steps-down':
       return [{ about: 'step-down', servers: [fact.server] }];
+    case 'wins':
+    case 'first-leader':
+    case 'takes-over':
+    case 're-elected':
+      return [{ about: 'win', servers: [fact.server] }];
     case 'campaigns':
     case 'pre-votes':
       return [{ about: 'HearsLeader' }, { about: 'LogBehind' }];
@@ -58,14 +63,15 @@ function topicsOfOperation({ op, operation, status }: OperationFact): RuleTopic[
     case 'stale':
       return [{ about: 'stale-read', op }];
     case 'unanswered':
-      if (!isRead(operation)) return [];
+      if (!isRead(operation)) return [{ about: 'lost-forward', op }];
       return [
         { about: 'waiting-read', op },
         { about: 'open-entry', op },
       ];
+    case 'lost':
+      return [{ about: 'lost-forward', op }];
     case 'refused':
     case 'erased':
-    case 'lost':
     case 'read':
       return [];
   }

@@ -7,6 +7,8 @@ import type { PageProps } from '../card.ts';
 export const STAGE_ANSWER = new Lazy(() => import('./stage-answer.ts'));
 
 export function sharedAnswer(props: PageProps): unknown {
-  const { asked, answers, comment } = props.state.scene;
-  return asked || comment || answers?.length ? STAGE_ANSWER.request()?.stageAnswer(props) : nothing;
+  const { asked, answers, comment, isPointed } = props.state.scene;
+  return asked || comment || answers?.length || isPointed
+    ? STAGE_ANSWER.request()?.stageAnswer(props)
+    : nothing;
 }

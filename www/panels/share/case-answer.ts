@@ -11,12 +11,14 @@ import { figureSceneOf } from '../../scene/figure-link.ts';
 import { QUESTION } from '../../scene/formats.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { briefLinesAt } from '../../state/figure/brief-answer.ts';
-import { stillsOf, storyboardStops } from '../../state/figure/storyboard.ts';
+import { sentenceOfPanel, stillsOf, storyboardStops } from '../../state/figure/storyboard.ts';
 import { styleOf } from '../../what-if/continuation.ts';
 import { type AnswerOptions, ownWords } from './answer-options.ts';
 
 export interface OfferedPanel {
   readonly caption: string;
+  /** The answer, if the story leads with this panel. */
+  readonly sentence: string;
   lines(): readonly AnalysisLine[];
 }
 
@@ -40,9 +42,10 @@ export function offeredPanels(text: string): OfferedPanel[] {
         reopened.free();
       }
     }
-    return stills.map(({ caption, frame }) => ({
-      caption: captionText(ui, caption),
-      lines: () => knownLines(frame, [], () => linesAt(frame.atUs)),
+    return stills.map((still) => ({
+      caption: captionText(ui, still.caption),
+      sentence: captionText(ui, sentenceOfPanel(still)),
+      lines: () => knownLines(still.frame, [], () => linesAt(still.frame.atUs)),
     }));
   } finally {
     session.free();
@@ -58,12 +61,14 @@ export function statedAnswer(text: string): Omit<AnswerOptions, 'isChinese'> {
 export function withAnswer(text: string, options: AnswerOptions): string {
   const { question, answers, deciding } = options;
   const hasLines = answers.length > 0;
+  const stated = figureSceneOf(text);
   return withFields(
     text,
     new Map([
       ['asked', QUESTION.read(question) || null],
       ['deciding', deciding === null ? null : String(deciding)],
       ['pointed', deciding === null ? null : ''],
+      ['rule', deciding === stated.deciding ? (stated.ruleEvent ?? null) : null], // it is about one panel
       ['comment', ownWords(options)],
       ['answers', hasLines ? answers.join(' ') : null],
       ['brief', hasLines ? '' : null],

@@ -6,6 +6,7 @@ import { isRefusal } from '../../engine/engine.ts';
 import { isMoveByMove } from '../../engine/scenario.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { languageOf } from '../../state/language.ts';
+import { RULE_POINTER } from '../../state/moment-rule.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { sharedTitle } from '../../state/your-run.ts';
 import { MAX_EVENTS } from '../../trace-queries/excerpt.ts';
@@ -16,7 +17,7 @@ import { caseVersion } from './figure.ts';
 import type { Chosen, Shareable } from './form.ts';
 import { radioGroup, withTranslations } from './inputs.ts';
 import { type RunOptions, shareableRun } from './run.ts';
-import { answerOptionsOf, hasAnswer, isChineseFigure, stageSentence } from './run-answer.ts';
+import { answerOptionsOf, hasAnswer, isChineseFigure, stageRule, stageSentence } from './run-answer.ts';
 import { type StoryOptions, shareableStory } from './story.ts';
 import { websiteOf } from './website.ts';
 
@@ -55,7 +56,7 @@ export function shareableCase(props: PageProps, shown: SceneLink): Shareable<Cas
     const pointedUs = story.stopsUs[(chosen.deciding ?? 0) - 1];
     return {
       ...form,
-      inputs: (chosen, choose) => story.inputs?.(chosen, choose),
+      inputs: (chosen, choose) => form.inputs?.({ ...chosen, pointedUs }, choose),
       snippet: (chosen, withFingerprint) => form.snippet({ ...chosen, pointedUs }, withFingerprint),
     };
   }
@@ -121,9 +122,10 @@ function storyOf(props: PageProps): SharedStory | StoryObstacle {
   const names = state.scene.names ?? (mode.type === 'play' ? mode.clientNames : null);
   const title = sharedTitle(viewModel, state);
   const language = languageOf(state);
+  const isInTimedPart = frame.atUs < (scenario.fork?.atUs ?? Infinity);
   function storyIn(lang: string | null) {
-    const sentence = isTimed && lang === language ? stageSentence(props) : '';
-    return storyOfRun(forkable.reopen(text), { lang, names }, { atUs: frame.atUs, title, sentence });
+    const shown = { atUs: frame.atUs, title, ...(isInTimedPart && lang === language && timedMoment(props)) };
+    return storyOfRun(forkable.reopen(text), { lang, names }, shown);
   }
   const story = storyIn(language);
   if ('obstacle' in story) return story.obstacle;
@@ -137,3 +139,8 @@ function storyOf(props: PageProps): SharedStory | StoryObstacle {
   const version = caseVersion({ label: t('This run'), text: story.text }, state, chinese, usual);
   return { ...shareableStory([version], websiteOf(state)), stopsUs: story.stopsUs };
 }
+
+const timedMoment = (props: PageProps) => ({
+  sentence: stageSentence(props),
+  ruleEvent: RULE_POINTER.write(stageRule(props)?.pointer ?? null),
+});

@@ -82,7 +82,7 @@ export function caseVersion(
         const { panels } = storyIn(isChinese);
         const panel = panels[(deciding ?? 0) - 1];
         return {
-          sentence: panel?.caption ?? '',
+          sentence: panel?.sentence ?? '',
           lines: () => panel?.lines() ?? [],
           captions: panels.map(({ caption }) => caption),
           inChinese: chinese?.label ?? null,

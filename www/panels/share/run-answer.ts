@@ -7,12 +7,16 @@ import { QUESTION } from '../../scene/formats.ts';
 import type { StatedScene } from '../../scene/scene.ts';
 import { briefLinesAt } from '../../state/figure/brief-answer.ts';
 import { languageOf } from '../../state/language.ts';
+import { audienceOf, type ExplainedMoment, RULE_POINTER, toldAt } from '../../state/moment-rule.ts';
 import { sentenceOf } from '../../state/sentence.ts';
 import { stagePanelOf } from '../../state/state.ts';
+import { STOPS } from '../../state/stops/load.ts';
+import type { FoundRule } from '../../trace-queries/rule-at.ts';
 import { t } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { type AnswerOffer, type AnswerOptions, looksChinese, ownWords } from './answer-options.ts';
 import type { ShareTab } from './form.ts';
+import { withoutEnd } from './recap.ts';
 
 export const NO_TEXTS: AnswerOptions = {
   question: '',
@@ -43,7 +47,40 @@ export const hasAnswer = (options: AnswerOptions): boolean =>
 
 export const stageSentence = ({ viewModel }: PageProps): string => withAside(sentenceOf(viewModel));
 
-type OptionsOfTab = AnswerOptions & { readonly tab: ShareTab };
+const knownMoments = memo<ExplainedMoment | null>();
+
+/** The rule behind the stage's sentence. */
+export function stageRule({ viewModel, state }: PageProps): FoundRule | null {
+  const { frame, text, query } = viewModel;
+  const audience = audienceOf(viewModel, state);
+  const key = [text, frame.seq, frame.atUs, audience.dismissed, STOPS.request()];
+  return (
+    query((session) => knownMoments(session, key, () => toldAt(session, frame.atUs, audience)))?.rule ?? null
+  );
+}
+
+/** What an embed says at a time. It has no built-in scenario's narration, and no prompt for a first move. */
+function embeddedSentence({ viewModel }: PageProps, atUs: number): string {
+  const { frame, text, ui, forkable, query } = viewModel;
+  function told(): ExplainedMoment | null {
+    const session = forkable.reopen(frame.atUs > (frame.scenarioEndUs ?? Infinity) ? withoutEnd(text) : text);
+    try {
+      session.seek(atUs);
+      return toldAt(session, atUs, { ui: { ...ui, translations: undefined } });
+    } finally {
+      session.free();
+    }
+  }
+  return (
+    query((session) => knownMoments(session, [text, 'embed', atUs, STOPS.request()], told))?.sentence ?? ''
+  );
+}
+
+interface OptionsOfTab extends AnswerOptions {
+  readonly tab: ShareTab;
+  /** The time of another moment than the playhead's, which the sender has chosen among the panels of the story. */
+  readonly pointedUs?: number | undefined;
+}
 
 /** A link leads to the Chinese stage. An image or an embed is a figure, whose narrator speaks only English. */
 export const isChineseFigure = ({ isChinese, tab }: OptionsOfTab): boolean => isChinese && tab !== 'link';
@@ -51,8 +88,12 @@ export const isChineseFigure = ({ isChinese, tab }: OptionsOfTab): boolean => is
 export function answerOfferOf(options: OptionsOfTab, props: PageProps): AnswerOffer {
   const { frame, ui, text, query } = props.viewModel;
   const isSendersLanguage = options.isChinese === (languageOf(props.state) !== null);
+  let sentence = '';
+  if (options.tab === 'embed' && !options.isChinese)
+    sentence = embeddedSentence(props, options.pointedUs ?? frame.atUs);
+  else if (isSendersLanguage && !isChineseFigure(options)) sentence = stageSentence(props);
   return {
-    sentence: isSendersLanguage && !isChineseFigure(options) ? stageSentence(props) : '',
+    sentence,
     lines: () =>
       query((session) =>
         knownLines(session, [text, frame.seq, frame.atUs], () => briefLinesAt(session, frame, ui)),
@@ -62,18 +103,22 @@ export function answerOfferOf(options: OptionsOfTab, props: PageProps): AnswerOf
   };
 }
 
-/** A Chinese figure leaves the telling to its moves and its analysis. */
-export function answerFields(options: OptionsOfTab, { state }: PageProps): StatedScene {
-  const { question, answers, isChinese } = options;
+/** `namesRule` adds the rule of the moment even without a question. A Chinese figure leaves the telling to its moves and its analysis. */
+export function answerFields(options: OptionsOfTab, props: PageProps, namesRule: boolean): StatedScene {
+  const { question, answers, isChinese, tab } = options;
+  const { state } = props;
   const hasLines = answers.length > 0;
   const isAnswered = hasAnswer(options);
+  // The reads of *Compare reads* happen in copies of the run, so the run's own rule is not what the sender points at.
+  const rule = (isAnswered || namesRule) && stagePanelOf(state) !== 'reads' ? stageRule(props) : null;
   return {
     asked: QUESTION.read(question) || null,
     answers: hasLines ? answers : null,
-    answeredUs: isAnswered ? state.scene.atUs : null,
+    answeredUs: isAnswered || rule ? state.scene.atUs : null,
     ...(isAnswered && { isBrief: true }),
-    // The reads of *Compare reads* happen in copies of the run, so the run's own rule is not what the sender points at.
-    ...(isAnswered && stagePanelOf(state) !== 'reads' && { isPointed: true }),
+    ...(rule && { isPointed: true }),
+    // An image shows the sender's own sentence, which can be that of a built-in scenario.
+    ...(rule?.pointer && tab === 'image' && { ruleEvent: RULE_POINTER.write(rule.pointer) }),
     comment: ownWords(options),
     ...(isChinese && { lang: 'zh' }),
     ...(isChineseFigure(options) && { narration: 'none' }),

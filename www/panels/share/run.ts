@@ -18,7 +18,7 @@ import { hasMoves as offersMoves } from '../../state/column.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { languageOf } from '../../state/language.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
-import { stagePanelOf } from '../../state/state.ts';
+import { hidesAnswers, stagePanelOf } from '../../state/state.ts';
 import { sharedText, sharedTitle } from '../../state/your-run.ts';
 import { t, translatable } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
@@ -94,7 +94,7 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
     async snippet(chosen, withFingerprint) {
       const options = withDefaultOptions(chosen, props);
       const { theme } = options;
-      const answer = answerFields(options, props);
+      const answer = answerFields(options, props, namesRule(options, props));
       const { run, scene: stated } = linkWith(options, shown, props);
       const { isPointed: _, isBrief: __, ...unanswered } = stated;
       const scene = { ...unanswered, ...answer };
@@ -115,7 +115,7 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
         column: options.isNarrow ? 'narrow' : 'wide',
         theme: options.isDark ? 'dark' : 'light',
         parts: partsOf(options),
-        answer: answerFields(options, props),
+        answer: answerFields(options, props, namesRule(options, props)),
       } as const;
       return {
         key: JSON.stringify(look),
@@ -150,21 +150,17 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
 }
 
 function recapRequest(text: string, scene: StatedScene, options: RunOptions, props: PageProps): RecapRequest {
-  const { viewModel, state } = props;
+  const { viewModel } = props;
   // The reader's buttons and their narration need the built-in Raft, as the moves do.
   const isPlayable = options.tab === 'embed' && offersMoves(viewModel.scenario);
   const request = { text, opening: scene, storyUs: storyUsOf(props), parts: partsOf(options), isPlayable };
-  if (!isPlayable || options.start !== 'moment') return request;
   const { pointedUs } = options;
-  const atUs = pointedUs ?? state.scene.atUs;
-  // Like its link, the embed of a run that is played move by move names the rule even without a question.
-  const isPointed = scene.isPointed || pointedUs !== undefined || isMoveByMove(viewModel.scenario);
-  const opening = {
-    ...scene,
-    ...(isPointed && { isPointed, answeredUs: atUs }),
-    ...(pointedUs !== undefined && { atUs, history: { ...scene.history, seq: null } }),
+  if (!isPlayable || options.start !== 'moment' || pointedUs === undefined) return request;
+  const history = { ...scene.history, seq: null };
+  return {
+    ...request,
+    opening: { ...scene, isPointed: true, answeredUs: pointedUs, atUs: pointedUs, history },
   };
-  return { ...request, opening };
 }
 
 const exportButton = ({ dispatch }: PageProps): TemplateResult =>
@@ -234,6 +230,19 @@ function offersAnswer(chosen: Chosen<RunOptions>, { viewModel, state }: PageProp
   const beginsTalk = chosen.presents && chosen.tab === 'link' && !state.scene.isPresenting;
   const { tab, start = beginsTalk ? 'start' : 'moment', view = 'stage' } = chosen;
   return tab === 'image' || (start === 'moment' && view === 'stage');
+}
+
+/** Without a question, a rule stands only above a plain stage or figure. A card or a panel has its own explanation, and a talk keeps it back. */
+function namesRule(options: RunOptions, props: PageProps): boolean {
+  const { state } = props;
+  const isPlain = state.scene.selection === null && (stagePanelOf(state) ?? 'more') === 'more';
+  return (
+    isPlain &&
+    options.view === 'stage' &&
+    !options.presents &&
+    !hidesAnswers(state) &&
+    offersAnswer(options, props)
+  );
 }
 
 /** An answer takes the place of the analysis. An image has all the rows of the moves, which is too high for the analysis to stand beside them. */

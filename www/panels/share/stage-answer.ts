@@ -5,12 +5,13 @@ import { memo } from '../../diagrams/memo.ts';
 import { dirOf } from '../../diagrams/text-direction.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { duration } from '../../explain/format.ts';
-import { NARRATOR } from '../../explain/narrator.ts';
 import { answerLines, sendersComment } from '../../pictures/analysis/lines.ts';
-import { ruleHtml, ruleOfMoment, type ShownRule, shownRule } from '../../pictures/analysis/rule.ts';
+import { ruleHtml, type ShownRule, shownRule } from '../../pictures/analysis/rule.ts';
 import { NO_ANSWER } from '../../scene/scene.ts';
 import { analysisAt, linesOf } from '../../state/figure/analysis.ts';
 import { briefLinesAt, inOrder } from '../../state/figure/brief-answer.ts';
+import { audienceOf, toldAt } from '../../state/moment-rule.ts';
+import { STOPS } from '../../state/stops/load.ts';
 import findings from '../../style/findings.css?inline';
 import style from '../../style/shared-answer.css?inline';
 import { answerSheet } from '../../style/sheets.ts';
@@ -23,9 +24,9 @@ answerSheet.replaceSync(findings + style);
 const knownLines = memo<AnalysisLine[]>();
 const knownRules = memo<ShownRule | null>();
 
-export function stageAnswer({ viewModel, state, dispatch }: PageProps): TemplateResult {
+export function stageAnswer({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing {
   const { frame, text, ui } = viewModel;
-  const { asked, answers, answeredUs, isBrief, isPointed } = state.scene;
+  const { asked, answers, answeredUs, isBrief, isPointed, comment } = state.scene;
   const atUs = answeredUs ?? viewModel.scenario.endUs;
   let lines: AnalysisLine[] = [];
   // After a reload at an earlier time, the run has not been simulated that far.
@@ -39,24 +40,25 @@ export function stageAnswer({ viewModel, state, dispatch }: PageProps): Template
       ),
     );
   let rule: ShownRule | null = null;
-  if (isKnown && isPointed) {
-    const narrator = NARRATOR.request();
+  if (isKnown && isPointed && STOPS.request())
     rule = viewModel.query((session) =>
-      knownRules(session, [text, atUs, narrator], () =>
-        shownRule(ruleOfMoment(session, { atUs }, narrator), ui),
+      knownRules(session, [text, atUs, ui.translations], () =>
+        shownRule(toldAt(session, atUs, audienceOf(viewModel, state))?.rule?.fact, ui),
       ),
     );
-  }
-  const moment = tParts(
-    'The answer is about the cluster at #.',
-    html`<button type="button" class="link" title=${t('Go to this moment')}
-    @click=${() => dispatch({ type: 'scrubbed', atUs })}>${duration(atUs)}</button>`,
-  );
-  return html`<section class="shared-answer" aria-label=${t('Shared question')}>
+  const hasQuestion = Boolean(asked || comment || answers?.length);
+  if (!hasQuestion && rule === null) return nothing;
+  const time = html`<button type="button" class="link" title=${t('Go to this moment')}
+    @click=${() => dispatch({ type: 'scrubbed', atUs })}>${duration(atUs)}</button>`;
+  let about: unknown = t('A question from the sender of this link');
+  if (!hasQuestion) about = tParts('This link was shared at #.', time);
+  else if (answers?.length || answeredUs !== null)
+    about = tParts('The answer is about the cluster at #.', time);
+  return html`<section class="shared-answer" aria-label=${hasQuestion ? t('Shared question') : t('Shared moment')}>
     <div class="shared-question">${asked ? html`<h2 dir=${dirOf(asked)}>${asked}</h2>` : nothing}
-      <small>${answers?.length || answeredUs !== null ? moment : t('A question from the sender of this link')}</small></div>
+      <small>${about}</small></div>
     ${lines.length > 0 ? answerLines(lines, () => lines.length === 1 && !isBrief) : nothing}
     ${sendersComment(state.scene, ui)}${ruleHtml(rule, ui, state.home && './')}
-    <button type="button" class="tool small" aria-label=${t('Close the question')} @click=${() => dispatch({ type: 'sceneChanged', changes: NO_ANSWER })}>${icons.close}</button>
+    <button type="button" class="tool small" aria-label=${hasQuestion ? t('Close the question') : t('Close the rule')} @click=${() => dispatch({ type: 'sceneChanged', changes: NO_ANSWER })}>${icons.close}</button>
   </section>`;
 }

@@ -16,9 +16,11 @@ import { type AnalysedMoment, analysisAt, linesOf } from '../../state/figure/ana
 import { briefLinesAt, caveatUntil, inOrder } from '../../state/figure/brief-answer.ts';
 import { FieldError } from '../../state/figure/field-error.ts';
 import type { AnswerRequest, FigureAnswer } from '../../state/figure/painters.ts';
-import type { Still } from '../../state/figure/storyboard.ts';
+import { type Still, sentenceOfPanel } from '../../state/figure/storyboard.ts';
+import { RULE_POINTER, ruleOfCaption, toldAt } from '../../state/moment-rule.ts';
+import { ruleOfPointer } from '../../trace-queries/rule-at.ts';
 import { analysisBox, answerLines, commentLabel, sendersComment } from './lines.ts';
-import { ruleHtml, ruleOfMoment, type ShownRule, shownRule } from './rule.ts';
+import { ruleHtml, type ShownRule, shownRule } from './rule.ts';
 import { answerSentence, sentenceHtml } from './sentence.ts';
 
 /** With more lines, their reasons would push the story off the first screen. */
@@ -119,13 +121,21 @@ function chosenLines(
 }
 
 function* ruleOf(
-  { session, narrator }: AnswerRequest,
+  { session, scene, errors }: AnswerRequest,
   panel: Still | undefined,
   answeredUs: number,
   ui: Styled,
 ): Sliced<ShownRule | null> {
   const atUs = panel?.frame.atUs ?? answeredUs;
   yield* simulate(session, atUs);
-  const moment = { atUs, caption: panel?.caption, afterUs: panel?.previous?.atUs };
-  return shownRule(ruleOfMoment(session, moment, narrator), ui);
+  if (scene.ruleEvent !== null) {
+    const pointer = RULE_POINTER.read(scene.ruleEvent);
+    if (pointer === undefined)
+      errors.add(new FieldError(FIELDS.common.ruleEvent, `Expected ${RULE_POINTER.expected}.`).message);
+    return shownRule(pointer && ruleOfPointer(session, pointer), ui);
+  }
+  const found = panel
+    ? ruleOfCaption(session, sentenceOfPanel(panel), { afterUs: panel.previous?.atUs ?? -1, atUs }, ui)
+    : toldAt(session, atUs, { ui })?.rule;
+  return shownRule(found?.fact, ui);
 }

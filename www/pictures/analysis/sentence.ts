@@ -1,4 +1,4 @@
-// The sentence with which a pointed story answers its question: the caption of one panel, or what the sender has written instead.
+// The sentence with which a pointed story answers its question: the sentence of one panel, or what the sender has written instead.
 
 import { html, type TemplateResult } from 'lit-html';
 import type { Styled } from '../../diagrams/appearance.ts';
@@ -6,7 +6,7 @@ import { type ColouredRange, colouredHtml } from '../../diagrams/coloured-text.t
 import { dirOf } from '../../diagrams/text-direction.ts';
 import { withAside } from '../../explain/caption.ts';
 import type { Scene } from '../../scene/scene.ts';
-import type { Still } from '../../state/figure/storyboard.ts';
+import { type Still, sentenceOfPanel } from '../../state/figure/storyboard.ts';
 import { worded } from '../../state/sentence.ts';
 import { commentLabel } from './lines.ts';
 
@@ -17,10 +17,10 @@ interface AnswerSentence {
   readonly colours: readonly ColouredRange[];
 }
 
-export function answerSentence({ caption, frame }: Still, scene: Scene, ui: Styled): AnswerSentence {
+export function answerSentence(panel: Still, scene: Scene, ui: Styled): AnswerSentence {
   if (scene.comment)
     return { label: commentLabel(scene, ui, 'The sender’s answer:'), text: scene.comment, colours: [] };
-  const sentence = worded(caption, frame, ui);
+  const sentence = worded(sentenceOfPanel(panel), panel.frame, ui);
   return { label: '', text: withAside(sentence), colours: sentence.colours ?? [] };
 }
 

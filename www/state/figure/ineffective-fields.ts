@@ -88,6 +88,7 @@ function* unusedByPictures(scene: Scene, scenario: Scenario): Iterable<FieldMess
     if (field && !pictures.includes(picture)) yield* noEffect([field], `without the picture “${picture}”`);
   }
   if (!scene.answers && !scene.isPointed) yield* noEffect(['answered'], 'without “answers”');
+  if (!scene.isPointed) yield* noEffect(['rule'], 'without “pointed”');
   if (!pictures.includes('compare')) yield* noEffect(['read'], 'without the picture “compare”');
   if (!pictures.includes('reads')) yield* noEffect(['stale'], 'without the picture “reads”');
   const hasLogs = pictures.length === 0 || pictures.includes('logs') || pictures.includes('terms');

@@ -149,7 +149,6 @@ export interface AnswerRequest {
     readonly appearance: Appearance;
     readonly verdict?: WritesVerdict | null;
   };
-  readonly narrator: Painters['narrator'];
   /** Empty unless the figure has panels. */
   readonly stills: readonly (Still & { readonly addedAppearance?: Appearance })[];
 }

@@ -188,7 +188,6 @@ function* withAnswer(plan: RunsPlan, { painters, cases, ...planning }: Planning)
       ...planning,
       plan,
       stills,
-      narrator: painters.narrator,
       hasCases: cases.length > 0,
     }),
   };

@@ -4,12 +4,12 @@ import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
 import type { Sliced } from '../../engine/sliced.ts';
-import type { Caption } from '../../explain/caption.ts';
+import { type Caption, isResult } from '../../explain/caption.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { Scene } from '../../scene/scene.ts';
 import type { Divergence } from './divergence.ts';
 import { frameAt } from './frames.ts';
-import { type Stop, saidStops, stopsOfSteps, tidied } from './stops.ts';
+import { resultStops, type Stop, saidStops, stopsOfSteps, tidied } from './stops.ts';
 
 export interface Still {
   readonly session: SessionView;
@@ -76,4 +76,14 @@ export function* stillsOf(stops: readonly StoryboardStop[], scene: Scene): Slice
     stills.push({ session, frame, previous, caseIndex, mark, caption, isSilent: narration === 'none' });
   }
   return stills;
+}
+
+/**
+ * What a panel says on its own. In a story from the stage, that is the stage's sentence: the result of the move. The caption
+ * of such a panel also tells what has led to that result, which the stage has in its list of moves.
+ */
+export function sentenceOfPanel({ session, frame, caption }: Still): Caption {
+  const scenario = session.scenario();
+  if (!scenario.fork || !isResult(caption)) return caption;
+  return resultStops(scenario, { fromUs: 0, toUs: frame.atUs }).at(-1) ?? caption;
 }

@@ -23,6 +23,8 @@ export interface FoundStops {
   readonly stops: readonly StageStop[];
   /** Whether these are all stops of the run. Otherwise they are those near the playhead. */
   readonly isWhole: boolean;
+  /** How far the run has been read. */
+  readonly endSeq: number;
 }
 
 /** Of a long run, this many events are read on each side of the playhead. Five idle servers take ten seconds for them. */
@@ -33,20 +35,26 @@ const SLICE = { us: 250_000, budgetMs: 100 };
 /** The last stop waits this long at most for the logs to become equal. */
 const SETTLING_US = 1_000_000;
 
+/** The stops around the event `middleSeq`, which is near the playhead. */
 export function findStops(
   session: SessionView,
   frame: Frame,
   scenario: Scenario,
   { builtIn, omitsClients }: NarrationOptions,
+  middleSeq = frame.seq,
 ): FoundStops {
   const { fork } = scenario;
   const endUs = fork?.atUs ?? frame.scenarioEndUs;
   const written = writtenSteps(builtIn ?? '', endUs ?? -1);
   if (written)
-    return { stops: [...written.map(stopAt), { atUs: scenario.endUs, told: 'outcome' }], isWhole: true };
+    return {
+      stops: [...written.map(stopAt), { atUs: scenario.endUs, told: 'outcome' }],
+      isWhole: true,
+      endSeq: 0,
+    };
 
-  const narrator = new Narrator(session, earlierFrame(session, frame, REACH_EVENTS), omitsClients);
-  const isRead = readAround(narrator, session, frame, endUs);
+  const narrator = new Narrator(session, earlierFrame(session, frame, REACH_EVENTS, middleSeq), omitsClients);
+  const isRead = readAround(narrator, session, frame, endUs, middleSeq + REACH_EVENTS);
   const isFromStart = narrator.start.seq === 0;
   const steps = narrator.steps
     .slice(isFromStart ? 0 : 1)
@@ -55,7 +63,7 @@ export function findStops(
   if (fork) stops.push(...typedStops(scenario));
   else if (isRead && !hasSteps(scenario) && !endsWithCaption(steps, endUs))
     stops.push({ atUs: endUs ?? calmedUs(narrator, frame), told: 'outcome' });
-  return { stops: inOrder(stops, startUsOf(scenario)), isWhole: isFromStart && isRead };
+  return { stops: inOrder(stops, startUsOf(scenario)), isWhole: isFromStart && isRead, endSeq: narrator.seq };
 }
 
 const stopAt = (step: NarrationStep): StageStop => ({ atUs: step.atUs, told: step });
@@ -64,8 +72,13 @@ const endsWithCaption = (steps: readonly NarrationStep[], endUs: number | null):
   steps.some(({ kind, atUs }) => kind === 'caption' && atUs === endUs);
 
 /** Returns whether the narrator has reached the end. Without `endUs`, that is where nothing more happens. */
-function readAround(narrator: Narrator, session: SessionView, frame: Frame, endUs: number | null): boolean {
-  const lastSeq = frame.seq + REACH_EVENTS;
+function readAround(
+  narrator: Narrator,
+  session: SessionView,
+  frame: Frame,
+  endUs: number | null,
+  lastSeq: number,
+): boolean {
   while (narrator.seq < lastSeq) {
     const { knownUs, steps, commandedUs } = narrator;
     const isRestless = endUs === null && (steps.at(-MOST_LAST_STEPS)?.atUs ?? 0) > commandedUs;

@@ -9,7 +9,7 @@ import type { Action } from '../actions.ts';
 import { type NarrationOptions, type NarrationView, outcomeAfter, type StopRoute } from '../narration.ts';
 import { type FoundStops, findStops, REACH_EVENTS, type StageStop } from './find.ts';
 
-interface Moment {
+export interface StageMoment {
   readonly session: SessionView;
   readonly frame: Frame;
   readonly scenario: Scenario;
@@ -19,23 +19,28 @@ interface Moment {
   readonly isResting: boolean;
 }
 
-const cache = new WeakMap<SessionView, FoundStops & { readonly key: string; readonly seq: number }>();
+const cache = new WeakMap<SessionView, FoundStops & { readonly key: string; readonly middleSeq: number }>();
 
-function stopsAround({ session, frame, scenario, text, options }: Moment, mayBeFar = false): FoundStops {
-  const key = `${options.builtIn} ${options.omitsClients} ${text}`;
+/** A long run is read around the nearest multiple of this many events. So the stops at a moment do not depend on the way to it. */
+const GRID_EVENTS = REACH_EVENTS / 2;
+
+function stopsAround({ session, frame, scenario, text, options }: StageMoment, mayBeFar = false): FoundStops {
+  const key = `${options.builtIn ?? null} ${Boolean(options.omitsClients)} ${text}`;
+  const middleSeq = Math.round(frame.seq / GRID_EVENTS) * GRID_EVENTS;
   const known = cache.get(session);
-  if (known?.key === key && (known.isWhole || mayBeFar || Math.abs(frame.seq - known.seq) < REACH_EVENTS / 2))
-    return known;
-  const found = { ...findStops(session, frame, scenario, options), key, seq: frame.seq };
+  if (known?.key === key) {
+    const readsWholeRun =
+      known.isWhole && middleSeq <= 2 * REACH_EVENTS && known.endSeq < middleSeq + REACH_EVENTS;
+    if (known.middleSeq === middleSeq || readsWholeRun || mayBeFar) return known;
+  }
+  const found = { ...findStops(session, frame, scenario, options, middleSeq), key, middleSeq };
   cache.set(session, found);
   return found;
 }
 
-/** Adds the route to a narration. At a stop, the sentence is that of the stop. */
-export function withStops(narration: NarrationView, moment: Moment): NarrationView {
-  const { frame, scenario, isResting } = moment;
+export function withRoute(narration: NarrationView, moment: StageMoment): NarrationView {
+  const { frame, scenario } = moment;
   const nowUs = positionUs(frame.atUs, scenario);
-  const here = isResting ? stopsAround(moment).stops.find(({ atUs }) => atUs === nowUs) : undefined;
   function fromUs(): number {
     const { stops, isWhole } = stopsAround(moment);
     const last = stops.at(-1);
@@ -43,7 +48,7 @@ export function withStops(narration: NarrationView, moment: Moment): NarrationVi
     return isWhole && last?.told === 'outcome' ? Math.min(nowUs, last.atUs) : nowUs;
   }
   const route: StopRoute = {
-    isAtStop: here !== undefined,
+    isAtStop: moment.isResting && currentStop(moment) !== undefined,
     toStop: (by) => towards(stopTimes(moment), by, fromUs()),
     toMove: (by) => towards(moveTimes(stopTimes(moment), scenario), by, fromUs()),
     all() {
@@ -51,14 +56,25 @@ export function withStops(narration: NarrationView, moment: Moment): NarrationVi
       return isWhole ? stops.map(stepOf) : null;
     },
   };
+  return { ...narration, route };
+}
+
+/** At a stop, the sentence is that of the stop. */
+export function withStop(narration: NarrationView, moment: StageMoment): NarrationView {
+  const here = currentStop(moment);
   const { steps, at } = narration;
   const shown = steps[at];
   // An author's caption can change after its time, and the stage's own outcome knows what a crash has done to a write.
   const isTold = here?.told === 'outcome' ? shown?.kind === 'outcome' : here?.told?.atUs === shown?.atUs;
   if (!shown || !here?.told || (isTold && (here.told === 'outcome' || shown.kind === 'caption')))
-    return { ...narration, route };
-  const step = here.told === 'outcome' ? { ...stepOf(here), ...outcome(frame) } : here.told;
-  return { ...narration, route, steps: steps.with(at, { ...step, unnamed: shown.unnamed ?? [] }) };
+    return narration;
+  const step = here.told === 'outcome' ? { ...stepOf(here), ...outcome(moment.frame) } : here.told;
+  return { ...narration, steps: steps.with(at, { ...step, unnamed: shown.unnamed ?? [] }) };
+}
+
+function currentStop(moment: StageMoment): StageStop | undefined {
+  const nowUs = positionUs(moment.frame.atUs, moment.scenario);
+  return stopsAround(moment).stops.find(({ atUs }) => atUs === nowUs);
 }
 
 /** Nothing happens between the end of a typed move and the next one, so all of that time is one stop. */
@@ -74,7 +90,7 @@ function stepOf({ atUs, told }: StageStop): NarrationStep {
 }
 
 /** Beyond the part of a long run that has been read, its moves stand in for its stops. */
-function stopTimes(moment: Moment): number[] {
+function stopTimes(moment: StageMoment): number[] {
   const { stops, isWhole } = stopsAround(moment);
   const times = stops.map(({ atUs }) => atUs);
   if (isWhole) return times;

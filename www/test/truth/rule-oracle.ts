@@ -27,6 +27,19 @@ class Witness {
   readonly led = new Map<number, number | null>();
   /** As `index term`. With a rule off, two entries can be committed at one index. */
   readonly committed = new Set<string>();
+  /** As `candidate term voter`: the votes that have reached their candidates. */
+  readonly receivedVotes = new Set<string>();
+  /** As `candidate term voter`: the requests for votes that have arrived. */
+  readonly asked = new Set<string>();
+  readonly wonTerms = new Set<number>();
+  /** The highest index that each follower has acknowledged to a leader, by `leader term follower`. */
+  readonly acknowledged = new Map<string, number>();
+  /** The read indexes that each follower has received. */
+  readonly readIndexes = new Map<number, Set<number>>();
+  /** The highest index that each server has applied since it started. */
+  readonly applied = new Map<number, number>();
+  /** The forwarded writes that have reached a server. */
+  readonly forwardedOps = new Set<number>();
   readonly #events: readonly TraceEvent[];
 
   constructor(events: readonly TraceEvent[]) {
@@ -49,6 +62,33 @@ class Witness {
     return this.committed.has(`${index} ${log[index - 1]?.term}`);
   }
 
+  eventAt(seq: number | null): Event | undefined {
+    return this.#events[seq ?? -1]?.event;
+  }
+
+  #followRoles(event: Event): void {
+    if (event.type === 'Noted' && event.note.type === 'Became' && event.note.role === 'leader')
+      this.wonTerms.add(event.note.term);
+    if (event.type === 'Applied') this.applied.set(event.server, event.index);
+    if (event.type === 'Restored') this.applied.set(event.server, event.through);
+    if (event.type === 'Restarted') this.applied.delete(event.server);
+  }
+
+  #followArrival(packet: Packet | null): void {
+    if (packet?.type === 'Forwarded' && packet.packet.type === 'Request')
+      this.forwardedOps.add(packet.packet.op);
+    if (packet?.type !== 'Raft') return;
+    const { from, to, term, body } = packet.message;
+    if (body.type === 'RequestVote') this.asked.add(`${from} ${term} ${to}`);
+    if (body.type === 'RequestVoteReply' && body.granted) this.receivedVotes.add(`${to} ${term} ${from}`);
+    if (body.type === 'AppendEntriesReply' && body.success) {
+      const key = `${to} ${term} ${from}`;
+      this.acknowledged.set(key, Math.max(body.index, this.acknowledged.get(key) ?? 0));
+    }
+    if (body.type === 'ReadIndexReply' && body.index !== null)
+      this.readIndexes.set(to, (this.readIndexes.get(to) ?? new Set<number>()).add(body.index));
+  }
+
   apply(traceEvent: TraceEvent): void {
     const { event, cause } = traceEvent;
     if (event.type === 'Delivered' || event.type === 'Synced' || event.type === 'TimerFired')
@@ -57,6 +97,8 @@ class Witness {
         this.led.set(id, role === 'leader' ? term : null);
       }
     this.cluster.apply(traceEvent);
+    this.#followRoles(event);
+    this.#followArrival(event.type === 'Delivered' ? this.packet(cause) : null);
     if (event.type === 'Committed')
       for (const [i, { term }] of this.cluster.server(event.server).log.slice(0, event.through).entries())
         this.committed.add(`${i + 1} ${term}`);
@@ -87,11 +129,13 @@ interface Scene {
   readonly witness: Witness;
   readonly event: Event | null;
   /** What has caused the event. */
+  readonly cause: Event | undefined;
   readonly packet: Packet | null;
   readonly message: Message | null;
   /** The numbers in the sentence, in order, including those of servers. The name of a write has none. */
   readonly n: readonly number[];
   readonly text: string;
+  readonly explains: string;
   server(position: number): TracedServer;
 }
 
@@ -316,11 +360,134 @@ function staleRead({ event, packet, witness, text, n }: Scene): boolean {
   );
 }
 
+/** The server that takes this role in the event, and its term. */
+function became({ event, witness }: Scene, role: string): { server: TracedServer; term: number } | null {
+  if (event?.type !== 'Noted' || event.note.type !== 'Became' || event.note.role !== role) return null;
+  return { server: witness.cluster.server(event.server), term: event.note.term };
+}
+
+function won(scene: Scene): boolean {
+  const { server, term } = became(scene, 'leader') ?? {};
+  if (!server || term === undefined) return false;
+  const { witness, text, n } = scene;
+  const { id, configuration } = server;
+  const voters = [...new Set(voterLists(configuration).flat())].sort((a, b) => a - b);
+  const others = voters.filter((voter) => witness.receivedVotes.has(`${id} ${term} ${voter}`));
+  const all = voters.includes(id) ? [id, ...others] : others;
+  if (!isMajority(configuration, (voter) => all.includes(voter))) return false;
+  let told = [id, all.length, term];
+  if (text.includes('its own vote')) told = voters.includes(id) ? [term, id, ...others] : [];
+  if (text.includes('only voter')) told = voters.length === 1 ? [id] : [];
+  return same(n, [...majorities(configuration), ...told]);
+}
+
+function timedOut(scene: Scene): boolean {
+  const { server, term } = became(scene, 'candidate') ?? {};
+  const { cause, n } = scene;
+  return cause?.type === 'TimerFired' && cause.timer === 'election' && same(n, [server?.id, term]);
+}
+
+function preVote(scene: Scene): boolean {
+  const isGranted = scene.message?.body.type === 'PreVoteReply';
+  const { server } = became(scene, isGranted ? 'candidate' : 'preCandidate') ?? {};
+  return server !== undefined && same(scene.n, [server.id, ...majorities(server.configuration)]);
+}
+
+/** Checked when the stated time ends. The votes are those that the servers have written to their disks. */
+function splitVote({ event, witness, text, explains, n }: Scene): boolean {
+  const { servers } = witness.cluster;
+  const [, , term = 0] = n;
+  const candidates = servers.filter(({ id }) => witness.votes.has(`${id} ${term} ${id}`));
+  const [first] = candidates;
+  if (event !== null || !first || candidates.length < 2 || witness.wonTerms.has(term)) return false;
+  const { voters } = first.configuration;
+  const [needed = 0] = majorities(first.configuration);
+  const votesOf = (id: number) => voters.filter((voter) => witness.votes.has(`${voter} ${term} ${id}`));
+  const cast = candidates.flatMap(({ id }) => votesOf(id));
+  // The split must be the reason: a candidate has reached a majority of servers that have voted, or the sentence says so.
+  const reached = candidates.map(({ id }) =>
+    cast.filter((voter) => voter === id || witness.asked.has(`${id} ${term} ${voter}`)),
+  );
+  if (Math.max(...(/voted for/.test(explains) ? [cast] : reached).map(({ length }) => length)) < needed)
+    return false;
+  const best = Math.max(...candidates.map(({ id }) => votesOf(id).length));
+  const tally = text.includes('the best of')
+    ? [candidates.length, best]
+    : candidates.flatMap(({ id }) => [id, votesOf(id).length]);
+  return best < needed && same(n, [...majorities(first.configuration), term, ...tally]);
+}
+
+function transferWaits({ event, witness, n }: Scene): boolean {
+  if (event?.type !== 'Noted' || event.note.type !== 'TransferStarted') return false;
+  const { id, term, log } = witness.cluster.server(event.server);
+  const { to } = event.note;
+  return (witness.acknowledged.get(`${id} ${term} ${to}`) ?? -1) < log.length && same(n, [to, id]);
+}
+
+function lostForward({ event, packet, witness, n }: Scene): boolean {
+  if (event?.type !== 'Lost' || packet?.type !== 'Forwarded' || packet.packet.type !== 'Request')
+    return false;
+  return !witness.forwardedOps.has(packet.packet.op) && same(n, [packet.from, packet.to, packet.packet.from]);
+}
+
+function followerWaits({ event, witness, n: [id = 0, index = 0] }: Scene): boolean {
+  const hasRead = [...witness.reads.values()].some(({ server }) => server === id);
+  const isBehind = (witness.applied.get(id) ?? 0) < index;
+  return event === null && hasRead && isBehind && witness.readIndexes.get(id)?.has(index) === true;
+}
+
+/** The parts of a rule that say whose event it is about. The sentence must have one of them. */
+// biome-ignore format: a table
+const SUBJECTS: readonly RegExp[] = [
+  /(?:, |: )(S\d+) (?:got|is the only voter)(?! \d+(?:,| and|\.))/, /: (S\d+) moves to/, /so (S\d+) starts an election only/,
+  /and (S\d+) had not done so/, /and only (C\d) can send/, /so (S\d+) has no vote left for (S\d+)/, /higher term: (S\d+) led/,
+  /so (S\d+) deletes its own/, /: (S\d+) checks for entry \d+, which (S\d+)/, /and (S\d+) needs some of those/,
+  /: (S\d+)’s is from term \d+, and (S\d+)/,
+];
+
+/** Whether a rule is about another server, term or write than its sentence. A sentence can count servers instead of naming them. */
+function isAboutSomethingElse(text: string, explains: string): boolean {
+  const subjects = SUBJECTS.flatMap((pattern) => pattern.exec(text)?.slice(1) ?? []);
+  const named: readonly string[] = explains.match(/\b[SC]\d+\b/g) ?? [];
+  const isCounted =
+    /\d+ (servers|others)|S\d+ to S\d+|’s write|forwarded/.test(explains) || named.length === 0;
+  if (subjects.length > 0 && !isCounted && !subjects.some((one) => named.includes(one))) return true;
+  const failed = /[Nn]obody has won term (\d+)/.exec(explains)?.[1];
+  if (failed && text.includes('split the votes') && !text.includes(`in term ${failed},`)) return true;
+  const wins = /^S\d+ wins term (\d+)/.exec(explains)?.[1];
+  if (wins && text.startsWith('A candidate needs') && /term \d/.test(text))
+    return !new RegExp(`term ${wins}\\b`).test(text);
+  const [write] = /only once a majority/.test(text) ? (/[\w.-]+=\w+/.exec(text) ?? []) : [];
+  return (
+    write !== undefined &&
+    explains.includes('=') &&
+    !explains.includes(write) &&
+    !/entries \d|\d more/i.test(explains)
+  );
+}
+
 const ELECTION = /vote|wins|win\b|election|refuse|campaign|term/i;
 const ENTRY = /commit|answer|written|succeeds|survives|complete|adds|waits|once|no effect/i;
 
 /** The name of each rule, how its sentence begins or what it contains, what the explained sentence must mention, and its check. */
 const RULES: readonly (readonly [name: string, words: RegExp, topic: RegExp, check: Check])[] = [
+  ['won', /^A candidate needs/, /wins?\b|leads|enough votes first/, won],
+  ['timeout', /^A server starts an election/, /candidate|election|tries again/, timedOut],
+  [
+    'PreVote',
+    /whose timer runs out first asks/,
+    /would vote|pre-vote|candidate|election|tries again/,
+    preVote,
+  ],
+  [
+    'split vote',
+    /can split the votes/,
+    /has won|too few votes|fails|attempt|without a winner|voted for/,
+    splitVote,
+  ],
+  ['transfer', /^A leader hands over/, /hand|transfer|TimeoutNow/, transferWaits],
+  ['lost forward', /^Only a leader can add/, /lost|asks|answer|gives up|unknown/, lostForward],
+  ['follower’s read', /^A follower answers a read/, /read|answer|gives up/, followerWaits],
   [
     'earlier term',
     /^A server rejects/,
@@ -391,12 +558,26 @@ export function falseRules(events: readonly TraceEvent[], stated: readonly State
     const [, , topic, check] = RULES.find(([, words]) => words.test(text)) ?? [];
     if (!check || traceEvent?.event.type === 'Began' || (explains !== undefined && !topic?.test(explains)))
       return;
+    if (explains !== undefined && isAboutSomethingElse(text, explains)) return;
+    const cause = witness.eventAt(traceEvent?.cause ?? null);
     const packet = witness.packet(traceEvent?.cause ?? null);
     const n = numbersIn(text.replace(NAME, ''));
     const server = (position: number) =>
       witness.cluster.server(n[position] ?? 1) ?? witness.cluster.server(1);
     const message = packet?.type === 'Raft' ? packet.message : null;
-    if (check({ witness, event: traceEvent?.event ?? null, packet, message, n, text, server }))
+    if (
+      check({
+        witness,
+        event: traceEvent?.event ?? null,
+        cause,
+        packet,
+        message,
+        n,
+        text,
+        explains: explains ?? '',
+        server,
+      })
+    )
       open.delete(one);
   }
   for (const [i, traceEvent] of events.entries()) {

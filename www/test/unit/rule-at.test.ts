@@ -23,7 +23,7 @@ function ruleAfter(setUp: string, lines: string, lang = 'en'): string | null {
   const session = ENGINE.open(withTypedMoves(`raft 1; ${start}; start; move-by-move`, moves));
   const scenario = session.scenario();
   session.seek(scenario.endUs);
-  const fact = ruleAt(session, stepSentences(scenario).at(-1) ?? { text: '' });
+  const fact = ruleAt(session, stepSentences(scenario).at(-1) ?? { text: '' })?.fact ?? null;
   session.free();
   return (
     fact &&
@@ -58,8 +58,26 @@ test.each([
     'Learners do not count: an entry is committed once a majority of the voters has stored it, and S1 is the only voter. (promote-caught-up)',
   ],
   ['servers 3', 'crash S1, timeoutAll S2.S3', RIVALS],
-  ['servers 3', 'timeoutAll S2.S3', RIVALS],
-  ['servers 5', 'crash S1, timeoutAll S2.S3', RIVALS],
+  [
+    'servers 3',
+    'timeoutAll S2.S3',
+    'A candidate needs votes from a majority (2 of 3) to become the leader: in term 2, S2 got its own vote and that of S1. (election-majority)',
+  ],
+  [
+    'servers 5',
+    'crash S1, timeoutAll S2.S3',
+    'A candidate needs votes from a majority (3 of 5) to become the leader: in term 2, S2 got its own vote and those of S4 and S5. (election-majority)',
+  ],
+  [
+    'servers 3',
+    'delay S2 S1, write C1 x=1, transfer S1 S2',
+    'A leader hands over only once its successor has acknowledged its whole log, and S2 had not done so when S1 began the transfer. (transfer-caught-up)',
+  ],
+  [
+    'servers 3; set forwarding on',
+    'crash S1, writeTo C1 x=1 S2',
+    'Only a leader can add a write to the log, so S2 forwarded it to S1 and kept no copy. That message was lost, and only C1 can send the write again. (client-finds-leader)',
+  ],
   [
     'servers 5',
     MINORITY,

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { withAside } from '../../explain/caption.ts';
+import { isResult, withAside } from '../../explain/caption.ts';
 import { ruleSentence } from '../../explain/rule-behind.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import { rulesOfMove } from '../../moves/list/move-rules.ts';
@@ -34,20 +34,25 @@ function textOf(fact: RuleFact): string {
   return english;
 }
 
+/** These rules explain a result that the sentence tells later. */
+const isOldNews = ({ kind }: RuleFact): boolean =>
+  kind.startsWith('stale-') || kind === 'transfer-waits' || kind === 'lost-forward';
+
 function statedIn(text: string) {
   const { narration, session, endUs } = narrationOf(text);
   session.seek(endUs);
   const stated: StatedRule[] = [];
   let captionUs = 0;
   for (const [i, step] of narration.steps.entries()) {
-    const { kind, atUs, untilUs, expiresUs = Infinity, phrases } = step;
+    const { kind, atUs, untilUs, expiresUs = Infinity } = step;
+    const isOfStretch = isResult(step) || kind === 'caption';
     // A sentence stays while time passes, so what waits is checked at both ends.
-    const lastUs = phrases || kind === 'caption' ? atUs : Math.min(untilUs, expiresUs, endUs) - 1;
+    const lastUs = isOfStretch ? atUs : Math.min(untilUs, expiresUs, endUs) - 1;
     for (const toUs of lastUs > atUs ? [atUs, lastUs] : [atUs]) {
-      const fact = ruleAt(session, step, toUs);
-      let fromUs = phrases || kind === 'caption' ? captionUs : atUs;
+      const fact = ruleAt(session, step, toUs)?.fact;
+      let fromUs = isOfStretch ? captionUs : atUs;
       // These tell the news of something earlier.
-      if (kind === 'lost' || kind === 'answered' || kind === 'violating' || fact?.kind.startsWith('stale-'))
+      if (kind === 'lost' || kind === 'answered' || kind === 'violating' || (fact && isOldNews(fact)))
         fromUs = 0;
       if (fact)
         stated.push({
@@ -66,7 +71,7 @@ function statedIn(text: string) {
     const toUs = Math.min(endUs, (moves[i + 1]?.atUs ?? Infinity) - 1);
     const facts = journal && move.atUs <= toUs ? rulesOfMove(journal, move, toUs) : [];
     for (const fact of facts)
-      stated.push({ text: textOf(fact), fromUs: fact.kind.startsWith('stale-') ? 0 : move.atUs, toUs });
+      stated.push({ text: textOf(fact), fromUs: isOldNews(fact) ? 0 : move.atUs, toUs });
   }
   const events = session.events(0, session.eventCount());
   session.free();
@@ -104,6 +109,7 @@ function seededRun(seed: number): string {
     'snapshot-every 2',
     'no-op off',
     'loss 15%',
+    'forwarding on',
   ];
   const lines = [`raft 1\nservers 5\nvoters ${pick([1, 2, 3, 3, 4, 5, 5])}\nclients 2\nseed ${seed}`];
   for (const option of options) if (pick([true, false, false])) lines.push(`set ${option}`);
@@ -127,6 +133,8 @@ function seededRun(seed: number): string {
       'add S4',
       'voters S2 S3 S4',
       'timeout S2 S3',
+      `transfer ${server}`,
+      `drop AppendEntries S1->${server}`,
       `drop Response ${server}->${client}`,
     ]);
     const step = pick([
@@ -159,22 +167,53 @@ const PARTITION = `raft 1; servers 5; clients 2; leader S1; isolate S1 S2; put x
 try get x leader-local via S1; try get x read-index via S1; heal; wait 1s without elections
 crash S5; C2 put x=3; crash S3; restart S5; try timeout S5 to S4; try timeout S1 S2`;
 
-test('the oracle catches a change of any number, a rule at another time, and a rule about another sentence', () => {
-  const { events, stated } = statedIn(PARTITION);
-  expect(falseRules(events, stated)).toEqual([]);
-  expect(new Set(stated.map(({ text }) => text.slice(0, 30))).size).toBeGreaterThan(5);
-  const planted: StatedRule[] = [];
-  for (const rule of stated) {
-    const { text } = rule;
-    for (const { index, 0: digits } of text.matchAll(/(?<!=)\d+/g))
-      planted.push({
-        ...rule,
-        text: `${text.slice(0, index)}${Number(digits) + 5}${text.slice(index + digits.length)}`,
-      });
-    planted.push({ ...rule, fromUs: 1, toUs: 2 }, { ...rule, explains: 'S1 crashes.' });
-  }
-  expect(falseRules(events, planted)).toEqual(planted);
-});
+const TIMED = 'raft 1; servers 4; clients 2; @0ms timeout S1';
+
+test.each([
+  [PARTITION, /^A candidate needs/, /^In this read mode/, /^Where logs conflict/, /only once a majority/],
+  [
+    `${TIMED}; @100ms timeout S2 S3 S4; @100ms crash S1; @900ms end`,
+    /^A server starts an election/,
+    /can split the votes/,
+    /^A candidate needs/,
+  ],
+  [`${TIMED.replace('@', 'set pre-vote on; @')}; @100ms end`, /^With PreVote, a server whose timer/],
+  [
+    `${TIMED}; @100ms isolate S2; @110ms C1 put x=1 via S1; @200ms transfer S2; @900ms end`,
+    /^A leader hands over/,
+  ],
+  [
+    `${TIMED.replace('@', 'set forwarding on; set client-retry never; @')}; @100ms crash S1; @110ms C1 put x=1 via S2; @3s end`,
+    /^Only a leader can add/,
+  ],
+  [
+    `${TIMED}; @100ms drop all AppendEntries S1->S3; @110ms C1 put x=1; @300ms C2 get x read-index via S3; @600ms end`,
+    /^A follower answers a read/,
+  ],
+])(
+  'the oracle catches a change of any number, a rule at another time, and a rule about another sentence: %s',
+  (run, ...kinds) => {
+    const { events, stated } = statedIn(run);
+    expect(falseRules(events, stated)).toEqual([]);
+    expect(stated.map(({ text }) => text)).toEqual(
+      expect.arrayContaining(kinds.map((kind) => expect.stringMatching(kind))),
+    );
+    const planted: StatedRule[] = [];
+    for (const rule of stated) {
+      const { text } = rule;
+      for (const { index, 0: digits } of text.matchAll(/(?<!=)\d+/g))
+        planted.push({
+          ...rule,
+          text: `${text.slice(0, index)}${Number(digits) + 5}${text.slice(index + digits.length)}`,
+        });
+      planted.push({ ...rule, fromUs: 1, toUs: 2 }, { ...rule, explains: 'S1 crashes.' });
+      // The same sentence about other servers.
+      if (/^A (candidate|server starts|leader hands|leader steps)/.test(text) && rule.explains)
+        planted.push({ ...rule, explains: rule.explains.replace(/S\d/g, 'S9') });
+    }
+    expect(falseRules(events, planted)).toEqual(planted);
+  },
+);
 
 test('a committed entry that is overwritten is not called uncommitted, and the oracle would catch that', () => {
   const { session, endUs } = narrationOf(

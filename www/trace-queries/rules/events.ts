@@ -1,9 +1,10 @@
-// The rules that one event shows: a refusal, a leader that steps down, an overwritten entry, a snapshot.
+// The rules that one event shows: a refusal, a change of role, an overwritten entry, a snapshot.
 
 import { packetOf } from '../../engine/causes.ts';
 import { serverName } from '../../explain/format.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import type { Event, Message, TraceEvent } from '../../generated/engine.ts';
+import { ruleOfCampaign, ruleOfWin } from './elections.ts';
 import type { RuleEvidence } from './evidence.ts';
 
 export function ruleOfEvent(run: RuleEvidence, traceEvent: TraceEvent): RuleFact | null {
@@ -54,7 +55,9 @@ function ruleOfNote(
     case 'QuorumLost':
       return { kind: 'check-quorum', server, sets: run.voterSets(seq, id) };
     case 'Became': {
-      const before = note.role === 'follower' ? run.session.roleAt(seq, id) : null;
+      if (note.role === 'leader') return ruleOfWin(run, traceEvent, id);
+      if (note.role !== 'follower') return ruleOfCampaign(run, traceEvent, id, note);
+      const before = run.session.roleAt(seq, id);
       if (before?.role !== 'leader' || !before.isUp || before.term >= note.term) return null;
       const message = messageBehind(run, traceEvent);
       if (message?.term !== note.term) return null;

@@ -9,12 +9,21 @@ import { rulesOffAt } from '../../explain/rule-history.ts';
 import type { RuleName } from '../../explain/rules-off.ts';
 import type { LogCell, TraceEvent } from '../../generated/engine.ts';
 import type { RuleLabel } from '../../translations/rules.ts';
+import { firstSeqAt } from '../excerpt.ts';
 
 /** A search reads at most this many events. What lies further away counts as unknown. */
 export const MOST_EVENTS = 20_000;
 /** The configuration is looked for among this many entries. */
 const MOST_ENTRIES = 500;
 const CHUNK = 128;
+
+/** The events from `fromSeq` up to `endSeq`, without it. */
+export interface RuleStretch {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly fromSeq: number;
+  readonly endSeq: number;
+}
 
 export class RuleEvidence {
   readonly session: SessionView;
@@ -23,6 +32,14 @@ export class RuleEvidence {
   constructor(session: SessionView) {
     this.session = session;
     this.trace = new TraceReader(session, CHUNK);
+  }
+
+  /** From one time through another. */
+  stretch(fromUs: number, toUs: number): RuleStretch {
+    const { session } = this;
+    // The playhead can be between two events of one time.
+    const endSeq = toUs === session.atUs() ? session.seq() : firstSeqAt(session, toUs + 1);
+    return { fromUs: Math.max(0, fromUs), toUs, fromSeq: firstSeqAt(session, fromUs), endSeq };
   }
 
   /** The events from `fromSeq` up to `endSeq`, without it. */

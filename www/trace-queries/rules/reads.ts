@@ -1,4 +1,4 @@
-// The rules of reading: why a leader holds a read back, and why an answer is stale.
+// The rules of reading: why a server holds a read back, and why an answer is stale.
 
 import { packetOf, sendingOf } from '../../engine/causes.ts';
 import { serverName, serverNumber } from '../../explain/format.ts';
@@ -28,7 +28,7 @@ export function ruleOfStaleRead(run: RuleEvidence, read: OpFrame, endSeq: number
   return null;
 }
 
-/** Why a leader has not answered this read before an event. */
+/** Why a server has not answered this read before an event. */
 export function ruleOfWaitingRead(
   run: RuleEvidence,
   read: OpFrame,
@@ -38,7 +38,7 @@ export function ruleOfWaitingRead(
   if (operation.type !== 'Read' || (operation.mode !== 'read-index' && operation.mode !== 'lease'))
     return null;
   const holder = holderOf(run, read, seq);
-  if (!holder) return null;
+  if (!holder) return ruleOfReadAtFollower(run, read, seq);
   const { id, term } = holder;
   const server = serverName(id);
   const commitIndex = commitIndexOf(run, id, seq);
@@ -48,6 +48,31 @@ export function ruleOfWaitingRead(
   if (run.isAnyOff(atUs, 'read-round', 'read-majority', 'both-majorities')) return null;
   const hasNoLease = operation.mode === 'lease';
   return { kind: 'read-needs-majority', server, sets: run.voterSets(seq, id), hasNoLease };
+}
+
+/** A follower has the leader's read index for this read, and waits until it has applied that entry. */
+function ruleOfReadAtFollower(run: RuleEvidence, read: OpFrame, endSeq: number): RuleFact | null {
+  if (endSeq - read.seq > MOST_EVENTS) return null;
+  let asked: { server: number; id: number } | null = null;
+  let index: number | null = null;
+  for (const { event, cause } of run.between(read.seq, endSeq)) {
+    const packet = packetOf(cause, run.trace);
+    const sent = event.type === 'Sent' ? event.packet : null;
+    const isForRead = packet?.type === 'Query' && packet.op === read.op;
+    if (isForRead && sent?.type === 'Raft' && sent.message.body.type === 'ReadIndex')
+      [asked, index] = [{ server: sent.message.from, id: sent.message.body.id }, null];
+    if (!asked) continue;
+    const reply = event.type === 'Delivered' && packet?.type === 'Raft' ? packet.message : null;
+    if (reply?.to === asked.server && reply.body.type === 'ReadIndexReply' && reply.body.id === asked.id)
+      index = reply.body.index;
+    const isAnswered = sent?.type === 'Response' && sent.op === read.op && sent.from === asked.server;
+    const stops = (event.type === 'Crashed' || event.type === 'PoweredOff') && event.server === asked.server;
+    if (isAnswered || stops) asked = null;
+  }
+  // A follower answers in the instant in which it applies the entry, so without an answer it has not applied it.
+  return asked && index !== null
+    ? { kind: 'read-needs-index', server: serverName(asked.server), index }
+    : null;
 }
 
 /** The leader that has received a read, has not answered it, and still leads the same term. */

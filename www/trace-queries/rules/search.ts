@@ -1,24 +1,18 @@
 // Looks through a stretch of a run for the rule behind each topic of a sentence, and chooses one.
 
-import { serverName } from '../../explain/format.ts';
+import { serverName, serverNumber } from '../../explain/format.ts';
 import { isRead } from '../../explain/operation.ts';
 import { hasVotedForItself } from '../../explain/rule-behind.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import type { Event, LogCell, OpFrame } from '../../generated/engine.ts';
 import { idOf } from '../excerpt.ts';
 import { newlyCommitted, ruleOfCommit, ruleOfOpenEntry } from './commits.ts';
+import { ruleOfSplitVote, ruleOfTransfer } from './elections.ts';
 import { ruleOfEvent } from './events.ts';
-import type { RuleEvidence } from './evidence.ts';
+import type { RuleEvidence, RuleStretch } from './evidence.ts';
+import { ruleOfLostForward } from './forwarding.ts';
 import { ruleOfStaleRead, ruleOfWaitingRead } from './reads.ts';
 import type { RuleTopic, Subject } from './topics.ts';
-
-/** The events from `fromSeq` up to `endSeq`, without it. */
-export interface RuleStretch {
-  readonly fromUs: number;
-  readonly toUs: number;
-  readonly fromSeq: number;
-  readonly endSeq: number;
-}
 
 /** Of the events that fit a topic, only this many are looked at. */
 const MOST_CANDIDATES = 50;
@@ -30,10 +24,10 @@ export function ruleOfTopics(
   topics: readonly RuleTopic[],
 ): RuleFact | null {
   let best: { fact: RuleFact; rank: number } | null = null;
-  for (const [i, topic] of topics.entries()) {
+  for (const topic of topics) {
     const fact = ruleOfTopic(run, stretch, topic);
     if (!fact) continue;
-    const rank = rankOf(fact, topic, i === 0);
+    const rank = rankOf(fact);
     if (rank === 0) return fact;
     if (!best || rank < best.rank) best = { fact, rank };
   }
@@ -44,13 +38,13 @@ export function ruleOfTopics(
  * Lower ranks come first. For “Entry 4 is committed. S4 installs a snapshot.”, a reader asks about the snapshot. For “S1 learns of
  * term 2 and steps down. The new leader overwrites x=1.”, the first sentence has its reason already.
  */
-function rankOf(fact: RuleFact, { about }: RuleTopic, isHeadline: boolean): number {
-  // The sentence about a win does not mention a refusal, but that of a rival is the point of a contested election.
-  if (about === 'election')
-    return isHeadline && fact.kind === 'vote-refused' && hasVotedForItself(fact) ? 0 : 2;
-  if (fact.kind === 'committed') return 2;
-  return fact.kind === 'higher-term' ? 1 : 0;
+function rankOf(fact: RuleFact): number {
+  if (fact.kind === 'committed' || fact.kind === 'timed-out' || fact.kind === 'pre-vote') return 2;
+  return fact.kind === 'higher-term' || fact.kind === 'won' ? 1 : 0;
 }
+
+/** Whether a rule applies in nearly every run. */
+export const isRoutine = (fact: RuleFact): boolean => rankOf(fact) > 0;
 
 function ruleOfTopic(run: RuleEvidence, stretch: RuleStretch, topic: RuleTopic): RuleFact | null {
   const end = { seq: stretch.endSeq, atUs: stretch.toUs };
@@ -58,7 +52,10 @@ function ruleOfTopic(run: RuleEvidence, stretch: RuleStretch, topic: RuleTopic):
     case 'commit':
       return commitIn(run, stretch, topic);
     case 'open-entry': {
-      const { last: index, term } = topic.entries ?? {};
+      const index = topic.entries?.last;
+      const [holder] = topic.servers ?? [];
+      const term =
+        topic.entries?.term ?? (index && holder && run.cell(end.seq, serverNumber(holder), index)?.term);
       if (index && term) return ruleOfOpenEntry(run, end, { index, term });
       const op = topic.op ?? operationsIn(run, stretch, topic).at(-1)?.op;
       const entry = op === undefined ? undefined : entriesOf(run, stretch, op).at(-1);
@@ -74,6 +71,17 @@ function ruleOfTopic(run: RuleEvidence, stretch: RuleStretch, topic: RuleTopic):
       );
       return read ? ruleOfStaleRead(run, read, stretch.endSeq) : null;
     }
+    case 'lost-forward': {
+      const write = operationsIn(run, stretch, topic).findLast(({ operation }) => !isRead(operation));
+      return write ? ruleOfLostForward(run, write, stretch.endSeq) : null;
+    }
+    case 'split-vote':
+      return ruleOfSplitVote(run, stretch);
+    case 'AlreadyVoted':
+      // A step can ask only the servers that are still free, and then nobody refuses.
+      return eventIn(run, stretch, topic) ?? ruleOfSplitVote(run, stretch, true);
+    case 'transfer':
+      return ruleOfTransfer(run, stretch);
     default:
       return eventIn(run, stretch, topic);
   }
@@ -147,7 +155,10 @@ function fits(event: Event, about: Subject): boolean {
   if (about === 'overwritten') return note.type === 'Truncated';
   if (about === 'step-down')
     return note.type === 'QuorumLost' || (note.type === 'Became' && note.role === 'follower');
-  return note.type === 'VoteRefused' && (about === 'election' || about === note.because.type);
+  if (about === 'win') return note.type === 'Became' && note.role === 'leader';
+  if (about === 'timeout')
+    return note.type === 'Became' && (note.role === 'candidate' || note.role === 'preCandidate');
+  return note.type === 'VoteRefused' && ['election', 'vote-refused', note.because.type].includes(about);
 }
 
 /** The server that a sentence about this event would name. */
@@ -167,11 +178,13 @@ function eventIn(
 ): RuleFact | null {
   const events = [...run.between(stretch.fromSeq, stretch.endSeq)].filter(({ event }) => fits(event, about));
   const named = events.filter(({ event }) => servers.includes(serverName(subjectOf(event, about))));
-  const facts = (named.length > 0 || about === 'election' ? named : events)
+  const isOfNamed = named.length > 0 || ['election', 'win', 'timeout'].includes(about);
+  const facts = (isOfNamed ? named : events)
     .slice(0, MOST_CANDIDATES)
     .flatMap((event) => ruleOfEvent(run, event) ?? []);
   const votes = facts.filter((fact) => fact.kind === 'vote-refused');
-  if (votes.length === 0) return facts[0] ?? null;
+  // A server can win several terms, and the sentence names the last one.
+  if (votes.length === 0) return facts.at(about === 'win' ? -1 : 0) ?? null;
   // A log that is behind decides who can win at all. Rivals that refuse each other explain a split vote.
   // That the leader itself refuses is less obvious than that its followers do.
   return (

@@ -9,6 +9,13 @@ export type Subject =
   | Exclude<Refusal['type'], 'LogTooShort' | 'TermMismatch'>
   /** A vote that one of the named servers has asked for in vain. */
   | 'election'
+  /** A vote that one of the named servers has refused, for any reason. */
+  | 'vote-refused'
+  | 'win'
+  | 'timeout'
+  | 'split-vote'
+  | 'transfer'
+  | 'lost-forward'
   | 'append-refused'
   | 'step-down'
   | 'overwritten'
@@ -47,7 +54,24 @@ const LABELS: Readonly<Record<Subject, readonly ResultLabel[]>> = {
     '# may have heard from a leader recently', '# refuses to vote until it times out too (its own requests are lost)',
     '# refuse to vote until they time out too (their own requests are lost)',
   ],
-  election: ['# wins term #', '# hears no heartbeats, times out and wins term #', '# is refused'],
+  election: ['# is refused'],
+  'vote-refused': [],
+  win: [
+    '# wins term #', '# win term #', '# hears no heartbeats, times out and wins term #', '# hands over to #, which wins term #',
+    'After #, # leads term #',
+  ],
+  timeout: ['# starts an election in term #', '# start elections in term #', '# asks for pre-votes', '# ask for pre-votes'],
+  'split-vote': [
+    '#’s attempt in term # fails', '#, at its second attempt', '# times out, and elections continue up to term # without a winner',
+  ],
+  transfer: [
+    '# begins to hand over to #', 'The transfer to # does not finish', '# gives up the transfer to #',
+    '# sends no TimeoutNow, because # has not acknowledged its whole log',
+  ],
+  'lost-forward': [
+    '# is paused, and the request that # forwards is lost', '#’s write # is lost', '# has no answer yet', '# still has no answer',
+    '# still has no answer for #', '# gives up', '# ends with an unknown outcome',
+  ],
   'append-refused': [
     '# is refused', '# is already in term #', '# are already in term #', '# has no entry #', '# have no entry #',
     '# has a different entry #', '# have a different entry #',

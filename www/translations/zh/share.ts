@@ -87,6 +87,9 @@ export const SHARE_LABELS = {
   // A shared question.
   'The answer is about the cluster at #.': '回答针对的是 # 时的集群。',
   'Go to this moment': '跳到这一时刻',
+  'Shared moment': '分享的时刻',
+  'This link was shared at #.': '这个链接分享的是 # 这一时刻。',
+  'Close the rule': '关闭规则',
   'Shared question': '分享的问题',
   'A question from the sender of this link': '链接发送者的问题',
   'Close the question': '关闭问题',

@@ -76,8 +76,9 @@ export class FigurePlanner {
     const planned = { scene, session };
     this.#planned = planned;
     const scenario = session?.scenario();
-    // While timers run, the rule behind a moment follows from the narration.
-    const needsRule = scene.isPointed && scenario && !beginsWithSteps(scenario);
+    // The rule behind a moment follows from the narration, unless it is that of a panel's steps, or the text points at it.
+    const needsRule =
+      scene.isPointed && scene.ruleEvent === null && !(scene.story && scenario && beginsWithSteps(scenario));
     const needsNarrator = !scenario || needsRule || hasOtherRuns(scene) || !isScripted(scenario);
     // Without its own code, a story is still drawn as a storyboard.
     const [setUp] = await Promise.all([

@@ -1,0 +1,196 @@
+// @vitest-environment happy-dom
+// Shares the stops of seeded runs in every form. The recipient's first screen must have the sender's sentence and rule.
+
+import { beforeAll, expect, test, vi } from 'vitest';
+import { vocabularyOf } from '../../diagrams/appearance.ts';
+import { ruleSentence } from '../../explain/rule-behind.ts';
+import { withTypedMoves } from '../../moves/typed/append.ts';
+import { type Move, readMove } from '../../moves/typed/kinds.ts';
+import { stageRule, stageSentence } from '../../panels/share/run-answer.ts';
+import { LinkMaker } from '../../scenario/links.ts';
+import { element, opened } from '../drawn-figure.ts';
+import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
+import { ENGINE } from '../engine.ts';
+import { inTurn, picker, sample } from '../sample.ts';
+
+beforeAll(loadPage);
+
+const plain = (text = ''): string => text.replace(/\s+/g, ' ').trim();
+const textOf = ({ root }: Pick<DrawnPage, 'root'>, selector: string): string =>
+  plain(root.querySelector(selector)?.textContent);
+const field = ({ root }: DrawnPage, selector: string) => root.querySelector(selector) as HTMLTextAreaElement;
+const toCopy = (page: DrawnPage): Promise<string> =>
+  vi.waitUntil(() => field(page, '.share-text').value, { timeout: 60_000, interval: 1 });
+
+async function visit(link: string): Promise<DrawnPage> {
+  const page = await drawnPage(link.slice(link.indexOf('#')));
+  await page.settle(); // the answer loads when it is first drawn
+  expect(page.refusals).toEqual([]);
+  return page;
+}
+
+const linkTo = async (text: string): Promise<string> =>
+  `#${await new LinkMaker(ENGINE).make({ text }, { view: 'stage' }, false)}`;
+
+const OPTIONS = [
+  'pre-vote on',
+  'check-quorum on',
+  'forwarding on',
+  'snapshot-every 2',
+  'election-timeout 150ms..160ms',
+];
+
+function timedRun(seed: number, header = 'servers 5', moves = 5): string {
+  const pick = picker(seed);
+  const lines = ['raft 1', ...header.split('; '), 'clients 3', `seed ${seed}`];
+  for (const option of OPTIONS) if (pick([true, false, false])) lines.push(`set ${option}`);
+  lines.push('@0ms timeout S1');
+  let ms = 100;
+  for (let i = 1; i <= moves; i++) {
+    const server = pick(['S1', 'S2', 'S3']);
+    const write = `${pick(['C1', 'C2'])} put x=${i} via ${pick([server, 'leader'])}`;
+    const read = `C2 get x ${pick(['stale', 'read-index'])} via ${server}`;
+    const faults = ['crash leader', 'isolate leader', `isolate ${server}`, `transfer ${server}`];
+    lines.push(`@${ms}ms ${pick([write, write, write, read, ...faults, 'heal', 'restart S1 S2 S3'])}`);
+    ms += pick([3, 40, 400, 700]);
+  }
+  return lines.join('\n');
+}
+
+/** Several thousand events lie between a sentence and the next one. */
+const busyRun = (seed: number): string =>
+  timedRun(seed, seed % 2 ? 'servers 41' : 'servers 7', 3).replace(
+    'timeout S1',
+    `timeout S1${seed % 2 ? '' : '\n@50ms C3 load 300/s'}`,
+  );
+
+function runWithSteps(seed: number, start: string): string {
+  const pick = picker(seed);
+  let text = start;
+  for (let i = 1; i <= 5; i++) {
+    const server = pick(['S1', 'S2', 'S3']);
+    // biome-ignore format: a list of moves
+    const words = pick([
+      `crash ${server}`, `isolate ${server}`, 'heal', `restart ${server}`, 'run 1500ms', 'run 1500ms', `elect ${server}`,
+      'timeoutAll S2.S3', `write C1 x=${i}`, `append C1 x=${i} ${server}`, `writeUnanswered C1 x=${i} ${server}`,
+      `stale C1 x ${server}`, `read-index C1 x ${server}`, `transfer S1 ${pick(['S2', 'S3'])}`,
+    ]);
+    text = withTypedMoves(text, [readMove(words.split(' ')) as Move]);
+  }
+  return text;
+}
+
+interface Told {
+  readonly sentence: string;
+  readonly rule: string;
+}
+
+const ruleOn = (page: DrawnPage): string =>
+  textOf(page, '.finding-rule').replace(/^(Rule|规则) | ?(Why this rule\?|为什么.*)$/g, '');
+
+/** The first screen of a story or of a stage. */
+async function received(link: string): Promise<Told> {
+  const page = await visit(link);
+  const isStory = page.root.querySelector('.story-answer') !== null;
+  const sentence = isStory ? textOf(page, '.finding-sentence') : plain(stageSentence(propsOf(page)));
+  if (!isStory) expect(textOf(page, '.stage-text')).toContain(sentence.split('. ')[0]);
+  return { sentence, rule: ruleOn(page) };
+}
+
+const propsOf = (page: DrawnPage) => ({
+  viewModel: page.view(),
+  state: page.state(),
+  dispatch: page.dispatch,
+});
+
+async function ask(page: DrawnPage, question: string): Promise<void> {
+  Object.assign(field(page, '.share-answer input'), { value: question }).dispatchEvent(new Event('input'));
+  await page.settle();
+}
+
+/** Returns what the sender saw. */
+async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
+  const props = propsOf(sender);
+  const fact = stageRule(props)?.fact;
+  const rule = fact ? ruleSentence(fact, vocabularyOf(props.viewModel.ui)) : '';
+  const seen = { sentence: plain(stageSentence(props)), rule };
+  const where = `${sender.text()}\nat ${sender.scene().atUs} µs`;
+  await sender.press('s');
+  await sender.settle(); // the form loads when it is first drawn
+  // The request for a first move says nothing about the run, so there the dialog offers another sentence.
+  const isPrompt = sender.scene().atUs === props.viewModel.scenario.fork?.atUs;
+  function offered(): Told {
+    const sentence = plain(field(sender, '#share-answer').value);
+    if (!isPrompt) expect(sentence, where).toBe(seen.sentence);
+    return { sentence, rule: isPrompt ? expect.any(String) : rule };
+  }
+  for (const question of ['', 'Why?']) {
+    await ask(sender, question);
+    await sender.click('Link', '.share');
+    expect(await received(await toCopy(sender)), `link, “${question}”, ${where}`).toEqual(offered());
+    await sender.click('Embed', '.share');
+    const embed = await opened(element((await toCopy(sender)).replace(/<\/?div>|<script.*/g, '')));
+    expect(plain(embed.sentence() ?? ''), `embed, “${question}”, ${where}`).toBe(offered().sentence);
+    const answer = embed.root.querySelector('.findings-picture')?.getAttribute('aria-label') ?? '';
+    if (!isPrompt) expect(plain(answer.replace(question, '')), `embed, “${question}”, ${where}`).toBe(rule);
+  }
+  await sender.click('Link', '.share');
+  await sender.press('Escape');
+  expect(await received(await sender.share('The stage')), `stage, ${where}`).toEqual(seen);
+  return seen;
+}
+
+/** The sender goes from stop to stop, so their narrator has read the run from its start. */
+async function shareEachStop(text: string, every: number): Promise<Told[]> {
+  const link = await linkTo(text);
+  const walker = await visit(link);
+  walker.dispatch({ type: 'scrubbed', atUs: 0 });
+  const told: Told[] = [];
+  const presses = [...Array(60).keys()];
+  const shared = new Set(sample(presses, every));
+  for (const press of presses) {
+    const beforeUs = walker.scene().atUs;
+    await walker.press('ArrowRight');
+    if (walker.scene().atUs === beforeUs) break;
+    if (shared.has(press)) told.push(await expectSameForRecipient(walker));
+  }
+  return told;
+}
+
+const SEEDS = [...Array(Number(process.env.SEEDS ?? 12)).keys()].map((seed) => seed + 1);
+
+test.each(inTurn(SEEDS, 0))(
+  'timed run %i',
+  async (seed) => {
+    expect(await shareEachStop(timedRun(seed), 4)).not.toEqual([]);
+  },
+  600_000,
+);
+
+test.each(inTurn(SEEDS, 1))(
+  'run %i with steps',
+  async (seed) => {
+    expect(
+      await shareEachStop(runWithSteps(seed, 'raft 1\nservers 3\nleader S1\nstart\nmove-by-move'), 3),
+    ).not.toEqual([]);
+  },
+  600_000,
+);
+
+test.each(inTurn(SEEDS.slice(0, 4), 2))(
+  'run %i with times, and then steps',
+  async (seed) => {
+    expect(
+      await shareEachStop(runWithSteps(seed, `${timedRun(seed, 'servers 3', 2)}\n@1500ms move-by-move`), 6),
+    ).not.toEqual([]);
+  },
+  600_000,
+);
+
+test.each(inTurn(SEEDS.slice(0, 4), 3))(
+  'busy run %i',
+  async (seed) => {
+    expect(await shareEachStop(busyRun(seed), 8)).not.toEqual([]);
+  },
+  600_000,
+);
