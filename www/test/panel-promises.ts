@@ -406,7 +406,10 @@ const MEMBERS: Readonly<Record<string, readonly PanelAction[]>> = {
     does(
       'Recover',
       ({ now }) =>
-        expect(server(now(), 'S2')).toMatchObject({ commitIndex: server(now(), 'S2').lastIndex, configuration: { voters: ['S2'] } }),
+        expect(server(now(), 'S2')).toMatchObject({
+          commitIndex: server(now(), 'S2').lastIndex,
+          configuration: { voters: ['S2'] },
+        }),
       choosing(() => ['S2']),
     ),
     refuses('Recover', /Choose a server/),

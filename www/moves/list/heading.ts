@@ -6,13 +6,7 @@ import { isSameValue } from '../../engine/settings.ts';
 import { isServer } from '../../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../../explain/operation.ts';
 import { verbatim } from '../../explain/phrases.ts';
-import {
-  disksOf,
-  settingChanges,
-  slowDisksOf,
-  subjectOf,
-  valueWords,
-} from '../../explain/setting-text.ts';
+import { disksOf, settingChanges, slowDisksOf, subjectOf, valueWords } from '../../explain/setting-text.ts';
 import type { Command, Procedure, ReadMode, Setting } from '../../generated/engine.ts';
 import { DEFAULTS } from '../../generated/settings.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
@@ -81,7 +75,8 @@ function timedHeading(commands: readonly Command[], situation: Situation): Phras
   const system = settings.length > 2 && systemPresets().find((one) => hasAll(settings, one.settings));
   if (system) return phrase('run like #', [system.name, []]);
   const setsTimeout = settings.some(({ name, scope }) => name === 'election-timeout' && !scope);
-  if (setsTimeout && settings.length > 1 && settings.every(isDefault)) return phrase('restore the default timeouts');
+  if (setsTimeout && settings.length > 1 && settings.every(isDefault))
+    return phrase('restore the default timeouts');
   const shared = settings.length === commands.length && settingsPart(settings);
   if (shared) return phrase(...shared);
 
@@ -242,7 +237,10 @@ function partOf(command: Command, situation: Situation, namesServers: boolean): 
   }
 }
 
-function plannedMessage({ kind, from, to }: Extract<Command, { type: 'plan' | 'planAll' }>, isNext: boolean): Phrase {
+function plannedMessage(
+  { kind, from, to }: Extract<Command, { type: 'plan' | 'planAll' }>,
+  isNext: boolean,
+): Phrase {
   if (isNext && kind === 'Response') return phrase('#’s next reply to #', named(from), named(to));
   const which = isNext ? 'the next' : 'every';
   return kind
@@ -324,7 +322,8 @@ function settingsPart(settings: readonly Setting[]): Part | null {
   const { name, scopes, value } = change;
   const slowDisks = slowDisksOf(change);
   if (slowDisks) return ['make # slow', slowDisks];
-  if (name === 'fsync' && scopes.length > 0 && settings.every(isDefault)) return ['make # normal', disksOf(scopes)];
+  if (name === 'fsync' && scopes.length > 0 && settings.every(isDefault))
+    return ['make # normal', disksOf(scopes)];
   if (value === 'on' || value === 'off') return [`turn ${value} #`, subjectOf(change)];
   return ['set #', phrase('# to #', subjectOf(change), valueWords(change))];
 }

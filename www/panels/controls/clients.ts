@@ -55,11 +55,14 @@ export function singleOperation(panel: ControlsProps): TemplateResult {
   const verb = field(panel, 'verb', 'put');
   const isPut = verb === 'put';
   const reads = verb === 'get' && frame.protocol === 'raft';
-  const { commands, textField } = textForm(panel, ['key', 'value', 'within'], (form) =>
-    wordRefusal(field(form, 'key', 'x'), isPut ? field(form, 'value', '1') : '1') ??
-    entered((read) => [
-      { type: 'operation', client, operation: operationOf(verb, form), ...howToAsk(form, '', read) },
-    ]),
+  const { commands, textField } = textForm(
+    panel,
+    ['key', 'value', 'within'],
+    (form) =>
+      wordRefusal(field(form, 'key', 'x'), isPut ? field(form, 'value', '1') : '1') ??
+      entered((read) => [
+        { type: 'operation', client, operation: operationOf(verb, form), ...howToAsk(form, '', read) },
+      ]),
   );
   return html`<div class="form" role="group" aria-label=${t('One operation')}>
       ${selectField(panel, 'client', t('Client'), names, {}, client)}
@@ -111,9 +114,12 @@ export function load(panel: ControlsProps): TemplateResult {
     acknowledgedByLeader: isForLeaderAlone(kind, panel, 'load-'),
     ...howToAsk(form, 'load-', read),
   });
-  const { commands, textField } = textForm(panel, LOAD_FIELDS, (form) =>
-    wordRefusal(keys === 'one' ? field(form, 'on', 'x') : 'x') ??
-    entered((read) => [{ type: 'load', client, load: loadOf(form, read) }]),
+  const { commands, textField } = textForm(
+    panel,
+    LOAD_FIELDS,
+    (form) =>
+      wordRefusal(keys === 'one' ? field(form, 'on', 'x') : 'x') ??
+      entered((read) => [{ type: 'load', client, load: loadOf(form, read) }]),
   );
   return html`<div class="form" role="group" aria-label=${t('Load')}>
       ${selectField(panel, 'load-client', t('Client'), names, {}, client)}

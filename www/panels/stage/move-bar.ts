@@ -1,12 +1,12 @@
 // What the stage shows while *Move by move* is on. The buttons of the moves are those of *What if…?* (what-if/menus.ts).
 // The bar is as high as the main controls that it replaces, and its menus float above it, so the rest of the stage stays in place.
 
-import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { directive } from 'lit-html/directive.js';
 import { guard } from 'lit-html/directives/guard.js';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { withPressed } from '../../scenario/chooser.ts';
 import { hasMore, stepsByEvent } from '../../scene/screen.ts';

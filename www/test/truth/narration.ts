@@ -1,24 +1,23 @@
 import { expect } from 'vitest';
 import { censusOf } from '../../diagrams/cluster/islands.ts';
 import { isBlocked } from '../../diagrams/cluster/partition-sides.ts';
-import { editScenario, parseScenario, type Session } from '../../engine/engine.ts';
-import { valueText } from '../../engine/engine.ts';
-import { settingName, valueWords } from '../../explain/setting-text.ts';
-import { switchLabel } from '../../explain/switch-labels.ts';
-import { SETTINGS } from '../../scenario/language.ts';
-import { VALUE_FIELDS } from '../../scenario/slider-steps.ts';
-import { t } from '../../translations/t.ts';
+import { editScenario, parseScenario, type Session, valueText } from '../../engine/engine.ts';
 import { exceptions, isSameValue, type SettingName, settingValue } from '../../engine/settings.ts';
 import { duration, inWords, list } from '../../explain/format.ts';
 import { outcome } from '../../explain/outcome.ts';
 import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
 import { rulesOffIn } from '../../explain/rules-off.ts';
+import { settingName, valueWords } from '../../explain/setting-text.ts';
 import type { NarrationStep } from '../../explain/steps.ts';
 import { summary } from '../../explain/summary.ts';
+import { switchLabel } from '../../explain/switch-labels.ts';
 import { withSpaces } from '../../explain/violations.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { withoutCaptions } from '../../scenario/captions.ts';
+import { SETTINGS } from '../../scenario/language.ts';
+import { VALUE_FIELDS } from '../../scenario/slider-steps.ts';
 import { longest } from '../../state/narration.ts';
+import { t } from '../../translations/t.ts';
 import { DEFEATS } from './defeats.ts';
 import { canDecide } from './votes.ts';
 
@@ -164,11 +163,15 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
   ],
   [
     /^The rule “(.+)” is now (on|off)\./,
-    (frame, label, state) => [...rulesOffIn(frame)].some((rule) => switchLabel(rule) === label) === (state === 'off'),
+    (frame, label, state) =>
+      [...rulesOffIn(frame)].some((rule) => switchLabel(rule) === label) === (state === 'off'),
   ],
   [
     /^(?:(S\d+)’s disk is|\d+ disks are) now slow\./,
-    ({ settings }, id) => exceptions(settings, 'fsync').some(({ scope, value }) => scope === (id ?? scope) && value.minUs >= 100_000),
+    ({ settings }, id) =>
+      exceptions(settings, 'fsync').some(
+        ({ scope, value }) => scope === (id ?? scope) && value.minUs >= 100_000,
+      ),
   ],
   ...SETTINGS.map(({ name, kind }): readonly [RegExp, Claim] => [
     new RegExp(`^(?:(S\\d+)’s )?${settingName(name)}(?: \\(.+\\))? is now (.+?)\\.(?: |$)`, 'i'),
@@ -390,7 +393,10 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
       return !canDecide(frame, left, 'majority');
     },
   ],
-  [/^Fsync time: (.+)\./, ({ settings }, time) => exceptions(settings, 'fsync').some(({ value }) => duration(value.minUs) === time)],
+  [
+    /^Fsync time: (.+)\./,
+    ({ settings }, time) => exceptions(settings, 'fsync').some(({ value }) => duration(value.minUs) === time),
+  ],
   [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],
   [
     / (?:left:|new voters are) still a majority\./,

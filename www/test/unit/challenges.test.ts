@@ -24,7 +24,6 @@ beforeAll(loadPage);
 type Page = Awaited<ReturnType<typeof usedPage>>;
 
 function solutionFor(rule: string) {
-  if (process.env.CACHED)
   const search = beginSearch(module, { type: 'without', rule });
   let report = search.advance(100_000);
   while (!report.done) report = search.advance(100_000);

@@ -397,8 +397,13 @@ test.each([
   ['', '600ms', `S1 cannot commit x=1. ${WAITS}`],
   ['set storage blocking', '600ms', `S1 cannot commit x=1. ${WAITS}`],
   ['servers 2;set storage parallel', '600ms', `S1 cannot commit x=1. ${WAITS}`],
-])('a leader with a slow disk waits for that disk, and not for its followers: %s %s', (header, fsync, sentence) => {
-  const said = stage(`raft 1;${header};@0ms timeout S1;@200ms set fsync S1 ${fsync}`, 300_000).press('write');
-  expect(said).toContain(sentence);
-  expect(said.join()).not.toMatch(/waiting for acknowledgements|is on only/);
-});
+])(
+  'a leader with a slow disk waits for that disk, and not for its followers: %s %s',
+  (header, fsync, sentence) => {
+    const said = stage(`raft 1;${header};@0ms timeout S1;@200ms set fsync S1 ${fsync}`, 300_000).press(
+      'write',
+    );
+    expect(said).toContain(sentence);
+    expect(said.join()).not.toMatch(/waiting for acknowledgements|is on only/);
+  },
+);

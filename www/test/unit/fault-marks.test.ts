@@ -59,6 +59,10 @@ test('the case Clocks drift shows the slow clock of the leader that answers', as
 
 test('a disk that is slower than the others has a mark', () => {
   const marks = (line: string) =>
-    figure(`servers A B C; ${line}; leader B`, { show: 'cluster', at: '10s' }).draw().root.querySelectorAll('.disk.slow').length;
-  expect(['set fsync A 100ms', 'set write A 100ms', 'set fsync 100ms', 'set fsync A 4ms'].map(marks)).toEqual([1, 1, 0, 0]);
+    figure(`servers A B C; ${line}; leader B`, { show: 'cluster', at: '10s' })
+      .draw()
+      .root.querySelectorAll('.disk.slow').length;
+  expect(['set fsync A 100ms', 'set write A 100ms', 'set fsync 100ms', 'set fsync A 4ms'].map(marks)).toEqual(
+    [1, 1, 0, 0],
+  );
 });

@@ -87,7 +87,10 @@ const PLACES: readonly Place[] = [
 
 /** What the page has set. happy-dom selects another option of a list that is still being built. */
 const selected = new WeakMap<object, boolean>();
-vi.spyOn(HTMLOptionElement.prototype, 'selected', 'set').mockImplementation(function (this: object, isSelected) {
+vi.spyOn(HTMLOptionElement.prototype, 'selected', 'set').mockImplementation(function (
+  this: object,
+  isSelected,
+) {
   selected.set(this, isSelected);
 });
 

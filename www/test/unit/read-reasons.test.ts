@@ -56,7 +56,10 @@ function isSilent(silence: Silence, { row, question: { client, server }, asked }
   const hasRefused = replies.some(({ success }) => success === false);
   if (silence === 'not-leader') return hasRefused && serverIn(asked, server).role !== 'leader';
   if (silence === 'stepped-down') return hasRefused && serverIn(asked, server).role === 'leader';
-  if (silence === 'asks-leader' && !row.read.messages.some(({ from, kind }) => from === server && kind === 'ReadIndex'))
+  if (
+    silence === 'asks-leader' &&
+    !row.read.messages.some(({ from, kind }) => from === server && kind === 'ReadIndex')
+  )
     return false;
   if (silence === 'apart') return areApart(asked, client, server);
   if (silence === 'down') return !serverIn(asked, server).up;

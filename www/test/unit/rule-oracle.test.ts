@@ -134,7 +134,7 @@ function seededRun(seed: number): string {
       'voters S2 S3 S4',
       'timeout S2 S3',
       `transfer ${server}`,
-      `drop AppendEntries S1->${server}`,
+      `drop AppendEntries S1->${pick(['S2', 'S3'])}`,
       `drop Response ${server}->${client}`,
     ]);
     const step = pick([

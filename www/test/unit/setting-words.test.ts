@@ -28,9 +28,15 @@ function timelineNotes(lines: string, ui = {}): readonly string[] {
 
 test('a setting has the title of its control', () => {
   const bare = (text = '') => text.toLowerCase().replace(/[“”]/g, '');
-  const differing = SETTINGS.filter(({ name }, i) => bare(settingName(name)) !== bare(SETTING_ITEMS[i]?.title));
+  const differing = SETTINGS.filter(
+    ({ name }, i) => bare(settingName(name)) !== bare(SETTING_ITEMS[i]?.title),
+  );
   expect(differing.map(({ name }) => name)).toEqual(['disk']); // “Full or lying disk” names its choices
-  expect(SETTINGS.map(({ name }) => LABELS.get(settingLabel(name))).filter((text = '') => !/\p{sc=Han}/u.test(text))).toEqual(['PreVote', 'CheckQuorum']);
+  expect(
+    SETTINGS.map(({ name }) => LABELS.get(settingLabel(name))).filter(
+      (text = '') => !/\p{sc=Han}/u.test(text),
+    ),
+  ).toEqual(['PreVote', 'CheckQuorum']);
 });
 
 test.each([
@@ -44,14 +50,34 @@ test.each([
 ])('the amount %s is spelled “%s”', (value, text) => expect(amountText(value)).toBe(text));
 
 test.each([
-  ['drift', 'Clock drift', '50%', 'Set S1’s clock drift to 50 %', 'S1’s clock drift is now 50 %.', 'S1’s clock drift 50 %'],
-  ['slow disk', 'Make S1’s disk slow', null, 'Make S1’s disk slow', 'S1’s disk is now slow.', 'S1’s disk slow'],
-  ['one vote', 'One vote per term', null, 'Turn off the rule “One vote per term”', 'The rule “One vote per term” is now off.', 'the rule “One vote per term” off'],
+  [
+    'drift',
+    'Clock drift',
+    '50%',
+    'Set S1’s clock drift to 50 %',
+    'S1’s clock drift is now 50 %.',
+    'S1’s clock drift 50 %',
+  ],
+  [
+    'slow disk',
+    'Make S1’s disk slow',
+    null,
+    'Make S1’s disk slow',
+    'S1’s disk is now slow.',
+    'S1’s disk slow',
+  ],
+  [
+    'one vote',
+    'One vote per term',
+    null,
+    'Turn off the rule “One vote per term”',
+    'The rule “One vote per term” is now off.',
+    'the rule “One vote per term” off',
+  ],
 ])('“%s” keeps the words of its control', async (query, control, value, heading, sentence, note) => {
   const page = await usedPage(RUNNING);
   await page.fill(FIELD, query);
   await (value ? page.fill(control, value) : page.click(control));
-  console.log(page.texts('.stage-text'), page.drawn.view().narration?.steps?.map((s) => s.text));
   await page.click('More…');
   expect(page.texts('.move-title').join(' ')).toBe(`Start ${heading}`);
   expect(page.texts('.stage-text').join()).toContain(sentence);
@@ -62,10 +88,15 @@ test.each([
 
 test('the timeline and Timeouts are Chinese throughout', async () => {
   const zh = { translations: LABELS };
-  const texts = ['set drift S1 50%', 'set fsync S2 100ms', 'off one-vote', 'set loss 5%;@10ms set heartbeat 20ms'].flatMap(
-    (lines) => timelineNotes(`@10ms ${lines}`, zh),
+  const texts = [
+    'set drift S1 50%',
+    'set fsync S2 100ms',
+    'off one-vote',
+    'set loss 5%;@10ms set heartbeat 20ms',
+  ].flatMap((lines) => timelineNotes(`@10ms ${lines}`, zh));
+  const session = ENGINE.open(
+    'raft 1;servers 5;@1ms restart S3 S4;@1ms set election-timeout 1s..2s;@1ms failover',
   );
-  const session = ENGINE.open('raft 1;servers 5;@1ms restart S3 S4;@1ms set election-timeout 1s..2s;@1ms failover');
   texts.push(withLabels(LABELS, () => presetEffectText(session.scenario(), 1000)) ?? '');
   expect(texts.join('\n')).toMatch(/设置已更改[\s\S]*S3.*S4/);
   expect(texts.join(' ').match(/\b(?!ms|fsync)[a-z]{2,}/g)).toBeNull();
@@ -88,20 +119,23 @@ const ENTRIES = [
   ['say', 'Text', 'a'.repeat(5000), 'Say', '1 to 280 characters'],
 ] as const;
 
-test.each(sample(ENTRIES, 5))('a wrong entry for “%s” stays in “%s”, with its error', async (query, name, text, button, error) => {
-  const page = await usedPage(RUNNING);
-  await page.fill(FIELD, query);
-  const before = [page.scenario(), page.texts('.stage-text')];
-  await page.fill(name, text);
-  if (button) await page.click(button);
-  const wrong = [...page.drawn.root.querySelectorAll<HTMLInputElement>('[aria-invalid=true]')];
-  expect(wrong.map((one) => [one.getAttribute('aria-label'), one.value])).toEqual([[name, text]]);
-  expect(page.texts('[role=alert]')).toEqual(page.texts('.found .field-error'));
-  expect(page.texts('[role=alert]')).toEqual([expect.stringMatching(error)]);
-  expect([page.scenario(), page.texts('.stage-text')]).toEqual(before);
-  await page.fill(name, '5');
-  expect(page.texts('[role=alert]')).toEqual([]);
-});
+test.each(sample(ENTRIES, 5))(
+  'a wrong entry for “%s” stays in “%s”, with its error',
+  async (query, name, text, button, error) => {
+    const page = await usedPage(RUNNING);
+    await page.fill(FIELD, query);
+    const before = [page.scenario(), page.texts('.stage-text')];
+    await page.fill(name, text);
+    if (button) await page.click(button);
+    const wrong = [...page.drawn.root.querySelectorAll<HTMLInputElement>('[aria-invalid=true]')];
+    expect(wrong.map((one) => [one.getAttribute('aria-label'), one.value])).toEqual([[name, text]]);
+    expect(page.texts('[role=alert]')).toEqual(page.texts('.found .field-error'));
+    expect(page.texts('[role=alert]')).toEqual([expect.stringMatching(error)]);
+    expect([page.scenario(), page.texts('.stage-text')]).toEqual(before);
+    await page.fill(name, '5');
+    expect(page.texts('[role=alert]')).toEqual([]);
+  },
+);
 
 test('the rare part of a time and a distance have their errors at the field too', async () => {
   const page = await usedPage(`${RUNNING}/group=network`);
@@ -128,6 +162,10 @@ test('the search field takes text while the rest loads, and stays the same eleme
 
   // Safari has ended the composition when the confirming Enter arrives.
   const isUsed = (keyCode: number) =>
-    !field?.dispatchEvent(Object.defineProperty(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true }), 'keyCode', { value: keyCode }));
+    !field?.dispatchEvent(
+      Object.defineProperty(new KeyboardEvent('keydown', { key: 'Enter', cancelable: true }), 'keyCode', {
+        value: keyCode,
+      }),
+    );
   expect([isUsed(229), isUsed(13)]).toEqual([false, true]);
 });

@@ -157,7 +157,7 @@ async function shareEachStop(text: string, every: number): Promise<Told[]> {
   return told;
 }
 
-const SEEDS = [...Array(Number(process.env.SEEDS ?? 12)).keys()].map((seed) => seed + 1);
+const SEEDS = [...Array(12).keys()].map((seed) => seed + 1);
 
 test.each(inTurn(SEEDS, 0))(
   'timed run %i',

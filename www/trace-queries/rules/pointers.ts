@@ -72,7 +72,7 @@ function* ofNarrated(
   if (Array.isArray(headline) && FAILED_ELECTIONS.includes(headline[0])) yield { about: 'split-vote', atUs };
   if (kind === 'stalemate') return;
   if (kind === 'lost') {
-    yield* ofDefeat(run, traceEvent, said);
+    yield* ofDefeat(run, traceEvent);
     return;
   }
   if (event.type === 'Committed')
@@ -170,17 +170,13 @@ function* latestWin(run: RuleEvidence, server: string, atUs: number): Generator<
 }
 
 /** A candidate has received one refusal too many, or has heard of the winner. If any voter had a better log, the sentence says that. */
-function* ofDefeat(
-  run: RuleEvidence,
-  { event: last, cause, seq, atUs }: TraceEvent,
-  said: ToldSentence,
-): Generator<RulePointer> {
+function* ofDefeat(run: RuleEvidence, { event: last, cause, seq, atUs }: TraceEvent): Generator<RulePointer> {
   const packet = packetOf(cause, run.trace);
   if (packet?.type !== 'Raft') return;
-  const { from, to: candidate } = packet.message;
+  const { from, to: candidate, term } = packet.message;
   if (last.type !== 'Delivered') {
-    if (subjectsOf(said.claims ?? []).includes(serverName(from)))
-      yield* latestWin(run, serverName(from), atUs);
+    // If a later term has begun, the sentence says only that.
+    if (run.session.roleAt(seq, candidate)?.term === term) yield* latestWin(run, serverName(from), atUs);
     return;
   }
   const replied = new Set([from]);
