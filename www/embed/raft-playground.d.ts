@@ -82,6 +82,8 @@ export interface RaftPlaygroundAttributes {
   deciding?: string;
   /** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
   pointed?: boolean | '';
+  /** The event that the rule of a `pointed` caption is about, such as `commit 412.5ms entry 3`, or `none`. *Share* writes it for a run with times. Without it, the rule follows from the last event before the caption. */
+  rule?: string;
   /** A text of up to 600 characters in the answer, marked as the sender's. In a `pointed` story, it replaces the panel's caption there. */
   comment?: string;
   /** The time at which the run opens, such as `600ms`. `end` is the end of the clip or the scenario. */

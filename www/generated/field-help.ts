@@ -15,6 +15,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'brief': "Makes answers short: in their given order, and with what has led to them instead of their reasons. A replay then has no tabs, and smaller pictures.",
   'deciding': "The number of the panel that a story shows beside its answer, before all others. It counts through all cases.",
   'pointed': "Answers with one moment, and names the rule behind it. In a story, that is the panel deciding, whose caption becomes the answer. Otherwise it is the time answered.",
+  'rule': "The event that the rule of a pointed caption is about, such as commit 412.5ms entry 3, or none. Share writes it for a run with times. Without it, the rule follows from the last event before the caption.",
   'comment': "A text of up to 600 characters in the answer, marked as the sender's. In a pointed story, it replaces the panel's caption there.",
   'at': "The time at which the run opens, such as 600ms. end is the end of the clip or the scenario.",
   'playing': "Plays while visible, unless the user prefers reduced motion.",

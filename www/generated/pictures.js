@@ -833,7 +833,7 @@ var pictures = (function(exports) {
 		}
 		return Object.fromEntries(texts);
 	}
-	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$1, NAMES$3, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
+	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$2, NAMES$3, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
 	var init_figure_formats = __esmMin((() => {
 		init_show();
 		init_server_names();
@@ -860,7 +860,7 @@ var pictures = (function(exports) {
 			hasFreeText: true,
 			item: (text, key) => key ? `${escaped(key)}=${escaped(text)}` : escaped(text).replace("\\=", "=")
 		};
-		LABELS$1 = {
+		LABELS$2 = {
 			...TEXTS_IN_YAML,
 			expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
 			read: (text) => readTexts(text, LONGEST_LABEL),
@@ -874,7 +874,7 @@ var pictures = (function(exports) {
 				return texts && Object.fromEntries(Object.entries(texts).map(([key, name]) => [serverId(key, names), name]));
 			},
 			write(names) {
-				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$1.write(names);
+				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$2.write(names);
 			}
 		};
 		/** `nth` counts the client's operations from 1. */
@@ -1080,6 +1080,8 @@ var pictures = (function(exports) {
 				deciding: optional("deciding", COUNT),
 				/** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
 				isPointed: field("pointed", FLAG, false),
+				/** The event that the rule of a `pointed` caption is about, such as `commit 412.5ms entry 3`, or `none`. *Share* writes it for a run with times. Without it, the rule follows from the last event before the caption. */
+				ruleEvent: optional("rule", TEXT),
 				/** A text of up to 600 characters in the answer, marked as the sender's. In a `pointed` story, it replaces the panel's caption there. */
 				comment: optional("comment", COMMENT),
 				/** The time at which the run opens, such as `600ms`. `end` is the end of the clip or the scenario. */
@@ -1209,7 +1211,7 @@ isOn: optional("figure", FLAG) },
 				/** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
 				lang: optional("lang", IDENTIFIER),
 				/** Replaces single labels, such as `leader=primary, follower=replica`. */
-				labels: optional("labels", LABELS$1),
+				labels: optional("labels", LABELS$2),
 				/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
 				chart: optional("chart", {
 					...IDENTIFIER,
@@ -2306,543 +2308,6 @@ isOn: optional("figure", FLAG) },
 		...isOnce ? ["once"] : []
 	].join(" ")).sort().join(", ");
 	// www/generated/language.ts
-	/** The settings. `scope`: what a setting can be limited to; without brackets, the limit is required. `values`: for a choice, all its values; otherwise the least, the greatest, and a word that can replace the number. `limits`: the least and the greatest as numbers. */
-	var SETTINGS$1 = [
-		{
-			name: "election-timeout",
-			scope: "[server]",
-			kind: "range",
-			values: ["1ms", "60s"],
-			limits: [1e3, 6e7],
-			initial: "150ms..300ms",
-			group: "timing",
-			protocol: "raft",
-			label: "Election timeout",
-			description: "How long a server waits for a leader before it starts an election. Each wait is a new random value (§5.2)."
-		},
-		{
-			name: "heartbeat",
-			scope: "",
-			kind: "time",
-			values: ["1ms", "60s"],
-			limits: [1e3, 6e7],
-			initial: "50ms",
-			group: "timing",
-			protocol: "raft",
-			label: "Heartbeat",
-			description: "The time between heartbeats of a leader. It must be much shorter than the election timeout (§5.2)."
-		},
-		{
-			name: "max-entries",
-			scope: "",
-			kind: "number",
-			values: ["1", "10000"],
-			limits: [1, 1e4],
-			initial: "64",
-			group: "log",
-			protocol: "raft",
-			label: "Entries per message",
-			description: "The largest number of entries in one AppendEntries (§5.3)."
-		},
-		{
-			name: "inflight",
-			scope: "",
-			kind: "number",
-			values: ["1", "100"],
-			limits: [1, 100],
-			initial: "1",
-			group: "log",
-			protocol: "raft",
-			label: "Messages in flight",
-			description: "How many AppendEntries a leader sends to a follower before it waits for a reply (thesis 10.2.2)."
-		},
-		{
-			name: "repair",
-			scope: "",
-			kind: "choice",
-			values: ["step-back", "conflict-hint"],
-			limits: [],
-			initial: "step-back",
-			group: "log",
-			protocol: "raft",
-			label: "Log repair",
-			description: "How a leader finds the point up to which a follower’s log matches. After each refusal it goes back one entry (step-back) or at least one term (conflict-hint) (§5.3)."
-		},
-		{
-			name: "pre-vote",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "timing",
-			protocol: "raft",
-			label: "PreVote",
-			description: "Before a server increases its term, it asks whether it could win an election (thesis 9.6)."
-		},
-		{
-			name: "apply",
-			scope: "",
-			kind: "range",
-			values: ["0ms", "60s"],
-			limits: [0, 6e7],
-			initial: "0ms",
-			group: "log",
-			protocol: "raft",
-			label: "Apply an entry",
-			description: "How long a server needs to apply an entry to its state machine. Replies wait for this."
-		},
-		{
-			name: "snapshot-every",
-			scope: "",
-			kind: "number",
-			values: [
-				"1",
-				"1000000",
-				"never"
-			],
-			limits: [1, 1e6],
-			initial: "never",
-			group: "log",
-			protocol: "raft",
-			label: "Snapshot every",
-			description: "A server takes a snapshot when this many applied entries can leave its log (§7)."
-		},
-		{
-			name: "snapshot-keep",
-			scope: "",
-			kind: "number",
-			values: ["0", "1000000"],
-			limits: [0, 1e6],
-			initial: "0",
-			group: "log",
-			protocol: "raft",
-			label: "Entries kept",
-			description: "How many of the latest applied entries stay in the log after a snapshot. A follower that is not further behind needs no snapshot."
-		},
-		{
-			name: "restore",
-			scope: "",
-			kind: "time",
-			values: ["0ms", "1h"],
-			limits: [0, 36e8],
-			initial: "0ms",
-			group: "log",
-			protocol: "raft",
-			label: "Snapshot restore",
-			description: "How long a server needs to restore a received snapshot. It acknowledges the snapshot only then."
-		},
-		{
-			name: "check-quorum",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "timing",
-			protocol: "raft",
-			label: "CheckQuorum",
-			description: "A leader steps down if no majority has replied for an election timeout (thesis 6.2)."
-		},
-		{
-			name: "quorum-timeout",
-			scope: "",
-			kind: "time",
-			values: [
-				"1ms",
-				"60s",
-				"auto"
-			],
-			limits: [1e3, 6e7],
-			initial: "auto",
-			group: "timing",
-			protocol: "raft",
-			label: "Quorum timeout",
-			description: "With CheckQuorum, a leader steps down as soon as no majority has replied for this long, like LeaderLeaseTimeout in hashicorp/raft. With auto, it checks once per election timeout."
-		},
-		{
-			name: "stickiness",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "timing",
-			protocol: "raft",
-			label: "Leader stickiness",
-			description: "A server that hears from a leader refuses requests for its vote. Leases need this (thesis 4.2.3)."
-		},
-		{
-			name: "sticky-until",
-			scope: "",
-			kind: "choice",
-			values: ["min-timeout", "own-timeout"],
-			limits: [],
-			initial: "min-timeout",
-			group: "timing",
-			protocol: "raft",
-			label: "Sticky until",
-			description: "How long a follower refuses other candidates after it last heard from its leader. min-timeout: for the shortest election timeout. own-timeout: until its own timer fires, as in hashicorp/raft."
-		},
-		{
-			name: "follower-timer",
-			scope: "",
-			kind: "choice",
-			values: ["reset", "polling"],
-			limits: [],
-			initial: "reset",
-			group: "timing",
-			protocol: "raft",
-			label: "Follower’s timer",
-			description: "How a follower detects a silent leader. reset: each message from the leader restarts its timer (§5.2). polling: once per election timeout, it checks whether the leader has been silent for the shortest timeout, as in hashicorp/raft."
-		},
-		{
-			name: "resume-order",
-			scope: "",
-			kind: "choice",
-			values: ["timers-first", "random"],
-			limits: [],
-			initial: "timers-first",
-			group: "timing",
-			protocol: "raft",
-			label: "Order after a pause",
-			description: "What a paused server handles first when it resumes. timers-first: expired timers, then messages in order of arrival. random: timers and connections race, as in a server with several threads."
-		},
-		{
-			name: "promote-at",
-			scope: "",
-			kind: "share",
-			values: ["0%", "100%"],
-			limits: [0, 1e6],
-			initial: "100%",
-			group: "log",
-			protocol: "raft",
-			label: "Learner catch-up",
-			description: "What percentage of the committed entries a learner needs before it can become a voter. Under load it hardly ever has all of them (thesis 4.2.1)."
-		},
-		{
-			name: "membership",
-			scope: "",
-			kind: "choice",
-			values: ["when-appended", "when-applied"],
-			limits: [],
-			initial: "when-appended",
-			group: "log",
-			protocol: "raft",
-			label: "Membership takes effect",
-			description: "When a server adopts a membership change. when-appended: as soon as its log has the entry (§6). when-applied: when it has applied the entry, as in etcd."
-		},
-		{
-			name: "no-op",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "on",
-			group: "log",
-			protocol: "raft",
-			label: "New leader’s no-op",
-			description: "A leader begins its term with an entry without a command. Without it, the leader commits nothing until a client writes (§8)."
-		},
-		{
-			name: "drift-bound",
-			scope: "",
-			kind: "share",
-			values: ["0%", "100%"],
-			limits: [0, 1e6],
-			initial: "0%",
-			group: "reads",
-			protocol: "raft",
-			label: "Maximum clock drift",
-			description: "How far each clock's rate may be from the true rate. Leases are shortened by about twice this percentage (thesis 6.4.1)."
-		},
-		{
-			name: "reads",
-			scope: "",
-			kind: "choice",
-			values: [
-				"log",
-				"stale",
-				"leader-local",
-				"read-index",
-				"lease"
-			],
-			limits: [],
-			initial: "log",
-			group: "reads",
-			protocol: "raft",
-			label: "Default read mode",
-			description: "How a get without a mode reads. log: as a command in the log. stale: from any server. leader-local: from a server that believes it is the leader. read-index: from the leader, after a round of heartbeats. lease: from the leader, without that round while its lease lasts (thesis 6.4)."
-		},
-		{
-			name: "message-cost",
-			scope: "",
-			kind: "time",
-			values: ["0ms", "1s"],
-			limits: [0, 1e6],
-			initial: "0ms",
-			group: "timing",
-			protocol: "",
-			label: "Cost of a message",
-			description: "How long a server needs to handle a message that it receives, one after another. Messages wait while the server is busy."
-		},
-		{
-			name: "vote-timeout",
-			scope: "",
-			kind: "time",
-			values: ["1ms", "60s"],
-			limits: [1e3, 6e7],
-			initial: "300ms",
-			group: "timing",
-			protocol: "2pc",
-			label: "Vote timeout",
-			description: "How long the coordinator waits for votes before it aborts, and how long a participant that has voted waits for the decision before it asks."
-		},
-		{
-			name: "ask-again",
-			scope: "",
-			kind: "time",
-			values: ["1ms", "60s"],
-			limits: [1e3, 6e7],
-			initial: "100ms",
-			group: "timing",
-			protocol: "2pc",
-			label: "Retry after",
-			description: "The time before an unanswered message is sent again."
-		},
-		{
-			name: "cooperative-termination",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "on",
-			group: "timing",
-			protocol: "2pc",
-			label: "Cooperative termination",
-			description: "A participant that has voted asks all others for the decision, not only the coordinator."
-		},
-		{
-			name: "client-timeout",
-			scope: "",
-			kind: "time",
-			values: ["1ms", "1h"],
-			limits: [1e3, 36e8],
-			initial: "2s",
-			group: "clients",
-			protocol: "",
-			label: "Client timeout",
-			description: "How long a client tries one operation."
-		},
-		{
-			name: "client-retry",
-			scope: "",
-			kind: "time",
-			values: [
-				"1ms",
-				"1h",
-				"never"
-			],
-			limits: [1e3, 36e8],
-			initial: "400ms",
-			group: "clients",
-			protocol: "",
-			label: "Client retry",
-			description: "How long a client waits for a reply before it tries another server. With never, it sends each operation only once."
-		},
-		{
-			name: "client-window",
-			scope: "",
-			kind: "number",
-			values: ["1", "100"],
-			limits: [1, 100],
-			initial: "1",
-			group: "clients",
-			protocol: "",
-			label: "Operations at once",
-			description: "How many operations a client can have in flight. The others wait."
-		},
-		{
-			name: "contact",
-			scope: "",
-			kind: "choice",
-			values: ["leader", "random"],
-			limits: [],
-			initial: "leader",
-			group: "clients",
-			protocol: "",
-			label: "Asks first",
-			description: "The server that a client tries first: the leader that it last knew, or a random server for each operation."
-		},
-		{
-			name: "forwarding",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "clients",
-			protocol: "raft",
-			label: "Forwarding",
-			description: "A follower forwards a client’s request to the leader that it knows, and relays the answer. Otherwise it refuses and names the leader (§8)."
-		},
-		{
-			name: "read-forwarding",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "clients",
-			protocol: "raft",
-			label: "Read forwarding",
-			description: "A follower forwards leader-local and lease reads to the leader that it knows, and relays the answer, as in Consul. Otherwise it refuses them and names the leader."
-		},
-		{
-			name: "latency",
-			scope: "[link]",
-			kind: "range",
-			values: ["1us", "60s"],
-			limits: [1, 6e7],
-			initial: "10ms..15ms",
-			group: "network",
-			protocol: "",
-			label: "Latency",
-			description: "How long a message takes to arrive. Add “sometimes 500ms 1%”, and one in a hundred takes that long."
-		},
-		{
-			name: "loss",
-			scope: "[link]",
-			kind: "share",
-			values: ["0%", "100%"],
-			limits: [0, 1e6],
-			initial: "0%",
-			group: "network",
-			protocol: "",
-			label: "Loss",
-			description: "The percentage of messages that are lost."
-		},
-		{
-			name: "duplicate",
-			scope: "[link]",
-			kind: "share",
-			values: ["0%", "100%"],
-			limits: [0, 1e6],
-			initial: "0%",
-			group: "network",
-			protocol: "",
-			label: "Duplication",
-			description: "The percentage of messages that arrive twice."
-		},
-		{
-			name: "bandwidth",
-			scope: "[link]",
-			kind: "rate",
-			values: [
-				"100B/s",
-				"1000MB/s",
-				"unlimited"
-			],
-			limits: [100, 1e9],
-			initial: "unlimited",
-			group: "network",
-			protocol: "",
-			label: "Bandwidth",
-			description: "How fast a link accepts messages, one after another. A message has 100 bytes plus its content."
-		},
-		{
-			name: "write",
-			scope: "[server]",
-			kind: "range",
-			values: ["0ms", "60s"],
-			limits: [0, 6e7],
-			initial: "100us..200us",
-			group: "disk",
-			protocol: "",
-			label: "Write",
-			description: "How long a disk takes to write to its cache. Add “sometimes 1s 0.1%”, and one write in a thousand takes that long."
-		},
-		{
-			name: "fsync",
-			scope: "[server]",
-			kind: "range",
-			values: ["0ms", "60s"],
-			limits: [0, 6e7],
-			initial: "1ms..3ms",
-			group: "disk",
-			protocol: "",
-			label: "Fsync",
-			description: "How long a disk takes to sync what was written. Votes and acknowledgements wait for this (thesis 3.8). Add “sometimes 2s..5s 0.1%”, and one sync in a thousand takes that long."
-		},
-		{
-			name: "disk",
-			scope: "server",
-			kind: "choice",
-			values: [
-				"honest",
-				"lies",
-				"full"
-			],
-			limits: [],
-			initial: "honest",
-			group: "disk",
-			protocol: "",
-			label: "The disk",
-			description: "lies: the disk reports writes as synced, but a power loss erases them. full: a write finds no space, and the server stops itself."
-		},
-		{
-			name: "torn-writes",
-			scope: "",
-			kind: "choice",
-			values: ["on", "off"],
-			limits: [],
-			initial: "off",
-			group: "disk",
-			protocol: "",
-			label: "Torn writes",
-			description: "After a power loss, the disk has the first part of the data that were not synced."
-		},
-		{
-			name: "storage",
-			scope: "",
-			kind: "choice",
-			values: [
-				"parallel",
-				"write-first",
-				"blocking"
-			],
-			limits: [],
-			initial: "parallel",
-			group: "disk",
-			protocol: "raft",
-			label: "While writing",
-			description: "What a server does while its disk writes. parallel: everything that does not depend on the write (thesis 10.2.1). write-first: a leader sends entries only from its disk. blocking: nothing, so a slow disk delays heartbeats."
-		},
-		{
-			name: "sync-every",
-			scope: "",
-			kind: "time",
-			values: ["0ms", "1h"],
-			limits: [0, 36e8],
-			initial: "0ms",
-			group: "disk",
-			protocol: "",
-			label: "Sync every",
-			description: "How long a server may rely on a write before it syncs it. A power loss erases what is not synced. 0 ms: it syncs first."
-		},
-		{
-			name: "drift",
-			scope: "server",
-			kind: "drift",
-			values: ["-50%", "50%"],
-			limits: [-5e5, 5e5],
-			initial: "0%",
-			group: "clocks",
-			protocol: "",
-			label: "Drift",
-			description: "How much faster this server’s clock runs; negative: slower. Its timers follow the clock (thesis 6.4.1)."
-		}
-	];
 	/** Words that can follow expect. */
 	var EXPECTATIONS = [
 		"violation",
@@ -2867,7 +2332,7 @@ isOn: optional("figure", FLAG) },
 	];
 	// www/generated/settings.ts
 	var DEFAULTS;
-	var init_settings$1 = __esmMin((() => {
+	var init_settings$2 = __esmMin((() => {
 		/** The default of each setting. */
 		DEFAULTS = {
 			"election-timeout": {
@@ -2954,8 +2419,8 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	var isLink, targetOf$1, indexes, settingValue, isOn, exceptions, partsOf$4, isSameValue;
-	var init_settings = __esmMin((() => {
-		init_settings$1();
+	var init_settings$1 = __esmMin((() => {
+		init_settings$2();
 		isLink = (scope) => typeof scope === "object" && scope !== null && "from" in scope;
 		/** Tells what a setting is for from all that others are for. */
 		targetOf$1 = ({ name, scope }) => `${name} ${scopeText(scope)}`;
@@ -3028,7 +2493,7 @@ isOn: optional("figure", FLAG) },
 		isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
 	}));
 	// www/lessons/lines.ts
-	init_settings();
+	init_settings$1();
 	init_quorum();
 	/** Whether an entry has the content that a lesson names, such as `x=1` or `no-op`. A lesson quotes other entries as the engine prints them. */
 	function hasContent({ kind, operation, record, text }, content) {
@@ -3234,11 +2699,6 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	// www/scenario/step-lines.ts
-	var clause = (word, who) => who === "" ? "" : ` ${word} ${who}`;
-	var putLine = (write, via = "") => `put ${write}${clause("via", via)}`;
-	var getLine = (key, mode = "", via = "") => `get ${key}${mode && ` ${mode}`}${clause("via", via)}`;
-	var replicateLine = (via = "") => `replicate${clause("via", via)}`;
-	var allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
 	/** The first number that the text does not write yet. */
 	function freeValue(text, least = 1) {
 		const taken = new Set(text.match(/(?<==)\d+/g));
@@ -3246,25 +2706,15 @@ isOn: optional("figure", FLAG) },
 		while (taken.has(String(value))) value += 1;
 		return value;
 	}
+	var clause, putLine, getLine, replicateLine, allMessagesLine;
+	var init_step_lines = __esmMin((() => {
+		clause = (word, who) => who === "" ? "" : ` ${word} ${who}`;
+		putLine = (write, via = "") => `put ${write}${clause("via", via)}`;
+		getLine = (key, mode = "", via = "") => `get ${key}${mode && ` ${mode}`}${clause("via", via)}`;
+		replicateLine = (via = "") => `replicate${clause("via", via)}`;
+		allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
+	}));
 	// www/moves/typed/kinds.ts
-	init_refusal();
-	init_quorum();
-	var VALUE_FORMS = {
-		server: /^S\d+$/,
-		servers: /^S\d+(\.S\d+)*$/,
-		/** `S1.S2.C1-S3` */
-		sides: /^[SC]\d+([.-][SC]\d+)+$/,
-		client: /^C\d$/,
-		key: /^[\w.-]+$/,
-		write: /^[\w.-]+=[\w.-]+$/,
-		message: /^\w+$/,
-		time: /^[\w.]+$/
-	};
-	/** A set of servers as one word, such as `S1.S2.S5`, because each move has a fixed number of values. It must not be empty. */
-	var serverSet = (ids) => ids.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1))).join(".");
-	var serversIn$1 = (set) => set.split(".");
-	var spaced = (set) => serversIn$1(set).join(" ");
-	var spacedSides = (sides) => sides.split("-").map(spaced).join(" | ");
 	function step(label, values, line) {
 		return {
 			label,
@@ -3272,32 +2722,6 @@ isOn: optional("figure", FLAG) },
 			line
 		};
 	}
-	var fault = (label, values, line) => ({
-		label,
-		values,
-		line,
-		isFault: true
-	});
-	var faultOfSet = (label, singular, verb) => ({
-		...fault(label, ["servers"], (set) => `${verb} ${spaced(set)}`),
-		singular
-	});
-	var writeLine = (client, write, via = "") => `${client} ${putLine(write, via)}`;
-	var lostReplyLine = (server, client) => `drop Response ${server}->${client}`;
-	var read$1 = (label, mode) => step(label, [
-		"client",
-		"key",
-		"server"
-	], (client, key, via) => `${client} ${getLine(key, mode, via)}`);
-	var unfinishedWrite = (label, until) => step(label, [
-		"client",
-		"write",
-		"server"
-	], (client, write, via) => `${client} ${putLine(write, via)} until ${until}`);
-	var prepared = (preparation, move) => ({
-		...move,
-		preparation
-	});
 	/** A server on no side of a partition would reach all sides. So it starts on the leader's, or else on the largest. */
 	function startServer(frame) {
 		const { servers, groups } = frame;
@@ -3311,122 +2735,10 @@ isOn: optional("figure", FLAG) },
 	}
 	/** The step lists all voters, so in another cluster it would change more than its label says. */
 	function prepareReplacement(frame, old, successor, voters) {
-		if (serverSet([...frame.configuration.voters.filter((id) => id !== old), successor]) !== voters) throw new Refusal("This cluster has other voters.");
+		const staying = frame.configuration.voters.filter((id) => id !== old);
+		if (serverSet([...staying, successor]) !== voters) throw new Refusal("This cluster has other voters.");
 		return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
 	}
-	var replacement$1 = (label, until) => prepared(prepareReplacement, step(label, [
-		"server",
-		"server",
-		"servers"
-	], (_old, _successor, voters) => `voters ${spaced(voters)}${clause("until", until)}`));
-	/** `heal` also mends the links that were cut one by one. */
-	var endPartition = ({ cuts }) => ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)];
-	/** A command makes the same move while time runs, and the stage uses that command's name for both. */
-	var TIMED_MOVES = {
-		crash: fault("# crashes", ["server"], (id) => `crash ${id}`),
-		crashAll: faultOfSet("# crash", "# crashes", "crash"),
-		powerOff: fault("# loses power", ["server"], (id) => `power-off ${id}`),
-		wipe: fault("# loses its disk", ["server"], (id) => `wipe ${id}`),
-		restart: fault("# restarts", ["server"], (id) => `restart ${id}`),
-		restartAll: faultOfSet("# restart", "# restarts", "restart"),
-		pause: fault("# pauses", ["server"], (id) => `pause ${id}`),
-		freeze: fault("# freezes, and its clock stops", ["server"], (id) => `freeze ${id}`),
-		resume: fault("# resumes", ["server"], (id) => `resume ${id}`),
-		isolate: fault("# is cut off", ["server"], (id) => `isolate ${id}`),
-		isolateTwo: fault("# and # are cut off", ["server", "server"], (a, b) => `isolate ${a} ${b}`),
-		split: faultOfSet("# are cut off", "# is cut off", "isolate"),
-		regroup: prepared(endPartition, faultOfSet("# are cut off instead", "# is cut off instead", "isolate")),
-		sides: fault("the network splits into #", ["sides"], (sides) => `partition ${spacedSides(sides)}`),
-		cut: fault("the link between # and # fails", ["server", "server"], (a, b) => `cut ${a}<->${b}`),
-		cutOneWay: fault("#’s messages to # are lost", ["server", "server"], (from, to) => `cut ${from}->${to}`),
-		mend: fault("the link between # and # is repaired", ["server", "server"], (a, b) => `mend ${a}<->${b}`),
-		mendOneWay: fault("the link from # to # is repaired", ["server", "server"], (from, to) => `mend ${from}->${to}`),
-		heal: fault("the network heals", [], () => "heal"),
-		timeout: step("# misses the heartbeats and times out", ["server"], (id) => `timeout ${id}`),
-		timeoutAll: {
-			...step("# time out together", ["servers"], (set) => `timeout ${spaced(set)}`),
-			singular: "# misses the heartbeats and times out"
-		},
-		transfer: step("# hands over to #", ["server", "server"], (from, to) => `transfer ${from}->${to}`),
-		snapshot: step("# takes a snapshot", ["server"], (id) => `snapshot ${id}`),
-		add: step("# becomes a voter", ["server"], (id) => `add ${id}`),
-		join: prepared(startServer, step("# joins as a voter", ["server"], (id) => `add ${id}`)),
-		joinLearner: prepared(startServer, step("# joins as a learner", ["server"], (id) => `learner ${id}`)),
-		remove: step("# is removed", ["server"], (id) => `remove ${id}`),
-		retire: step("# is removed and shut down", ["server"], (id) => `retire ${id}`),
-		write: step("# writes #", ["client", "write"], writeLine),
-		writeTo: step("# sends # to #", [
-			"client",
-			"write",
-			"server"
-		], writeLine),
-		retry: step("# retries", ["client"], (client) => `${client} retry`),
-		read: step("# reads #", ["client", "key"], (client, key) => `${client} ${getLine(key)}`),
-		readFrom: read$1("# reads # from #", ""),
-		stale: read$1("# reads # from # (Any server)", "stale"),
-		"leader-local": read$1("# reads # from # (Leader alone)", "leader-local"),
-		"read-index": read$1("# reads # from # with ReadIndex", "read-index"),
-		lease: read$1("# reads # under #’s lease", "lease")
-	};
-	/** Only steps can make these moves, for example because they decide who gets a message. The stage names them by their labels. */
-	var STEP_MOVES = {
-		run: step("let it run", ["time"], (time) => `wait ${time}`),
-		delay: fault("#’s messages to # are delayed", ["server", "server"], (from, to) => allMessagesLine("hold", from, to)),
-		release: step("#’s messages reach # again", ["server", "server"], (from, to) => allMessagesLine("deliver", from, to)),
-		deliver: step("#’s delayed message reaches #", [
-			"server",
-			"server",
-			"message"
-		], (from, to, kind) => `deliver ${kind} ${from}->${to}`),
-		continue: step("the messages in flight arrive", [], () => "continue"),
-		elect: step("# runs for leader", ["server"], (id) => `elect ${id}`),
-		electBy: step("# runs for leader and asks only #", ["server", "servers"], (id, voters) => `elect ${id} by ${spaced(voters)}`),
-		forceElection: step("# runs for leader while all of #’s heartbeats are lost", ["server", "server"], (id) => `elect ${id}`),
-		replicate: step("# replicates its log", ["server"], (via) => replicateLine(via)),
-		replicateTo: step("# replicates its log only to #", ["server", "servers"], (via, followers) => replicateLine(via) + clause("to", spaced(followers))),
-		sendLog: step("#’s log reaches #", ["server", "server"], (via, to) => replicateLine(via) + clause("to", to)),
-		sendEntry: step("# reaches #", [
-			"write",
-			"server",
-			"server"
-		], (_write, to, via) => replicateLine(via) + clause("to", to)),
-		replace: replacement$1("# is replaced by #", ""),
-		beginReplacing: replacement$1("replacing # by # stops in the joint phase", "stored"),
-		append: step("#’s # reaches only #", [
-			"client",
-			"write",
-			"server"
-		], (client, write, via) => `${client} ${putLine(write, via)} to nobody`),
-		writeReaching: step("# sends # to #, which replicates it only to #", [
-			"client",
-			"write",
-			"server",
-			"servers"
-		], (client, write, via, followers) => `${client} ${putLine(write, via)} to ${spaced(followers)}`),
-		writeReachingOne: step("#’s # reaches only # and #", [
-			"client",
-			"write",
-			"server",
-			"server"
-		], (client, write, via, follower) => `${client} ${putLine(write, via)} to ${follower}`),
-		writeStored: unfinishedWrite("# writes #, and # still waits for the replies", "stored"),
-		writeCommitted: unfinishedWrite("# writes #, and only # knows it is committed", "committed"),
-		writeUnanswered: prepared((_frame, client, _write, via) => [lostReplyLine(via, client)], step("# writes #, and #’s reply is lost", [
-			"client",
-			"write",
-			"server"
-		], writeLine)),
-		loseReply: fault("#’s reply to # is lost", ["server", "client"], lostReplyLine),
-		otherWrite: step("another client, #, writes #", ["client", "write"], writeLine),
-		logRead: prepared(() => ["set reads log"], read$1("# reads # from # through the log", ""))
-	};
-	/** URLs contain these keys and the order of the values, so neither can change. `test/released-moves.json` has a link for each. */
-	var MOVES = {
-		...TIMED_MOVES,
-		...STEP_MOVES
-	};
-	var lineOf$1 = ([kind, ...values]) => MOVES[kind].line(...values);
-	var clientOf$2 = ([kind, first]) => MOVES[kind].values[0] === "client" ? first : void 0;
 	/** `null` if the kind is unknown, or if the values do not fit it. */
 	function readMove([word = "", ...values]) {
 		if (!Object.hasOwn(MOVES, word)) return null;
@@ -3434,10 +2746,6 @@ isOn: optional("figure", FLAG) },
 		const types = MOVES[kind].values;
 		return values.length === types.length && types.every((type, i) => VALUE_FORMS[type].test(values[i] ?? "")) ? [kind, ...values] : null;
 	}
-	var printed$1 = (words) => ({
-		type: "printed",
-		words
-	});
 	/** `A, B and C` */
 	function listOf$2([first = "", ...others]) {
 		if (others.length === 0) return printed$1(first);
@@ -3452,7 +2760,173 @@ isOn: optional("figure", FLAG) },
 		});
 		return [lists.some(({ length }) => length > 1) ? label : singular, lists.map(listOf$2)];
 	}
+	var VALUE_FORMS, serverSet, serversIn$1, spaced, spacedSides, fault, faultOfSet, writeLine, lostReplyLine, read$1, unfinishedWrite, prepared, replacement$1, endPartition, TIMED_MOVES, STEP_MOVES, MOVES, lineOf$2, clientOf$2, printed$1;
+	var init_kinds = __esmMin((() => {
+		init_refusal();
+		init_quorum();
+		init_step_lines();
+		VALUE_FORMS = {
+			server: /^S\d+$/,
+			servers: /^S\d+(\.S\d+)*$/,
+			/** `S1.S2.C1-S3` */
+			sides: /^[SC]\d+([.-][SC]\d+)+$/,
+			client: /^C\d$/,
+			key: /^[\w.-]+$/,
+			write: /^[\w.-]+=[\w.-]+$/,
+			message: /^\w+$/,
+			time: /^[\w.]+$/
+		};
+		/** A set of servers as one word, such as `S1.S2.S5`, because each move has a fixed number of values. It must not be empty. */
+		serverSet = (ids) => ids.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1))).join(".");
+		serversIn$1 = (set) => set.split(".");
+		spaced = (set) => serversIn$1(set).join(" ");
+		spacedSides = (sides) => sides.split("-").map(spaced).join(" | ");
+		fault = (label, values, line) => ({
+			label,
+			values,
+			line,
+			isFault: true
+		});
+		faultOfSet = (label, singular, verb) => ({
+			...fault(label, ["servers"], (set) => `${verb} ${spaced(set)}`),
+			singular
+		});
+		writeLine = (client, write, via = "") => `${client} ${putLine(write, via)}`;
+		lostReplyLine = (server, client) => `drop Response ${server}->${client}`;
+		read$1 = (label, mode) => step(label, [
+			"client",
+			"key",
+			"server"
+		], (client, key, via) => `${client} ${getLine(key, mode, via)}`);
+		unfinishedWrite = (label, until) => step(label, [
+			"client",
+			"write",
+			"server"
+		], (client, write, via) => `${client} ${putLine(write, via)} until ${until}`);
+		prepared = (preparation, move) => ({
+			...move,
+			preparation
+		});
+		replacement$1 = (label, until) => prepared(prepareReplacement, step(label, [
+			"server",
+			"server",
+			"servers"
+		], (_old, _successor, voters) => `voters ${spaced(voters)}${clause("until", until)}`));
+		/** `heal` also mends the links that were cut one by one. */
+		endPartition = ({ cuts }) => ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)];
+		/** A command makes the same move while time runs, and the stage uses that command's name for both. */
+		TIMED_MOVES = {
+			crash: fault("# crashes", ["server"], (id) => `crash ${id}`),
+			crashAll: faultOfSet("# crash", "# crashes", "crash"),
+			powerOff: fault("# loses power", ["server"], (id) => `power-off ${id}`),
+			wipe: fault("# loses its disk", ["server"], (id) => `wipe ${id}`),
+			restart: fault("# restarts", ["server"], (id) => `restart ${id}`),
+			restartAll: faultOfSet("# restart", "# restarts", "restart"),
+			pause: fault("# pauses", ["server"], (id) => `pause ${id}`),
+			freeze: fault("# freezes, and its clock stops", ["server"], (id) => `freeze ${id}`),
+			resume: fault("# resumes", ["server"], (id) => `resume ${id}`),
+			isolate: fault("# is cut off", ["server"], (id) => `isolate ${id}`),
+			isolateTwo: fault("# and # are cut off", ["server", "server"], (a, b) => `isolate ${a} ${b}`),
+			split: faultOfSet("# are cut off", "# is cut off", "isolate"),
+			regroup: prepared(endPartition, faultOfSet("# are cut off instead", "# is cut off instead", "isolate")),
+			sides: fault("the network splits into #", ["sides"], (sides) => `partition ${spacedSides(sides)}`),
+			cut: fault("the link between # and # fails", ["server", "server"], (a, b) => `cut ${a}<->${b}`),
+			cutOneWay: fault("#’s messages to # are lost", ["server", "server"], (from, to) => `cut ${from}->${to}`),
+			mend: fault("the link between # and # is repaired", ["server", "server"], (a, b) => `mend ${a}<->${b}`),
+			mendOneWay: fault("the link from # to # is repaired", ["server", "server"], (from, to) => `mend ${from}->${to}`),
+			heal: fault("the network heals", [], () => "heal"),
+			timeout: step("# misses the heartbeats and times out", ["server"], (id) => `timeout ${id}`),
+			timeoutAll: {
+				...step("# time out together", ["servers"], (set) => `timeout ${spaced(set)}`),
+				singular: "# misses the heartbeats and times out"
+			},
+			transfer: step("# hands over to #", ["server", "server"], (from, to) => `transfer ${from}->${to}`),
+			snapshot: step("# takes a snapshot", ["server"], (id) => `snapshot ${id}`),
+			add: step("# becomes a voter", ["server"], (id) => `add ${id}`),
+			join: prepared(startServer, step("# joins as a voter", ["server"], (id) => `add ${id}`)),
+			joinLearner: prepared(startServer, step("# joins as a learner", ["server"], (id) => `learner ${id}`)),
+			remove: step("# is removed", ["server"], (id) => `remove ${id}`),
+			retire: step("# is removed and shut down", ["server"], (id) => `retire ${id}`),
+			write: step("# writes #", ["client", "write"], writeLine),
+			writeTo: step("# sends # to #", [
+				"client",
+				"write",
+				"server"
+			], writeLine),
+			retry: step("# retries", ["client"], (client) => `${client} retry`),
+			read: step("# reads #", ["client", "key"], (client, key) => `${client} ${getLine(key)}`),
+			readFrom: read$1("# reads # from #", ""),
+			stale: read$1("# reads # from # (Any server)", "stale"),
+			"leader-local": read$1("# reads # from # (Leader alone)", "leader-local"),
+			"read-index": read$1("# reads # from # with ReadIndex", "read-index"),
+			lease: read$1("# reads # under #’s lease", "lease")
+		};
+		/** Only steps can make these moves, for example because they decide who gets a message. The stage names them by their labels. */
+		STEP_MOVES = {
+			run: step("let it run", ["time"], (time) => `wait ${time}`),
+			delay: fault("#’s messages to # are delayed", ["server", "server"], (from, to) => allMessagesLine("hold", from, to)),
+			release: step("#’s messages reach # again", ["server", "server"], (from, to) => allMessagesLine("deliver", from, to)),
+			deliver: step("#’s delayed message reaches #", [
+				"server",
+				"server",
+				"message"
+			], (from, to, kind) => `deliver ${kind} ${from}->${to}`),
+			continue: step("the messages in flight arrive", [], () => "continue"),
+			elect: step("# runs for leader", ["server"], (id) => `elect ${id}`),
+			electBy: step("# runs for leader and asks only #", ["server", "servers"], (id, voters) => `elect ${id} by ${spaced(voters)}`),
+			forceElection: step("# runs for leader while all of #’s heartbeats are lost", ["server", "server"], (id) => `elect ${id}`),
+			replicate: step("# replicates its log", ["server"], (via) => replicateLine(via)),
+			replicateTo: step("# replicates its log only to #", ["server", "servers"], (via, followers) => replicateLine(via) + clause("to", spaced(followers))),
+			sendLog: step("#’s log reaches #", ["server", "server"], (via, to) => replicateLine(via) + clause("to", to)),
+			sendEntry: step("# reaches #", [
+				"write",
+				"server",
+				"server"
+			], (_write, to, via) => replicateLine(via) + clause("to", to)),
+			replace: replacement$1("# is replaced by #", ""),
+			beginReplacing: replacement$1("replacing # by # stops in the joint phase", "stored"),
+			append: step("#’s # reaches only #", [
+				"client",
+				"write",
+				"server"
+			], (client, write, via) => `${client} ${putLine(write, via)} to nobody`),
+			writeReaching: step("# sends # to #, which replicates it only to #", [
+				"client",
+				"write",
+				"server",
+				"servers"
+			], (client, write, via, followers) => `${client} ${putLine(write, via)} to ${spaced(followers)}`),
+			writeReachingOne: step("#’s # reaches only # and #", [
+				"client",
+				"write",
+				"server",
+				"server"
+			], (client, write, via, follower) => `${client} ${putLine(write, via)} to ${follower}`),
+			writeStored: unfinishedWrite("# writes #, and # still waits for the replies", "stored"),
+			writeCommitted: unfinishedWrite("# writes #, and only # knows it is committed", "committed"),
+			writeUnanswered: prepared((_frame, client, _write, via) => [lostReplyLine(via, client)], step("# writes #, and #’s reply is lost", [
+				"client",
+				"write",
+				"server"
+			], writeLine)),
+			loseReply: fault("#’s reply to # is lost", ["server", "client"], lostReplyLine),
+			otherWrite: step("another client, #, writes #", ["client", "write"], writeLine),
+			logRead: prepared(() => ["set reads log"], read$1("# reads # from # through the log", ""))
+		};
+		/** URLs contain these keys and the order of the values, so neither can change. `test/released-moves.json` has a link for each. */
+		MOVES = {
+			...TIMED_MOVES,
+			...STEP_MOVES
+		};
+		lineOf$2 = ([kind, ...values]) => MOVES[kind].line(...values);
+		clientOf$2 = ([kind, first]) => MOVES[kind].values[0] === "client" ? first : void 0;
+		printed$1 = (words) => ({
+			type: "printed",
+			words
+		});
+	}));
 	// www/puzzles/goal-words.ts
+	init_kinds();
 	var ROWS = [
 		[/^copies (\S+) 0$/, "# is in no log"],
 		[/^copies (\S+) 1\+$/, "# is in a log"],
@@ -3667,7 +3141,8 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/moves/typed/append.ts
 	init_engine$1();
-	init_settings();
+	init_settings$1();
+	init_kinds();
 	var openAfter = (text, base) => base?.reopen(text) ?? openSession(text);
 	/** Offers look only at the ends of the logs. */
 	var LAST_ENTRIES = 9;
@@ -3823,8 +3298,8 @@ isOn: optional("figure", FLAG) },
 	function moveCommand({ groups, cuts, servers, clients }, who, to) {
 		const before = groups ?? [[...servers, ...clients].map(({ id }) => id)];
 		const stays = (name) => !who.includes(name);
-		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder$1);
-		const sides = (all) => String(all.map((group) => inOrder$1(group).join(" ")).sort());
+		const after = before.map((group, i) => [...group.filter(stays), ...i === to ? who : []]).concat(to === "alone" ? [[...who]] : []).filter((group) => group.length > 0).map(inOrder$2);
+		const sides = (all) => String(all.map((group) => inOrder$2(group).join(" ")).sort());
 		if (sides(after) === sides(before)) return null;
 		if (after.length > 1) return [partition(...groups ? after : leftToRight(after))];
 		return groups && [HEAL, ...cuts.map((link) => ({
@@ -3855,7 +3330,7 @@ isOn: optional("figure", FLAG) },
 	}
 	/** Where a group is on the ring of all servers, which runs clockwise from the top: the sum of its servers' unit vectors. */
 	function ringDirection(group, all) {
-		const ring = inOrder$1(all.filter((name) => name.startsWith("S")));
+		const ring = inOrder$2(all.filter((name) => name.startsWith("S")));
 		const sum = {
 			x: 0,
 			y: 0
@@ -3872,16 +3347,17 @@ isOn: optional("figure", FLAG) },
 		const place = (group) => Math.round(100 * ringDirection(group, groups.flatMap((names) => names)).x);
 		return [...groups].sort((a, b) => place(a) - place(b));
 	}
-	var inOrder$1;
+	var inOrder$2;
 	var init_partition = __esmMin((() => {
 		init_commands();
 		/** Servers before clients, each by number. */
-		inOrder$1 = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
+		inOrder$2 = (names) => [...names].sort((a, b) => b.charCodeAt(0) - a.charCodeAt(0) || Number(a.slice(1)) - Number(b.slice(1)));
 	}));
 	// www/what-if/offers.ts
 	init_scenario();
 	init_format();
 	init_operation();
+	init_step_lines();
 	/** The `hold all` and `drop all` that are still in force, one for each link. */
 	function blockedLinks({ script }) {
 		let plans = [];
@@ -3918,6 +3394,7 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/puzzles/offers.ts
 	init_quorum();
+	init_kinds();
 	var made = (...move) => ({
 		type: "move",
 		move
@@ -4086,6 +3563,7 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/puzzles/played-steps.ts
 	init_quorum();
+	init_kinds();
 	var FAULT_OF_SEVERAL = /^(crash|power-off|wipe|restart|pause|freeze|resume)((?: S\d+)+)$/;
 	var WITH_PEERS = /^(.* (S\d+)) (?:by|to)((?: S\d+)+)$/;
 	var TO_LEADER = /^(replicate|(?:C\d )?(?:put|get) \S+)(?= to |$)/;
@@ -4128,7 +3606,7 @@ isOn: optional("figure", FLAG) },
 	}
 	function offeredMove(step, { pick }, frame) {
 		const wanted = normalForm(step, frame);
-		return movesOf$1(pick).find((move) => normalForm(lineOf$1(move), frame) === wanted);
+		return movesOf$1(pick).find((move) => normalForm(lineOf$2(move), frame) === wanted);
 	}
 	// www/puzzles/puzzle.ts
 	init_engine$1();
@@ -4421,6 +3899,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	// www/puzzles/judge.ts
+	init_kinds();
 	/** More than the logs of any puzzle that fits on a screen. */
 	var MOST_ENTRIES$1 = 64;
 	var phrase$3 = (label, ...values) => [label, values];
@@ -4837,18 +4316,18 @@ isOn: optional("figure", FLAG) },
 		const o = a(i) ? void 0 : i._$litDirective$;
 		return h?.constructor !== o && (h?._$AO?.(!1), void 0 === o ? h = void 0 : (h = new o(t), h._$AT(t, s, e)), void 0 !== e ? (s._$Co ??= [])[e] = h : s._$Cl = h), void 0 !== h && (i = M$1(t, h._$AS(t, i.values), h, e)), i;
 	}
-	var t$2, i$4, s$2, e$2, h$2, o$1, n$1, r$2, l, c$2, a, u$2, d, f$1, v$1, _, m$1, p$1, g, $, y, x, T, b, E$1, A$1, C$1, P, N, S, k, R, H, I, L, z, W, Z, B$1;
+	var t$2, i$4, s$2, e$2, h$2, o$1, n$1, r$2, l$1, c$2, a, u$2, d, f$1, v$1, _, m$1, p$1, g, $, y, x, T, b, E$1, A$1, C$1, P, N, S, k, R, H, I, L, z, W, Z, B$1;
 	var init_lit_html = __esmMin((() => {
 		/**
 		* @license
 		* Copyright 2017 Google LLC
 		* SPDX-License-Identifier: BSD-3-Clause
 		*/
-		t$2 = globalThis, i$4 = (t) => t, s$2 = t$2.trustedTypes, e$2 = s$2 ? s$2.createPolicy("lit-html", { createHTML: (t) => t }) : void 0, h$2 = "$lit$", o$1 = `lit$${Math.random().toFixed(9).slice(2)}$`, n$1 = "?" + o$1, r$2 = `<${n$1}>`, l = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document, c$2 = () => l.createComment(""), a = (t) => null === t || "object" != typeof t && "function" != typeof t, u$2 = Array.isArray, d = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator], f$1 = "[ 	\n\f\r]", v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g, _ = /-->/g, m$1 = />/g, p$1 = RegExp(`>|${f$1}(?:([^\\s"'>=/]+)(${f$1}*=${f$1}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g"), g = /'/g, $ = /"/g, y = /^(?:script|style|textarea|title)$/i, x = (t) => (i, ...s) => ({
+		t$2 = globalThis, i$4 = (t) => t, s$2 = t$2.trustedTypes, e$2 = s$2 ? s$2.createPolicy("lit-html", { createHTML: (t) => t }) : void 0, h$2 = "$lit$", o$1 = `lit$${Math.random().toFixed(9).slice(2)}$`, n$1 = "?" + o$1, r$2 = `<${n$1}>`, l$1 = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document, c$2 = () => l$1.createComment(""), a = (t) => null === t || "object" != typeof t && "function" != typeof t, u$2 = Array.isArray, d = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator], f$1 = "[ 	\n\f\r]", v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g, _ = /-->/g, m$1 = />/g, p$1 = RegExp(`>|${f$1}(?:([^\\s"'>=/]+)(${f$1}*=${f$1}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g"), g = /'/g, $ = /"/g, y = /^(?:script|style|textarea|title)$/i, x = (t) => (i, ...s) => ({
 			_$litType$: t,
 			strings: i,
 			values: s
-		}), T = x(1), b = x(2), x(3), E$1 = Symbol.for("lit-noChange"), A$1 = Symbol.for("lit-nothing"), C$1 = /* @__PURE__ */ new WeakMap(), P = l.createTreeWalker(l, 129);
+		}), T = x(1), b = x(2), x(3), E$1 = Symbol.for("lit-noChange"), A$1 = Symbol.for("lit-nothing"), C$1 = /* @__PURE__ */ new WeakMap(), P = l$1.createTreeWalker(l$1, 129);
 		N = (t, i) => {
 			const s = t.length - 1, e = [];
 			let n, l = 2 === i ? "<svg>" : 3 === i ? "<math>" : "", c = v$1;
@@ -4912,7 +4391,7 @@ isOn: optional("figure", FLAG) },
 				}
 			}
 			static createElement(t, i) {
-				const s = l.createElement("template");
+				const s = l$1.createElement("template");
 				return s.innerHTML = t, s;
 			}
 		};
@@ -4927,7 +4406,7 @@ isOn: optional("figure", FLAG) },
 				return this._$AM._$AU;
 			}
 			u(t) {
-				const { el: { content: i }, parts: s } = this._$AD, e = (t?.creationScope ?? l).importNode(i, !0);
+				const { el: { content: i }, parts: s } = this._$AD, e = (t?.creationScope ?? l$1).importNode(i, !0);
 				P.currentNode = e;
 				let h = P.nextNode(), o = 0, n = 0, r = s[0];
 				for (; void 0 !== r;) {
@@ -4937,7 +4416,7 @@ isOn: optional("figure", FLAG) },
 					}
 					o !== r?.index && (h = P.nextNode(), o++);
 				}
-				return P.currentNode = l, e;
+				return P.currentNode = l$1, e;
 			}
 			p(t) {
 				let i = 0;
@@ -4972,7 +4451,7 @@ isOn: optional("figure", FLAG) },
 				this._$AH !== t && (this._$AR(), this._$AH = this.O(t));
 			}
 			_(t) {
-				this._$AH !== A$1 && a(this._$AH) ? this._$AA.nextSibling.data = t : this.T(l.createTextNode(t)), this._$AH = t;
+				this._$AH !== A$1 && a(this._$AH) ? this._$AA.nextSibling.data = t : this.T(l$1.createTextNode(t)), this._$AH = t;
 			}
 			$(t) {
 				const { values: i, _$litType$: s } = t, e = "number" == typeof s ? this._$AC(t) : (void 0 === s.el && (s.el = S.createElement(V(s.h, s.h[0]), this.options)), s);
@@ -5097,7 +4576,7 @@ isOn: optional("figure", FLAG) },
 	}));
 	// www/diagrams/spotlight.ts
 	var arrowOn, isNamed, emphasisOf, emphasisOfEntry, spokenEmphasis;
-	var init_spotlight = __esmMin((() => {
+	var init_spotlight$1 = __esmMin((() => {
 		init_t();
 		/** The latest message that the layer `arrows` draws on a link. */
 		arrowOn = (link, { rounds = [] } = {}) => rounds.flatMap(({ links }) => links).findLast(({ from, to }) => from === link.from && to === link.to);
@@ -5154,7 +4633,7 @@ isOn: optional("figure", FLAG) },
 		init_caption();
 		init_operation();
 		init_phrase();
-		init_spotlight();
+		init_spotlight$1();
 		nameOf$1 = ({ appearance, names }, id) => (appearance?.names ?? names)?.get(id) ?? id;
 		vocabularyOf = ({ appearance, names, translations }) => ({
 			labels: appearance?.resultLabels ?? translations,
@@ -5378,7 +4857,7 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/sites.ts
 	var MOST_SITES, sitesOf;
 	var init_sites = __esmMin((() => {
-		init_settings();
+		init_settings$1();
 		init_format();
 		/** With more sites than this, a picture of them says nothing. */
 		MOST_SITES = 3;
@@ -5413,8 +4892,8 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/zones.ts
 	/** The zones in the order in which they stand. The islands are in the order of the partition's groups. */
 	function zonesOf(frame) {
-		const zones = cache$4.get(frame) ?? divide(frame);
-		cache$4.set(frame, zones);
+		const zones = cache$5.get(frame) ?? divide(frame);
+		cache$5.set(frame, zones);
 		return zones;
 	}
 	function divide(frame) {
@@ -5431,10 +4910,10 @@ isOn: optional("figure", FLAG) },
 		if (membersOf$1(between).length > 0) zones.splice(Math.ceil(zones.length / 2), 0, between);
 		return zones;
 	}
-	var cache$4, membersOf$1, isLand;
+	var cache$5, membersOf$1, isLand;
 	var init_zones = __esmMin((() => {
 		init_sites();
-		cache$4 = /* @__PURE__ */ new WeakMap();
+		cache$5 = /* @__PURE__ */ new WeakMap();
 		membersOf$1 = ({ servers, clients }) => [...servers, ...clients];
 		/** Whether a zone is drawn as a piece of land. */
 		isLand = ({ kind }) => kind === "island" || kind === "site";
@@ -5610,9 +5089,9 @@ isOn: optional("figure", FLAG) },
 	function layOutCluster(zones, size, isEnlarged = false, notesAt = () => 0, isSteady = false, clientExtra = 0) {
 		const arrangement = arrangementOf$1(zones);
 		const key = `${arrangement} ${size.width} ${size.height} ${isEnlarged} ${isSteady} ${clientExtra} ${notesAt(0)} ${notesAt(ENLARGED_RADIUS)}`;
-		const known = cache$3.get(key);
+		const known = cache$4.get(key);
 		if (known) return known;
-		if (cache$3.size >= MOST_CACHED$2) cache$3.clear();
+		if (cache$4.size >= MOST_CACHED$2) cache$4.clear();
 		const hasCaption = !isEnlarged && size.height >= 180;
 		const usual = SERVER_SIZES.filter(({ r }) => !isEnlarged || r <= ENLARGED_RADIUS).map((look) => ({
 			...look,
@@ -5627,7 +5106,7 @@ isOn: optional("figure", FLAG) },
 			arrangement,
 			hasCaption
 		};
-		cache$3.set(key, layout);
+		cache$4.set(key, layout);
 		return layout;
 	}
 	function search(zones, given, hasCaption, looks) {
@@ -5750,7 +5229,7 @@ isOn: optional("figure", FLAG) },
 		const [one, other] = [groundOf(a, layout), groundOf(b, layout)];
 		return one !== other && one?.kind === "island" && other?.kind === "island";
 	}
-	var ENLARGED_RADIUS, CLIENT_GAP$1, cache$3, MOST_CACHED$2, arrangementOf$1, isPassage, sum$2, groundOf, centredIn;
+	var ENLARGED_RADIUS, CLIENT_GAP$1, cache$4, MOST_CACHED$2, arrangementOf$1, isPassage, sum$2, groundOf, centredIn;
 	var init_layout$1 = __esmMin((() => {
 		init_geometry();
 		init_ring();
@@ -5761,7 +5240,7 @@ isOn: optional("figure", FLAG) },
 		ENLARGED_RADIUS = 29;
 		CLIENT_GAP$1 = 6;
 		/** The search takes about a millisecond, and playback asks for the same layout in every frame. A storyboard shows several at once. */
-		cache$3 = /* @__PURE__ */ new Map();
+		cache$4 = /* @__PURE__ */ new Map();
 		MOST_CACHED$2 = 32;
 		arrangementOf$1 = (zones) => zones.map((zone) => `${zone.kind} ${membersOf$1(zone).join(" ")}`).join();
 		/** Whether a zone has only clients that reach all islands. It gets no more room than they need. */
@@ -6683,14 +6162,14 @@ isOn: optional("figure", FLAG) },
 		});
 	}));
 	// node_modules/lit-html/node/directive-helpers.js
-	var t, i$1, r$1, s$1, v, u$1, m, p, M, h$1;
+	var t, i$1, l, r$1, s$1, v, u$1, m, p, M, h$1;
 	var init_directive_helpers = __esmMin((() => {
 		init_lit_html();
 		/**
 		* @license
 		* Copyright 2020 Google LLC
 		* SPDX-License-Identifier: BSD-3-Clause
-		*/ ({I: t} = Z), i$1 = (o) => o, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
+		*/ ({I: t} = Z), i$1 = (o) => o, l = (o, t) => void 0 === t ? void 0 !== o?._$litType$ : o?._$litType$ === t, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
 			const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
 			if (void 0 === e) {
 				const i = l.insertBefore(s$1(), d), n = l.insertBefore(s$1(), d);
@@ -7001,7 +6480,7 @@ isOn: optional("figure", FLAG) },
 		init_appearance();
 		init_geometry();
 		init_selectable();
-		init_spotlight();
+		init_spotlight$1();
 		init_types();
 		init_grid();
 		init_legend();
@@ -7394,13 +6873,13 @@ isOn: optional("figure", FLAG) },
 		const fewest = demands.ui.appearance ? 2 : 0;
 		const keepsSize = demands.ui.appearance !== void 0;
 		const span = subjects.length > 0 ? Math.min(12, Math.max(...subjects) - Math.min(...subjects) + 1) : 0;
-		const margins = arrange(frame, demands, width, 0);
+		const margins = arrange$1(frame, demands, width, 0);
 		const halfRoom = Math.floor((width - margins.left - margins.after - 2) / 2);
 		const within = (widest) => {
 			const { column, widened, hasLongText } = widthsOf(frame, demands, widest, keepsSize ? halfRoom : 1e400);
-			const roomy = arrange(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
+			const roomy = arrange$1(frame, demands, column, Math.max(span, FEW_COLUMNS.count), widened);
 			return {
-				...roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width ? roomy : arrange(frame, demands, column, Math.max(span, fewest), widened),
+				...roomy.needed * (keepsSize ? 1 : FEW_COLUMNS.scale) <= width ? roomy : arrange$1(frame, demands, column, Math.max(span, fewest), widened),
 				hasLongText
 			};
 		};
@@ -7415,7 +6894,7 @@ isOn: optional("figure", FLAG) },
 		const needsTerms = frame.protocol === "raft" && (saysNothing || !fits(usual));
 		if (!hasOnlyTerms && !needsTerms) return usual;
 		const highest = String(Math.max(last, ...cells.map(({ term }) => term)));
-		const narrow = arrange(frame, demands, Math.max(TERM_COLUMN.least, textWidth(highest, 11, true) + 4), keepsSize ? Math.max(fewest, demands.changed?.length ? span : 0) : hasOnlyTerms ? 12 : clamp$1(last, fewest, 12));
+		const narrow = arrange$1(frame, demands, Math.max(TERM_COLUMN.least, textWidth(highest, 11, true) + 4), keepsSize ? Math.max(fewest, demands.changed?.length ? span : 0) : hasOnlyTerms ? 12 : clamp$1(last, fewest, 12));
 		return {
 			...narrow,
 			column: Math.min(narrow.column, TERM_COLUMN.most),
@@ -7468,7 +6947,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	/** As many columns of at least this width as fit, and `fewest` in any case. */
-	function arrange(frame, demands, least, fewest, widened = /* @__PURE__ */ new Map()) {
+	function arrange$1(frame, demands, least, fewest, widened = /* @__PURE__ */ new Map()) {
 		const { width, isPlain, subjects, margin, scrolls, ui, widestColumn, removedWidth, lastIndex } = demands;
 		const last = Math.max(lastIndex, ...subjects);
 		const free = Math.max(0, margin - (lastIndex > lastIndexOf(frame) ? least : 0));
@@ -7668,7 +7147,7 @@ isOn: optional("figure", FLAG) },
 	init_geometry();
 	init_large_clusters();
 	init_selectable();
-	init_spotlight();
+	init_spotlight$1();
 	init_text_size();
 	init_cell_text();
 	init_entries();
@@ -8215,7 +7694,6 @@ isOn: optional("figure", FLAG) },
 			})
 		];
 	}));
-	// www/diagrams/appearance/heartbeats.ts
 	init_arrow_paths();
 	/** A commit in flight stays. A probe goes too: as a dot, it looks like any heartbeat. */
 	function withoutHeartbeats(frame) {
@@ -8300,7 +7778,7 @@ isOn: optional("figure", FLAG) },
 	*/
 	var moving = e$1(Moving);
 	// www/diagrams/message-rows.ts
-	init_settings();
+	init_settings$1();
 	/** The fates of a message that was lost on its way, and on arrival. */
 	var LOST_FATES = [2, 3];
 	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
@@ -8715,7 +8193,7 @@ isOn: optional("figure", FLAG) },
 	};
 	// www/diagrams/cluster/caption.ts
 	init_lit_html();
-	init_settings();
+	init_settings$1();
 	init_quorum();
 	init_appearance();
 	init_geometry();
@@ -8778,8 +8256,8 @@ isOn: optional("figure", FLAG) },
 		const { names } = layout;
 		const [sender, receiver] = [names[from], names[to]];
 		if (sender === void 0 || receiver === void 0) return null;
-		const paths = cache$2.get(layout) ?? [];
-		cache$2.set(layout, paths);
+		const paths = cache$3.get(layout) ?? [];
+		cache$3.set(layout, paths);
 		paths[from * names.length + to] ??= findPath(layout, sender, receiver);
 		return paths[from * names.length + to];
 	}
@@ -8824,13 +8302,13 @@ isOn: optional("figure", FLAG) },
 			distance: 4
 		};
 	}
-	var SIDE_OFFSET, cache$2, pathOf;
+	var SIDE_OFFSET, cache$3, pathOf;
 	var init_message_paths = __esmMin((() => {
 		init_geometry();
 		init_layout$1();
 		/** How far a message keeps to the right of its link, so that the two directions do not overlap. */
 		SIDE_OFFSET = 4;
-		cache$2 = /* @__PURE__ */ new WeakMap();
+		cache$3 = /* @__PURE__ */ new WeakMap();
 		/** The same by names. */
 		pathOf = (layout, { from, to }) => messagePath(layout, layout.names.indexOf(from), layout.names.indexOf(to));
 	}));
@@ -8947,7 +8425,7 @@ isOn: optional("figure", FLAG) },
 		init_appearance();
 		init_geometry();
 		init_selectable();
-		init_spotlight();
+		init_spotlight$1();
 		init_text_size();
 		init_message_paths();
 		PADDING$5 = 14;
@@ -8962,10 +8440,12 @@ isOn: optional("figure", FLAG) },
 		widthOf$1 = (client, [first = "", second = ""], room, ui) => Math.floor(clamp$1(Math.max(nameWidth(client, ui) + textWidth(first), textWidth(second)) + PADDING$5 + 6, 60, room.width));
 	}));
 	// www/export/headless/lazy.ts
-	init_client();
-	var Lazy = class {
-		value = null;
-	}, 
+	var Lazy;
+	var init_lazy = __esmMin((() => {
+		Lazy = class {
+			value = null;
+		};
+	})), 
 	// www/diagrams/cluster/gesture-reach.ts
 	nearestServer;
 	var init_gesture_reach = __esmMin((() => {
@@ -8979,8 +8459,10 @@ isOn: optional("figure", FLAG) },
 		};
 	}));
 	// \0vite/preload-helper.js
-	init_gesture_reach();
-	var __vitePreload = (load) => load();
+	var __vitePreload;
+	var init_preload_helper = __esmMin((() => {
+		__vitePreload = (load) => load();
+	}));
 	// www/diagrams/cluster/gesture-effects.ts
 	var gesture_effects_exports = /* @__PURE__ */ __exportAll({
 		drawGesture: () => drawGesture,
@@ -8995,6 +8477,7 @@ isOn: optional("figure", FLAG) },
 		init_geometry();
 		init_large_clusters();
 		init_selectable();
+		init_gesture_reach();
 		init_layout$1();
 		init_partition_sides();
 		init_zones();
@@ -9103,9 +8586,12 @@ isOn: optional("figure", FLAG) },
 		};
 	}));
 	// www/diagrams/cluster/gestures.ts
+	init_client();
+	init_lazy();
 	init_geometry();
 	init_gesture_reach();
 	init_layout$1();
+	init_preload_helper();
 	var GESTURE_EFFECTS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_gesture_effects(), gesture_effects_exports)), void 0, {}.url));
 	/** A pointer that moves less than this, in pixels, is a click and not a drag. */
 	var CLICK_TOLERANCE$1 = 6;
@@ -9415,7 +8901,7 @@ isOn: optional("figure", FLAG) },
 		init_geometry();
 		init_keep_clear();
 		init_selectable();
-		init_spotlight();
+		init_spotlight$1();
 		init_types();
 		init_layout$1();
 		init_message_paths();
@@ -9469,7 +8955,7 @@ isOn: optional("figure", FLAG) },
 	init_geometry();
 	init_keep_clear();
 	init_selectable();
-	init_spotlight();
+	init_spotlight$1();
 	init_links$1();
 	init_message_paths();
 	init_partition_sides();
@@ -9534,13 +9020,19 @@ isOn: optional("figure", FLAG) },
 		const mode = settingValue(frame.settings, "disk", id);
 		if (mode === "full" || mode === "lies") return mode;
 		if (waitsForDisk(server, frame)) return "blocks";
-		return stalled ? "stalls" : null;
+		if (stalled) return "stalls";
+		return hasSlowDisk(id, frame.settings) ? "slow" : null;
+	}
+	/** Whether a server's own settings make every write take noticeably longer than on the other disks. */
+	function hasSlowDisk(server, settings) {
+		const usualUs = settingValue(settings, "write").maxUs + settingValue(settings, "fsync").maxUs;
+		return settingValue(settings, "write", server).minUs + settingValue(settings, "fsync", server).minUs >= usualUs + NOTICEABLE_US;
 	}
 	/** Whether a server does nothing because it waits for its disk, and a timer or a message has been waiting for that. */
 	function waitsForDisk(server, { settings, messages, atUs }) {
 		const { id, up, paused, unsynced, electionTimer, heartbeatTimer } = server;
 		if (!up || paused || unsynced === 0 || settingValue(settings, "storage") !== "blocking") return false;
-		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= NOTICEABLE_US;
+		const isLate = (dueUs) => dueUs !== void 0 && atUs - dueUs >= 1e4;
 		return isLate(electionTimer?.deadlineUs) || isLate(heartbeatTimer?.deadlineUs) || messages.some(({ to, heldUs, arrivesUs }) => to === id && heldUs === null && isLate(arrivesUs));
 	}
 	/** The label of the fault that matters most; `null` if the server has none. */
@@ -9571,7 +9063,7 @@ isOn: optional("figure", FLAG) },
 	}
 	var NOTICEABLE_US, DISK_FAULT_TEXTS, driftOf, withSign;
 	var init_server_health = __esmMin((() => {
-		init_settings();
+		init_settings$1();
 		init_format();
 		/** A server that waits for its disk for a shorter time is not worth a sign. */
 		NOTICEABLE_US = 1e4;
@@ -9581,7 +9073,8 @@ isOn: optional("figure", FLAG) },
 			full: ["disk full", "its disk is full: the server stops itself at its next write"],
 			lies: ["disk lies", "its disk reports writes as synced before they are"],
 			blocks: ["waits for disk", "it is waiting for its disk, so its timers and messages wait too"],
-			stalls: ["disk stalls", "its disk takes longer than usual"]
+			stalls: ["disk stalls", "its disk takes longer than usual"],
+			slow: ["slow disk", "its disk takes longer than usual"]
 		};
 		/** How much faster a server's clock runs than real time, in ppm. */
 		driftOf = ({ id }, { settings }) => settingValue(settings, "drift", id);
@@ -10167,11 +9660,13 @@ isOn: optional("figure", FLAG) },
 		const hasDisk = fault || !(ui.appearance && ui.isOnStage);
 		return b`${hasDisk ? diskIcon(server, name, layout, fault) : A$1}${clockBadge(server, name, frame, layout)}${powerBadge(server, name, layout)}`;
 	}
+	var DOTS = "m-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01";
 	var DISK_SIGNS = {
 		lies: "m0 -1.5v4m0 2.6v0.4",
 		full: "m-4 5.5h8m-8 -2.7h8m-8 -2.7h8",
 		blocks: "m-2.2 -2.4h4.4l-4.4 6h4.4z",
-		stalls: "m-3.6 2.8h0.01m3.6 0h0.01m3.6 0h0.01",
+		stalls: DOTS,
+		slow: DOTS,
 		torn: "m-1 -5.5l3 3.8l-4.5 2l3.6 4.8"
 	};
 	var diskMarkOf = (s, frame) => {
@@ -10201,7 +9696,7 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/server.ts
 	init_lit_html();
 	init_guard();
-	init_settings();
+	init_settings$1();
 	init_quorum();
 	init_server_health();
 	init_t();
@@ -10210,7 +9705,7 @@ isOn: optional("figure", FLAG) },
 	init_large_clusters();
 	init_selectable();
 	init_signs();
-	init_spotlight();
+	init_spotlight$1();
 	init_text_size();
 	init_types();
 	init_islands();
@@ -11402,7 +10897,7 @@ isOn: optional("figure", FLAG) },
 	init_geometry();
 	init_keep_clear();
 	init_large_clusters();
-	init_spotlight();
+	init_spotlight$1();
 	var NO_MARGINS = {
 		top: 0,
 		bottom: 0,
@@ -12017,15 +11512,6 @@ isOn: optional("figure", FLAG) },
 		});
 	}));
 	// www/explain/violations.ts
-	init_violation_highlight();
-	var NO_HIGHLIGHT = {
-		names: /* @__PURE__ */ new Set(),
-		entries: /* @__PURE__ */ new Set(),
-		ops: /* @__PURE__ */ new Set(),
-		stale: null,
-		events: /* @__PURE__ */ new Set(),
-		places: []
-	};
 	/** The violation by the event `seq`, as known at the playhead. Without `seq`, the latest violation. `null` if there is none. */
 	function violationAt({ violations, linearizable }, seq) {
 		const all = violations.map(({ property, evidence, seq, atUs }) => ({
@@ -12052,9 +11538,22 @@ isOn: optional("figure", FLAG) },
 			names: [property, ...others.map((other) => other.property)].map(withSpaces)
 		};
 	}
-	/** `ElectionSafety` as `Election Safety`. */
-	var withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+	var NO_HIGHLIGHT, withSpaces;
+	var init_violations = __esmMin((() => {
+		NO_HIGHLIGHT = {
+			names: /* @__PURE__ */ new Set(),
+			entries: /* @__PURE__ */ new Set(),
+			ops: /* @__PURE__ */ new Set(),
+			stale: null,
+			events: /* @__PURE__ */ new Set(),
+			places: []
+		};
+		/** `ElectionSafety` as `Election Safety`. */
+		withSpaces = (name) => name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+	}));
 	// www/state/figure/outline.ts
+	init_violation_highlight();
+	init_violations();
 	init_show();
 	init_scene();
 	/** Each but the link's includes the gap above it. The link has a line of its own only in a figure without controls. */
@@ -12159,7 +11658,10 @@ isOn: optional("figure", FLAG) },
 	function besidesPictures(lines, controlRows, { textSize, hasCard }) {
 		return (lines > 0 ? HEIGHTS$2.sentenceGap + lines * LEADING$1 * textSize : 0) + (controlRows > 0 ? controlRows * HEIGHTS$2.controlRow : HEIGHTS$2.link) + (hasCard ? 24 : 0);
 	}
+	// www/diagrams/past.ts
+	var init_past = __esmMin((() => {}));
 	// www/diagrams/appearance/arrow-labels.ts
+	init_past();
 	init_geometry();
 	init_keep_clear();
 	init_segments();
@@ -12290,7 +11792,7 @@ isOn: optional("figure", FLAG) },
 	init_keep_clear();
 	init_segments();
 	init_selectable();
-	init_spotlight();
+	init_spotlight$1();
 	init_text_size();
 	init_types();
 	init_arrow_paths();
@@ -12979,7 +12481,7 @@ isOn: optional("figure", FLAG) },
 		return [labelOf$1(ui, "#, #", full, others), labelOf$1(ui, "#, #", names, others)];
 	}
 	var configurationKey;
-	var init_members = __esmMin((() => {
+	var init_members$1 = __esmMin((() => {
 		init_format();
 		init_appearance();
 		configurationKey = ({ voters, outgoing, learners }) => [
@@ -13022,7 +12524,7 @@ isOn: optional("figure", FLAG) },
 		if (isHidden(author, "heartbeats") && isOfHeartbeat && reply?.purpose !== "entries") return false;
 		return !isHidden(author, message.from) && !isHidden(author, message.to);
 	}
-	var isClient, unwrapped, isReply, bodyOf, hasType, isVote, termOf$1, arrivalOf, hasJustLeft, isRoutine$2, isEmpty$1, isLost$1, VARYING_FIELDS;
+	var isClient, unwrapped, isReply, bodyOf, hasType, isVote, termOf$1, arrivalOf, hasJustLeft, isRoutine$3, isEmpty$1, isLost$1, VARYING_FIELDS;
 	var init_transmission = __esmMin((() => {
 		init_appearance();
 		isClient = (name) => name.startsWith("C");
@@ -13039,8 +12541,8 @@ isOn: optional("figure", FLAG) },
 		/** Whether a message has covered less than a third of its way. One that a step stops at is halfway. */
 		hasJustLeft = ({ sent, end, isHeld }, atUs) => !isHeld && "arrivesUs" in sent.event && 3 * (atUs - sent.atUs) < sent.event.arrivesUs - sent.atUs && (end?.atUs ?? 1e400) > atUs;
 		/** Heartbeats, commits and the successful replies to them: what a leader's timer causes again and again. */
-		isRoutine$2 = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
-		isEmpty$1 = (message) => isRoutine$2(message) || message.purpose === "probe";
+		isRoutine$3 = ({ isHeartbeat, purpose }) => isHeartbeat || purpose === "commit";
+		isEmpty$1 = (message) => isRoutine$3(message) || message.purpose === "probe";
 		isLost$1 = ({ end }) => end?.event.type === "Lost";
 		/** The fields in which repeats of a message may differ. Its ends are compared as lifelines. */
 		VARYING_FIELDS = /* @__PURE__ */ new Set([
@@ -13168,7 +12670,7 @@ isOn: optional("figure", FLAG) },
 		init_operation_result();
 		init_two_phase_names();
 		init_appearance();
-		init_members();
+		init_members$1();
 		init_transmission();
 		noBecause = (ui, reason) => labelOf$1(ui, "#: #", labelOf$1(ui, "no"), reason);
 	}));
@@ -13396,11 +12898,15 @@ isOn: optional("figure", FLAG) },
 		if (!entry || confirmedCopies(frame, {}) || holdersOf(entry, frame).length === 0) return void 0;
 		return frame.servers.some((server) => committedIn(server) >= entry.index) ? entry : void 0;
 	}
+	/** A snapshot that covers the index has the committed entry. */
 	function holdersOf(entry, { servers }) {
-		return servers.flatMap((server) => {
+		const inLog = servers.filter((server) => {
 			const own = entryAt(server, entry.index);
-			return own && isSameEntry(own, entry) ? server.id : [];
+			return own && isSameEntry(own, entry);
 		});
+		const isCommitted = inLog.some((server) => committedIn(server) >= entry.index);
+		const inSnapshot = ({ snapshot }) => isCommitted && (snapshot?.lastIndex ?? 0) >= entry.index;
+		return servers.filter((server) => inLog.includes(server) || inSnapshot(server)).map(({ id }) => id);
 	}
 	/** Counts what the cluster waits for: votes in an election, or confirmed copies of the leader's last entry. Otherwise, who is available. */
 	function tally$1({ whole: frame, ui }) {
@@ -13830,6 +13336,8 @@ isOn: optional("figure", FLAG) },
 		init_voters();
 	}));
 	// www/diagrams/appearance/layers.ts
+	init_lazy();
+	init_preload_helper();
 	var EXTRA_LAYERS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_extra_layers(), extra_layers_exports)), void 0, {}.url));
 	var CLUSTER_LAYERS = {
 		leases: {
@@ -13902,16 +13410,16 @@ isOn: optional("figure", FLAG) },
 		return stored.includes(key) ? key : stored[0] ?? key;
 	}
 	// www/diagrams/appearance/build.ts
-	var cache$1 = /* @__PURE__ */ new Map();
+	var cache$2 = /* @__PURE__ */ new Map();
 	/** More than the figures of a long article. An author who types a name adds one with each key. */
 	var MOST_CACHED$1 = 64;
 	/** Equal fields give the same object, so that the diagrams can tell when to draw again. */
 	function appearanceOf(fields) {
 		const lacksLayers = EXTRA_LAYERS.value === null && needsExtraLayers(fields.show ?? []);
 		const key = JSON.stringify([fields, lacksLayers]);
-		const appearance = cache$1.get(key) ?? build(fields);
-		if (cache$1.size >= MOST_CACHED$1) cache$1.clear();
-		cache$1.set(key, appearance);
+		const appearance = cache$2.get(key) ?? build(fields);
+		if (cache$2.size >= MOST_CACHED$1) cache$2.clear();
+		cache$2.set(key, appearance);
 		return appearance;
 	}
 	function build(fields) {
@@ -13938,9 +13446,6 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	// www/engine/sliced.ts
-	var STEP_MS = 5;
-	/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
-	var [GROWTH, STEP_US$1] = [1.15, 1e5];
 	/** Does all of the work at once, for callers that have no page or know that it is short. */
 	function finish(work) {
 		for (;;) {
@@ -13963,7 +13468,14 @@ isOn: optional("figure", FLAG) },
 		yield* simulate(session, atUs);
 		session.seek(atUs);
 	}
+	var STEP_MS, GROWTH, STEP_US$1;
+	var init_sliced = __esmMin((() => {
+		STEP_MS = 5;
+		/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
+		[GROWTH, STEP_US$1] = [1.15, 1e5];
+	}));
 	// www/explain/disabled-rules.ts
+	init_sliced();
 	init_scenario();
 	init_phrase();
 	/** The rules that are off at some time until `toUs`. One that is on again counts too, because its harm can show later. */
@@ -13999,7 +13511,7 @@ isOn: optional("figure", FLAG) },
 			messages: 1,
 			everything: 2
 		};
-		return rank[isRoutine$1(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
+		return rank[isRoutine$2(event) && isLarge() ? "messages" : levelOf(event)] <= rank[level];
 	}
 	/** The first level that shows an event. */
 	function levelOf(event) {
@@ -14032,7 +13544,7 @@ isOn: optional("figure", FLAG) },
 			default: return "story";
 		}
 	}
-	var MOST_CACHED, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$1;
+	var MOST_CACHED, FATE_SEARCH_LIMIT, SEARCH_LIMIT, VOTE_NOTES, TraceReader, isLargeCluster, isRoutine$2;
 	var init_trace_reader = __esmMin((() => {
 		init_engine();
 		init_scenario();
@@ -14127,7 +13639,7 @@ isOn: optional("figure", FLAG) },
 		/** Whether a run that begins with this event has so many servers that its story leaves out what each follower does. */
 		isLargeCluster = (first) => first?.event.type === "Began" && first.event.servers > 9;
 		/** Whether nearly every server has such an event, for each entry or each election. */
-		isRoutine$1 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
+		isRoutine$2 = (event) => event.type === "Committed" || event.type === "Noted" && (VOTE_NOTES.includes(event.note.type) || event.note.type === "Became" && event.note.role === "follower");
 	}));
 	// www/explain/claims.ts
 	var subjectsOf, mentions$1, hasRole, readClaims;
@@ -14169,7 +13681,7 @@ isOn: optional("figure", FLAG) },
 		for (const [i, item] of items.entries()) if (i > 0) list = [i === items.length - 1 ? `# ${last} #` : "#, #", [list, item]];
 		return list;
 	}
-	var phraseOf, verbatim, named$4, termOf;
+	var phraseOf, verbatim, named$5, termOf;
 	var init_phrases = __esmMin((() => {
 		init_operation();
 		/** `Known` are the labels that have a translation where the phrase is rendered. */
@@ -14180,7 +13692,7 @@ isOn: optional("figure", FLAG) },
 			words
 		});
 		/** A server or a client, by its id. */
-		named$4 = (id) => ({
+		named$5 = (id) => ({
 			type: id.startsWith("S") ? "server" : "client",
 			words: id
 		});
@@ -14237,7 +13749,7 @@ isOn: optional("figure", FLAG) },
 	}
 	/** Servers or clients: `S1, S2 and S3`, `S1–S50 and C1`. */
 	function namesOf$1(names) {
-		return listOf$1(shortList(names).map((name) => name.includes("–") ? phraseOf("#–#", ...name.split("–").map(named$4)) : named$4(name)));
+		return listOf$1(shortList(names).map((name) => name.includes("–") ? phraseOf("#–#", ...name.split("–").map(named$5)) : named$5(name)));
 	}
 	/** How many of the voters are counted: `two of five votes`. During joint consensus, `two of three old and one of three new voters`. */
 	function shareOf(sets, noun = "any") {
@@ -14268,7 +13780,7 @@ isOn: optional("figure", FLAG) },
 			const { command, id, term, first, last = first } = groups;
 			let value = words;
 			if (command) value = verbatim(command);
-			else if (id) value = named$4(id);
+			else if (id) value = named$5(id);
 			else if (term) value = termOf(Number(term));
 			else if (words === `entry ${first}`) value = entriesOf$3(Number(first));
 			else if (first) value = {
@@ -14283,7 +13795,7 @@ isOn: optional("figure", FLAG) },
 		parts.push(text.slice(end));
 		return ["#".repeat(parts.length), parts];
 	}
-	var englishName, sentence, NUMBERS, numberOf$1, allServersOf, SHARES$1, PRINTED_VALUE;
+	var englishName, sentence, asidesOf, NUMBERS, numberOf$1, allServersOf, SHARES$1, PRINTED_VALUE;
 	var init_wording = __esmMin((() => {
 		init_phrase();
 		init_t();
@@ -14297,6 +13809,8 @@ isOn: optional("figure", FLAG) },
 			...stateSentence(names, clause, ...asides),
 			actors: names
 		});
+		/** The sentences after the first, as far as they are shown. */
+		asidesOf = ({ aside, phrases }) => aside && phrases?.asides || [];
 		NUMBERS = [
 			translatable("none|number"),
 			translatable("one|number"),
@@ -14338,7 +13852,7 @@ isOn: optional("figure", FLAG) },
 				...stopped,
 				...minorities(frame),
 				...unansweredLeaders(frame)
-			] : [phraseOf("# is the coordinator", named$4("S1")), ...stopped]).filter((one) => one !== ""),
+			] : [phraseOf("# is the coordinator", named$5("S1")), ...stopped]).filter((one) => one !== ""),
 			asides: [],
 			isNarrated: true
 		});
@@ -14356,13 +13870,13 @@ isOn: optional("figure", FLAG) },
 		const current = others.filter((server) => server.term === term).map(({ id }) => id);
 		return [
 			term === void 0 ? noLeader$1(frame) : leading(current, term),
-			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => phraseOf("# also acts as leader, in term #", named$4(id), termOf(term))),
+			...others.filter((server) => server.term !== term && !server.paused).map(({ id, term }) => phraseOf("# also acts as leader, in term #", named$5(id), termOf(term))),
 			about$1(powerless, translatable("# believes it is the leader, but cannot commit new entries"), translatable("# believe they are the leader, but cannot commit new entries"))
 		];
 	}
 	function noLeader$1({ servers }) {
 		const [newest] = servers.filter(({ up, paused, role }) => up && !paused && role === "candidate").sort((a, b) => b.term - a.term);
-		return newest ? phraseOf("there is no leader: # is requesting votes in term #", named$4(newest.id), termOf(newest.term)) : phraseOf("there is no leader");
+		return newest ? phraseOf("there is no leader: # is requesting votes in term #", named$5(newest.id), termOf(newest.term)) : phraseOf("there is no leader");
 	}
 	/** A sentence for each leader whose side has a majority, but which cut links or paused followers keep from committing. */
 	function unansweredLeaders(frame) {
@@ -14374,7 +13888,7 @@ isOn: optional("figure", FLAG) },
 			if (rulesOffIn(frame).has("removed-does-not-count")) continue;
 			const reached = reachedBy(frame, id);
 			if (isMajority$1(majorities(configuration, reached, "commit"))) continue;
-			sentences.push(phraseOf(reached.length > 1 ? "# gets too few replies, so it cannot commit new entries" : "# gets no replies, so it cannot commit new entries", named$4(id)));
+			sentences.push(phraseOf(reached.length > 1 ? "# gets too few replies, so it cannot commit new entries" : "# gets no replies, so it cannot commit new entries", named$5(id)));
 		}
 		return sentences;
 	}
@@ -14429,7 +13943,7 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	var init_timing = __esmMin((() => {
-		init_settings();
+		init_settings$1();
 		init_format();
 		init_phrases();
 	}));
@@ -14461,7 +13975,7 @@ isOn: optional("figure", FLAG) },
 			const able = ableLeader(frame);
 			const other = able && able.term > server.term ? able.id : void 0;
 			return {
-				...narrated(phraseOf("# reaches only #, so it cannot commit #", named$4(id), reached, entryName(entry.text)), other ? phraseOf("# leads the majority", named$4(other)) : null),
+				...narrated(phraseOf("# reaches only #, so it cannot commit #", named$5(id), reached, entryName(entry.text)), other ? phraseOf("# leads the majority", named$5(other)) : null),
 				claims: [...hasRole(other ? [id, other] : [id], "leader"), {
 					type: "entry",
 					names: [id],
@@ -14500,12 +14014,13 @@ isOn: optional("figure", FLAG) },
 		const isBusy = leader?.log.some(({ kind, term }) => kind === "command" && term === leader.term);
 		if (timing?.doLeadersLast === false && !isBusy) return narrated(phraseOf("there is no stable leader"), timing.cause);
 		if (leader) return null;
-		return narrated(phraseOf(frame.groups === null ? "there is no leader yet" : "the majority has no leader yet"), timing?.cause ?? phraseOf("a server whose timer runs out starts an election"));
+		const lack = leaderOf(frame) ? phraseOf("there is no working leader yet") : phraseOf("there is no leader yet");
+		return narrated(frame.groups === null ? lack : phraseOf("the majority has no leader yet"), timing?.cause ?? phraseOf("a server whose timer runs out starts an election"));
 	}
 	function led(frame, isSettled) {
 		const { servers } = frame;
 		const leader = ableLeader(frame);
-		const clause = phraseOf("# is the leader in term #", named$4(leader.id), termOf(leader.term));
+		const clause = phraseOf("# is the leader in term #", named$5(leader.id), termOf(leader.term));
 		const leads = hasRole([leader.id], "leader", leader.term);
 		const old = idsOf(leadersOf$1(frame).filter((one) => one !== leader));
 		if (old.length > 0) return {
@@ -14627,140 +14142,138 @@ isOn: optional("figure", FLAG) },
 		});
 	}));
 	// www/explain/steps/cluster.ts
-	init_trace_reader();
-	init_outcome();
-	init_causes();
-	init_word_count();
-	init_format();
-	init_phrases();
-	init_placed_entries();
-	init_quorum();
-	/** What has happened to data on disks that Raft does not survive. */
-	var DISK_FAILURES = {
-		Wiped: phraseOf("a disk was wiped"),
-		BackupRestored: phraseOf("a disk was restored from an older backup"),
-		SyncClaimed: phraseOf("a disk has lied"),
-		SyncPostponed: phraseOf("servers rely on copies that are not synced")
-	};
-	var Cluster = class {
-		/** Only Raft needs majorities. */
-		isRaft;
-		failureOfDisk = null;
-		/** The groups of the partition. */
-		groups = [];
-		/** The groups before the latest change. */
-		lastGroups = [];
-		/** Whether the narration has followed the run from its start. */
-		knowsAll = true;
-		/** If the event stops a server or changes its role: the server as it was. */
-		previous = null;
-		/** If the event truncates a log: the entries that it removes. */
-		removed = [];
-		/** The servers whose process is paused. */
-		paused = /* @__PURE__ */ new Set();
-		#session;
-		/** The event after the one that is being read. */
-		#seq = 0;
-		#servers;
-		#sides = null;
-		/** `servers` is their number where the narration begins. */
-		constructor(session, servers = session.scenario().servers) {
-			const { protocol } = session.scenario();
-			this.#session = session;
-			this.isRaft = protocol === "raft";
-			this.#servers = new Array(servers).fill(null);
-		}
-		get servers() {
-			return this.#servers.map((_, i) => this.server(i + 1));
-		}
-		server(id) {
-			const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
-			if (server === null) throw new Error(`There is no server ${id}.`);
-			this.#servers[id - 1] = server;
-			return server;
-		}
-		/** Whether this is a server that is down or paused. */
-		isStopped(name) {
-			return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
-		}
-		/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
-		count(names, knownTo) {
-			return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
-		}
-		/** Whether these servers can elect a leader. Each goes by the members that it knows. */
-		canElect(names) {
-			return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
-		}
-		/** Whether a server that stops at this time has been removed from the cluster. */
-		stopsAsRemoved(name, atUs) {
-			return this.#session.lanes(atUs, atUs).spans.some(({ server, removed }) => server === name && removed);
-		}
-		/** The side of the split on which a server or client is. */
-		sideOf(name) {
-			this.#sides ??= this.#session.sidesAt(this.#seq);
-			return reachOf(this.#sides, name);
-		}
-		/** The running servers on that side. */
-		reachedBy(name) {
-			const { unreachable } = this.sideOf(name);
-			return this.servers.filter((server) => !unreachable.includes(server.name));
-		}
-		copies({ index, term }) {
-			return this.#session.copiesAt(this.#seq, index, term);
-		}
-		wasCommitted({ index, term }) {
-			return this.#session.wasCommittedAt(this.#seq, index, term);
-		}
-		/** `null` if the leader does not have the entry. */
-		whyCommitted(leader, { index, term }) {
-			return this.#session.whyCommittedAt(this.#seq, leader, index, term);
-		}
-		/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
-		apply({ seq, event }) {
-			this.#seq = seq;
-			this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
-			if (event.type === "Paused") this.paused.add(serverName(event.server));
-			if (event.type === "Resumed" || event.type === "Restarted") this.paused.delete(serverName(event.server));
-			switch (event.type) {
-				case "Partitioned":
-				case "Healed":
-					this.lastGroups = this.groups;
-					this.groups = event.type === "Healed" ? [] : event.groups;
-					this.#sides = null;
-					break;
-				case "ServersAdded":
-					while (this.#servers.length < event.servers) this.#servers.push(null);
-					this.#sides = null;
-					break;
-				case "ClientsAdded":
-					this.#sides = null;
-					break;
-				case "Crashed":
-				case "PoweredOff":
-				case "Restarted":
-				case "Wiped":
-				case "BackupRestored":
-				case "BeganWith":
-					this.#forget(event.server);
-					this.#sides = null;
-					break;
-				case "Noted": {
-					const { note, server } = event;
-					if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
-					if (note.type === "ConfigurationChanged") this.#sides = null;
-					if (note.type === "Truncated") this.removed = entriesRemovedAt(this.#session, seq, server, note.from, note.through);
-					break;
-				}
+	var DISK_FAILURES, Cluster;
+	var init_cluster = __esmMin((() => {
+		init_format();
+		init_phrases();
+		init_placed_entries();
+		init_quorum();
+		/** What has happened to data on disks that Raft does not survive. */
+		DISK_FAILURES = {
+			Wiped: phraseOf("a disk was wiped"),
+			BackupRestored: phraseOf("a disk was restored from an older backup"),
+			SyncClaimed: phraseOf("a disk has lied"),
+			SyncPostponed: phraseOf("servers rely on copies that are not synced")
+		};
+		Cluster = class {
+			/** Only Raft needs majorities. */
+			isRaft;
+			failureOfDisk = null;
+			/** The groups of the partition. */
+			groups = [];
+			/** The groups before the latest change. */
+			lastGroups = [];
+			/** Whether the narration has followed the run from its start. */
+			knowsAll = true;
+			/** If the event stops a server or changes its role: the server as it was. */
+			previous = null;
+			/** If the event truncates a log: the entries that it removes. */
+			removed = [];
+			/** The servers whose process is paused. */
+			paused = /* @__PURE__ */ new Set();
+			#session;
+			/** The event after the one that is being read. */
+			#seq = 0;
+			#servers;
+			#sides = null;
+			/** `servers` is their number where the narration begins. */
+			constructor(session, servers = session.scenario().servers) {
+				const { protocol } = session.scenario();
+				this.#session = session;
+				this.isRaft = protocol === "raft";
+				this.#servers = new Array(servers).fill(null);
 			}
-			this.#seq = seq + 1;
-		}
-		#forget(id) {
-			this.previous = this.server(id);
-			this.#servers[id - 1] = null;
-		}
-	};
+			get servers() {
+				return this.#servers.map((_, i) => this.server(i + 1));
+			}
+			server(id) {
+				const server = this.#servers[id - 1] ?? this.#session.roleAt(this.#seq, id);
+				if (server === null) throw new Error(`There is no server ${id}.`);
+				this.#servers[id - 1] = server;
+				return server;
+			}
+			/** Whether this is a server that is down or paused. */
+			isStopped(name) {
+				return isServer(name) && (this.paused.has(name) || !this.server(serverNumber(name)).isUp);
+			}
+			/** How many of the voters these servers are, by the configuration of one server, or else by the current one. */
+			count(names, knownTo) {
+				return this.#session.majoritiesAt(this.#seq, Uint32Array.from(names, serverNumber), knownTo ? serverNumber(knownTo) : 0);
+			}
+			/** Whether these servers can elect a leader. Each goes by the members that it knows. */
+			canElect(names) {
+				return this.#session.canElectAt(this.#seq, Uint32Array.from(names, serverNumber));
+			}
+			/** Whether a server that stops at this time has been removed from the cluster. */
+			stopsAsRemoved(name, atUs) {
+				return this.#session.lanes(atUs, atUs).spans.some(({ server, removed }) => server === name && removed);
+			}
+			/** The side of the split on which a server or client is. */
+			sideOf(name) {
+				this.#sides ??= this.#session.sidesAt(this.#seq);
+				return reachOf(this.#sides, name);
+			}
+			/** The running servers on that side. */
+			reachedBy(name) {
+				const { unreachable } = this.sideOf(name);
+				return this.servers.filter((server) => !unreachable.includes(server.name));
+			}
+			copies({ index, term }) {
+				return this.#session.copiesAt(this.#seq, index, term);
+			}
+			wasCommitted({ index, term }) {
+				return this.#session.wasCommittedAt(this.#seq, index, term);
+			}
+			/** `null` if the leader does not have the entry. */
+			whyCommitted(leader, { index, term }) {
+				return this.#session.whyCommittedAt(this.#seq, leader, index, term);
+			}
+			/** Moves past an event. What the event erases is asked for first, because the engine is slow to go back. */
+			apply({ seq, event }) {
+				this.#seq = seq;
+				this.failureOfDisk = DISK_FAILURES[event.type] ?? this.failureOfDisk;
+				if (event.type === "Paused") this.paused.add(serverName(event.server));
+				if (event.type === "Resumed" || event.type === "Restarted") this.paused.delete(serverName(event.server));
+				switch (event.type) {
+					case "Partitioned":
+					case "Healed":
+						this.lastGroups = this.groups;
+						this.groups = event.type === "Healed" ? [] : event.groups;
+						this.#sides = null;
+						break;
+					case "ServersAdded":
+						while (this.#servers.length < event.servers) this.#servers.push(null);
+						this.#sides = null;
+						break;
+					case "ClientsAdded":
+						this.#sides = null;
+						break;
+					case "Crashed":
+					case "PoweredOff":
+					case "Restarted":
+					case "Wiped":
+					case "BackupRestored":
+					case "BeganWith":
+						this.#forget(event.server);
+						this.#sides = null;
+						break;
+					case "Noted": {
+						const { note, server } = event;
+						if (note.type === "Became" || note.type === "VoteCounted") this.#forget(server);
+						if (note.type === "ConfigurationChanged") this.#sides = null;
+						if (note.type === "Truncated") this.removed = entriesRemovedAt(this.#session, seq, server, note.from, note.through);
+						break;
+					}
+				}
+				this.#seq = seq + 1;
+			}
+			#forget(id) {
+				this.previous = this.server(id);
+				this.#servers[id - 1] = null;
+			}
+		};
+	}));
 	// www/explain/steps/expiry.ts
-	init_format();
 	/** `cluster` is the state just after the event. */
 	function endsClaim(event, claim, cluster) {
 		if (claim.type === "apart") return event.type === "Healed" || event.type === "Partitioned" || event.type === "LinkCut" && claim.names.length === 0;
@@ -14783,320 +14296,85 @@ isOn: optional("figure", FLAG) },
 				if (event.type === "Written") return (event.write.snapshot?.lastIndex ?? 0) >= claim.index;
 				if (event.type === "Committed") return claim.is === "open" && event.through >= claim.index;
 				return claim.is === "committed" && event.type === "Restarted";
+			case "unsynced": return stops || event.type === "Synced" && cluster.copies(claim.entry).onDisk.includes(serverName(event.server));
 			case "lacks": return event.type === "Restored" || append !== null && append.first + append.entries.length > claim.index;
 			case "sameLogs": return append !== null;
 			default: return false;
 		}
 	}
+	var init_expiry = __esmMin((() => {
+		init_format();
+	}));
 	// www/explain/steps/loads.ts
-	var Loads = class {
-		#script;
-		/** The number of commands whose time has come. */
-		#passed = 0;
-		/** For each client with a load: how many single operations it has not begun yet. */
-		#waiting = /* @__PURE__ */ new Map();
-		constructor({ script }) {
-			this.#script = script;
-		}
-		/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
-		claims(client, atUs) {
-			this.#passTo(atUs);
-			const waiting = this.#waiting.get(client);
-			if (waiting) this.#waiting.set(client, waiting - 1);
-			return waiting === 0;
-		}
-		#passTo(atUs) {
-			for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
-				const { command } = next;
-				if (!("client" in command)) continue;
-				const waiting = this.#waiting.get(command.client);
-				if (command.type === "stopLoad") this.#waiting.delete(command.client);
-				else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
-				else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
+	var Loads;
+	var init_loads = __esmMin((() => {
+		Loads = class {
+			#script;
+			/** The number of commands whose time has come. */
+			#passed = 0;
+			/** For each client with a load: how many single operations it has not begun yet. */
+			#waiting = /* @__PURE__ */ new Map();
+			constructor({ script }) {
+				this.#script = script;
 			}
-		}
-	};
+			/** Whether the request that this client begins now belongs to a load. Must be asked once for each request, in the order of time. */
+			claims(client, atUs) {
+				this.#passTo(atUs);
+				const waiting = this.#waiting.get(client);
+				if (waiting) this.#waiting.set(client, waiting - 1);
+				return waiting === 0;
+			}
+			#passTo(atUs) {
+				for (let next = this.#script[this.#passed]; next && next.atUs <= atUs; next = this.#script[++this.#passed]) {
+					const { command } = next;
+					if (!("client" in command)) continue;
+					const waiting = this.#waiting.get(command.client);
+					if (command.type === "stopLoad") this.#waiting.delete(command.client);
+					else if (command.type === "load") this.#waiting.set(command.client, waiting ?? 0);
+					else if (waiting !== void 0) this.#waiting.set(command.client, waiting + 1);
+				}
+			}
+		};
+	}));
 	// www/explain/steps/script.ts
-	init_scenario();
-	var Script = class {
-		/** Whether the scenario has no end. A command of the reader removes the end, and a fork leaves the past as it was told. */
-		isOpen;
-		/** The time of the last command. */
-		lastUs;
-		changesMembers;
-		#times;
-		#scenario;
-		#waits;
-		constructor(scenario) {
-			this.#scenario = scenario;
-			const times = scenario.script.map(({ latestUs }) => latestUs);
-			this.isOpen = scenarioShape(scenario) === "timesThenMoves" || scenario.script.at(-1)?.command.type !== "end";
-			this.lastUs = Math.max(0, ...times);
-			this.changesMembers = scenario.script.some(({ command: { type } }) => type === "change" || type === "procedure");
-			this.#waits = scenario.steps.flatMap(({ kind, result }) => kind === "wait" && result || []);
-			this.#times = new Set(times);
-		}
-		/** The settings that are in force at a time. */
-		settingsAt(atUs) {
-			return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
-		}
-		/** Whether the steps decide what happens at this time, as they do outside `wait`. Then only their results are told. */
-		isSteered(atUs) {
-			const { steps, endUs, fork } = this.#scenario;
-			if (steps.length === 0 || atUs > endUs || fork?.isTimed && atUs <= fork.atUs) return false;
-			return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
-		}
-		/** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
-		isByHand(atUs) {
-			return this.isOpen && this.#times.has(atUs);
-		}
-	};
+	var Script;
+	var init_script = __esmMin((() => {
+		init_scenario();
+		Script = class {
+			/** Whether the scenario has no end. A command of the reader removes the end, and a fork leaves the past as it was told. */
+			isOpen;
+			/** The time of the last command. */
+			lastUs;
+			changesMembers;
+			#times;
+			#scenario;
+			#waits;
+			constructor(scenario) {
+				this.#scenario = scenario;
+				const times = scenario.script.map(({ latestUs }) => latestUs);
+				this.isOpen = scenarioShape(scenario) === "timesThenMoves" || scenario.script.at(-1)?.command.type !== "end";
+				this.lastUs = Math.max(0, ...times);
+				this.changesMembers = scenario.script.some(({ command: { type } }) => type === "change" || type === "procedure");
+				this.#waits = scenario.steps.flatMap(({ kind, result }) => kind === "wait" && result || []);
+				this.#times = new Set(times);
+			}
+			/** The settings that are in force at a time. */
+			settingsAt(atUs) {
+				return timedSettings(this.#scenario).flatMap((one) => one.atUs <= atUs ? [one.setting] : []);
+			}
+			/** Whether the steps decide what happens at this time, as they do outside `wait`. Then only their results are told. */
+			isSteered(atUs) {
+				const { steps, endUs, fork } = this.#scenario;
+				if (steps.length === 0 || atUs > endUs || fork?.isTimed && atUs <= fork.atUs) return false;
+				return !this.#waits.some(({ fromUs, toUs }) => fromUs <= atUs && atUs < toUs);
+			}
+			/** Whether the reader may have given a command at this time. Then the narration must answer it, whatever it has just said. */
+			isByHand(atUs) {
+				return this.isOpen && this.#times.has(atUs);
+			}
+		};
+	}));
 	// www/explain/steps/narration.ts
-	init_claims();
-	init_format();
-	init_wording();
-	/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
-	var TOGETHER_US$1 = 5e3;
-	/** About a round trip at the default latency. */
-	var ROUND_US = 3e4;
-	/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
-	var SHORTEST_US = 50;
-	/** A caption shows the entries that were removed at most this long before it. */
-	var RECENT_US$1 = 15e4;
-	/** The reader has five seconds for a step, and reads 200 words a minute. */
-	var MOST_WORDS = 16;
-	/** S2 comes before S10. */
-	var byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
-	var fits$1 = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
-	/** Steps of these kinds are told rather than others of the same moment. */
-	var TURNING_POINTS = /* @__PURE__ */ new Set([
-		"elected",
-		"committed",
-		"violation",
-		"violating",
-		"stalemate"
-	]);
-	var CHANGES = /* @__PURE__ */ new Set([
-		"Crashed",
-		"PoweredOff",
-		"Restarted",
-		"Paused",
-		"Resumed",
-		"Partitioned",
-		"Healed",
-		"LinkCut",
-		"LinkMended",
-		"SettingChanged"
-	]);
-	/** These change no server at once. */
-	var INDIRECT_CHANGES = /* @__PURE__ */ new Set([
-		"Healed",
-		"LinkMended",
-		"SettingChanged"
-	]);
-	/** The settings that come with the user's first write. */
-	var FOR_REQUESTS = [
-		"storage",
-		"client-retry",
-		"client-window"
-	];
-	var NarrationWriter = class {
-		cluster;
-		loads;
-		script;
-		lookup;
-		steps = [];
-		/** The setting that an event has changed. */
-		changedSetting;
-		flights = [];
-		/** The entries that servers have removed since the last caption. */
-		#removals = [];
-		/** When the latest incident happened. */
-		incidentUs = -1;
-		/** When the network was last repaired. */
-		healedUs = -1;
-		/** How often servers, the network or the settings have been changed from outside. */
-		changes = 0;
-		/** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
-		isRestless = false;
-		/** Whether there has been a leader before. */
-		hadLeader = false;
-		/** The latest of the {@link INDIRECT_CHANGES} that the user may have made. */
-		#indirectSeq = -1;
-		#told = /* @__PURE__ */ new Set();
-		/** The messages in flight that a step is about. */
-		#inFlight = /* @__PURE__ */ new Map();
-		constructor(lookup, session, servers) {
-			this.cluster = new Cluster(session, servers);
-			this.changedSetting = (seq) => session.changedSetting(seq);
-			this.lookup = lookup;
-			this.loads = new Loads(lookup.scenario());
-			this.script = new Script(lookup.scenario());
-		}
-		/** In free play, the events of one round of messages share a step. A prepared scenario may be about their order. */
-		get oneRound() {
-			return this.script.isOpen ? { withinUs: ROUND_US } : {};
-		}
-		/** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
-		preparesWrite(traceEvent) {
-			if (traceEvent.event.type !== "SettingChanged" || !this.script.isOpen) return false;
-			const name = this.changedSetting(traceEvent.seq)?.name ?? "";
-			return FOR_REQUESTS.includes(name) && [...this.rest(traceEvent)].some(({ type }) => type === "Invoked");
-		}
-		/** Adds a step, or adds these names to the last step if that has the same topic. */
-		tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US$1 } = {}) {
-			if (kind === "incident") this.incidentUs = atUs;
-			if (kind !== "start" && this.script.isSteered(atUs)) return;
-			const previous = this.steps.at(-1);
-			const last = previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous)) ? void 0 : previous;
-			if (last?.kind === "caption") {
-				const silentUs = kind === "incident" && this.lookup.event(seq)?.cause === null || TURNING_POINTS.has(kind) ? 49 : TOGETHER_US$1;
-				if (atUs - last.atUs <= silentUs) return;
-			}
-			const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
-			if (once !== void 0 && !this.isNew(once) && !joins) return;
-			const all = joins ? [...last.names, ...names].sort(byName) : names;
-			const { text, phrases, subject, aside: more = null, claims = [], explainedIn, way, actors = [], asideActors = [] } = say(all);
-			if (this.#isAnyStopped(actors)) return;
-			const aside = more !== null && fits$1(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
-			const beganUs = joins ? last.beganUs : atUs;
-			const step = {
-				seq,
-				atUs,
-				untilUs: atUs,
-				kind,
-				text,
-				phrases,
-				subject,
-				aside,
-				claims,
-				actors,
-				asideActors: aside === null ? [] : asideActors,
-				names: all,
-				topic,
-				beganUs
-			};
-			if (explainedIn) step.explainedIn = explainedIn;
-			if (way) step.way = way;
-			if (seq === this.#indirectSeq) step.awaitsEffect = true;
-			const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
-			const told = isSameMoment && !joins ? asOneStep(last, step) : step;
-			if (told === last) return;
-			if (joins || isSameMoment) this.steps.pop();
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			this.steps.push(told);
-		}
-		/** Adds a caption of the author. It replaces what the narration would say about the same moment. */
-		caption({ seq, atUs }, caption) {
-			const last = this.steps.at(-1);
-			if (last && last.kind !== "caption" && !last.isSteered && atUs - last.atUs <= 5e3) this.steps.pop();
-			const removed = this.#removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US$1 ? one.claim : []);
-			const claims = removed.length > 0 ? [...removed, mentions$1(...this.cluster.servers.map(({ name }) => name))] : [];
-			this.add({
-				seq,
-				atUs,
-				kind: "caption",
-				...caption,
-				aside: null,
-				claims
-			});
-		}
-		/** Adds a step as it is, however soon it follows the last one. */
-		add(step) {
-			const { atUs, kind } = step;
-			const before = this.steps.at(-1);
-			if (before) before.untilUs = atUs;
-			const isSteered = this.script.isSteered(kind === "caption" ? atUs + 1 : atUs);
-			this.steps.push({
-				...step,
-				untilUs: atUs,
-				names: [],
-				topic: void 0,
-				beganUs: atUs,
-				...isSteered && { isSteered }
-			});
-		}
-		/** Whether this is asked for the first time. */
-		isNew(what) {
-			const isNew = !this.#told.has(what);
-			this.#told.add(what);
-			return isNew;
-		}
-		/** Whether `isNew` has been asked for this. */
-		hasTold(what) {
-			return this.#told.has(what);
-		}
-		/** Records that a step is about this message, so that the reader should see it travel. */
-		watch(atUs, { message, arrivesUs }) {
-			if (this.#inFlight.has(message)) return;
-			const flight = {
-				sentUs: atUs,
-				arrivesUs
-			};
-			this.#inFlight.set(message, flight);
-			this.flights.push(flight);
-		}
-		/** The message that led to an event. */
-		packetOf({ cause }) {
-			return packetOf(cause, this.lookup);
-		}
-		/** The other events of the same moment, after this one. */
-		*rest({ seq, atUs }) {
-			for (let next = seq + 1;; next++) {
-				const event = this.lookup.event(next);
-				if (event?.atUs !== atUs) return;
-				yield event.event;
-			}
-		}
-		/** Follows the run. Must see every event before the steps about it are told. */
-		apply(traceEvent) {
-			this.cluster.apply(traceEvent);
-			const { event, atUs } = traceEvent;
-			const isStop = event.type === "Crashed" || event.type === "PoweredOff" || event.type === "Paused";
-			if (isStop) this.#withdrawActions(atUs);
-			for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && (isStop && this.#isInterrupted(step) || step.claims.some((claim) => endsClaim(event, claim, this.cluster)))) step.expiresUs = atUs;
-			if (event.type === "Noted" && event.note.type === "Truncated" && !this.isRestless) {
-				const names = [serverName(event.server)];
-				this.#removals.push({
-					atUs,
-					claim: {
-						type: "removed",
-						names,
-						entries: this.cluster.removed
-					}
-				});
-			}
-			if (event.type === "Sent" && this.script.isSteered(atUs)) this.watch(atUs, event);
-			if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
-				if (event.type === "Healed" || event.type === "LinkMended") this.healedUs = atUs;
-				if (INDIRECT_CHANGES.has(event.type) && this.script.isByHand(atUs)) this.#indirectSeq = traceEvent.seq;
-				this.changes += 1;
-				this.isRestless = false;
-			}
-			if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
-			const flight = this.#inFlight.get(event.message);
-			if (flight) flight.arrivesUs = atUs;
-			this.#inFlight.delete(event.message);
-		}
-		#isAnyStopped(names = []) {
-			return names.some((name) => this.cluster.isStopped(name));
-		}
-		#isInterrupted({ actors, asideActors }) {
-			return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
-		}
-		/** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
-		#withdrawActions(atUs) {
-			const step = this.steps.at(-1);
-			if (step?.atUs !== atUs) return;
-			if (this.#isAnyStopped(step.actors)) this.steps.pop();
-			else if (this.#isAnyStopped(step.asideActors)) {
-				step.aside = null;
-				step.asideActors = [];
-				step.claims = [mentions$1(...subjectsOf(step.claims))];
-			}
-		}
-	};
 	/** Tells two steps of one moment as one. If the second cannot be the aside of the first, returns the one that matters more. */
 	function asOneStep(last, next) {
 		const { kind, subject, text, seq, atUs } = next;
@@ -15130,37 +14408,294 @@ isOn: optional("figure", FLAG) },
 			names: claim.names
 		} : claim);
 	}
-	// www/explain/steps/procedures.ts
-	init_caption();
-	init_claims();
-	init_phrases();
-	var Procedures = class {
-		#narration;
-		#untold;
-		constructor(narration, fromUs) {
-			this.#narration = narration;
-			const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
-			this.#untold = script.filter(({ atUs, latestUs, command }) => command.type === "procedure" && atUs > fromUs && atUs === latestUs);
-		}
-		/** The narration has read all events up to this time. `seq` is the last of them. */
-		tellUntil(untilUs, seq) {
-			for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
-				this.#untold.shift();
-				const { atUs, command } = line;
-				if (command.type !== "procedure" || this.#narration.steps.at(-1)?.atUs === atUs) continue;
-				const { kind, server } = command.procedure;
-				if (server === null || server === "leader") continue;
-				const said = narrated(phraseOf(kind === "join" ? "adding # waits until the cluster is ready for it" : "removing # waits until the cluster is ready for it", named$4(server)));
-				this.#narration.tell({
-					seq,
-					atUs
-				}, "incident", [server], () => ({
-					...said,
-					claims: [mentions$1(server)]
-				}));
+	var TOGETHER_US$1, ROUND_US, SHORTEST_US, RECENT_US$1, MOST_WORDS, byName, fits$1, TURNING_POINTS, CHANGES, INDIRECT_CHANGES, FOR_REQUESTS, NarrationWriter;
+	var init_narration$1 = __esmMin((() => {
+		init_causes();
+		init_claims();
+		init_format();
+		init_word_count();
+		init_wording();
+		init_cluster();
+		init_expiry();
+		init_loads();
+		init_script();
+		/** Events of one kind belong to one step if no more time than this passes between the first and the last of them. */
+		TOGETHER_US$1 = 5e3;
+		/** About a round trip at the default latency. */
+		ROUND_US = 3e4;
+		/** Between two steps there is at least this much time. Otherwise the second one is left out, or becomes the aside of the first. */
+		SHORTEST_US = 50;
+		/** A caption shows the entries that were removed at most this long before it. */
+		RECENT_US$1 = 15e4;
+		/** The reader has five seconds for a step, and reads 200 words a minute. */
+		MOST_WORDS = 16;
+		/** S2 comes before S10. */
+		byName = (a, b) => a.length - b.length || (a < b ? -1 : 1);
+		fits$1 = (text, aside) => wordCount(`${text} ${aside}`) <= MOST_WORDS;
+		/** Steps of these kinds are told rather than others of the same moment. */
+		TURNING_POINTS = /* @__PURE__ */ new Set([
+			"elected",
+			"committed",
+			"violation",
+			"violating",
+			"stalemate"
+		]);
+		CHANGES = /* @__PURE__ */ new Set([
+			"Crashed",
+			"PoweredOff",
+			"Restarted",
+			"Paused",
+			"Resumed",
+			"Partitioned",
+			"Healed",
+			"LinkCut",
+			"LinkMended",
+			"SettingChanged"
+		]);
+		/** These change no server at once. */
+		INDIRECT_CHANGES = /* @__PURE__ */ new Set([
+			"Healed",
+			"LinkMended",
+			"SettingChanged"
+		]);
+		/** The settings that come with the user's first write. */
+		FOR_REQUESTS = [
+			"storage",
+			"client-retry",
+			"client-window"
+		];
+		NarrationWriter = class {
+			cluster;
+			loads;
+			script;
+			lookup;
+			steps = [];
+			/** The setting that an event has changed. */
+			changedSetting;
+			flights = [];
+			/** The entries that servers have removed since the last caption. */
+			#removals = [];
+			/** When the latest incident happened. */
+			incidentUs = -1;
+			/** When the network was last repaired. */
+			healedUs = -1;
+			/** How often servers, the network or the settings have been changed from outside. */
+			changes = 0;
+			/** Whether the narration has said that no leader lasts. Until the next change, the comings and goings of leaders are no news then. */
+			isRestless = false;
+			/** Whether there has been a leader before. */
+			hadLeader = false;
+			/** The latest of the {@link INDIRECT_CHANGES} that the user may have made. */
+			#indirectSeq = -1;
+			#told = /* @__PURE__ */ new Set();
+			/** The messages in flight that a step is about. */
+			#inFlight = /* @__PURE__ */ new Map();
+			constructor(lookup, session, servers) {
+				this.cluster = new Cluster(session, servers);
+				this.changedSetting = (seq) => session.changedSetting(seq);
+				this.lookup = lookup;
+				this.loads = new Loads(lookup.scenario());
+				this.script = new Script(lookup.scenario());
 			}
-		}
-	};
+			/** In free play, the events of one round of messages share a step. A prepared scenario may be about their order. */
+			get oneRound() {
+				return this.script.isOpen ? { withinUs: ROUND_US } : {};
+			}
+			/** Whether a setting changes only for the sake of the user's write. The narration tells the write. */
+			preparesWrite(traceEvent) {
+				if (traceEvent.event.type !== "SettingChanged" || !this.script.isOpen) return false;
+				const name = this.changedSetting(traceEvent.seq)?.name ?? "";
+				return FOR_REQUESTS.includes(name) && [...this.rest(traceEvent)].some(({ type }) => type === "Invoked");
+			}
+			/** Adds a step, or adds these names to the last step if that has the same topic. */
+			tell({ seq, atUs }, kind, names, say, { topic, once, withinUs = TOGETHER_US$1 } = {}) {
+				if (kind === "incident") this.incidentUs = atUs;
+				if (kind !== "start" && this.script.isSteered(atUs)) return;
+				const previous = this.steps.at(-1);
+				const last = previous && previous.atUs < atUs && (this.script.isByHand(atUs) || this.#isInterrupted(previous)) ? void 0 : previous;
+				if (last?.kind === "caption") {
+					const silentUs = kind === "incident" && this.lookup.event(seq)?.cause === null || TURNING_POINTS.has(kind) ? 49 : TOGETHER_US$1;
+					if (atUs - last.atUs <= silentUs) return;
+				}
+				const joins = last !== void 0 && topic !== void 0 && last.topic === topic && atUs - last.beganUs <= withinUs && !names.some((name) => last.names.includes(name));
+				if (once !== void 0 && !this.isNew(once) && !joins) return;
+				const all = joins ? [...last.names, ...names].sort(byName) : names;
+				const { text, phrases, subject, aside: more = null, claims = [], explainedIn, way, actors = [], asideActors = [] } = say(all);
+				if (this.#isAnyStopped(actors)) return;
+				const aside = more !== null && fits$1(text, more) && !this.#isAnyStopped(asideActors) ? more : null;
+				const beganUs = joins ? last.beganUs : atUs;
+				const step = {
+					seq,
+					atUs,
+					untilUs: atUs,
+					kind,
+					text,
+					phrases,
+					subject,
+					aside,
+					claims,
+					actors,
+					asideActors: aside === null ? [] : asideActors,
+					names: all,
+					topic,
+					beganUs
+				};
+				if (explainedIn) step.explainedIn = explainedIn;
+				if (way) step.way = way;
+				if (seq === this.#indirectSeq) step.awaitsEffect = true;
+				const isSameMoment = last !== void 0 && atUs - last.atUs < (this.script.isByHand(last.atUs) ? 1 : SHORTEST_US);
+				const told = isSameMoment && !joins ? asOneStep(last, step) : step;
+				if (told === last) return;
+				if (joins || isSameMoment) this.steps.pop();
+				const before = this.steps.at(-1);
+				if (before) before.untilUs = atUs;
+				this.steps.push(told);
+			}
+			/** Adds a caption of the author. It replaces what the narration would say about the same moment. */
+			caption({ seq, atUs }, caption) {
+				const last = this.steps.at(-1);
+				if (last && last.kind !== "caption" && !last.isSteered && atUs - last.atUs <= 5e3) this.steps.pop();
+				const removed = this.#removals.splice(0).flatMap((one) => atUs - one.atUs <= RECENT_US$1 ? one.claim : []);
+				const claims = removed.length > 0 ? [...removed, mentions$1(...this.cluster.servers.map(({ name }) => name))] : [];
+				this.add({
+					seq,
+					atUs,
+					kind: "caption",
+					...caption,
+					aside: null,
+					claims
+				});
+			}
+			/** Adds a step as it is, however soon it follows the last one. */
+			add(step) {
+				const { atUs, kind } = step;
+				const before = this.steps.at(-1);
+				if (before) before.untilUs = atUs;
+				const isSteered = this.script.isSteered(kind === "caption" ? atUs + 1 : atUs);
+				this.steps.push({
+					...step,
+					untilUs: atUs,
+					names: [],
+					topic: void 0,
+					beganUs: atUs,
+					...isSteered && { isSteered }
+				});
+			}
+			/** Whether this is asked for the first time. */
+			isNew(what) {
+				const isNew = !this.#told.has(what);
+				this.#told.add(what);
+				return isNew;
+			}
+			/** Whether `isNew` has been asked for this. */
+			hasTold(what) {
+				return this.#told.has(what);
+			}
+			/** Records that a step is about this message, so that the reader should see it travel. */
+			watch(atUs, { message, arrivesUs }) {
+				if (this.#inFlight.has(message)) return;
+				const flight = {
+					sentUs: atUs,
+					arrivesUs
+				};
+				this.#inFlight.set(message, flight);
+				this.flights.push(flight);
+			}
+			/** The message that led to an event. */
+			packetOf({ cause }) {
+				return packetOf(cause, this.lookup);
+			}
+			/** The other events of the same moment, after this one. */
+			*rest({ seq, atUs }) {
+				for (let next = seq + 1;; next++) {
+					const event = this.lookup.event(next);
+					if (event?.atUs !== atUs) return;
+					yield event.event;
+				}
+			}
+			/** Follows the run. Must see every event before the steps about it are told. */
+			apply(traceEvent) {
+				this.cluster.apply(traceEvent);
+				const { event, atUs } = traceEvent;
+				const isStop = event.type === "Crashed" || event.type === "PoweredOff" || event.type === "Paused";
+				if (isStop) this.#withdrawActions(atUs);
+				for (const step of this.steps.slice(-2)) if (step.expiresUs === void 0 && step.atUs < atUs && (isStop && this.#isInterrupted(step) || step.claims.some((claim) => endsClaim(event, claim, this.cluster)))) step.expiresUs = atUs;
+				if (event.type === "Noted" && event.note.type === "Truncated" && !this.isRestless) {
+					const names = [serverName(event.server)];
+					this.#removals.push({
+						atUs,
+						claim: {
+							type: "removed",
+							names,
+							entries: this.cluster.removed
+						}
+					});
+				}
+				if (event.type === "Sent" && this.script.isSteered(atUs)) this.watch(atUs, event);
+				if (CHANGES.has(event.type) && !this.preparesWrite(traceEvent)) {
+					if (event.type === "Healed" || event.type === "LinkMended") this.healedUs = atUs;
+					if (INDIRECT_CHANGES.has(event.type) && this.script.isByHand(atUs)) this.#indirectSeq = traceEvent.seq;
+					this.changes += 1;
+					this.isRestless = false;
+				}
+				if (event.type !== "Delivered" && event.type !== "Lost" && event.type !== "Held") return;
+				const flight = this.#inFlight.get(event.message);
+				if (flight) flight.arrivesUs = atUs;
+				this.#inFlight.delete(event.message);
+			}
+			#isAnyStopped(names = []) {
+				return names.some((name) => this.cluster.isStopped(name));
+			}
+			#isInterrupted({ actors, asideActors }) {
+				return this.#isAnyStopped(actors) || this.#isAnyStopped(asideActors);
+			}
+			/** Takes back what a server was said to do in the instant in which it stops, because no picture shows it doing that. */
+			#withdrawActions(atUs) {
+				const step = this.steps.at(-1);
+				if (step?.atUs !== atUs) return;
+				if (this.#isAnyStopped(step.actors)) this.steps.pop();
+				else if (this.#isAnyStopped(step.asideActors)) {
+					step.aside = null;
+					step.asideActors = [];
+					step.claims = [mentions$1(...subjectsOf(step.claims))];
+				}
+			}
+		};
+	}));
+	// www/explain/steps/procedures.ts
+	var Procedures;
+	var init_procedures = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_phrases();
+		Procedures = class {
+			#narration;
+			#untold;
+			constructor(narration, fromUs) {
+				this.#narration = narration;
+				const script = narration.script.isOpen ? narration.lookup.scenario().script : [];
+				this.#untold = script.filter(({ atUs, latestUs, command }) => command.type === "procedure" && atUs > fromUs && atUs === latestUs);
+			}
+			/** The narration has read all events up to this time. `seq` is the last of them. */
+			tellUntil(untilUs, seq) {
+				for (let line = this.#untold[0]; line && line.atUs <= untilUs; line = this.#untold[0]) {
+					this.#untold.shift();
+					const { atUs, command } = line;
+					if (command.type !== "procedure" || this.#narration.steps.at(-1)?.atUs === atUs) continue;
+					const { kind, server } = command.procedure;
+					if (server === null || server === "leader") continue;
+					const said = narrated(phraseOf(kind === "join" ? "adding # waits until the cluster is ready for it" : "removing # waits until the cluster is ready for it", named$5(server)));
+					this.#narration.tell({
+						seq,
+						atUs
+					}, "incident", [server], () => ({
+						...said,
+						claims: [mentions$1(server)]
+					}));
+				}
+			}
+		};
+	}));
 	// www/explain/steps/results.ts
 	/** In the order of time. The author's captions are events of the run, so they are not among them. */
 	function stepSentences({ steps, script }) {
@@ -15225,134 +14760,143 @@ isOn: optional("figure", FLAG) },
 		isReported = (result) => result !== null && result.phrases[0].length > 0;
 	}));
 	// www/explain/scripted-narrator.ts
-	init_caption();
-	init_format();
-	init_phrases();
-	init_say_lines();
-	init_results();
-	init_wording();
-	/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
-	var ScriptedNarrator = class {
-		#run;
-		trace;
-		#narration;
-		#tellers;
-		#procedures;
-		/** The sentences of the scenario's steps that are still to come. */
-		#untold;
-		/** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
-		start;
-		/** The next event to read. */
-		seq;
-		/** Until when the run has been read. */
-		knownUs;
-		/** When a log, a commit index, a role or a client changed last. */
-		changedUs = 0;
-		/** Without a frame, the narration begins with the run. */
-		constructor(run, from, omitsClients = false) {
-			this.#run = run;
-			this.trace = new TraceReader(run, 128);
-			this.#narration = new NarrationWriter(this.trace, run, from?.servers.length);
-			this.start = {
-				seq: from?.seq ?? 0,
-				atUs: from?.atUs ?? 0
-			};
-			this.seq = this.start.seq;
-			this.knownUs = this.start.atUs;
-			this.#procedures = new Procedures(this.#narration, this.start.atUs);
-			this.#untold = stepSentences(this.trace.scenario()).filter(({ atUs }) => atUs >= this.start.atUs);
-			if (from) this.#resume(from);
-			this.#tellers = this.tellerClasses(omitsClients).map((Teller) => new Teller(this.#narration, from));
-		}
-		tellerClasses(_omitsClients) {
-			return [];
-		}
-		get steps() {
-			return this.#narration.steps;
-		}
-		get flights() {
-			return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
-		}
-		/** The time of the scenario's last command. */
-		get commandedUs() {
-			return this.#narration.script.lastUs;
-		}
-		/** What a crash has done to the latest write. A step's result says that itself. */
-		failoverIn(_frame, _session) {
-			return null;
-		}
-		/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
-		readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
-			const marks = this.#run.violationMarks(this.knownUs, untilUs);
-			const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
-			const last = this.seq + mostEvents;
-			let event = this.trace.event(this.seq);
-			while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
-				this.#tellUntil(event.atUs - 1);
-				this.#read(event, violated.get(event.seq));
-				this.knownUs = event.atUs;
-				this.seq += 1;
-				event = this.trace.event(this.seq);
+	var ScriptedNarrator, isChange;
+	var init_scripted_narrator = __esmMin((() => {
+		init_trace_reader();
+		init_caption();
+		init_format();
+		init_outcome();
+		init_phrases();
+		init_say_lines();
+		init_narration$1();
+		init_procedures();
+		init_results();
+		init_wording();
+		/** Reads a run and tells its narration so far. When more of the run is known, it reads on. After a command, another teller is needed. */
+		ScriptedNarrator = class {
+			#run;
+			trace;
+			#narration;
+			#tellers;
+			#procedures;
+			/** The sentences of the scenario's steps that are still to come. */
+			#untold;
+			/** Where the narration begins. Its first step can be later, if a caption has replaced the start. */
+			start;
+			/** The next event to read. */
+			seq;
+			/** Until when the run has been read. */
+			knownUs;
+			/** When a log, a commit index, a role or a client changed last. */
+			changedUs = 0;
+			/** Without captions, the narration also tells the moments that an author has described. */
+			tellsCaptions = true;
+			/** Without a frame, the narration begins with the run. */
+			constructor(run, from, omitsClients = false) {
+				this.#run = run;
+				this.trace = new TraceReader(run, 128);
+				this.#narration = new NarrationWriter(this.trace, run, from?.servers.length);
+				this.start = {
+					seq: from?.seq ?? 0,
+					atUs: from?.atUs ?? 0
+				};
+				this.seq = this.start.seq;
+				this.knownUs = this.start.atUs;
+				this.#procedures = new Procedures(this.#narration, this.start.atUs);
+				this.#untold = stepSentences(this.trace.scenario()).filter(({ atUs }) => atUs >= this.start.atUs);
+				if (from) this.#resume(from);
+				this.#tellers = this.tellerClasses(omitsClients).map((Teller) => new Teller(this.#narration, from));
 			}
-			if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
-			this.#tellUntil(this.knownUs);
-			const step = this.#narration.steps.at(-1);
-			if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
-		}
-		/** Tells what has no event of its own. All events until this time have been read. */
-		#tellUntil(untilUs) {
-			const seq = this.seq - 1;
-			this.#procedures.tellUntil(untilUs, seq);
-			for (let next = this.#untold[0]; next && next.atUs <= untilUs; next = this.#untold[0]) {
-				this.#narration.add({
-					...next,
-					seq,
-					claims: []
-				});
-				this.#untold.shift();
+			tellerClasses(_omitsClients) {
+				return [];
 			}
-		}
-		#resume(frame) {
-			const { cluster } = this.#narration;
-			cluster.knowsAll = false;
-			cluster.groups = frame.groups ?? [];
-			for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
-			this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
-			this.#narration.isNew("heartbeats");
-			this.#narration.tell({
-				seq: frame.seq - 1,
-				atUs: frame.atUs
-			}, "start", [], () => outcome$1(frame));
-		}
-		#read(event, violated) {
-			this.#narration.apply(event);
-			if (isChange(event.event)) this.changedUs = event.atUs;
-			if (event.event.type === "Began") this.#begin(event);
-			for (const teller of this.#tellers) teller.read(event);
-			if (event.event.type === "Said") {
-				const caption = shownCaption(this.trace.scenario(), {
-					atUs: event.atUs,
-					said: event.event.text
-				});
-				if (caption.text !== "") this.#narration.caption(event, caption);
+			get steps() {
+				return this.#narration.steps;
 			}
-			if (violated !== void 0) this.#narration.tell(event, "violation", [], () => narrated(violated === "Linearizability" ? phraseOf("what the clients saw is no longer linearizable") : phraseOf("this violates #", phraseOf(withSpaces(violated)))));
-		}
-		#begin(event) {
-			const { servers, isRaft } = this.#narration.cluster;
-			const count = numberOf$1(servers.length);
-			const clause = isRaft ? phraseOf(verb(servers, "# server starts without a leader|narrated", "# servers start without a leader|narrated"), count) : phraseOf(verb(servers, "# server starts", "# servers start"), count);
-			const { lookup, script } = this.#narration;
-			const isStarted = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout");
-			const waiting = phraseOf(isStarted ? "each has an election timer" : "each waits for a random time");
-			const aside = isRaft ? waiting : phraseOf("# coordinates all writes", named$4("S1"));
-			this.#narration.tell(event, "start", [], () => ({
-				...narrated(clause, script.isSteered(0) ? null : aside),
-				asideActors: isRaft ? servers.map(({ name }) => name) : ["S1"]
-			}));
-		}
-	};
-	var isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
+			get flights() {
+				return this.#narration.flights.filter(({ sentUs, arrivesUs }) => arrivesUs > sentUs);
+			}
+			/** The time of the scenario's last command. */
+			get commandedUs() {
+				return this.#narration.script.lastUs;
+			}
+			/** What a crash has done to the latest write. A step's result says that itself. */
+			failoverIn(_frame, _session) {
+				return null;
+			}
+			/** Reads on until a time that has been simulated. It stops earlier at the first moment that begins after `mostEvents`. */
+			readOn(untilUs, mostEvents = Number.POSITIVE_INFINITY) {
+				const marks = this.#run.violationMarks(this.knownUs, untilUs);
+				const violated = new Map(marks.flatMap(({ seq, property }) => property ? [[seq, property]] : []));
+				const last = this.seq + mostEvents;
+				let event = this.trace.event(this.seq);
+				while (event !== null && event.atUs <= untilUs && (this.seq < last || event.atUs === this.knownUs)) {
+					this.#tellUntil(event.atUs - 1);
+					this.#read(event, violated.get(event.seq));
+					this.knownUs = event.atUs;
+					this.seq += 1;
+					event = this.trace.event(this.seq);
+				}
+				if (event === null || event.atUs > untilUs) this.knownUs = Math.max(this.knownUs, untilUs);
+				this.#tellUntil(this.knownUs);
+				const step = this.#narration.steps.at(-1);
+				if (step) step.untilUs = Math.max(step.atUs, this.knownUs);
+			}
+			/** Tells what has no event of its own. All events until this time have been read. */
+			#tellUntil(untilUs) {
+				const seq = this.seq - 1;
+				this.#procedures.tellUntil(untilUs, seq);
+				for (let next = this.#untold[0]; next && next.atUs <= untilUs; next = this.#untold[0]) {
+					this.#narration.add({
+						...next,
+						seq,
+						claims: []
+					});
+					this.#untold.shift();
+				}
+			}
+			#resume(frame) {
+				const { cluster } = this.#narration;
+				cluster.knowsAll = false;
+				cluster.groups = frame.groups ?? [];
+				for (const { id, paused } of frame.servers) if (paused) cluster.paused.add(id);
+				this.#narration.hadLeader = frame.servers.some(({ lastIndex }) => lastIndex > 0);
+				this.#narration.isNew("heartbeats");
+				this.#narration.tell({
+					seq: frame.seq - 1,
+					atUs: frame.atUs
+				}, "start", [], () => outcome$1(frame));
+			}
+			#read(event, violated) {
+				this.#narration.apply(event);
+				if (isChange(event.event)) this.changedUs = event.atUs;
+				if (event.event.type === "Began") this.#begin(event);
+				for (const teller of this.#tellers) teller.read(event);
+				if (event.event.type === "Said" && this.tellsCaptions) {
+					const caption = shownCaption(this.trace.scenario(), {
+						atUs: event.atUs,
+						said: event.event.text
+					});
+					if (caption.text !== "") this.#narration.caption(event, caption);
+				}
+				if (violated !== void 0) this.#narration.tell(event, "violation", [], () => narrated(violated === "Linearizability" ? phraseOf("what the clients saw is no longer linearizable") : phraseOf("this violates #", phraseOf(withSpaces(violated)))));
+			}
+			#begin(event) {
+				const { servers, isRaft } = this.#narration.cluster;
+				const count = numberOf$1(servers.length);
+				const clause = isRaft ? phraseOf(verb(servers, "# server starts without a leader|narrated", "# servers start without a leader|narrated"), count) : phraseOf(verb(servers, "# server starts", "# servers start"), count);
+				const { lookup, script } = this.#narration;
+				const isStarted = lookup.scenario().script.some(({ latestUs, command }) => latestUs === 0 && command.type === "timeout");
+				const waiting = phraseOf(isStarted ? "each has an election timer" : "each waits for a random time");
+				const aside = isRaft ? waiting : phraseOf("# coordinates all writes", named$5("S1"));
+				this.#narration.tell(event, "start", [], () => ({
+					...narrated(clause, script.isSteered(0) ? null : aside),
+					asideActors: isRaft ? servers.map(({ name }) => name) : ["S1"]
+				}));
+			}
+		};
+		isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
+	}));
 	// www/scene/screen.ts
 	function layoutOf$1({ mode, view, controls }, isWholePage = false) {
 		if (mode.type === "logs") return "question";
@@ -15364,6 +14908,7 @@ isOn: optional("figure", FLAG) },
 		init_scene();
 	}));
 	// www/state/figure/painters.ts
+	init_scripted_narrator();
 	init_screen();
 	init_show();
 	/** The layers that follow a picture. */
@@ -15429,7 +14974,7 @@ isOn: optional("figure", FLAG) },
 	init_engine$1();
 	init_refusal();
 	init_scenario();
-	init_settings();
+	init_settings$1();
 	init_say_lines();
 	/** Throws an error that lists the presets. */
 	function presetNamed(name, presets) {
@@ -15552,8 +15097,8 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/state/figure/cases.ts
 	init_engine$1();
-	init_settings();
 	init_settings$1();
+	init_settings$2();
 	init_fields();
 	/** Adds them to `cases`, which the caller frees however this ends. `chosen` is what the user's buttons have changed. Throws a `FieldError`. */
 	function* openCases(cases, base, scene, presets, chosen, added) {
@@ -15619,9 +15164,6 @@ isOn: optional("figure", FLAG) },
 		};
 	}
 	// www/state/figure/frames.ts
-	init_layout();
-	/** The frame at a session's playhead, with as much of the logs as the stage has. */
-	var stageFrame = (session, logFrom) => session.frame(logFrom ?? 0, 15);
 	/** Leaves the playhead where it is. */
 	function* frameAt$1(session, atUs, logFrom) {
 		const playheadUs = session.atUs();
@@ -15630,8 +15172,16 @@ isOn: optional("figure", FLAG) },
 		session.seek(playheadUs);
 		return frame;
 	}
+	var stageFrame;
+	var init_frames = __esmMin((() => {
+		init_layout();
+		/** The frame at a session's playhead, with as much of the logs as the stage has. */
+		stageFrame = (session, logFrom) => session.frame(logFrom ?? 0, 15);
+	}));
 	// www/state/figure/stops.ts
+	init_frames();
 	init_scenario();
+	init_sliced();
 	init_caption();
 	init_say_lines();
 	init_results();
@@ -15730,6 +15280,7 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/state/figure/storyboard.ts
 	init_scenario();
+	init_caption();
 	var LETTERS = "abcdefghijklmnopqrstuvwxyz";
 	/** Of one story. More would be a film, which the figure can play. Steps give a still each, so they may use all letters. */
 	var maxStills = (isInSteps) => isInSteps ? 26 : 12;
@@ -15786,6 +15337,18 @@ isOn: optional("figure", FLAG) },
 		}
 		return stills;
 	}
+	/**
+	* What a panel says on its own. In a story from the stage, that is the stage's sentence: the result of the move. The caption
+	* of such a panel also tells what has led to that result, which the stage has in its list of moves.
+	*/
+	function sentenceOfPanel({ session, frame, caption }) {
+		const scenario = session.scenario();
+		if (!scenario.fork || !isResult(caption)) return caption;
+		return resultStops(scenario, {
+			fromUs: 0,
+			toUs: frame.atUs
+		}).at(-1) ?? caption;
+	}
 	// www/state/figure/combinations.ts
 	init_show();
 	function senselessFields(scene, session, planned) {
@@ -15819,48 +15382,53 @@ isOn: optional("figure", FLAG) },
 		return [`A storyboard needs 1 to ${most} “say” lines, one for each still, but this ${scene.clip ? "clip" : "scenario"} has ${length}.`];
 	}
 	// www/explain/topics.ts
-	init_caption();
-	var TOPICS = {
-		logs: {
-			types: [
-				"log",
-				"entries",
-				"indexes"
-			],
-			words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
-		},
-		clients: {
-			types: ["client"],
-			words: /\bC\d+\b|client|客户端/i
-		},
-		heartbeats: {
-			types: ["heartbeats"],
-			words: /heartbeat|心跳/i
-		},
-		timers: {
-			types: [],
-			words: /timer|time[sd]? ?out|random time|came in time|超时|计时器/i
-		},
-		leases: {
-			types: [],
-			words: /\blease|租约/i
-		},
-		disks: {
-			types: [],
-			words: /\bdisk|\bf?sync|磁盘|落盘/i
-		},
-		nextIndex: {
-			types: [],
-			words: /nextIndex/
-		}
-	};
 	function isAbout(topic, caption) {
 		const { types, words } = TOPICS[topic];
 		return isResult(caption) ? valuesIn(caption).some(({ type }) => types.includes(type)) : words.test(caption.text);
 	}
+	var TOPICS;
+	var init_topics = __esmMin((() => {
+		init_caption();
+		TOPICS = {
+			logs: {
+				types: [
+					"log",
+					"entries",
+					"indexes"
+				],
+				words: /\b(no-?op|logs?|entry|entries)\b|日志|条目|空操作/i
+			},
+			clients: {
+				types: ["client"],
+				words: /\bC\d+\b|client|客户端/i
+			},
+			heartbeats: {
+				types: ["heartbeats"],
+				words: /heartbeat|心跳/i
+			},
+			timers: {
+				types: [],
+				words: /timer|time[sd]? ?out|random time|came in time|超时|计时器/i
+			},
+			leases: {
+				types: [],
+				words: /\blease|租约/i
+			},
+			disks: {
+				types: [],
+				words: /\bdisk|\bf?sync|磁盘|落盘/i
+			},
+			nextIndex: {
+				types: [],
+				words: /nextIndex/
+			}
+		};
+	}));
 	// www/state/figure/default-pictures.ts
 	init_scenario();
 	init_operation();
+	init_topics();
+	init_frames();
 	/** Whether a step's line or its result is about this. An aside is too incidental to add to the picture. */
 	function mentions(topic, { text, result }) {
 		const clauses = result?.phrases[0] ?? [];
@@ -15896,6 +15464,7 @@ isOn: optional("figure", FLAG) },
 	init_show();
 	init_scenario();
 	init_caption();
+	init_frames();
 	function* divergenceOf(open, scene) {
 		const violated = /* @__PURE__ */ new Set();
 		const rulesOff = ({ session }) => disabledRules(session.scenario()).length;
@@ -16287,9 +15856,11 @@ isOn: optional("figure", FLAG) },
 	init_compare();
 	init_layout();
 	init_scenario();
+	init_sliced();
 	init_placed_entries();
 	init_results();
 	init_phrase();
+	init_frames();
 	/** More would single out nothing. */
 	var MOST_MARKS = 3;
 	/** Returns a function that gives the changes at a stop, and `undefined` between two stops. */
@@ -16530,6 +16101,7 @@ isOn: optional("figure", FLAG) },
 	// www/state/figure/paint.ts
 	init_appearance();
 	init_show();
+	init_sliced();
 	function note$1(thrown, errors) {
 		if (!(thrown instanceof FieldError)) throw thrown;
 		errors.add(thrown.message);
@@ -16652,6 +16224,7 @@ isOn: optional("figure", FLAG) },
 	init_geometry();
 	init_show();
 	init_scenario();
+	init_sliced();
 	init_caption();
 	init_format();
 	init_say_lines();
@@ -16660,6 +16233,7 @@ isOn: optional("figure", FLAG) },
 	init_partition();
 	init_fields();
 	init_scene();
+	init_frames();
 	/** For callers without a page to keep responsive. */
 	var planFigure = (session, scene, painters, options) => finish(planInSlices(session, scene, painters, options));
 	/** Leaves the playhead where it is. The caller frees the plan. */
@@ -16732,7 +16306,6 @@ isOn: optional("figure", FLAG) },
 				...planning,
 				plan,
 				stills,
-				narrator: painters.narrator,
 				hasCases: cases.length > 0
 			})
 		};
@@ -17671,7 +17244,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 397665,
-				...narrated(phraseOf("# adds # to its log and sends out copies", named$4("S1"), verbatim("x=4"))),
+				...narrated(phraseOf("# adds # to its log and sends out copies", named$5("S1"), verbatim("x=4"))),
 				claims: [VALUES$1, entry(5, ["S1"], "open")]
 			},
 			{
@@ -17687,7 +17260,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 46e4,
-				...narrated(phraseOf("# and # restart and get what they missed", named$4("S3"), named$4("S5"))),
+				...narrated(phraseOf("# and # restart and get what they missed", named$5("S3"), named$5("S5"))),
 				claims: [{
 					...VALUES$1,
 					names: REST$1
@@ -17715,12 +17288,12 @@ ${[...lines, ...below].join("\n")}
 			{
 				atUs: 800868,
 				names: ["terms"],
-				...narrated(phraseOf("# times out first, starts term # and asks for votes", named$4("S3"), termOf(2))),
+				...narrated(phraseOf("# times out first, starts term # and asks for votes", named$5("S3"), termOf(2))),
 				claims: [...hasRole(LEADER, "candidate", 2), mentions$1(...ALL)]
 			},
 			{
 				atUs: 827604,
-				...narrated(phraseOf("# wins term #: a term is a numbered period with at most one leader", named$4("S3"), termOf(2))),
+				...narrated(phraseOf("# wins term #: a term is a numbered period with at most one leader", named$5("S3"), termOf(2))),
 				claims: [
 					...hasRole(LEADER, "leader", 2),
 					{
@@ -17733,7 +17306,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 966e3,
-				...narrated(phraseOf("# is back, and all five logs agree", named$4("S1"))),
+				...narrated(phraseOf("# is back, and all five logs agree", named$5("S1"))),
 				claims: [{
 					type: "sameLogs",
 					names: ALL
@@ -17741,7 +17314,7 @@ ${[...lines, ...below].join("\n")}
 			}
 		];
 		/** What the stage says in the fresh run that follows, until the visitor's first command. */
-		INVITATION = narrated(phraseOf("Now it is your turn. # leads this new cluster, which stores #", named$4("S3"), verbatim("x=1")));
+		INVITATION = narrated(phraseOf("Now it is your turn. # leads this new cluster, which stores #", named$5("S3"), verbatim("x=1")));
 	})), init_fresh_run = __esmMin((() => {}));
 	var init_state = __esmMin((() => {
 		init_scenario();
@@ -17776,13 +17349,13 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** Stands in for the outcome if a visitor interrupts the opening before that code has arrived. */
 	function leaderClause(frame) {
-		if (frame.protocol !== "raft") return phraseOf("# is the coordinator", named$4("S1"));
+		if (frame.protocol !== "raft") return phraseOf("# is the coordinator", named$5("S1"));
 		const leader = leaderOf(frame);
-		return leader ? phraseOf("# is the leader in term #", named$4(leader.id), termOf(leader.term)) : phraseOf("there is no leader");
+		return leader ? phraseOf("# is the leader in term #", named$5(leader.id), termOf(leader.term)) : phraseOf("there is no leader");
 	}
 	var HEARTBEAT_S, idleSpeedOf, outcomeAfter, hasEnded, longest, isLatest;
 	var init_narration = __esmMin((() => {
-		init_settings();
+		init_settings$1();
 		init_caption();
 		init_opening();
 		init_phrases();
@@ -17810,11 +17383,6 @@ ${[...lines, ...below].join("\n")}
 		isLatest = (seq, { steps, at }) => steps.slice(0, at + 1).every((step) => step.seq <= seq || step.kind === "caption" || step.kind === "outcome");
 	}));
 	// www/state/sentence-colours.ts
-	init_narration();
-	init_types();
-	init_phrase();
-	/** A coloured number takes the noun before it along. */
-	var NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
 	/** `claims` are those of a narrator's sentence. The result of a step has none, and does not single out the logs of its servers. */
 	function coloursOf(runs, frame, claims) {
 		const named = claims ? runs.flatMap(({ value }) => value?.type === "server" ? value.words : []) : [];
@@ -17870,8 +17438,14 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
+	var NOUN;
+	var init_sentence_colours = __esmMin((() => {
+		init_types();
+		init_phrase();
+		/** A coloured number takes the noun before it along. */
+		NOUN = /(?:\bterm|\bentry|任期|条目) $/i;
+	}));
 	// www/state/spotlight.ts
-	init_claims();
 	function spotlightOf({ text, phrases, claims = [], unnamed = [], about }) {
 		const all = (type) => claims.filter((claim) => claim.type === type);
 		const removed = all("removed").flatMap(({ names, entries }) => names.flatMap((server) => entries.map((entry) => ({
@@ -17899,6 +17473,10 @@ ${[...lines, ...below].join("\n")}
 			...places.length > 0 && { entries: (server, { index }) => places.some((one) => one.index === index && one.names.includes(server)) }
 		};
 	}
+	var init_spotlight = __esmMin((() => {
+		init_claims();
+		init_topics();
+	}));
 	// www/explain/stale-answer.ts
 	/** The cause of an old value that a server gave without asking the others. */
 	function staleCause(server, way, { servers, groups }, isItsMajority, clocks = []) {
@@ -18001,7 +17579,7 @@ ${[...lines, ...below].join("\n")}
 	/** What a stale read answered, and in a second sentence why. A server that has stopped since then is told in the past tense. */
 	function staleSentence(answer, hasStopped = false) {
 		const { server, key, way, value, current, cause } = answer;
-		const answers = value === null ? phraseOf(hasStopped ? "# found no #" : "# finds no #", named$4(server), verbatim(key)) : phraseOf(hasStopped ? "# answered #" : "# answers #", named$4(server), verbatim(value));
+		const answers = value === null ? phraseOf(hasStopped ? "# found no #" : "# finds no #", named$5(server), verbatim(key)) : phraseOf(hasStopped ? "# answered #" : "# answers #", named$5(server), verbatim(value));
 		const truth = current === null ? phraseOf(cause === null ? "# should be deleted" : "# is already deleted", verbatim(key)) : phraseOf(cause === null ? "# should be #" : "# is already #", verbatim(key), verbatim(current));
 		return {
 			...narrated(phraseOf("#, but #", answers, truth), causeOf$1(hasStopped ? {
@@ -18015,10 +17593,10 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	function causeOf$1({ client, server, key, current, cause }) {
-		const who = named$4(server);
+		const who = named$5(server);
 		switch (cause?.kind) {
-			case void 0: return current === null ? phraseOf("a client was told that # is deleted before # asked", verbatim(key), named$4(client)) : phraseOf("a client was told that # is # before # asked", verbatim(key), verbatim(current), named$4(client));
-			case "behind": return cause.leader === null ? phraseOf("# answers from its own copy, which lacks the newest write", who) : phraseOf("# is cut off from the leader # and answers from its own stale copy", who, named$4(cause.leader));
+			case void 0: return current === null ? phraseOf("a client was told that # is deleted before # asked", verbatim(key), named$5(client)) : phraseOf("a client was told that # is # before # asked", verbatim(key), verbatim(current), named$5(client));
+			case "behind": return cause.leader === null ? phraseOf("# answers from its own copy, which lacks the newest write", who) : phraseOf("# is cut off from the leader # and answers from its own stale copy", who, named$5(cause.leader));
 			case "replaced": return phraseOf(cause.isCutOff ? "# is cut off and does not know that #" : "# does not know that #", who, replacement(cause.successor));
 			case "lease": return phraseOf(cause.isClockBehind ? "#’s clock is behind, so it still trusts its lease after #" : "# still trusts its lease after #", who, replacement(cause.successor));
 		}
@@ -18033,7 +17611,7 @@ ${[...lines, ...below].join("\n")}
 			replaced: "read-round",
 			lease: "lease-drift"
 		};
-		replacement = (successor) => successor === null ? phraseOf("it has been replaced") : phraseOf("# has replaced it", named$4(successor));
+		replacement = (successor) => successor === null ? phraseOf("it has been replaced") : phraseOf("# has replaced it", named$5(successor));
 	}));
 	// www/explain/violation-sentence.ts
 	/**
@@ -18210,7 +17788,7 @@ ${[...lines, ...below].join("\n")}
 			{
 				atUs: 1e3,
 				names: ["clients"],
-				...narrated(phraseOf("# is a client. It will ask for a change", named$4("C1"))),
+				...narrated(phraseOf("# is a client. It will ask for a change", named$5("C1"))),
 				claims: [mentions$1("C1")]
 			},
 			{
@@ -18224,7 +17802,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 206283,
-				...narrated(phraseOf("#’s timer ran out first. It is now a candidate and asks for votes", named$4("S3"))),
+				...narrated(phraseOf("#’s timer ran out first. It is now a candidate and asks for votes", named$5("S3"))),
 				claims: hasRole(LEADER, "candidate")
 			},
 			{
@@ -18243,7 +17821,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 236165,
-				...narrated(phraseOf("# has a majority of the votes, so it leads term #", named$4("S3"), termOf(1)), phraseOf("Its first log entry, #, changes nothing", entryName("no-op"))),
+				...narrated(phraseOf("# has a majority of the votes, so it leads term #", named$5("S3"), termOf(1)), phraseOf("Its first log entry, #, changes nothing", entryName("no-op"))),
 				claims: [
 					...hasRole(LEADER, "leader", 1),
 					{
@@ -18267,7 +17845,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 604e3,
-				...narrated(phraseOf("# asks the leader to store #", named$4("C1"), verbatim("x=10"))),
+				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=10"))),
 				claims: [{
 					type: "client",
 					names: ["C1"],
@@ -18276,7 +17854,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 610534,
-				...narrated(phraseOf("# adds # to its log and sends it out", named$4("S3"), verbatim("x=10")), phraseOf("One copy is not safe yet")),
+				...narrated(phraseOf("# adds # to its log and sends it out", named$5("S3"), verbatim("x=10")), phraseOf("One copy is not safe yet")),
 				claims: [entry(2, LEADER, "open"), {
 					type: "lacks",
 					names: FOLLOWERS,
@@ -18334,27 +17912,27 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 3e5,
-				...narrated(phraseOf("The link from the leader to # is cut", named$4("C1"))),
+				...narrated(phraseOf("The link from the leader to # is cut", named$5("C1"))),
 				claims: [...hasRole(["S1"], "leader"), mentions$1("C1")]
 			},
 			{
 				atUs: 4e5,
-				...narrated(phraseOf("# asks the leader to store #", named$4("C1"), verbatim("x=1"))),
+				...narrated(phraseOf("# asks the leader to store #", named$5("C1"), verbatim("x=1"))),
 				claims: [C1_WAITS, mentions$1(...THREE)]
 			},
 			{
 				atUs: 439399,
-				...narrated(phraseOf("# is committed, but the answer to # is lost", verbatim("x=1"), named$4("C1"))),
+				...narrated(phraseOf("# is committed, but the answer to # is lost", verbatim("x=1"), named$5("C1"))),
 				claims: [entry(2, ["S1"], "committed"), C1_WAITS]
 			},
 			{
 				atUs: 5e5,
-				...narrated(phraseOf("Meanwhile # reads x, and then changes it to 2", named$4("C2"))),
+				...narrated(phraseOf("Meanwhile # reads x, and then changes it to 2", named$5("C2"))),
 				claims: [VALUES_OF_THREE, mentions$1("C2")]
 			},
 			{
 				atUs: 7e5,
-				...narrated(phraseOf("The link works again, and # sends the same request again", named$4("C1"))),
+				...narrated(phraseOf("The link works again, and # sends the same request again", named$5("C1"))),
 				claims: [VALUES_OF_THREE, C1_WAITS]
 			},
 			{
@@ -18369,7 +17947,7 @@ ${[...lines, ...below].join("\n")}
 			},
 			{
 				atUs: 1147395,
-				...narrated(phraseOf("# reads 2. Applying # again would have undone its write", named$4("C2"), verbatim("x=1"))),
+				...narrated(phraseOf("# reads 2. Applying # again would have undone its write", named$5("C2"), verbatim("x=1"))),
 				claims: [VALUES_OF_THREE, mentions$1("C2")]
 			}
 		];
@@ -18397,7 +17975,7 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	/** The step at the playhead, with a sentence that is true there. */
-	function asOfNow(step, frame, { changedUs }) {
+	function asOfNow(step, frame, { changedUs, start }) {
 		const hasExpired = frame.atUs >= (step.expiresUs ?? 1e400);
 		if (step.kind === "outcome" && step.untilUs > step.atUs) return {
 			...step,
@@ -18409,7 +17987,8 @@ ${[...lines, ...below].join("\n")}
 			way: void 0,
 			...outcome$1(frame, changedUs <= frame.atUs)
 		});
-		if (step.kind === "outcome" || hasExpired) return asOutcome();
+		const isResumed = step.kind === "start" && start.seq > 0;
+		if (step.kind === "outcome" || hasExpired || isResumed) return asOutcome();
 		if (!hasEnded(frame) || step.atUs > (frame.scenarioEndUs ?? 0) || frame.ended) return step;
 		if (step.kind !== "opening" && frame.seq > step.seq + 1e3 && frame.atUs > (frame.scenarioEndUs ?? 0)) return {
 			...asOutcome(),
@@ -18453,10 +18032,10 @@ ${[...lines, ...below].join("\n")}
 		const everyUs = HEARTBEATS * longest(frame, "heartbeat");
 		return frame.atUs + everyUs - (frame.atUs - last.atUs) % everyUs;
 	}
-	/** The frame with which the narration of a long run begins. */
-	function earlierFrame(session, { scenarioEndUs }, events = PAST_EVENTS) {
+	/** The frame with which the narration of a long run begins: so many events before `beforeSeq`. */
+	function earlierFrame(session, { scenarioEndUs }, events = PAST_EVENTS, beforeSeq = session.seq()) {
 		const [seq, atUs] = [session.seq(), session.atUs()];
-		const fromUs = seq > 2 * events ? session.events(seq - events, 1)[0]?.atUs : void 0;
+		const fromUs = beforeSeq > 2 * events ? session.events(beforeSeq - events, 1)[0]?.atUs : void 0;
 		if (fromUs === void 0) return void 0;
 		const earlier = atUs >= (scenarioEndUs ?? 1e400) && !session.isOver() ? session.copy() : session;
 		earlier.seek(Math.max(0, fromUs - 1));
@@ -18469,13 +18048,14 @@ ${[...lines, ...below].join("\n")}
 		while (session.seq() > seq) session.stepBack();
 		return frame;
 	}
-	var BUDGET_MS$1, BUDGET_EVENTS, SLICE_US, AHEAD_EVENTS, PAST_EVENTS, PAST_ENTRIES, SETTLING_US, SETTLING_HEARTBEATS, MOST_STEPS, HEARTBEATS, STRIDE, LONGEST_EVENTS, NarrationBuilder, isEndless, LONGEST_WAIT_US;
+	var BUDGET_MS$1, BUDGET_EVENTS, SLICE_US, AHEAD_EVENTS, PAST_EVENTS, PAST_ENTRIES, SETTLING_US$1, SETTLING_HEARTBEATS, MOST_STEPS, HEARTBEATS, STRIDE, LONGEST_EVENTS, NarrationBuilder, isEndless, LONGEST_WAIT_US;
 	var init_narration_builder = __esmMin((() => {
 		init_claims();
 		init_opening();
 		init_outcome();
 		init_written_stories();
 		init_fresh_run();
+		init_narration();
 		init_pace();
 		/**
 		* How long the engine may look ahead within one frame of the page, and how many events the narration reads then. The frame that answers
@@ -18496,7 +18076,7 @@ ${[...lines, ...below].join("\n")}
 		/** How many entries at the end of the logs such a narration knows. */
 		PAST_ENTRIES = 16;
 		/** The logs get this much time after the last step to become equal. */
-		SETTLING_US = [1e3, 1e6];
+		SETTLING_US$1 = [1e3, 1e6];
 		/** After a step, all servers usually know of its result within this many heartbeats. */
 		SETTLING_HEARTBEATS = 2.5;
 		/** A run that never calms down stands still after this many steps. */
@@ -18597,7 +18177,7 @@ ${[...lines, ...below].join("\n")}
 					return;
 				}
 				const isCalm = knownUs >= calmUs(teller, frame);
-				const [least, most] = SETTLING_US;
+				const [least, most] = SETTLING_US$1;
 				const toldUs = isCalm ? Math.max(last.atUs, commandedUs) : last.atUs;
 				const settlingUs = this.#options.runsOn && changedUs - toldUs > most ? longest(frame, "heartbeat") : Math.max(changedUs - toldUs, least);
 				const atUs = toldUs + (isCalm ? Math.min(settlingUs, most) : least);
@@ -18788,7 +18368,7 @@ ${[...lines, ...below].join("\n")}
 	var TIMEOUT_S, CROSSING_S, CLIP_S, MOST_SLOWDOWN, needsNoNarration, advancesToSentence, NO_NARRATION;
 	var init_own_narration = __esmMin((() => {
 		init_scenario();
-		init_settings();
+		init_settings$1();
 		init_caption();
 		init_say_lines();
 		init_scene();
@@ -18842,14 +18422,13 @@ ${[...lines, ...below].join("\n")}
 		init_own_narration();
 	}));
 	// www/state/view-details-code.ts
-	var VIEW_DETAILS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_view_details(), view_details_exports)), void 0, {}.url));
+	var VIEW_DETAILS;
+	var init_view_details_code = __esmMin((() => {
+		init_lazy();
+		init_preload_helper();
+		VIEW_DETAILS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_view_details(), view_details_exports)), void 0, {}.url));
+	}));
 	// www/state/sentence.ts
-	init_appearance();
-	init_caption();
-	init_phrase();
-	init_narration();
-	/** The sentence at the playhead, or the given one, with the author's names. */
-	var sentenceOf$1 = (moment, said = chooseSentence(moment)) => worded(said, moment.frame, moment.ui);
 	/** A sentence about any frame, with the author's names and the colours of its terms. */
 	function worded(said, frame, ui) {
 		const { phrases, kind } = said;
@@ -18881,13 +18460,6 @@ ${[...lines, ...below].join("\n")}
 		const { headline = text } = sentence;
 		return headline === text ? text : `${headline}\n${text.slice(headline.length).trim()}`;
 	}
-	var OF_STEPS = [
-		"running",
-		"waiting",
-		"result",
-		"stopped",
-		"caption"
-	];
 	/** Why the run cannot go on, a new violation, or else the current step of the story. */
 	function chooseSentence({ narration, violation, frame, ui }) {
 		if (frame.live && frame.limit !== null) return {
@@ -18933,12 +18505,34 @@ ${[...lines, ...below].join("\n")}
 		if (isCaption && (frame.said === "" || frame.saidHolds === false)) return VIEW_DETAILS.value?.outcome(frame) ?? { text: "" };
 		return step ?? { text: "" };
 	}
+	var sentenceOf$1, OF_STEPS;
+	var init_sentence = __esmMin((() => {
+		init_appearance();
+		init_caption();
+		init_phrase();
+		init_narration();
+		init_sentence_colours();
+		init_view_details_code();
+		/** The sentence at the playhead, or the given one, with the author's names. */
+		sentenceOf$1 = (moment, said = chooseSentence(moment)) => worded(said, moment.frame, moment.ui);
+		OF_STEPS = [
+			"running",
+			"waiting",
+			"result",
+			"stopped",
+			"caption"
+		];
+	}));
 	// www/figure/panels.ts
 	init_appearance();
 	init_layout();
 	init_caption();
 	init_say_lines();
 	init_results();
+	init_violations();
+	init_frames();
+	init_sentence();
+	init_spotlight();
 	/** What a figure shows at a moment. */
 	function panelsOf(plan, moment) {
 		const { form } = plan;
@@ -19133,6 +18727,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/figure/columns.ts
 	init_geometry();
+	init_sliced();
 	/** Unless a picture knows better, a panel is about as wide as on a phone. */
 	var PANEL_WIDTH = 300;
 	/** From this width on, a still has its logs beside its cluster if neither suffers. */
@@ -19290,7 +18885,6 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	// www/figure/draw.ts
 	var CAPTION_GAP = 6;
 	function drawFigure(plan, moment, width, { fixedHeight, tab, place } = {}) {
 		const { panels, arrangement, sentence, isShared = false } = panelsOf(plan, moment);
@@ -19428,7 +19022,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_appearance();
 	// www/figure/story-text.ts
-	init_settings();
+	init_settings$1();
 	init_operation();
 	var SETTING_NOTES = [
 		[
@@ -19621,6 +19215,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_text_size();
 	init_scene();
+	init_sentence();
 	var FONT_SIZE$4 = 17;
 	var DETAILS_SIZE = 15;
 	var LINE_HEIGHT$1 = 24;
@@ -19731,7 +19326,6 @@ ${[...lines, ...below].join("\n")}
 		}
 		return rows;
 	}
-	// www/figure/playable-layout.ts
 	/** The smallest text of a picture has 11 px. */
 	var ZOOM$1 = 1.1;
 	/** From this width on, the logs stand beside the cluster. All lengths here are before `ZOOM`. */
@@ -20245,45 +19839,49 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	// www/explain/ways-to-read.ts
-	var WAYS_TO_READ = {
-		stale: {
-			name: "Any server",
-			how: "answers at once",
-			isSafe: false,
-			explainedIn: "stale-read"
-		},
-		"leader-local": {
-			name: "Leader alone",
-			how: "thinks it is leader",
-			isSafe: false,
-			explainedIn: "read-round"
-		},
-		lease: {
-			name: "Lease",
-			how: "trusts its clock",
-			isSafe: true,
-			explainedIn: "lease-drift"
-		},
-		"read-index": {
-			name: "ReadIndex",
-			how: "asks a majority first",
-			isSafe: true,
-			explainedIn: "how-reads-work"
-		},
-		log: {
-			name: "Through the log",
-			how: "commits the read",
-			isSafe: true,
-			explainedIn: "how-reads-work"
-		}
-	};
-	/** The ways, those with the weakest guarantee first. */
-	var WAYS = Object.keys(WAYS_TO_READ);
-	/** The name of a way that the engine gives as a word. Any other word stays as it is. */
-	var wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
+	var WAYS_TO_READ, WAYS, wayName;
+	var init_ways_to_read = __esmMin((() => {
+		WAYS_TO_READ = {
+			stale: {
+				name: "Any server",
+				how: "answers at once",
+				isSafe: false,
+				explainedIn: "stale-read"
+			},
+			"leader-local": {
+				name: "Leader alone",
+				how: "thinks it is leader",
+				isSafe: false,
+				explainedIn: "read-round"
+			},
+			lease: {
+				name: "Lease",
+				how: "trusts its clock",
+				isSafe: true,
+				explainedIn: "lease-drift"
+			},
+			"read-index": {
+				name: "ReadIndex",
+				how: "asks a majority first",
+				isSafe: true,
+				explainedIn: "how-reads-work"
+			},
+			log: {
+				name: "Through the log",
+				how: "commits the read",
+				isSafe: true,
+				explainedIn: "how-reads-work"
+			}
+		};
+		/** The ways, those with the weakest guarantee first. */
+		WAYS = Object.keys(WAYS_TO_READ);
+		/** The name of a way that the engine gives as a word. Any other word stays as it is. */
+		wayName = (word) => WAYS_TO_READ[word]?.name ?? word;
+	}));
 	// www/diagrams/read-latencies.ts
 	init_lit_html();
 	init_format();
+	init_ways_to_read();
 	init_geometry();
 	/** The columns of the comparison: heading, explanation and formatted value. */
 	var COLUMNS = [
@@ -20716,7 +20314,7 @@ ${[...lines, ...below].join("\n")}
 	};
 	// www/diagrams/space-time/markers.ts
 	init_lit_html();
-	init_settings();
+	init_settings$1();
 	init_selectable();
 	init_signs();
 	var SIGNS = {
@@ -21157,18 +20755,21 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** Where the author's words do not fit, they are shortened to this width. */
 	var SHORT_WORDS = 64;
-	/** `isLost`: the term ends without having had a working leader. */
-	function termTexts(ui, { leader, term }, isLost, withTerm) {
-		const plain = leader === null ? (isLost ? ["no leader"] : ["election", "vote"]).map((label) => labelOf$1(ui, label)) : [labelOf$1(ui, "# leads", nameOf$1(ui, leader)), nameOf$1(ui, leader)];
+	function termTexts(ui, { leader, term }, lack, withTerm) {
+		const election = [labelOf$1(ui, "election"), labelOf$1(ui, "vote")];
+		let plain = election;
+		if (leader !== null) plain = [labelOf$1(ui, "# leads", nameOf$1(ui, leader)), nameOf$1(ui, leader)];
+		else if (lack === "no leader") plain = [labelOf$1(ui, lack)];
+		else if (lack) plain = [labelOf$1(ui, lack), ...election];
 		if (!withTerm || isHidden(ui, "term-numbers")) return plain;
 		const [full = ""] = plain;
 		return [withComma(ui, full, labelOf$1(ui, "term #", term)), ...plain];
 	}
-	/** `hasStaleLeader`: a server still believes that it leads, so "no leader" would contradict its band. */
-	function outageTexts(ui, outage, hasStaleLeader) {
+	/** `hasIdleLeader`: a server believes that it leads, so "no leader" would contradict its crown. */
+	function outageTexts(ui, outage, hasIdleLeader) {
 		const length = lengthText(outage.toUs - outage.fromUs);
 		const said = outage.continues ? labelOf$1(ui, "at least #", length) : length;
-		return [labelOf$1(ui, hasStaleLeader ? "no working leader for #" : "no leader for #", said), outage.continues ? `≥ ${length}` : length];
+		return [labelOf$1(ui, hasIdleLeader ? "no working leader for #" : "no leader for #", said), outage.continues ? `≥ ${length}` : length];
 	}
 	/** `lost`: the writes that were acknowledged, but are no longer in the log. */
 	function operationTexts(ui, op, lost) {
@@ -21524,6 +21125,7 @@ ${[...lines, ...below].join("\n")}
         @click=${select} @keydown=${select}><circle class="outline" r="8" /><circle class="focus" r="11" /><title>Evidence of the violation</title></g>`;
 	});
 	// www/diagrams/space-time/sign-places.ts
+	init_violations();
 	init_appearance();
 	init_geometry();
 	/** The least distance between signs that do not touch. */
@@ -22093,16 +21695,188 @@ ${[...lines, ...below].join("\n")}
     ${text ? b`<text x=${round$1(middle)} y=${baseline(box, fontSize)} font-size=${fontSize}>${text}</text>` : A$1}
   </g>`;
 	}
+	// www/explain/switch-labels.ts
+	var SWITCH_LABELS, LABELS$1, switchLabel;
+	var init_switch_labels = __esmMin((() => {
+		/** By chapter. */
+		SWITCH_LABELS = {
+			Elections: {
+				"up-to-date-vote": "Vote only for an up-to-date log",
+				"term-before-index": "A later term beats a longer log",
+				"one-vote": "One vote per term",
+				"election-majority": "A leader needs a majority of votes",
+				"count-voters-once": "Count each voter once",
+				"votes-of-this-term": "Count only votes of this term",
+				"timer-only-when-heard": "Only a leader or a vote resets the timer",
+				"timer-on-vote": "Granting a vote resets the timer",
+				"pre-vote": "Ask before starting an election",
+				"pre-vote-answered": "Answer pre-votes of earlier terms",
+				"pre-vote-stickiness": "No pre-vote while a leader is heard",
+				"leader-stickiness": "No vote while a leader is heard",
+				"check-quorum": "A leader without replies steps down"
+			},
+			"Stable storage": {
+				"durable-vote": "Write votes to disk",
+				"synced-vote": "Sync a vote before sending it",
+				"synced-ack": "Sync before acknowledging",
+				"synced-own-copy": "Count own copy only once synced",
+				"synced-as-stands": "A sync does not cover replaced entries"
+			},
+			Replication: {
+				"log-check": "Check the previous entry",
+				"truncate-on-conflict": "Remove only conflicting entries",
+				"ack-what-was-sent": "Acknowledge only what was checked",
+				"stale-append": "Refuse leaders of earlier terms",
+				"stale-ack": "Ignore replies of earlier terms",
+				"ask-for-all": "Heartbeats check all sent entries"
+			},
+			Snapshots: {
+				"keep-what-follows": "Keep the entries after a snapshot",
+				"drop-what-conflicts": "Drop a log that a snapshot contradicts"
+			},
+			Membership: {
+				"effective-when-appended": "Use a configuration once appended",
+				"one-change-at-a-time": "One change at a time",
+				"own-term-change": "Commit in this term before a change",
+				"both-majorities": "Joint consensus needs both majorities",
+				"roll-back-configuration": "Undo a removed configuration",
+				"configuration-from-disk": "Restart with the latest configuration",
+				"removed-does-not-count": "A removed leader does not count itself",
+				"leave-joint": "Complete joint consensus",
+				"learners-vote": "Learners grant votes too",
+				"promote-caught-up": "Promote only learners that caught up",
+				"serve-strangers": "Accept requests from unknown servers"
+			},
+			Commitment: {
+				"own-term-commit": "Commit only current-term entries",
+				"commit-majority": "A commit needs a majority",
+				"commit-what-was-sent": "Commit no further than was sent",
+				"commit-after-check": "Commit only after the log check"
+			},
+			Reads: {
+				"own-term-read": "Commit in this term before reads",
+				"read-round": "Confirm leadership before a read",
+				"read-majority": "A majority confirms reads",
+				"read-round-after": "Confirm after the read began",
+				"fresh-rounds": "Number each round of heartbeats",
+				"lease-drift": "Leases allow for clock drift",
+				"lease-from-sending": "A lease starts when heartbeats are sent",
+				"lease-after-restart": "Assume a leader after a restart",
+				"lease-lost-by-transfer": "A transfer ends the lease"
+			},
+			"Leadership transfer": {
+				"transfer-caught-up": "Transfer only to a complete log",
+				"transfer-refuses-proposals": "Accept no commands during a transfer",
+				"transfer-aborts": "Cancel a slow transfer"
+			},
+			Clients: { "client-session": "Apply a repeated command once" }
+		};
+		LABELS$1 = Object.assign({}, ...Object.values(SWITCH_LABELS));
+		switchLabel = (rule) => LABELS$1[rule] ?? rule;
+	}));
 	// www/explain/setting-text.ts
-	/** Names that have a hyphen in ordinary English too. */
-	var HYPHENATED = ["pre-vote", "no-op"];
-	/** `election-timeout 150ms..152ms` becomes “election timeout 150–152 ms”. */
-	function settingText(words) {
-		return words.replace(/^\S+/, (name) => HYPHENATED.includes(name) ? name : name.replaceAll("-", " ")).replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/\b(\d+)u/g, "$1µ").replace(/\b(\d+)([\p{L}%])/gu, "$1 $2").replaceAll("->", " → ");
+	/** Groups what follows `set` in these lines, such as `drift S1 5000ppm` or `rule one-vote off`, by setting and value. */
+	function settingChanges(lines) {
+		const changes = /* @__PURE__ */ new Map();
+		for (const line of lines) {
+			const [name = "", ...words] = line.split(" ");
+			const scopes = name === "rule" || SCOPE.test(words[0] ?? "") ? words.splice(0, 1) : [];
+			const value = words.join(" ");
+			const key = name === "rule" ? line : `${name} ${scopes.length} ${value}`;
+			changes.set(key, {
+				name,
+				scopes: [...changes.get(key)?.scopes ?? [], ...scopes],
+				value
+			});
+		}
+		return [...changes.values()];
 	}
-	/** The label for the name of a setting. */
-	var settingLabel = (name) => `${settingText(name)}|setting`;
+	function scopePhrase(scope) {
+		if (isServer(scope)) return named$5(scope);
+		return {
+			type: "printed",
+			words: scope.replace("<->", " ↔ ").replace("->", " → ")
+		};
+	}
+	/** “message loss”, “S1’s clock drift”, “network latency (S1 → S2)”. */
+	function subjectOf$3({ name, scopes }) {
+		const [first] = scopes;
+		const title = phraseOf(settingLabel(name));
+		if (first === void 0) return title;
+		if (name === "rule") return phraseOf("the rule #", phraseOf("“#”", phraseOf(switchLabel(first))));
+		if (scopes.length === 1 && isServer(first)) return phraseOf("#’s #|setting", named$5(first), title);
+		const count = phraseOf(isServer(first) ? "# servers" : "# links", scopes.length);
+		return phraseOf("# (#)", title, scopes.length > MOST_SCOPES ? count : listOf$1(scopes.map(scopePhrase)));
+	}
+	function valueWords({ name, value }) {
+		if (value === "on" || value === "off") return phraseOf(value);
+		if (/^[a-z]/.test(value)) return phraseOf("“#”", phraseOf(name === "reads" ? wayName(value) : value));
+		const [usual = "", rare] = amountText(value).split(" sometimes ");
+		return rare ? phraseOf("#, sometimes #", usual, rare) : usual;
+	}
+	/** “S3’s disk” or “5 disks”, if this is the change that *Make a disk slow* makes. */
+	function slowDisksOf({ name, scopes, value }) {
+		const ms = Number(/^(\d+)ms$/.exec(value)?.[1]);
+		return name === "fsync" && scopes.length > 0 && 1e3 * ms >= 1e5 ? disksOf(scopes) : null;
+	}
+	/** Without a verb: “S1’s clock drift 50 %”, “PreVote on”, “S3’s disk slow”. */
+	function settingNote(change) {
+		const disks = slowDisksOf(change);
+		return disks ? phraseOf("# slow", disks) : phraseOf("# #", subjectOf$3(change), valueWords(change));
+	}
+	var TITLES, settingName, settingLabel, SCOPE, MOST_SCOPES, amountText, disksOf;
+	var init_setting_text = __esmMin((() => {
+		init_format();
+		init_phrases();
+		init_switch_labels();
+		init_ways_to_read();
+		/** The controls whose title is not the setting's name without its hyphens. A title that is no noun is quoted. */
+		TITLES = {
+			heartbeat: "heartbeat interval",
+			"max-entries": "entries per message",
+			inflight: "messages in flight",
+			repair: "log repair",
+			"pre-vote": "PreVote",
+			apply: "“Apply an entry”",
+			"snapshot-every": "“Snapshot every”",
+			"snapshot-keep": "entries kept",
+			restore: "snapshot restore",
+			"check-quorum": "CheckQuorum",
+			stickiness: "leader stickiness",
+			"sticky-until": "“Sticky until”",
+			"follower-timer": "follower’s timer",
+			"resume-order": "order after a pause",
+			"promote-at": "learner catch-up",
+			membership: "“Membership takes effect”",
+			"no-op": "new leader’s no-op",
+			"drift-bound": "maximum clock drift",
+			reads: "default read mode",
+			"message-cost": "cost of a message",
+			"ask-again": "“Retry after”",
+			"client-window": "operations at once",
+			contact: "“Server that a client asks first”",
+			latency: "network latency",
+			loss: "message loss",
+			duplicate: "message duplication",
+			write: "disk write time",
+			fsync: "fsync time",
+			storage: "“While the disk writes”",
+			drift: "clock drift"
+		};
+		/** The name of a setting within a sentence. */
+		settingName = (name) => TITLES[name] ?? name.replaceAll("-", " ");
+		/** The label of that name. state/figure/wording.ts and state/chinese.ts translate it. */
+		settingLabel = (name) => `${settingName(name)}|setting`;
+		SCOPE = /^S\d+$|->/;
+		/** More servers or links than this are counted. */
+		MOST_SCOPES = 3;
+		/** `150ms..152ms` becomes “150–152 ms”, and `5000ppm` “0.5 %”. Nothing is rounded. */
+		amountText = (value) => value.replace(/(\d+)ppm/, (_, ppm) => `${ppm / 1e4}%`).replace(/\b(\d{2,}00)ms/g, (_, ms) => `${ms / 1e3}s`).replace(/\b(\d+)000kB/, "$1MB").replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/\b(\d+)u/g, "$1µ").replace(/\b(\d+)([\p{L}%])/gu, "$1 $2");
+		disksOf = (servers) => servers.length === 1 ? phraseOf("#’s disk", named$5(servers[0] ?? "")) : phraseOf("# disks", servers.length);
+	}));
 	// www/diagrams/timeline/faults.ts
+	init_phrases();
+	init_setting_text();
 	init_phrase();
 	init_appearance();
 	function isolationTexts(ui, servers) {
@@ -22154,15 +21928,19 @@ ${[...lines, ...below].join("\n")}
 	/** A line such as `set latency S3 50ms` changes several links. Naming only the first would hide the others. */
 	function settingTexts(ui, mark, marks) {
 		const others = marks.filter((other) => other !== mark && other.atUs === mark.atUs && other.kind === "setting");
-		if (!ui.appearance) return plainSettingTexts([mark, ...others]).map((text) => withNames(ui, text));
+		if (!ui.appearance) return settingPhrases([mark, ...others]).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
 		const [full = "", ...shorter] = markTexts(ui, mark);
 		return [others.length > 0 ? labelOf$1(ui, "#, #", full, labelOf$1(ui, "# more", others.length)) : full, ...shorter];
 	}
-	function plainSettingTexts(marks) {
-		const [name = "", ...otherNames] = new Set(marks.map(({ words, text }) => words?.phrase ?? text));
-		const summary = `${otherNames.length > 0 ? "settings" : settingText(name)} changed`;
-		if (marks.length > 2) return [summary];
-		return [marks.map(({ text }) => settingText(text)).join(", "), summary];
+	function settingPhrases(marks) {
+		const changes = settingChanges(marks.map(({ text }) => text));
+		const [only] = changes;
+		if (only && changes.length === 1) return [settingNote(only), phraseOf("# changed|setting", subjectOf$3({
+			...only,
+			scopes: []
+		}))];
+		const summary = phraseOf("settings changed");
+		return changes.length === 2 ? [phraseOf("#, #", ...changes.map(settingNote)), summary] : [summary];
 	}
 	/** More snapshots than this are routine, and would crowd out the other notes. */
 	var MOST_SNAPSHOTS = 6;
@@ -22382,6 +22160,18 @@ ${[...lines, ...below].join("\n")}
 	init_types();
 	/** Whether the next term begins before this one has had a working leader. */
 	var isLostTerm = ({ leader, toUs, term }, { terms }) => leader === null && terms.some((next) => next.fromUs === toUs && next.term > term);
+	/**
+	* Whether a server wears the crown in a period without a working leader. The winner that ends the period does not count, because its
+	* followers are about to hear from it.
+	*/
+	function hasIdleLeader({ fromUs, toUs }, { lanes, terms }) {
+		const next = terms.find((span) => span.fromUs === toUs && span.leader !== null);
+		return lanes.spans.some((span) => span.role === "leader" && span.fromUs <= toUs && fromUs < span.toUs && (span.term !== next?.term || span.fromUs <= fromUs));
+	}
+	function lackOfTerm(span, data) {
+		if (!isLostTerm(span, data)) return null;
+		return hasIdleLeader(span, data) ? "no working leader" : "no leader";
+	}
 	/** A narrower election would look like a flaw at the edge of the next band. */
 	var LEAST_ELECTION = 3;
 	/** One lane for all servers, as in Figure 5 of the paper. */
@@ -22391,18 +22181,20 @@ ${[...lines, ...below].join("\n")}
 			return {
 				...span,
 				look,
-				texts: termTexts(sheet.ui, span, isLostTerm(span, data), withTerms)
+				texts: termTexts(sheet.ui, span, lackOfTerm(span, data), withTerms)
 			};
 		});
 		const isVisible = (one) => one.look !== "candidate" || sheet.box(one, row).width >= LEAST_ELECTION;
 		drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 	}
-	/** A thin bar above the lane continues the band of a leader that no majority follows any more, for as long as it has its crown. */
-	function drawStaleLeaders(sheet, row, { lanes, terms }) {
-		for (const { role, term, toUs } of lanes.spans) {
+	/** A thin bar above the lane shows a leader that no majority follows any more, or ever did, for as long as it has its crown. */
+	function drawStaleLeaders(sheet, row, data) {
+		for (const { role, term, fromUs, toUs } of data.lanes.spans) {
 			if (role !== "leader") continue;
+			const own = data.terms.findLast((span) => span.term === term);
+			if (!own || own.leader === null && !isLostTerm(own, data)) continue;
 			const stale = {
-				fromUs: terms.findLast((span) => span.term === term && span.leader !== null)?.toUs ?? toUs,
+				fromUs: own.leader === null ? fromUs : own.toUs,
 				toUs
 			};
 			if (stale.fromUs < toUs && sheet.shows(stale)) sheet.band(sheet.box(stale, {
@@ -22501,7 +22293,6 @@ ${[...lines, ...below].join("\n")}
 		});
 		return round$1(Math.min(x, left + Math.max(width / 2, width - NOTE_MARGIN)));
 	}
-	var hasStaleLeader = ({ fromUs }, { lanes }) => lanes.spans.some((span) => span.role === "leader" && span.fromUs <= fromUs && fromUs < span.toUs);
 	/** Among more outages than this, nobody could tell which one a length belongs to. */
 	var MOST_LABELS$1 = 20;
 	/** The longest come first, so that they get the room for a label. */
@@ -22513,7 +22304,7 @@ ${[...lines, ...below].join("\n")}
 				outage,
 				box: sheet.box(outage, row),
 				within: [before ? sheet.x(before.toUs) : 0, after ? sheet.x(after.fromUs) : sheet.scale.right],
-				texts: shown.length > MOST_LABELS$1 ? [] : outageTexts(sheet.ui, outage, hasStaleLeader(outage, data))
+				texts: shown.length > MOST_LABELS$1 ? [] : outageTexts(sheet.ui, outage, hasIdleLeader(outage, data))
 			};
 		});
 		const lengthOf = ({ outage }) => outage.toUs - outage.fromUs;
@@ -23348,7 +23139,7 @@ ${[...lines, ...below].join("\n")}
 	init_server_names();
 	init_fields();
 	init_scene();
-	var { pictures, controls, theme, caption, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, comment, atUs, playing, speed, window: zoom$1, logFrom, selection } = FIELDS$1.common;
+	var { pictures, controls, theme, caption, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment, atUs, playing, speed, window: zoom$1, logFrom, selection } = FIELDS$1.common;
 	/** The fields that belong in a figure's text. Others, such as an open dialog, describe somebody's screen. */
 	var TEXT_FIELDS = [
 		pictures,
@@ -23375,6 +23166,7 @@ ${[...lines, ...below].join("\n")}
 			isBrief,
 			deciding,
 			isPointed,
+			ruleEvent,
 			comment
 		]
 	];
@@ -23642,7 +23434,7 @@ ${[...lines, ...below].join("\n")}
 	var darker = .7;
 	var brighter = 1 / darker;
 	var reI = "\\s*([+-]?\\d+)\\s*", reN = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)\\s*", reP = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)%\\s*", reHex = /^#([0-9a-f]{3,8})$/, reRgbInteger = new RegExp(`^rgb\\(${reI},${reI},${reI}\\)$`), reRgbPercent = new RegExp(`^rgb\\(${reP},${reP},${reP}\\)$`), reRgbaInteger = new RegExp(`^rgba\\(${reI},${reI},${reI},${reN}\\)$`), reRgbaPercent = new RegExp(`^rgba\\(${reP},${reP},${reP},${reN}\\)$`), reHslPercent = new RegExp(`^hsl\\(${reN},${reP},${reP}\\)$`), reHslaPercent = new RegExp(`^hsla\\(${reN},${reP},${reP},${reN}\\)$`);
-	var named$3 = {
+	var named$4 = {
 		aliceblue: 0xf0f8ff,
 		antiquewhite: 0xfaebd7,
 		aqua: 65535,
@@ -23821,7 +23613,7 @@ ${[...lines, ...below].join("\n")}
 	function color(format) {
 		var m, l;
 		format = (format + "").trim().toLowerCase();
-		return (m = reHex.exec(format)) ? (l = m[1].length, m = parseInt(m[1], 16), l === 6 ? rgbn(m) : l === 3 ? new Rgb(m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, (m & 15) << 4 | m & 15, 1) : l === 8 ? rgba(m >> 24 & 255, m >> 16 & 255, m >> 8 & 255, (m & 255) / 255) : l === 4 ? rgba(m >> 12 & 15 | m >> 8 & 240, m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, ((m & 15) << 4 | m & 15) / 255) : null) : (m = reRgbInteger.exec(format)) ? new Rgb(m[1], m[2], m[3], 1) : (m = reRgbPercent.exec(format)) ? new Rgb(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, 1) : (m = reRgbaInteger.exec(format)) ? rgba(m[1], m[2], m[3], m[4]) : (m = reRgbaPercent.exec(format)) ? rgba(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, m[4]) : (m = reHslPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, 1) : (m = reHslaPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, m[4]) : named$3.hasOwnProperty(format) ? rgbn(named$3[format]) : format === "transparent" ? new Rgb(NaN, NaN, NaN, 0) : null;
+		return (m = reHex.exec(format)) ? (l = m[1].length, m = parseInt(m[1], 16), l === 6 ? rgbn(m) : l === 3 ? new Rgb(m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, (m & 15) << 4 | m & 15, 1) : l === 8 ? rgba(m >> 24 & 255, m >> 16 & 255, m >> 8 & 255, (m & 255) / 255) : l === 4 ? rgba(m >> 12 & 15 | m >> 8 & 240, m >> 8 & 15 | m >> 4 & 240, m >> 4 & 15 | m & 240, ((m & 15) << 4 | m & 15) / 255) : null) : (m = reRgbInteger.exec(format)) ? new Rgb(m[1], m[2], m[3], 1) : (m = reRgbPercent.exec(format)) ? new Rgb(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, 1) : (m = reRgbaInteger.exec(format)) ? rgba(m[1], m[2], m[3], m[4]) : (m = reRgbaPercent.exec(format)) ? rgba(m[1] * 255 / 100, m[2] * 255 / 100, m[3] * 255 / 100, m[4]) : (m = reHslPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, 1) : (m = reHslaPercent.exec(format)) ? hsla(m[1], m[2] / 100, m[3] / 100, m[4]) : named$4.hasOwnProperty(format) ? rgbn(named$4[format]) : format === "transparent" ? new Rgb(NaN, NaN, NaN, 0) : null;
 	}
 	function rgbn(n) {
 		return new Rgb(n >> 16 & 255, n >> 8 & 255, n & 255, 1);
@@ -24769,6 +24561,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/diagrams/chart/quantities.ts
 	init_engine$1();
+	init_ways_to_read();
 	/** A number with its thousands grouped: `6,000`. The command line draws charts too, and has no `Intl`. */
 	var whole = (value) => String(Number(value.toFixed(3))).replace(/\B(?=(\d{3})+\b)/g, ",");
 	/** A value with its unit and at most three digits that matter: `287 ms`, `1.3 s`, `4.5`, `38 %`. */
@@ -25315,7 +25108,7 @@ ${[...lines, ...below].join("\n")}
 	/** If the largest value is so many times the smallest, the axis of a trend is logarithmic. */
 	var LOG_TREND = 60;
 	/** The shares that the keyboard visits. */
-	var STOPS = [
+	var STOPS$1 = [
 		.01,
 		.05,
 		.1,
@@ -25442,7 +25235,7 @@ ${[...lines, ...below].join("\n")}
 				index: next?.index ?? mark.index
 			};
 		}
-		const stops = form === "curves" ? STOPS : [
+		const stops = form === "curves" ? STOPS$1 : [
 			LOW,
 			MEDIAN,
 			HIGH
@@ -25750,7 +25543,6 @@ ${[...lines, ...below].join("\n")}
 	// www/style/cluster-layers.css?inline
 	var cluster_layers_default = "svg.cluster :is(.connection, .regions, .voters, .quorum, .round, .stores) {\n  pointer-events: none;\n}\n\nsvg.cluster .server .server-sign {\n  fill: var(--ink);\n  font-size: 11px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .is-steps-down {\n  fill: var(--warn);\n}\n\nsvg.cluster .server .is-two-leaders {\n  fill: var(--bad);\n}\n\nsvg.cluster .connection {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.6px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .connection.led {\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .connection:is(.broken, .down) .wire {\n  stroke: var(--line-strong);\n  stroke-width: 1.2px;\n  stroke-dasharray: 3 4;\n}\n\nsvg.cluster .connection.down .wire {\n  opacity: .5;\n}\n\nsvg.cluster .connection.one-way, svg.cluster .connection .sign {\n  stroke: var(--cut);\n  stroke-width: 1.8px;\n}\n\nsvg.cluster .island.region .land {\n  stroke: none;\n}\n\nsvg.cluster .regions text {\n  text-anchor: middle;\n  font-weight: 700;\n}\n\nsvg.cluster .regions .divide {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.6px;\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .voters {\n  --set: var(--accent);\n}\n\nsvg.cluster .voters.incoming {\n  --set: var(--warn);\n  text-anchor: end;\n}\n\nsvg.cluster .voters.no-majority {\n  --set: var(--bad);\n}\n\nsvg.cluster .voters .set {\n  fill: var(--set);\n  fill-opacity: .07;\n  stroke: var(--set);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster .voters .set.on-land {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .voters.incoming .set {\n  stroke-dasharray: 4 3;\n}\n\nsvg.cluster .voters text {\n  fill: var(--set);\n  font-size: 11.5px;\n  font-weight: 600;\n}\n\nsvg.cluster .voters .dot {\n  fill: none;\n  stroke: var(--set);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .voters .dot.counted {\n  fill: var(--set);\n}\n\nsvg.cluster .quorum .set {\n  fill: var(--term);\n  fill-opacity: .1;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.cluster .quorum .set.on-land {\n  fill: none;\n}\n\nsvg.cluster .quorum.of-election .set {\n  stroke-dasharray: 5 3;\n}\n\nsvg.cluster .quorum text, svg.cluster .round-label {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .quorum.in-both text {\n  fill: var(--ink);\n}\n\nsvg.cluster .round path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.7px;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .round .tip {\n  fill: var(--term);\n}\n\nsvg.cluster .round.answer .shaft {\n  stroke-dasharray: 3 3;\n}\n\nsvg.cluster .round.bulky .shaft {\n  stroke-width: 5px;\n  stroke-linecap: round;\n}\n\nsvg.cluster :is(.round, .round-label).granted {\n  --term: var(--good);\n  --term-line: var(--term);\n  --term-text: var(--good);\n}\n\nsvg.cluster :is(.round, .round-label).refused {\n  --term: var(--bad);\n  --term-line: var(--term);\n  --term-text: var(--bad);\n}\n\nsvg.cluster .round.is-flying .tip {\n  fill: var(--card);\n}\n\nsvg.cluster .round.is-lost .tip {\n  stroke: var(--cut);\n  stroke-width: 2px;\n}\n\nsvg.cluster .stores {\n  text-anchor: middle;\n}\n\nsvg.cluster .stores .volatile {\n  fill: var(--warn-soft);\n  stroke: light-dark(#ecd2b2, #5c4223);\n}\n\nsvg.cluster .stores .volatile.wiped {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .stores .durable {\n  fill: var(--quiet);\n  stroke: var(--ink-soft);\n  stroke-width: 1.1px;\n}\n\nsvg.cluster :is(.stores, .stores-legend) .note {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .stores .syncing {\n  fill: var(--warn);\n}\n\nsvg.cluster .stores-legend .heading, svg.cluster .stores :is(.syncing, .of-term) {\n  font-weight: 700;\n}\n\nsvg.cluster .last-entry {\n  fill: var(--term-text);\n}\n\nsvg.cluster .last-entry .content {\n  font-family: var(--mono);\n}\n\nsvg.cluster .last-entry .term-divider {\n  stroke: var(--term-line);\n  opacity: .5;\n}\n\nsvg.cluster .last-entry.open .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n  stroke-dasharray: 3.5 2.5;\n}\n\nsvg.cluster .last-entry.committed {\n  fill: var(--on-term);\n}\n\nsvg.cluster .last-entry.committed .body {\n  fill: var(--term);\n}\n\nsvg.cluster .last-entry.committed .term-divider {\n  stroke: var(--on-term);\n}\n";
 	// www/trace-queries/members.ts
-	init_members();
 	/** From the start of the run until `toUs`. */
 	function memberHistory(source, toUs) {
 		const began = source.events(0, 1)[0]?.event;
@@ -25791,160 +25583,10 @@ ${[...lines, ...below].join("\n")}
 			changes
 		};
 	}
+	var init_members = __esmMin((() => {
+		init_members$1();
+	}));
 	// www/trace-queries/excerpt.ts
-	init_transmission();
-	init_format();
-	/** The engine decodes its trace in chunks of this many events. */
-	var CHUNK$2 = 512;
-	/** A step has a few dozen events, and converting a whole chunk to objects for them would take a twentieth of an edit. */
-	var SMALL_CHUNK = 32;
-	/** Reading this many events takes about half a second, and no diagram could show more. */
-	var MAX_EVENTS = 1e5;
-	/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
-	var TraceExcerpt = class TraceExcerpt {
-		source;
-		events = [];
-		#chunks = /* @__PURE__ */ new Map();
-		#facts = /* @__PURE__ */ new Map();
-		/** All that were looked up, by the number of the event that sent them. */
-		#messages = /* @__PURE__ */ new Map();
-		#inside = /* @__PURE__ */ new Set();
-		#first;
-		#toUs;
-		#op;
-		#chunkSize = CHUNK$2;
-		#changes = [];
-		/** In the order of sending. */
-		messages = [];
-		/** Whether events are left to read. */
-		isCutShort = true;
-		/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
-		constructor(source, first, toUs, op) {
-			this.source = source;
-			this.#first = first;
-			this.#toUs = toUs;
-			this.#op = op;
-		}
-		/** The run must be simulated up to the start of the range. */
-		static between(source, { fromUs, toUs }) {
-			return new TraceExcerpt(source, firstSeqAt(source, fromUs), toUs);
-		}
-		/** Simulates and reads on, until the excerpt is complete or has this many events. */
-		*read(count = MAX_EVENTS) {
-			const { source, events } = this;
-			if (this.#chunks.size === 0 && count < CHUNK$2 / 2) this.#chunkSize = SMALL_CHUNK;
-			while (this.isCutShort && events.length < count) {
-				const seq = this.#first + events.length;
-				if (events.length % CHUNK$2 === 0) {
-					yield events.length / MAX_EVENTS;
-					yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK$2);
-				}
-				const next = this.event(seq);
-				if (next === null || next.atUs > this.#toUs) {
-					this.isCutShort = false;
-					break;
-				}
-				events.push(next);
-				this.#track(next);
-				if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
-			}
-			this.messages = [...this.#inside].filter((one) => !isSuppressed(one)).sort((a, b) => a.sent.seq - b.sent.seq);
-			return this;
-		}
-		/** Whether a message is sent, held, delivered or lost during the excerpt. */
-		has(message) {
-			return this.#inside.has(message);
-		}
-		/** The fraction of the excerpt that lies before an event. */
-		progressAt({ seq }) {
-			return (seq - this.#first) / this.events.length;
-		}
-		/** Any event of the trace, also outside the excerpt. */
-		event(seq) {
-			if (seq === null || seq < 0) return null;
-			const first = seq - seq % this.#chunkSize;
-			const chunk = this.#chunks.get(first) ?? this.source.events(first, this.#chunkSize);
-			this.#chunks.set(first, chunk);
-			return chunk[seq - first] ?? null;
-		}
-		/** The events before this one, the latest first. */
-		*before({ seq }) {
-			for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
-		}
-		/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
-		triggerOf(event) {
-			for (let at = event; at !== null; at = this.event(at.cause)) {
-				const { type } = at.event;
-				if (type === "Delivered") return this.#message(at.cause);
-				if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
-			}
-			return null;
-		}
-		/** The change that an event `ConfigurationChanged` makes, if any. */
-		memberChange({ seq }) {
-			if ((this.#changes.at(-1)?.seq ?? 0) < seq) this.#changes = memberHistory(this.source, this.#toUs).changes;
-			return this.#changes.find((change) => change.seq === seq);
-		}
-		#message(seq) {
-			const sent = this.event(seq);
-			if (sent === null) return null;
-			const known = this.#messages.get(sent.seq);
-			if (known) return known;
-			const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
-			const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
-			if (!packet) return null;
-			const [from, to] = endsOf(packet);
-			const next = this.event(sent.seq + 1);
-			const isHeld = next?.event.type === "Held" && next.cause === sent.seq;
-			const { seq: _, answers, ...facts } = this.#factsAt(sent.seq);
-			const arrival = this.event(answers);
-			const request = arrival && this.#ended(arrival);
-			const message = {
-				...facts,
-				packet,
-				from,
-				to,
-				sent,
-				end: null,
-				isHeld,
-				request
-			};
-			const op = carriedOperation(packet);
-			if (op !== void 0) message.words = this.source.operation(op)?.words;
-			if (namesNoLeader(message) && sent.cause === answers) message.isHandingOver = this.source.roleAt(sent.seq, serverNumber(from))?.role === "leader";
-			this.#messages.set(sent.seq, message);
-			return message;
-		}
-		#track(event) {
-			const { type } = event.event;
-			let message = null;
-			if (type === "Sent" || type === "Duplicated") message = this.#message(event.seq);
-			else if (type === "Delivered" || type === "Lost") message = this.#ended(event);
-			else if (type === "Held") message = this.#message(event.cause);
-			if (message === null) return;
-			message.isHeld ||= type === "Held";
-			this.#inside.add(message);
-		}
-		/** The message that this event delivers or loses, with what that tells about it. */
-		#ended(end) {
-			const message = this.#message(end.cause);
-			if (message === null) return null;
-			const { purpose, isHeartbeat, hasEffect, stepLoss } = this.#factsAt(end.seq) ?? message;
-			return Object.assign(message, {
-				end,
-				purpose,
-				isHeartbeat,
-				hasEffect,
-				stepLoss
-			});
-		}
-		#factsAt(seq) {
-			const first = seq - seq % this.#chunkSize;
-			const chunk = this.#facts.get(first) ?? new Map(this.source.messages(first, this.#chunkSize).map((one) => [one.seq, one]));
-			this.#facts.set(first, chunk);
-			return chunk.get(seq);
-		}
-	};
 	/** The messages of the steps that overlap a range. It skips waits, which can be very long. */
 	function* messagesOfActions(source, range) {
 		const found = /* @__PURE__ */ new Map();
@@ -25977,8 +25619,6 @@ ${[...lines, ...below].join("\n")}
 			default: return [serverName(packet.message.from), serverName(packet.message.to)];
 		}
 	}
-	/** The client and the number with which a command begins, such as `C1.7`. */
-	var idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
 	function carriedOperation(message) {
 		const packet = unwrapped(message);
 		if (packet.type === "Request" || packet.type === "Query") return packet.op;
@@ -25995,13 +25635,175 @@ ${[...lines, ...below].join("\n")}
 		const seq = find();
 		return seq !== null && (source.events(seq, 1)[0]?.atUs ?? 0) <= toUs ? seq : null;
 	}
-	/** Whether it is a heartbeat that is not part of a scenario's step. */
-	var isSuppressed = ({ end }) => end?.event.type === "Lost" && end.event.because === "suppressed";
+	var CHUNK$2, SMALL_CHUNK, MAX_EVENTS, TraceExcerpt, idOf, isSuppressed;
+	var init_excerpt = __esmMin((() => {
+		init_transmission();
+		init_sliced();
+		init_format();
+		init_members();
+		/** The engine decodes its trace in chunks of this many events. */
+		CHUNK$2 = 512;
+		/** A step has a few dozen events, and converting a whole chunk to objects for them would take a twentieth of an edit. */
+		SMALL_CHUNK = 32;
+		/** Reading this many events takes about half a second, and no diagram could show more. */
+		MAX_EVENTS = 1e5;
+		/** Consecutive events of a trace, and the messages that are sent or arrive during them. */
+		TraceExcerpt = class TraceExcerpt {
+			source;
+			events = [];
+			#chunks = /* @__PURE__ */ new Map();
+			#facts = /* @__PURE__ */ new Map();
+			/** All that were looked up, by the number of the event that sent them. */
+			#messages = /* @__PURE__ */ new Map();
+			#inside = /* @__PURE__ */ new Set();
+			#first;
+			#toUs;
+			#op;
+			#chunkSize = CHUNK$2;
+			#changes = [];
+			/** In the order of sending. */
+			messages = [];
+			/** Whether events are left to read. */
+			isCutShort = true;
+			/** From the event `first` until a time, or until the operation `op` ends. It is empty until {@link read} is called. */
+			constructor(source, first, toUs, op) {
+				this.source = source;
+				this.#first = first;
+				this.#toUs = toUs;
+				this.#op = op;
+			}
+			/** The run must be simulated up to the start of the range. */
+			static between(source, { fromUs, toUs }) {
+				return new TraceExcerpt(source, firstSeqAt(source, fromUs), toUs);
+			}
+			/** Simulates and reads on, until the excerpt is complete or has this many events. */
+			*read(count = MAX_EVENTS) {
+				const { source, events } = this;
+				if (this.#chunks.size === 0 && count < CHUNK$2 / 2) this.#chunkSize = SMALL_CHUNK;
+				while (this.isCutShort && events.length < count) {
+					const seq = this.#first + events.length;
+					if (events.length % CHUNK$2 === 0) {
+						yield events.length / MAX_EVENTS;
+						yield* simulate(source, this.#toUs, () => source.eventCount() > seq + 2 * CHUNK$2);
+					}
+					const next = this.event(seq);
+					if (next === null || next.atUs > this.#toUs) {
+						this.isCutShort = false;
+						break;
+					}
+					events.push(next);
+					this.#track(next);
+					if (next.event.type === "Returned" && next.event.op === this.#op) this.isCutShort = false;
+				}
+				this.messages = [...this.#inside].filter((one) => !isSuppressed(one)).sort((a, b) => a.sent.seq - b.sent.seq);
+				return this;
+			}
+			/** Whether a message is sent, held, delivered or lost during the excerpt. */
+			has(message) {
+				return this.#inside.has(message);
+			}
+			/** The fraction of the excerpt that lies before an event. */
+			progressAt({ seq }) {
+				return (seq - this.#first) / this.events.length;
+			}
+			/** Any event of the trace, also outside the excerpt. */
+			event(seq) {
+				if (seq === null || seq < 0) return null;
+				const first = seq - seq % this.#chunkSize;
+				const chunk = this.#chunks.get(first) ?? this.source.events(first, this.#chunkSize);
+				this.#chunks.set(first, chunk);
+				return chunk[seq - first] ?? null;
+			}
+			/** The events before this one, the latest first. */
+			*before({ seq }) {
+				for (let at = seq - 1; at >= Math.max(0, seq - MAX_EVENTS); at--) yield this.event(at);
+			}
+			/** The message that this event delivers, or whose delivery led to it with no timer or disk in between. */
+			triggerOf(event) {
+				for (let at = event; at !== null; at = this.event(at.cause)) {
+					const { type } = at.event;
+					if (type === "Delivered") return this.#message(at.cause);
+					if (at !== event && type !== "Applied" && type !== "Committed" && type !== "Restored") break;
+				}
+				return null;
+			}
+			/** The change that an event `ConfigurationChanged` makes, if any. */
+			memberChange({ seq }) {
+				if ((this.#changes.at(-1)?.seq ?? 0) < seq) this.#changes = memberHistory(this.source, this.#toUs).changes;
+				return this.#changes.find((change) => change.seq === seq);
+			}
+			#message(seq) {
+				const sent = this.event(seq);
+				if (sent === null) return null;
+				const known = this.#messages.get(sent.seq);
+				if (known) return known;
+				const original = sent.event.type === "Duplicated" ? this.#message(sent.cause) : null;
+				const packet = sent.event.type === "Sent" ? sent.event.packet : original?.packet;
+				if (!packet) return null;
+				const [from, to] = endsOf(packet);
+				const next = this.event(sent.seq + 1);
+				const isHeld = next?.event.type === "Held" && next.cause === sent.seq;
+				const { seq: _, answers, ...facts } = this.#factsAt(sent.seq);
+				const arrival = this.event(answers);
+				const request = arrival && this.#ended(arrival);
+				const message = {
+					...facts,
+					packet,
+					from,
+					to,
+					sent,
+					end: null,
+					isHeld,
+					request
+				};
+				const op = carriedOperation(packet);
+				if (op !== void 0) message.words = this.source.operation(op)?.words;
+				if (namesNoLeader(message) && sent.cause === answers) message.isHandingOver = this.source.roleAt(sent.seq, serverNumber(from))?.role === "leader";
+				this.#messages.set(sent.seq, message);
+				return message;
+			}
+			#track(event) {
+				const { type } = event.event;
+				let message = null;
+				if (type === "Sent" || type === "Duplicated") message = this.#message(event.seq);
+				else if (type === "Delivered" || type === "Lost") message = this.#ended(event);
+				else if (type === "Held") message = this.#message(event.cause);
+				if (message === null) return;
+				message.isHeld ||= type === "Held";
+				this.#inside.add(message);
+			}
+			/** The message that this event delivers or loses, with what that tells about it. */
+			#ended(end) {
+				const message = this.#message(end.cause);
+				if (message === null) return null;
+				const { purpose, isHeartbeat, hasEffect, stepLoss } = this.#factsAt(end.seq) ?? message;
+				return Object.assign(message, {
+					end,
+					purpose,
+					isHeartbeat,
+					hasEffect,
+					stepLoss
+				});
+			}
+			#factsAt(seq) {
+				const first = seq - seq % this.#chunkSize;
+				const chunk = this.#facts.get(first) ?? new Map(this.source.messages(first, this.#chunkSize).map((one) => [one.seq, one]));
+				this.#facts.set(first, chunk);
+				return chunk.get(seq);
+			}
+		};
+		/** The client and the number with which a command begins, such as `C1.7`. */
+		idOf = (command) => /C\d+\.\d+/.exec(command)?.[0];
+		/** Whether it is a heartbeat that is not part of a scenario's step. */
+		isSuppressed = ({ end }) => end?.event.type === "Lost" && end.event.because === "suppressed";
+	}));
 	// www/trace-queries/lost-writes.ts
 	init_appearance();
 	init_transmission();
 	init_scenario();
+	init_sliced();
 	init_format();
+	init_excerpt();
 	/** The operations within a range of time that are lost at its end. */
 	function lostOperations(source, fromUs, toUs) {
 		const { lanes, lostWrites } = source.timelineLanes(fromUs, toUs, false);
@@ -26090,6 +25892,8 @@ ${[...lines, ...below].join("\n")}
 	}
 	var spokenLosses = (writes, ui) => writes.map(({ operation }) => labelOf$1(ui, "#: #", operationText(ui, operation), labelOf$1(ui, "acknowledged, then lost")));
 	// www/trace-queries/latest.ts
+	init_sliced();
+	init_excerpt();
 	/** Longer than most figures, so that one window is usually enough. */
 	var FIRST_WINDOW_US = 4e6;
 	/** The lanes of a range of time, from its end backwards, in windows so short that the engine leaves nothing out. */
@@ -26241,12 +26045,11 @@ ${[...lines, ...below].join("\n")}
 		return null;
 	}
 	// www/trace-queries/choice.ts
-	init_transmission();
 	/** Routine shows only if it is wanted, is held or refused, or is the result of a step. The order stays. */
 	function chooseMessages(messages, scenario, { isWanted, fits } = {}) {
 		const results = commitsOfSteps(messages, scenario);
 		const refused = new Set(messages.filter(isRefusal).map(({ request }) => request));
-		const isNews = (one) => !isLeftOut(one) && (!isRoutine$2(one) || one.isHeld || refused.has(one) || results.has(one));
+		const isNews = (one) => !isLeftOut(one) && (!isRoutine$3(one) || one.isHeld || refused.has(one) || results.has(one));
 		const news = messages.filter(isNews);
 		const chosen = messages.filter((one) => isNews(one) || isWanted?.(one, news));
 		if (!fits) return chosen;
@@ -26262,30 +26065,27 @@ ${[...lines, ...below].join("\n")}
 		for (const one of chosen.toSorted((a, b) => rankOf(a) - rankOf(b)).reverse()) if (fits(one, kept)) kept.push(one);
 		return chosen.filter((one) => kept.includes(one));
 	}
-	var confirmsRead = ({ purpose }) => purpose === "readRound";
-	/** That a step leaves out a server is how the story is told, and no event in it. */
-	var isLeftOut = ({ stepLoss }) => stepLoss === "leftOut";
-	/** The messages that arrive or are lost during a step, or are sent during it and do neither. */
-	var messagesOf = ({ result }, messages) => messages.filter(({ sent, end }) => result && result.fromUs <= (end ?? sent).atUs && (end ?? sent).atUs <= result.toUs);
 	/** A step is about its commits if a follower takes part in nothing else. After entries or their acknowledgements, they go without saying. */
 	function commitsOfSteps(messages, { steps }) {
 		const found = steps.flatMap((step) => {
 			const own = messagesOf(step, messages);
 			const served = new Set(own.filter((one) => !isEmpty$1(one)).map(({ to }) => to));
 			const commits = own.filter((one) => one.purpose === "commit" && !served.has(one.to) && !isLeftOut(one));
-			const busy = new Set(own.filter((one) => !isRoutine$2(one)).flatMap(({ from, to }) => [from, to]));
+			const busy = new Set(own.filter((one) => !isRoutine$3(one)).flatMap(({ from, to }) => [from, to]));
 			return commits.some(({ to, hasEffect }) => hasEffect && !busy.has(to)) ? commits : [];
 		});
 		return new Set(found);
 	}
+	var confirmsRead, isLeftOut, messagesOf;
+	var init_choice = __esmMin((() => {
+		init_transmission();
+		confirmsRead = ({ purpose }) => purpose === "readRound";
+		/** That a step leaves out a server is how the story is told, and no event in it. */
+		isLeftOut = ({ stepLoss }) => stepLoss === "leftOut";
+		/** The messages that arrive or are lost during a step, or are sent during it and do neither. */
+		messagesOf = ({ result }, messages) => messages.filter(({ sent, end }) => result && result.fromUs <= (end ?? sent).atUs && (end ?? sent).atUs <= result.toUs);
+	}));
 	// www/trace-queries/deciding-values.ts
-	init_appearance();
-	init_words();
-	init_transmission();
-	/** A server notes what it makes of a message within this many events. */
-	var REACTION$1 = 6;
-	/** A voter's last entry is looked for this far before and after the candidate's. */
-	var NEAR_ENTRIES = 32;
 	/** The ways to add that value to a message's text, the longest first. None for an ordinary message. */
 	function textsWithValue(source, one, text, ui) {
 		const { packet, end, isHeld } = one;
@@ -26304,7 +26104,6 @@ ${[...lines, ...below].join("\n")}
 		const body = bodyOf(one);
 		return confirmsRead(one) && body && "round" in body && body.round > 0 ? labelOf$1(ui, "round #", body.round) : void 0;
 	}
-	var notesOn = (source, arrival) => source.events(arrival + 1, REACTION$1).flatMap(({ cause, event }) => cause === arrival && event.type === "Noted" ? event.note : []);
 	/** For a message that does not fit its receiver's term, votes or log. */
 	function conflictTexts(source, one, { to, term, body }, arrival, text, ui) {
 		const receiver = source.roleAt(arrival, to);
@@ -26338,17 +26137,19 @@ ${[...lines, ...below].join("\n")}
 		}
 		return [];
 	}
+	var REACTION$1, NEAR_ENTRIES, notesOn;
+	var init_deciding_values = __esmMin((() => {
+		init_appearance();
+		init_words();
+		init_transmission();
+		init_choice();
+		/** A server notes what it makes of a message within this many events. */
+		REACTION$1 = 6;
+		/** A voter's last entry is looked for this far before and after the candidate's. */
+		NEAR_ENTRIES = 32;
+		notesOn = (source, arrival) => source.events(arrival + 1, REACTION$1).flatMap(({ cause, event }) => cause === arrival && event.type === "Noted" ? event.note : []);
+	}));
 	// www/trace-queries/rounds.ts
-	init_appearance();
-	init_words();
-	init_transmission();
-	init_scenario();
-	init_say_lines();
-	init_results();
-	/** Enough for all rounds among nine servers, and few enough to read again in each frame. */
-	var MOST_EVENTS$2 = 500;
-	/** One for each direction of each link among nine servers. */
-	var MOST_FLIGHTS = 72;
 	/** The times of the author's sentences, and those of the steps' results where the author has stopped speaking or never speaks. */
 	function sentenceTimes(scenario) {
 		const { steps } = scenario;
@@ -26415,11 +26216,6 @@ ${[...lines, ...below].join("\n")}
 			return !votes.some(({ from, to }) => to === one.from && (from === one.to || down.includes(one.to))) && !asksAgain(one.from, one, messages);
 		});
 	}
-	var goesAlong = (one, other) => one.from === other.from && one.to === other.to;
-	var isReverse = (one, other) => one.from === other.to && one.to === other.from;
-	var asksForVote = (message) => hasType(message, "RequestVote", "PreVote");
-	/** Whether a candidate asks for votes after a message, as its real election does after its pre-vote. */
-	var asksAgain = (candidate, { sent }, all) => all.some((later) => later.from === candidate && later.sent.atUs > sent.atUs && asksForVote(later));
 	/** A snapshot implies the rejected appends that led to it, and those that go on until it arrives. */
 	function withoutRejectedAppends(messages) {
 		const snapshots = messages.filter((one) => hasType(one, "InstallSnapshot"));
@@ -26489,11 +26285,37 @@ ${[...lines, ...below].join("\n")}
 	function wordsOf$1(message, ui) {
 		return { text: messageText(ui, message) };
 	}
+	var MOST_EVENTS$2, MOST_FLIGHTS, goesAlong, isReverse, asksForVote, asksAgain;
+	var init_rounds = __esmMin((() => {
+		init_appearance();
+		init_past();
+		init_words();
+		init_transmission();
+		init_scenario();
+		init_sliced();
+		init_say_lines();
+		init_results();
+		init_choice();
+		init_deciding_values();
+		init_excerpt();
+		/** Enough for all rounds among nine servers, and few enough to read again in each frame. */
+		MOST_EVENTS$2 = 500;
+		/** One for each direction of each link among nine servers. */
+		MOST_FLIGHTS = 72;
+		goesAlong = (one, other) => one.from === other.from && one.to === other.to;
+		isReverse = (one, other) => one.from === other.to && one.to === other.from;
+		asksForVote = (message) => hasType(message, "RequestVote", "PreVote");
+		/** Whether a candidate asks for votes after a message, as its real election does after its pre-vote. */
+		asksAgain = (candidate, { sent }, all) => all.some((later) => later.from === candidate && later.sent.atUs > sent.atUs && asksForVote(later));
+	}));
 	// www/trace-queries/step-arrows.ts
 	init_appearance();
 	init_words();
 	init_transmission();
 	init_results();
+	init_choice();
+	init_excerpt();
+	init_rounds();
 	/** A step with more arrows does without those that the others imply. */
 	var FEW = 4;
 	/** The steps before the last one of a stop are drawn as long as there are no more arrows than this. */
@@ -26899,7 +26721,6 @@ ${[...lines, ...below].join("\n")}
 			return kept;
 		});
 	}
-	// www/pictures/readers-partitions.ts
 	var heights = memo();
 	/** The height of `ui`, or a greater one if the frame's partition would scale the cluster down. */
 	function legibleHeight(frame, ui) {
@@ -26928,6 +26749,8 @@ ${[...lines, ...below].join("\n")}
 	init_large_clusters();
 	init_scenario();
 	init_operation();
+	init_topics();
+	init_rounds();
 	var cluster_default$1 = {
 		about: "servers, clients and messages",
 		traits: {
@@ -27379,6 +27202,7 @@ ${[...lines, ...below].join("\n")}
 	init_legend();
 	init_types();
 	init_scenario();
+	init_frames();
 	/** The frames at a figure's stops, until they have shown all that a legend can explain; `null` if the figure can rest anywhere. */
 	function stopFrames(session, scene, { allStills, range, caseLabels }) {
 		const scenario = session.scenario();
@@ -28054,12 +27878,12 @@ ${[...lines, ...below].join("\n")}
 		return phrase$2("ReadIndex reads are never stale, but they wait for a leader that a majority confirms.");
 	}
 	var staleServers = ({ answers }) => answers.flatMap(({ servers, isStale }) => isStale ? servers : []).sort((a, b) => a - b);
-	var named$2 = (servers) => serverList(servers, "and", 5);
+	var named$3 = (servers) => serverList(servers, "and", 5);
 	function returned({ value, write }, { key }) {
 		if (value === null) return phrase$2("no value for #", verbatim(key ?? ""));
 		return write ? writeName(write) : verbatim(`${key}=${value}`);
 	}
-	var wouldReturn = (answer, reads) => phrase$2("# would return #.", named$2(answer.servers), returned(answer, reads));
+	var wouldReturn = (answer, reads) => phrase$2("# would return #.", named$3(answer.servers), returned(answer, reads));
 	function headline$1(reads) {
 		const { state, answers, write, key } = reads;
 		const [oldest, newest] = [answers[0], answers.at(-1)];
@@ -28070,25 +27894,28 @@ ${[...lines, ...below].join("\n")}
 		if (state === "Pending" && write) return [phrase$2("All would return # now, but *reads can differ if # commits.*", old, writeName(write))];
 		if (state === "Differ") return [phrase$2("*Two clients can read different values:* # from #, but # from #.", ...[
 			returned(newest, reads),
-			named$2(newest.servers),
+			named$3(newest.servers),
 			old,
-			named$2(oldest.servers)
+			named$3(oldest.servers)
 		])];
 		const [stale, alsoStale] = answers.filter(({ isStale }) => isStale);
 		if (!stale && reads.hasSpareServer) return [phrase$2("Every running member would return *#.*", old)];
 		if (!stale) return [phrase$2("Every running server would return *#.*", old)];
-		const who = named$2(staleServers(reads));
+		const who = named$3(staleServers(reads));
 		const warning = alsoStale ? phrase$2("# would return *stale values of #.*", who, verbatim(key ?? "")) : phrase$2("# would return #, *which is stale.*", who, returned(stale, reads));
 		if (newest.isStale) return [warning];
 		if (newest.servers.length <= 2) return [warning, wouldReturn(newest, reads)];
 		return [warning, phrase$2("Others would return #.", returned(newest, reads))];
 	}
 	// www/explain/in-language.ts
-	init_t();
-	init_format();
-	init_phrases();
-	/** `S1, S2 and S3` */
-	var tList = (names, last = "and") => t$3(listOf$1(shortList(names), last));
+	var tList;
+	var init_in_language = __esmMin((() => {
+		init_t();
+		init_format();
+		init_phrases();
+		/** `S1, S2 and S3` */
+		tList = (names, last = "and") => t$3(listOf$1(shortList(names), last));
+	}));
 	// www/explain/entry-fate.ts
 	/** `#` stands for the answer's rule, or else for its servers. */
 	var FATE_REASONS = {
@@ -28370,7 +28197,7 @@ ${[...lines, ...below].join("\n")}
 				label: textOf([phrase$2(line.label ?? LINES[id].label)]),
 				text: plainText(parts),
 				parts,
-				sentences: sentencesOf(line, vocabulary),
+				sentences: sentencesOf$1(line, vocabulary),
 				note: line.note ? textOf([line.note]) : "",
 				tone: line.tone,
 				reasons: reasons.filter((reason) => reason !== ""),
@@ -28384,7 +28211,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	var isAllWell = (lines) => lines.every(({ isQuiet }) => isQuiet);
 	var gistOf = ({ sentences, lastClause }) => JSON.stringify([sentences, lastClause]);
-	function sentencesOf({ sentences, lastClause }, vocabulary) {
+	function sentencesOf$1({ sentences, lastClause }, vocabulary) {
 		const all = sentences.map((sentence) => partsOf$1({ sentences: [sentence] }, vocabulary));
 		return lastClause ? [...all, partsOf$1({
 			sentences: [],
@@ -28436,7 +28263,6 @@ ${[...lines, ...below].join("\n")}
 	var linesOf$1 = (analysis, ui) => analysis ? analysisLines(analysis, vocabularyOf(ui)) : [];
 	// www/style/findings.css?inline
 	var findings_default = ".findings-picture text {\n  fill: var(--ink);\n  unicode-bidi: plaintext;\n}\n\n.findings-picture .finding-question {\n  font-weight: 700;\n}\n\n.findings-picture .finding-aside {\n  fill: var(--ink-soft);\n}\n\n.findings-picture .finding-rule-box {\n  fill: var(--accent-soft);\n}\n\n.findings-picture .finding-bar {\n  fill: var(--line-strong);\n}\n\n.findings-picture .finding-text .mention {\n  fill: var(--ink);\n  font-weight: 650;\n}\n\n.findings-picture .finding-bar.tone-good, .findings-picture .finding-text .tone-good {\n  fill: var(--good);\n}\n\n.findings-picture .finding-bar.tone-warning, .findings-picture .finding-text .tone-warning {\n  fill: var(--warn);\n}\n\n.findings-picture .finding-bar.tone-bad, .findings-picture .finding-text .tone-bad {\n  fill: var(--bad);\n}\n\n.findings {\n  text-align: start;\n  line-height: 1.4;\n  container-type: inline-size;\n}\n\n.finding {\n  border-inline-start: 3px solid var(--tone, var(--line-strong));\n  margin-top: 4px;\n  padding-inline-start: 10px;\n}\n\n.finding.tone-good {\n  --tone: var(--good);\n}\n\n.finding.tone-warning {\n  --tone: var(--warn);\n}\n\n.finding.tone-bad {\n  --tone: var(--bad);\n}\n\n.finding b {\n  color: var(--tone, inherit);\n  font-weight: 650;\n}\n\n.finding-row {\n  outline-offset: -2px;\n  padding: 2px 1em 2px 0;\n  list-style: none;\n  display: block;\n  position: relative;\n}\n\n.findings summary {\n  cursor: pointer;\n}\n\nsummary .finding-note:after {\n  content: \"\";\n  border: solid var(--ink-soft);\n  border-width: 0 1.5px 1.5px 0;\n  width: .4em;\n  height: .4em;\n  margin: .55em .5em 0;\n  position: absolute;\n  rotate: 45deg;\n}\n\n[open] > summary .finding-note:after {\n  margin-top: .75em;\n  rotate: 225deg;\n}\n\n.finding-label, .finding-note, .finding p, .story-analysis > small, .story-answer > small {\n  color: var(--ink-soft);\n  font-size: .875em;\n}\n\n.finding-label {\n  margin-inline-end: .3em;\n}\n\n.finding p {\n  margin: 0;\n}\n\n.finding-comment {\n  margin: 8px 0 0;\n  font-style: italic;\n}\n\n.finding-comment .finding-label {\n  margin-inline-end: .3em;\n  font-style: normal;\n  display: inline;\n}\n\n.finding-sentence {\n  color: inherit;\n  text-wrap: pretty;\n  margin: 0;\n  line-height: 1.45;\n}\n\n.finding-sentence > .finding-label {\n  font-size: max(12px, .75em);\n  display: block;\n}\n\n.finding-rule {\n  background: var(--accent-soft);\n  color: inherit;\n  border-radius: 8px;\n  margin: 12px 0 0;\n  padding: 8px 12px;\n  font-size: max(14px, .875em);\n  line-height: 1.4;\n}\n\n.finding-rule > b {\n  color: var(--accent);\n  margin-inline-end: .3em;\n}\n\n.finding-rule a {\n  color: var(--accent);\n  white-space: nowrap;\n}\n\n.finding-rule + .findings, .finding-sentence + .findings {\n  margin-top: 10px;\n}\n\n.findings-rest > summary {\n  width: fit-content;\n  color: var(--accent);\n  padding-block: 6px;\n  font-size: .875em;\n}\n\n.story-analysis {\n  margin-top: 12px;\n  font-size: .9375em;\n}\n\n.story-answer {\n  max-width: 56em;\n  margin-top: 10px;\n  font-size: 1.0625em;\n}\n\n@container (width < 560px) {\n  .story-answer .finding-label {\n    display: block;\n  }\n\n  .story-analysis {\n    font-size: .875em;\n    line-height: 1.35;\n  }\n\n  .story-analysis > small {\n    display: none;\n  }\n}\n\n@container (width >= 560px) {\n  .finding-row {\n    align-items: baseline;\n    display: flex;\n  }\n\n  .finding-label {\n    flex: 0 0 12.5em;\n    margin: 0;\n  }\n\n  .finding p {\n    margin-inline-start: 12.5em;\n  }\n}\n";
-	// www/pictures/on-demand/analysis.ts
 	init_fields();
 	var analysis_default = {
 		about: "whether the cluster can commit, who can lead next, which writes are safe, and whether a read can be stale",
@@ -28490,9 +28316,10 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/explain/read-reasons.ts
-	init_settings();
+	init_settings$1();
 	init_t();
 	init_format();
+	init_in_language();
 	init_quorum();
 	init_rules_off();
 	init_stale_answer();
@@ -28571,44 +28398,56 @@ ${[...lines, ...below].join("\n")}
 			kind: "no-server",
 			server
 		};
+		const asked = read.messages.filter(({ from }) => from === client).map(({ to }) => to);
+		const hasRetried = asked.some((id) => id !== server);
 		const silence = silenceOf(trial);
-		const named = read.messages.find(({ from, to }) => from === client && near.includes(to))?.to;
-		if (named === void 0) return {
+		const unheard = {
 			kind: "unheard",
 			server,
-			silence
+			silence,
+			hasRetried
 		};
+		const heard = asked.filter((id) => near.includes(id));
+		const [named] = heard;
+		if (named === void 0 || way === "stale" || heard.some((id) => hasMajority(frame, id))) return unheard;
+		const reached = reachedBy(frame, named).filter((id) => id !== named);
 		const lack = lackOf(named, trial);
-		if (way !== "stale" && (way !== "leader-local" || lack === "no leader") && !near.some((id) => hasMajority(frame, id))) return {
+		return lack === "no leader" || way !== "leader-local" && (hasRetried || silence !== "not-leader") ? {
 			kind: "no-majority",
 			server: named,
-			reached: reachedBy(frame, named).filter((id) => id !== named),
+			reached,
 			lack
-		};
-		return refusalsOf(trial).length > 0 ? {
-			kind: "no-leader",
-			server
-		} : {
-			kind: "unheard",
-			server,
-			silence
-		};
+		} : unheard;
 	}
 	function lackOf(server, { way, frame }) {
-		const leader = frame.servers.find(({ id, role }) => id === server && role === "leader");
-		if (!leader) return "no leader";
+		const leaders = leadersOf$1(frame);
+		const leader = leaders.find(({ id }) => id === server);
+		if (!leader) return leaders.length > 0 ? null : "no leader";
 		if (way !== "lease") return null;
 		if (settingValue(frame.settings, "stickiness") === "off") return "leases off";
 		const answered = leader.progress.filter(({ matchIndex }) => matchIndex > 0).map((one) => one.server);
 		return isMajority$1(majorities(leader.configuration, [server, ...answered])) ? "lease expired" : "no lease";
 	}
-	var refusalsOf = ({ read, question }) => read.messages.filter(({ to, success }) => to === question.client && success === false);
+	/** `null` unless the asked server has refused. Its reply gives no cause, so that comes from its state when it replied. */
+	function refusalOf({ read, question: { client, server }, frame, frameAt }) {
+		const refusals = read.messages.filter(({ kind, success }) => kind === "Response" && success === false);
+		const own = refusals.find(({ from, to }) => from === server && to === client);
+		if (!own || own.lost || own.arrivesUs > read.endedUs) return null;
+		if (refusals.some(({ to, arrivesUs }) => to === server && arrivesUs <= own.sentUs)) return "refuses";
+		const then = frameAt(own.sentUs).servers.find(({ id }) => id === server);
+		if (then?.role === "leader") return then.transfer ? "hands-over" : "refuses";
+		return leadersOf$1(frame).some(({ id }) => id === server) ? "stepped-down" : "not-leader";
+	}
 	function silenceOf(trial) {
-		const { frame, question } = trial;
+		const { frame, question, read } = trial;
+		const refusal = refusalOf(trial);
+		if (refusal) return refusal;
 		const asked = frame.servers.find(({ id }) => id === question.server);
-		if (refusalsOf(trial).some(({ from }) => from === question.server)) return "refuses";
 		if (!asked?.up) return "down";
 		if (asked.paused) return "paused";
+		const isPassedOn = read.messages.filter(({ from }) => from === asked.id).some(({ kind }) => kind === "ReadIndex" || kind === "Request" || kind === "Query");
+		const hasHeard = read.messages.some(({ to, success, lost, arrivesUs }) => to === asked.id && success && !lost && arrivesUs <= read.endedUs);
+		if (isPassedOn && !hasHeard) return "asks-leader";
 		const later = frameWithClient(trial);
 		return later.servers.some(({ id, up, paused }) => id === asked.id && (!up || paused)) || reachedBy(later, question.client).includes(asked.id) ? "silent" : "apart";
 	}
@@ -28640,8 +28479,10 @@ ${[...lines, ...below].join("\n")}
 			case "busy": return t$3("# is still busy", client);
 			case "no-server": return t$3("# reaches no running server", client);
 			case "no-majority": return reason.lack === null ? reachText(server, reason.reached) : t$3("#: #", t$3(reason.lack), reachText(server, reason.reached));
-			case "no-leader": return t$3("# finds no leader that answers", client);
-			case "unheard": return silenceText(reason.silence, question);
+			case "unheard": {
+				const silence = silenceText(reason.silence, question);
+				return reason.hasRetried ? t$3("#; retries fail", silence) : silence;
+			}
 		}
 	}
 	function staleText(server, cause) {
@@ -28650,10 +28491,17 @@ ${[...lines, ...below].join("\n")}
 		return t$3("# has only the old value", server);
 	}
 	function silenceText(silence, { client, server }) {
-		if (silence === "apart") return t$3("# cannot reach #", client, server);
-		if (silence === "refuses") return t$3("# is not leader", server);
-		if (silence === "silent") return t$3("# is silent", server);
-		return t$3(silence === "down" ? "# is down" : "# is paused", server);
+		switch (silence) {
+			case "apart": return t$3("# cannot reach #", client, server);
+			case "down": return t$3("# is down", server);
+			case "paused": return t$3("# is paused", server);
+			case "asks-leader": return t$3("# waits for its leader", server);
+			case "silent": return t$3("# is silent", server);
+			case "not-leader": return t$3("# is not leader", server);
+			case "stepped-down": return t$3("# has stepped down", server);
+			case "hands-over": return t$3("# is handing over", server);
+			case "refuses": return t$3("# refuses", server);
+		}
 	}
 	/** More names than this are counted. */
 	var MOST_NAMED$2 = 2;
@@ -28669,6 +28517,7 @@ ${[...lines, ...below].join("\n")}
 	init_operation_result();
 	init_phrases();
 	init_stale_sentence();
+	init_ways_to_read();
 	init_wording();
 	var verdictOf$1 = ({ outcome, missed }) => outcome?.type !== "Ok" ? "unanswered" : missed === null ? "fresh" : "stale";
 	var having = (verdict, rows) => rows.filter(({ read }) => verdictOf$1(read) === verdict);
@@ -28758,7 +28607,8 @@ ${[...lines, ...below].join("\n")}
 		const key = verbatim(question.key);
 		if (freshValues(rows).length > 1) return [phraseOf("# is being written, and a read during a write may return the old or the new value", key)];
 		const has = (kind) => rows.some(({ reason }) => reason.kind === kind);
-		const waiting = having("unanswered", rows).at(-1);
+		const unanswered = having("unanswered", rows);
+		const waiting = unanswered.findLast(({ reason }) => reason.kind === "no-majority") ?? unanswered.at(-1);
 		if (waiting?.reason.kind === "no-majority") {
 			const { server, reached } = waiting.reason;
 			const reach = phraseOf("#, so it has no majority", printed(reachText(server, reached)));
@@ -28854,6 +28704,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/diagrams/compare.ts
 	init_lit_html();
+	init_ways_to_read();
 	init_t();
 	init_appearance();
 	init_geometry();
@@ -28942,7 +28793,7 @@ ${[...lines, ...below].join("\n")}
 		};
 	}
 	// www/scenario/read-question.ts
-	init_settings();
+	init_settings$1();
 	init_quorum();
 	init_t();
 	init_commands();
@@ -29024,6 +28875,7 @@ ${[...lines, ...below].join("\n")}
 	init_engine$1();
 	init_format();
 	init_quorum();
+	init_ways_to_read();
 	init_engine();
 	/** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
 	var suitsASplit = (frame) => currentConfiguration(frame).voters.length >= 3 && frame.servers.length <= 9;
@@ -29114,6 +28966,7 @@ ${[...lines, ...below].join("\n")}
 	var isChinese = (lang) => /^zh([-_](CN|SG|Hans([-_]\w+)?))?(\.UTF-?8)?$/i.test(lang);
 	// www/pictures/on-demand/compare.ts
 	init_lit_html();
+	init_sliced();
 	init_fields();
 	var compare_default = {
 		about: "what each read mode returns at `at`, or else at the end. `read=\"C1.S1.x\"` chooses the read, and `modes` the rows.",
@@ -29181,7 +29034,7 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/on-demand/costs.ts
 	init_lit_html();
 	init_appearance();
-	init_settings();
+	init_settings$1();
 	init_format();
 	init_quorum();
 	/** A round trip of this time fills its row. It is fixed, so that bars of different moments can be compared. */
@@ -29293,9 +29146,11 @@ ${[...lines, ...below].join("\n")}
 	init_format();
 	init_operation();
 	init_operation_result();
+	init_setting_text();
 	init_engine();
+	init_phrase();
 	init_appearance();
-	init_members();
+	init_members$1();
 	init_words();
 	init_transmission();
 	var joined$1 = (ui, texts) => texts.length === 0 ? "" : texts.reduce((all, text) => labelOf$1(ui, "#, #", all, text));
@@ -29539,7 +29394,8 @@ ${[...lines, ...below].join("\n")}
 			case "LinkMended": return linksText(ui, events);
 			case "Recovered": return labelOf$1(ui, "forced recovery: #", namesText(ui, last.voters.map(serverName)));
 			case "SettingChanged": {
-				const settings = events.flatMap((event) => "setting" in event ? withNames(ui, event.setting) : []);
+				const lines = events.flatMap((event) => "setting" in event ? event.setting : []);
+				const settings = ui.appearance ? lines.map((line) => withNames(ui, line)) : settingChanges(lines).map((one) => plainText(rendered([settingNote(one)], vocabularyOf(ui), true)));
 				return labelOf$1(ui, "#: #", labelOf$1(ui, "setting"), joined$1(ui, settings));
 			}
 			default: {
@@ -30039,6 +29895,7 @@ ${[...lines, ...below].join("\n")}
 	// www/trace-queries/journal/operations.ts
 	init_format();
 	init_operation();
+	init_excerpt();
 	var OperationJournal = class {
 		begun = new Series();
 		/** When operations have got each status. */
@@ -30208,7 +30065,7 @@ ${[...lines, ...below].join("\n")}
 		"TimerFired"
 	]);
 	/** An idle cluster has only such events. */
-	var isRoutine = (event) => event.type === "Noted" ? event.note.type === "Ignored" || event.note.type === "Progress" : ROUTINE$1.has(event.type);
+	var isRoutine$1 = (event) => event.type === "Noted" ? event.note.type === "Ignored" || event.note.type === "Progress" : ROUTINE$1.has(event.type);
 	var Journal = class {
 		source;
 		reigns = new Series();
@@ -30241,7 +30098,7 @@ ${[...lines, ...below].join("\n")}
 		follow(traced) {
 			const { event, seq, atUs, cause } = traced;
 			if (atUs !== this.#unsettledUs) this.settle();
-			if (cause !== null && isRoutine(event)) return;
+			if (cause !== null && isRoutine$1(event)) return;
 			[this.changedSeq, this.changedUs] = [seq, atUs];
 			this.operations.follow(traced);
 			if (cause === null && !WITHOUT_EFFECT.has(event.type)) this.effects.add(atUs, event.type);
@@ -30388,6 +30245,7 @@ ${[...lines, ...below].join("\n")}
 	init_causes();
 	init_trace_reader();
 	init_format();
+	init_excerpt();
 	var NEVER_HELD = [];
 	var FlowMessages = class {
 		#source;
@@ -30551,7 +30409,7 @@ ${[...lines, ...below].join("\n")}
 			};
 			this.#recent.set(message.from, [...recent.slice(-15), round]);
 			this.#results.begin(round);
-			if (round.kind === "read" || !isRoutine$2(message)) this.#rows.show(round);
+			if (round.kind === "read" || !isRoutine$3(message)) this.#rows.show(round);
 			return {
 				round,
 				mark,
@@ -30571,7 +30429,7 @@ ${[...lines, ...below].join("\n")}
 			if (isClient(mark.to) && !this.#awaited.has(opOf(round.first))) mark.ignoredSeq = seq;
 			const wasHeld = trip.holds.length > 0;
 			if (wasHeld || this.#rows.isAboveBand(round)) mark.lateSeq = Math.min(mark.lateSeq, seq);
-			if (wasHeld && !isRoutine$2(round.first)) this.#rows.show(round);
+			if (wasHeld && !isRoutine$3(round.first)) this.#rows.show(round);
 			if (wasHeld && round.seq < seq) {
 				const [from, to] = trip === mark.request ? [round.first.from, mark.to] : [mark.to, round.first.from];
 				this.#rows.addAside({
@@ -30660,7 +30518,7 @@ ${[...lines, ...below].join("\n")}
 		return body.prevLogIndex === firstBody.prevLogIndex && body.entries.length === firstBody.entries.length;
 	}
 	// www/trace-queries/flow/results.ts
-	init_members();
+	init_members$1();
 	init_words();
 	init_transmission();
 	init_format();
@@ -31306,6 +31164,7 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	// www/trace-queries/flow/live.ts
+	init_excerpt();
 	/** How long one frame may read. Only a jump or a link leaves more than a few events to read. */
 	var BUDGET_MS = 25;
 	var readings = /* @__PURE__ */ new WeakMap();
@@ -31374,7 +31233,9 @@ ${[...lines, ...below].join("\n")}
 	init_client();
 	init_transmission();
 	init_scenario();
+	init_sliced();
 	init_format();
+	init_excerpt();
 	var flow_default = {
 		about: "the message flow of the clip: one row for each round, with its answers and its result",
 		traits: { time: "clip" },
@@ -31556,14 +31417,14 @@ ${[...lines, ...below].join("\n")}
 		cache.set(move, placed);
 		return placed;
 	}
-	var WEIGHTS = {
+	var WEIGHTS$1 = {
 		plain: 0,
 		good: 1,
 		warning: 2,
 		bad: 3
 	};
 	/** The first of the most severe sentences. */
-	var mainSentence = (outcome) => outcome.toSorted((a, b) => WEIGHTS[b.tone] - WEIGHTS[a.tone]).slice(0, 1);
+	var mainSentence = (outcome) => outcome.toSorted((a, b) => WEIGHTS$1[b.tone] - WEIGHTS$1[a.tone]).slice(0, 1);
 	/** A heading folded to the first line of its title. */
 	function briefHeading(placed) {
 		const title = fitted([placed.title.join(" ")], placed.width - 38 - 4, placed.type.titleSize, true);
@@ -31762,8 +31623,8 @@ ${[...lines, ...below].join("\n")}
 	var order_raw_default$1 = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
 	// www/scenario/system-presets.ts
 	init_engine$1();
-	init_settings();
 	init_settings$1();
+	init_settings$2();
 	var TEXTS = /* #__PURE__ */ Object.assign({
 		"../../scenarios/systems/clickhouse-keeper.raft": clickhouse_keeper_default,
 		"../../scenarios/systems/cockroachdb.raft": cockroachdb_default,
@@ -31826,17 +31687,6 @@ ${[...lines, ...below].join("\n")}
 		if (!RUNNING_ETCD.includes(systemLike(settings) ?? "")) return null;
 		return phraseOf("a preset only sets values: a real etcd member that has lost its disk cannot rejoin until it is removed and added again");
 	}
-	// www/scenario/slider-steps.ts
-	/** The kind of field for each kind of setting. A choice has words, which every field shows as they are. */
-	var VALUE_FIELDS = {
-		range: "time",
-		time: "time",
-		share: "share",
-		drift: "share",
-		rate: "rate",
-		number: "number",
-		choice: "number"
-	};
 	// www/moves/names.ts
 	/** False for clients, and for the word `leader`, which the engine resolves by itself. */
 	var isServerId = (name) => name.startsWith("S");
@@ -31866,21 +31716,12 @@ ${[...lines, ...below].join("\n")}
 		});
 	}
 	// www/moves/stated-move.ts
-	init_engine$1();
-	/** Has every server and client that a step can name. */
-	var LARGEST_CLUSTER = "raft 1\nservers 101\nclients 9";
-	var canonical = (step) => editScenario(LARGEST_CLUSTER, { steps: [step] });
-	/** An author's caption as the name of its move. It gets its full stop back where it is read as a sentence. The built-in scenarios' captions are labels. */
-	var captionClause = (caption) => ({
-		type: "command",
-		words: [`${caption.replace(/[.。]$/, "")}|caption`, []]
-	});
 	/** `null` if the line is missing or unknown, or if the steps do something else. */
 	function statedMove({ words, steps }) {
 		const [move, last] = [readMove(words), steps.at(-1)];
 		if (!move || !last) return null;
 		if (!MOVES[move[0]].preparation && steps.length > (clientOf$2(move) ? 2 : 1)) return null;
-		const lines = [lineOf$1(move), `try ${lineOf$1(move)}`];
+		const lines = [lineOf$2(move), `try ${lineOf$2(move)}`];
 		try {
 			return lines.includes(last.text) || lines.some((line) => canonical(line) === canonical(last.text)) ? move : null;
 		} catch (thrown) {
@@ -31888,13 +31729,28 @@ ${[...lines, ...below].join("\n")}
 			throw thrown;
 		}
 	}
+	var LARGEST_CLUSTER, canonical, captionClause;
+	var init_stated_move = __esmMin((() => {
+		init_engine$1();
+		init_kinds();
+		/** Has every server and client that a step can name. */
+		LARGEST_CLUSTER = "raft 1\nservers 101\nclients 9";
+		canonical = (step) => editScenario(LARGEST_CLUSTER, { steps: [step] });
+		/** An author's caption as the name of its move. It gets its full stop back where it is read as a sentence. The built-in scenarios' captions are labels. */
+		captionClause = (caption) => ({
+			type: "command",
+			words: [`${caption.replace(/[.。]$/, "")}|caption`, []]
+		});
+	}));
 	// www/moves/typed/to-commands.ts
 	init_engine$1();
+	init_stated_move();
+	init_kinds();
 	/** `null` for a move that exists only while time waits. */
 	function commandsFor(move) {
 		if (!(move[0] in TIMED_MOVES)) return null;
 		try {
-			return parseCommands(LARGEST_CLUSTER, lineOf$1(move));
+			return parseCommands(LARGEST_CLUSTER, lineOf$2(move));
 		} catch (thrown) {
 			if (isRefusal$1(thrown)) return null;
 			throw thrown;
@@ -31945,7 +31801,7 @@ ${[...lines, ...below].join("\n")}
 	var MOST_LISTED$3 = 5;
 	var phrase$1 = phraseOf;
 	/** A server or a client. A command can also name `leader`. */
-	function named$1(id) {
+	function named$2(id) {
 		if (id === "leader") return phrase$1("the leader");
 		return {
 			type: id.startsWith("C") ? "client" : "server",
@@ -31965,11 +31821,14 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/moves/list/heading.ts
 	init_engine$1();
-	init_settings();
+	init_settings$1();
 	init_format();
 	init_operation();
 	init_phrases();
-	init_settings$1();
+	init_setting_text();
+	init_settings$2();
+	init_stated_move();
+	init_kinds();
 	var say = (verb, ...values) => [VERBS[verb][0], ...values];
 	var MOST_OBJECTS = 3;
 	var UNKNOWN_MESSAGE = phrase$1("a message");
@@ -31982,7 +31841,7 @@ ${[...lines, ...below].join("\n")}
 		servers,
 		leader: null,
 		groups,
-		withRole: named$1,
+		withRole: named$2,
 		message: () => UNKNOWN_MESSAGE
 	});
 	function headingOf({ commands, typed }, situation) {
@@ -32002,10 +31861,10 @@ ${[...lines, ...below].join("\n")}
 	function timedHeading(commands, situation) {
 		const settings = commands.flatMap((command) => command.type === "set" ? command.setting : []);
 		const system = settings.length > 2 && systemPresets().find((one) => hasAll(settings, one.settings));
-		if (system) return phrase$1("run like #", system.name);
-		const [first] = settings;
-		const isOneValue = settings.every((one) => isLink(one.scope) && one.name === first?.name && isSameValue(one.value, first.value));
-		if (first && isOneValue && settings.length > 2 && settings.length === commands.length) return phrase$1(...settingPart(first, phrase$1("# links", settings.length)));
+		if (system) return phrase$1("run like #", [system.name, []]);
+		if (settings.some(({ name, scope }) => name === "election-timeout" && !scope) && settings.length > 1 && settings.every(isDefault)) return phrase$1("restore the default timeouts");
+		const shared = settings.length === commands.length && settingsPart(settings);
+		if (shared) return phrase$1(...shared);
 		const script = commands.map((command) => ({
 			atUs: 0,
 			latestUs: 0,
@@ -32074,42 +31933,38 @@ ${[...lines, ...below].join("\n")}
 	function partOf$1(command, situation, namesServers) {
 		switch (command.type) {
 			case "fault":
-				if (["restart", "power-on"].includes(command.fault)) return say(command.fault, listed(command.servers.map(named$1)));
+				if (["restart", "power-on"].includes(command.fault)) return say(command.fault, listed(command.servers.map(named$2)));
 				return say(command.fault, targets(command.servers, situation));
 			case "stall": return [
 				"stall #’s disk for #",
-				named$1(command.server),
+				named$2(command.server),
 				length(command.us)
 			];
-			case "clockJump": return say(command.us < 0 ? "clockBack" : "clockForward", named$1(command.server), length(Math.abs(command.us)));
-			case "timeout": return say("timeout", named$1(command.server));
-			case "transfer": return say("transfer", named$1(command.to));
+			case "clockJump": return say(command.us < 0 ? "clockBack" : "clockForward", named$2(command.server), length(Math.abs(command.us)));
+			case "timeout": return say("timeout", named$2(command.server));
+			case "transfer": return say("transfer", named$2(command.to));
 			case "change":
 				if (command.change === "remove") return say("remove", targets(command.servers, situation));
-				return say(command.change, listed(command.servers.map(named$1)));
+				return say(command.change, listed(command.servers.map(named$2)));
 			case "procedure": return procedurePart(command.procedure);
 			case "cancel": return ["cancel “#”", phrase$1(...procedurePart(command.procedure))];
-			case "recover": return say("recover", listed(command.servers.map(named$1)));
-			case "snapshot": return ["take a snapshot on #", named$1(command.server)];
+			case "recover": return say("recover", listed(command.servers.map(named$2)));
+			case "snapshot": return ["take a snapshot on #", named$2(command.server)];
 			case "partition": return partitionPart(command.groups, situation);
 			case "isolate": return say("splitOff", targets(command.servers, situation));
 			case "heal": return say("heal");
 			case "cut":
 			case "mend": return say(command.type, link(command));
 			case "plan":
-			case "planAll": {
-				const which = command.type === "plan" ? "the next" : "every";
-				const message = command.kind ? phrase$1(`${which} # #`, [command.kind, []], link(command)) : phrase$1(`${which} message #`, link(command));
-				return say(command.handling, message);
-			}
+			case "planAll": return say(command.handling, plannedMessage(command, command.type === "plan"));
 			case "handle": return say(command.handling, situation.message(command.message));
 			case "servers": return ["start more servers"];
 			case "clients": return ["add a client"];
 			case "operation": return operationPart(command, namesServers);
-			case "retry": return ["let # retry", named$1(command.client)];
-			case "load": return ["start a load on #", named$1(command.client)];
-			case "stopLoad": return ["stop the load on #", named$1(command.client)];
-			case "set": return settingPart(command.setting);
+			case "retry": return ["let # retry", named$2(command.client)];
+			case "load": return ["start a load on #", named$2(command.client)];
+			case "stopLoad": return ["stop the load on #", named$2(command.client)];
+			case "set": return settingsPart([command.setting]);
 			case "steer":
 			case "say":
 			case "note":
@@ -32117,15 +31972,26 @@ ${[...lines, ...below].join("\n")}
 			case "end": return null;
 		}
 	}
+	function plannedMessage({ kind, from, to }, isNext) {
+		if (isNext && kind === "Response") return phrase$1("#’s next reply to #", named$2(from), named$2(to));
+		const which = isNext ? "the next" : "every";
+		return kind ? phrase$1(`${which} # #`, [kind, []], link({
+			from,
+			to
+		})) : phrase$1(`${which} message #`, link({
+			from,
+			to
+		}));
+	}
 	/** Of several servers, only the leader has its role. It comes last, so that its comma ends no item of the list. */
 	function targets(servers, { leader, withRole }) {
 		if (servers.length === 1) return listed(servers.map(withRole));
-		const others = servers.filter((id) => id !== leader).map(named$1);
+		const others = servers.filter((id) => id !== leader).map(named$2);
 		if (leader === null || others.length === servers.length) return listed(others);
 		return phrase$1("# and #", others.length > 4 ? listed(others, 4) : joined("#, #", others), withRole(leader));
 	}
-	var link = ({ from, to }) => ["# → #", [named$1(from), named$1(to)]];
-	var procedurePart = ({ kind, server }) => say(PROCEDURE_VERBS[kind], named$1(server ?? "leader"));
+	var link = ({ from, to }) => ["# → #", [named$2(from), named$2(to)]];
+	var procedurePart = ({ kind, server }) => say(PROCEDURE_VERBS[kind], named$2(server ?? "leader"));
 	function partitionPart(groups, situation) {
 		const sides = sidesOf$1(groups);
 		const [smaller = [], larger = []] = sides.toSorted((a, b) => a.length - b.length);
@@ -32133,18 +31999,18 @@ ${[...lines, ...below].join("\n")}
 		const before = situation.groups?.length ? situation.groups : sides.length === 1 && groups.filter((group) => group.some(isServer));
 		const change = before && changePart(before, groups, situation);
 		if (change) return change;
-		return say("split", joined("# | #", (sides.length < 2 || sidesKey(groups) === sidesKey(situation.groups ?? []) ? groups : sides).map((side) => listed(side.map(named$1)))));
+		return say("split", joined("# | #", (sides.length < 2 || sidesKey(groups) === sidesKey(situation.groups ?? []) ? groups : sides).map((side) => listed(side.map(named$2)))));
 	}
 	/** What a card or a drag does to some servers or clients. `null` if more than that has changed. */
 	function changePart(before, after, situation) {
 		const between = before.flat().filter((name) => !after.flat().includes(name));
 		const [change, ...others] = sideChanges(before, after).filter(({ arrived }) => arrived.length > 0);
-		if (!change) return between.length > 0 ? say("moveBetween", listed(between.map(named$1))) : null;
+		if (!change) return between.length > 0 ? say("moveBetween", listed(between.map(named$2))) : null;
 		if (others.length > 0 || between.length > 0) return null;
 		const { arrived, stayed } = change;
 		if (stayed.length === 0) return say("splitOff", targets(arrived, situation));
 		const [hosts = stayed] = sidesOf$1([stayed]);
-		return say("moveTo", listed(arrived.map(named$1)), listed(hosts.map(named$1)));
+		return say("moveTo", listed(arrived.map(named$2)), listed(hosts.map(named$2)));
 	}
 	/** A read always names its server. Writes need not if they all go to the leader. */
 	function operationPart({ operation, words, via }, namesServer) {
@@ -32156,33 +32022,30 @@ ${[...lines, ...below].join("\n")}
 			...words && { words }
 		}) : operation.key);
 		if (operation.type === "Read") object = phrase$1(READ_MODES[operation.mode], object);
-		if (via && (namesServer || isRead(operation))) object = phrase$1("# at #", object, named$1(via));
+		if (via && (namesServer || isRead(operation))) object = phrase$1("# at #", object, named$2(via));
 		return say(verb, object);
 	}
-	function settingPart({ name, scope, value }, where) {
-		let subject = [name, []];
-		if (name === "rule") subject = phrase$1("the rule #", String(scope));
-		else if (scope) subject = phrase$1("# (#)", subject, where ?? scopeOf(scope));
-		if (value === "on") return ["turn on #", subject];
-		if (value === "off") return ["turn off #", subject];
-		const kind = SETTINGS$1.find((setting) => setting.name === name)?.kind ?? "number";
-		const amount = settingText(` ${valueText$1(VALUE_FIELDS[kind], value)}`).trim();
-		return ["set #", phrase$1("# to #", subject, [amount, []])];
-	}
-	function scopeOf(scope) {
-		if (typeof scope === "string") return named$1(scope);
-		return "regions" in scope ? listed(scope.regions.map(verbatim)) : link(scope);
+	var isDefault = ({ name, value }) => isSameValue(value, DEFAULTS[name]);
+	/** The words of a setting as the trace has them. */
+	var lineOf$1 = (setting) => setting.name === "rule" ? `rule ${setting.scope} ${setting.value}` : commandText$1({
+		type: "set",
+		setting
+	}).replace("set ", "");
+	/** One control can set many servers or links. `null` unless all get the same value. */
+	function settingsPart(settings) {
+		const [change, other] = settingChanges(settings.map(lineOf$1));
+		if (!change || other) return null;
+		const { name, scopes, value } = change;
+		const slowDisks = slowDisksOf(change);
+		if (slowDisks) return ["make # slow", slowDisks];
+		if (name === "fsync" && scopes.length > 0 && settings.every(isDefault)) return ["make # normal", disksOf(scopes)];
+		if (value === "on" || value === "off") return [`turn ${value} #`, subjectOf$3(change)];
+		return ["set #", phrase$1("# to #", subjectOf$3(change), valueWords(change))];
 	}
 	// www/moves/run-moves.ts
-	init_scenario();
-	init_settings$1();
-	init_partition();
-	/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
-	var SETUP_US = DEFAULTS["election-timeout"].minUs;
-	var cache = /* @__PURE__ */ new WeakMap();
 	/** All moves of a run, including those that are ahead of the playhead. */
 	function movesOf(scenario) {
-		let found = cache.get(scenario);
+		let found = cache$1.get(scenario);
 		if (!found) {
 			const { fork, script } = scenario;
 			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
@@ -32191,7 +32054,7 @@ ${[...lines, ...below].join("\n")}
 				start: past.slice(0, length),
 				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
 			};
-			cache.set(scenario, found);
+			cache$1.set(scenario, found);
 		}
 		return found;
 	}
@@ -32262,8 +32125,19 @@ ${[...lines, ...below].join("\n")}
 		const isSetup = hasElection ? isWrite : command.type === "timeout";
 		return atZero.length + (isSetup ? 1 : 0);
 	}
+	var SETUP_US, cache$1;
+	var init_run_moves = __esmMin((() => {
+		init_scenario();
+		init_settings$2();
+		init_partition();
+		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
+		SETUP_US = DEFAULTS["election-timeout"].minUs;
+		cache$1 = /* @__PURE__ */ new WeakMap();
+	}));
 	// www/moves/move-name.ts
 	init_engine();
+	init_excerpt();
+	init_run_moves();
 	/** The session must be simulated until just before the move. Its playhead stays, and may be anywhere. */
 	function nameOfMove(move, session) {
 		const beforeUs = move.atUs - 1;
@@ -32275,8 +32149,8 @@ ${[...lines, ...below].join("\n")}
 		function withRole(name) {
 			const id = name === "leader" ? leader ?? name : name;
 			const span = spans.get(id);
-			if (span?.up && span.role === "leader") return phrase$1(leader && leader !== id ? "the old leader, #" : "the leader, #", named$1(id));
-			return span?.up && span.role === "follower" && leader ? phrase$1("a follower, #", named$1(id)) : named$1(id);
+			if (span?.up && span.role === "leader") return phrase$1(leader && leader !== id ? "the old leader, #" : "the leader, #", named$2(id));
+			return span?.up && span.role === "follower" && leader ? phrase$1("a follower, #", named$2(id)) : named$2(id);
 		}
 		const message = (id) => messageAt(session, beforeUs, id);
 		return headingOf(move, {
@@ -32340,7 +32214,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/moves/list/outcome.ts
 	init_scenario();
-	init_settings();
+	init_settings$1();
 	init_format();
 	init_quorum();
 	var TIMEOUTS_TO_ELECT = 5;
@@ -32556,7 +32430,7 @@ ${[...lines, ...below].join("\n")}
 		});
 		if (!current) return [{
 			kind: "no-leader",
-			since: "start",
+			since: [...journal.servers.values()].some(({ roles }) => roles.at(span.toUs)?.value === "leader") ? "election" : "start",
 			prospect: prospectOf(journal, span)
 		}];
 		if (!server) {
@@ -32753,7 +32627,7 @@ ${[...lines, ...below].join("\n")}
 			const plural = pluralOf(fact);
 			const alike = told.filter((other) => plural !== void 0 && pluralOf(other) === plural);
 			if (!plural || alike.length === 1) sentences.push({
-				clause: clauseOf$1(fact, named$1),
+				clause: clauseOf$1(fact, named$2),
 				tone: toneOf(fact)
 			});
 			else if (fact === alike[0]) sentences.push({
@@ -32776,7 +32650,7 @@ ${[...lines, ...below].join("\n")}
 			function name(id) {
 				const present = servers.get(id) ?? id;
 				const isLeader = fact.kind === "steps-down" || fact.kind === "stale-leader";
-				if (present === id || !isLeader) return named$1(present);
+				if (present === id || !isLeader) return named$2(present);
 				return phrase$1(id === leaderBefore && fact.kind !== "stale-leader" ? "the leader" : "the old leader");
 			}
 			const clause = fact.kind === "takes-over" || fact.kind === "first-leader" ? phrase$1("a leader is elected") : clauseOf$1(fact, name);
@@ -32821,6 +32695,7 @@ ${[...lines, ...below].join("\n")}
 	};
 	var NO_LEADER = {
 		start: "no leader yet",
+		election: "no working leader yet",
 		earlier: "still no working leader",
 		now: "no working leader"
 	};
@@ -32892,6 +32767,9 @@ ${[...lines, ...below].join("\n")}
 		return TONES[fact.kind === "count" ? fact.of : fact.kind] ?? "plain";
 	}
 	// www/moves/list/move-list.ts
+	init_run_moves();
+	init_stated_move();
+	init_kinds();
 	var NO_NOTES = {
 		unplayed: null,
 		earlier: null
@@ -32990,6 +32868,9 @@ ${[...lines, ...below].join("\n")}
 	var moves_default$1 = ".move-back {\n  fill: none;\n}\n\n.move-rule {\n  stroke: var(--line);\n}\n\n.move-badge {\n  fill: var(--quiet-hover);\n}\n\n.move-number {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-weight: 600;\n}\n\n.move-title {\n  font-weight: 600;\n}\n\n.move-outcome, .move-omitted {\n  fill: var(--ink-soft);\n}\n\n.move-good {\n  fill: var(--good);\n}\n\n.move-warning {\n  fill: var(--warn);\n}\n\n.move-bad {\n  fill: var(--bad);\n}\n\n.move-earlier-bar, .move-earlier, .is-current > .move-badge {\n  fill: var(--accent);\n}\n\n.is-current > .move-back {\n  fill: var(--accent-soft);\n}\n\n.is-current > .move-number {\n  fill: var(--on-accent);\n}\n\n.is-later > .move-title, .is-later > .move-outcome > tspan {\n  fill: var(--ink-faint);\n  font-weight: 400;\n}\n\n.is-later > .move-badge {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\n.is-struck-out > .move-badge {\n  stroke-dasharray: 2.5 2.5;\n}\n\n.is-struck-out > .move-title {\n  text-decoration: line-through;\n}\n";
 	// www/pictures/on-demand/moves.ts
 	init_lit_html();
+	init_sliced();
+	init_run_moves();
+	init_excerpt();
 	var moves_default = {
 		about: "the numbered moves of a run with times or with Move by move, each with its outcome",
 		traits: { time: "clip" },
@@ -33727,7 +33608,7 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/on-demand/roles.ts
 	init_lit_html();
 	init_scenario();
-	init_settings();
+	init_settings$1();
 	init_format();
 	init_engine();
 	var roles_default = {
@@ -33820,7 +33701,7 @@ ${[...lines, ...below].join("\n")}
 	init_format();
 	init_operation_result();
 	init_appearance();
-	init_members();
+	init_members$1();
 	init_words();
 	var lifelineName = (ui, id) => id === "others" ? labelOf$1(ui, "others") : nameOf$1(ui, id);
 	function arrowText(ui, arrow) {
@@ -34571,6 +34452,7 @@ ${[...lines, ...below].join("\n")}
 	var sequence_default$1 = ".picture.sequence {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  text-anchor: middle;\n}\n\n.sequence .lifelines {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 2px;\n  opacity: .5;\n}\n\n.sequence .lifeline-head rect {\n  fill: var(--card);\n  stroke: var(--line-strong);\n  stroke-width: 1.5px;\n}\n\n.sequence .lifeline-head text {\n  font-weight: 500;\n}\n\n.sequence .leads rect {\n  fill: var(--term);\n  stroke: var(--term-line);\n}\n\n.sequence .leads text {\n  fill: var(--on-term);\n}\n\n.sequence .is-down rect {\n  fill: var(--quiet);\n}\n\n.sequence .row-time {\n  fill: var(--ink-soft);\n  text-anchor: end;\n}\n\n.sequence .transmission path {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.sequence .transmission circle {\n  fill: var(--term);\n}\n\n.sequence .transmission.surplus {\n  opacity: .4;\n}\n\n.sequence .is-delayed .shaft {\n  stroke-dasharray: 4 5;\n}\n\n.sequence .is-lost path {\n  stroke: var(--cut);\n}\n\n.sequence .arrow-label text {\n  paint-order: stroke;\n  stroke: var(--card);\n  stroke-width: 5px;\n  stroke-linejoin: round;\n}\n\n.sequence :is(.surplus, .is-down) text {\n  fill: var(--ink-faint);\n}\n\n.sequence .section-banner {\n  text-anchor: start;\n  font-weight: 600;\n}\n\n.sequence .section-banner rect {\n  fill: var(--quiet);\n}\n\n.sequence .lifeline-note {\n  --note: var(--accent);\n  --note-soft: var(--accent-soft);\n}\n\n.sequence .of-fault {\n  --note: var(--warn);\n  --note-soft: var(--warn-soft);\n}\n\n.sequence .of-error {\n  --note: var(--bad);\n  --note-soft: var(--bad-soft);\n  fill: var(--bad);\n}\n\n.sequence .of-diagram {\n  --note-soft: var(--quiet);\n}\n\n.sequence .lifeline-note rect {\n  fill: var(--note-soft);\n}\n\n.sequence .lifeline-note circle {\n  fill: var(--note);\n}\n\n.sequence .bolt {\n  fill: var(--bad);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\n.picture.sequence .step circle {\n  fill: var(--ink);\n}\n\n.picture.sequence .step text {\n  fill: var(--card);\n  stroke: none;\n  font-weight: 700;\n}\n\n.picture.sequence .surplus .step circle {\n  fill: var(--ink-faint);\n}\n";
 	// www/trace-queries/sequence/author.ts
 	init_say_lines();
+	init_excerpt();
 	/** A banner heads the events of its instant. The caption that is showing when the diagram begins comes first. */
 	function bannersOf(source, scenario, { fromUs, toUs }) {
 		const says = sayLines(scenario).filter(({ atUs }) => atUs <= toUs);
@@ -34615,10 +34497,7 @@ ${[...lines, ...below].join("\n")}
 			};
 		});
 	}
-	init_format();
-	init_phrases();
-	/** The name of a transaction: `C1.7`. */
-	var transactionName = ({ client, number }) => `C${client}.${number}`;
+	// www/explain/two-phase-messages.ts
 	/** The sender, the receiver and the name of a message, such as `decision to commit C1.7`. */
 	function twoPhaseNoun({ from, to, transaction, body }) {
 		const name = {
@@ -34642,8 +34521,16 @@ ${[...lines, ...below].join("\n")}
 			to: serverName(to)
 		};
 	}
+	var transactionName;
+	var init_two_phase_messages = __esmMin((() => {
+		init_format();
+		init_phrases();
+		/** The name of a transaction: `C1.7`. */
+		transactionName = ({ client, number }) => `C${client}.${number}`;
+	}));
 	// www/trace-queries/sequence/notes.ts
-	init_members();
+	init_two_phase_messages();
+	init_members$1();
 	init_transmission();
 	init_format();
 	init_operation();
@@ -34855,6 +34742,7 @@ ${[...lines, ...below].join("\n")}
 	init_transmission();
 	init_format();
 	init_quorum();
+	init_excerpt();
 	var OperationMessages = class {
 		all = /* @__PURE__ */ new Set();
 		/** The messages that completed a majority or released the answer. They are never folded into earlier ones. */
@@ -35177,6 +35065,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/trace-queries/sequence/content.ts
 	init_transmission();
+	init_choice();
 	/** Everything but idle heartbeats. A heartbeat is not idle if it confirms a read, has an effect, or the network interferes with it. */
 	function* clipContent(trace, { hasDisks }) {
 		const [decisive, surplus] = [/* @__PURE__ */ new Set(), /* @__PURE__ */ new Set()];
@@ -35194,7 +35083,7 @@ ${[...lines, ...below].join("\n")}
 			const late = event.type === "Noted" && event.note.type === "Ignored" && event.note.because === "notWaiting" ? trace.triggerOf(traced) : null;
 			if (late) surplus.add(late);
 			const asked = late?.isHeld ? null : late?.request;
-			if (late && asked && isRoutine$2(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
+			if (late && asked && isRoutine$3(asked) && asked.purpose !== "readRound" && !asked.isHeld) {
 				all.delete(late);
 				if (!decisive.has(asked)) all.delete(asked);
 			}
@@ -35399,7 +35288,7 @@ ${[...lines, ...below].join("\n")}
 			if (last && isLost$1(last.message) && isLost$1(message)) {
 				const isSame = signature(last.message) === signature(message);
 				if (isSame) last.count += count;
-				if (isSame || isRoutine$2(message)) continue;
+				if (isSame || isRoutine$3(message)) continue;
 			}
 			const copy = { ...arrow };
 			kept.push(copy);
@@ -35484,8 +35373,12 @@ ${[...lines, ...below].join("\n")}
 	init_words();
 	init_transmission();
 	init_scenario();
+	init_sliced();
 	init_format();
 	init_engine();
+	init_choice();
+	init_deciding_values();
+	init_excerpt();
 	/** In a large cluster, this many servers have a lifeline of their own. */
 	var NAMED_SERVERS = 4;
 	/** The events of a clip are read in portions of this size. */
@@ -35888,6 +35781,9 @@ ${[...lines, ...below].join("\n")}
 	init_geometry();
 	init_large_clusters();
 	init_scenario();
+	init_sliced();
+	init_choice();
+	init_excerpt();
 	var space_time_default = {
 		about: "the clip, or a short scenario, on a time axis",
 		traits: { time: "window" },
@@ -36354,7 +36250,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_format();
 	init_appearance();
-	init_members();
+	init_members$1();
 	/** The style sheet has this many shades. Colours would be taken for terms. */
 	var SHADES = 3;
 	function memberSpans({ initial, changes }, { lanes }) {
@@ -36449,12 +36345,12 @@ ${[...lines, ...below].join("\n")}
 			if (text !== "") sentences.push(id ? labelOf$1(ui, "#: #", nameOf$1(ui, id), text) : text);
 		}
 		say(notes, ({ atUs, texts }) => at(atUs, texts));
-		if (layout.leaders) say(data.terms.filter((span) => span.term > 0 && isShown(span)), (span) => at(span.fromUs, termTexts(ui, span, isLostTerm(span, data), true)));
+		if (layout.leaders) say(data.terms.filter((span) => span.term > 0 && isShown(span)), (span) => at(span.fromUs, termTexts(ui, span, lackOfTerm(span, data), true)));
 		for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) {
 			say(data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span)), (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
 			say(members.filter((span) => span.server === ids[0] && isShown(span)), (span) => at(span.fromUs, memberTexts(ui, span)), ids[0]);
 		}
-		if (layout.outages) say(data.outages.filter(isShown), (one) => at(one.fromUs, outageTexts(ui, one, hasStaleLeader(one, data))));
+		if (layout.outages) say(data.outages.filter(isShown), (one) => at(one.fromUs, outageTexts(ui, one, hasIdleLeader(one, data))));
 		if (hasLayer(choice, "leases")) say(handovers(data).filter(isShown), (one) => labelOf$1(ui, "#, #", labelOf$1(ui, "lease"), handoverText(ui, one)));
 		for (const lane of layout.clients) {
 			const bars = barsOf(lane, data);
@@ -36469,7 +36365,7 @@ ${[...lines, ...below].join("\n")}
 	init_guard();
 	init_appearance();
 	init_keep_clear();
-	init_members();
+	init_members$1();
 	init_text_size();
 	function drawTimeline(ui, choice, data, width) {
 		const layout = layOutTimeline(ui, choice, data, width);
@@ -36659,10 +36555,11 @@ ${[...lines, ...below].join("\n")}
 	// www/style/time-lanes.css?inline
 	var time_lanes_default = ".time-lanes .good {\n  --tone: var(--good);\n  --tone-soft: var(--good-soft);\n}\n\n.time-lanes .bad {\n  --tone: var(--bad);\n  --tone-soft: var(--bad-soft);\n}\n\n.time-lanes .warn {\n  --tone: var(--warn);\n  --tone-soft: var(--warn-soft);\n}\n\n.time-lanes .plain, .time-lanes .unanswered {\n  --tone: var(--ink-soft);\n}\n\n.time-lanes .words {\n  fill: var(--tone, var(--ink));\n}\n\n.time-lanes .words.of-term {\n  fill: var(--term-text);\n}\n\n.time-lanes .words.middle {\n  text-anchor: middle;\n}\n\n.time-lanes .words.end {\n  text-anchor: end;\n}\n\n.time-lanes .words.bold {\n  font-weight: 600;\n}\n\n.time-lanes .ground {\n  fill: var(--card);\n}\n\n.time-lanes .tint {\n  fill: var(--tone-soft);\n}\n\n.time-lanes .ticks, .time-lanes .moment, .time-lanes .floor, .time-lanes .extent, .time-lanes .bracket, .time-lanes .playhead path {\n  fill: none;\n  stroke-width: 1.5px;\n}\n\n.time-lanes .ticks {\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\n.time-lanes .moment {\n  stroke: var(--tone);\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .moment.plain {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .floor, .time-lanes .extent {\n  stroke: var(--term-line);\n}\n\n.time-lanes .floor.down {\n  stroke: var(--line-strong);\n}\n\n.time-lanes .bolt {\n  fill: var(--bad);\n}\n\n.time-lanes .bracket {\n  stroke: var(--bad);\n  stroke-linejoin: round;\n}\n\n.time-lanes .playhead path {\n  stroke: var(--ink);\n}\n\n.time-lanes .time-left {\n  fill: light-dark(#e2dfd6, #3a3d44);\n}\n\n.time-lanes .time-left.expired {\n  fill: light-dark(#f0b987, #8a5524);\n}\n\n.time-lanes .band rect {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\n.time-lanes .band text {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-weight: 600;\n}\n\n.time-lanes .band.leader rect {\n  fill: var(--term);\n  stroke: none;\n}\n\n.time-lanes .band.leader text {\n  fill: var(--on-term);\n}\n\n.time-lanes .band.candidate rect {\n  stroke-dasharray: 4 3;\n}\n\n.time-lanes .band.preCandidate rect {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\n.time-lanes .band.thin rect {\n  stroke-width: 1px;\n  stroke-dasharray: none;\n}\n\n.time-lanes .band.held rect {\n  stroke-width: 1px;\n}\n\n.time-lanes .band.paused rect, .time-lanes .band.merged rect {\n  fill: var(--quiet-hover);\n  stroke: var(--line-strong);\n}\n\n.time-lanes .band.paused text, .time-lanes .band.merged text {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.members rect {\n  fill: light-dark(#e2dfd6, #3a3d44);\n  stroke: none;\n}\n\n.time-lanes .band.members text {\n  fill: var(--ink);\n  font-weight: 500;\n}\n\n.time-lanes .band.shade-1 rect {\n  fill: var(--ink-soft);\n}\n\n.time-lanes .band.shade-1 text {\n  fill: var(--card);\n}\n\n.time-lanes .band.shade-2 rect {\n  fill: var(--card);\n  stroke: var(--ink-soft);\n  stroke-width: 1px;\n}\n\n.time-lanes .band.is-joint rect {\n  fill: light-dark(#aeab9f, #62666e);\n}\n\n.time-lanes .band.bar rect, .time-lanes .bars {\n  fill: var(--tone);\n  stroke: none;\n}\n\n.time-lanes .band.bar text {\n  fill: var(--card);\n}\n\n.time-lanes .band.unanswered rect, .time-lanes .bars.unanswered {\n  fill: var(--line-strong);\n}\n\n.time-lanes .band.unanswered text {\n  fill: var(--ink);\n}\n";
 	// www/trace-queries/timeline.ts
-	init_members();
+	init_members$1();
 	init_scenario();
-	init_settings();
+	init_settings$1();
 	init_format();
+	init_members();
 	/** Adds the configurations and the author's notes until `nowUs`. */
 	function timelineData(session, ui, choice, data, nowUs) {
 		const { window } = choice;
@@ -36796,7 +36693,8 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_geometry();
 	init_scenario();
-	init_settings();
+	init_settings$1();
+	init_sliced();
 	init_format();
 	init_fields();
 	var timeline_default = {
@@ -37081,7 +36979,7 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk.stalls .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk:is(.stalls, .slow) .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
 	// www/style/figure-lettering.css?inline
 	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
 	// www/style/logs.css?inline
@@ -37093,7 +36991,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/run-timeline.css?inline
 	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
 	// www/style/tokens.css?inline
@@ -37235,14 +37133,6 @@ ${[...lines, ...below].join("\n")}
 		}
 	};
 	// www/explain/failover.ts
-	init_caption();
-	init_claims();
-	init_format();
-	init_operation();
-	init_outcome();
-	init_phrases();
-	init_quorum();
-	init_wording();
 	/** `null` unless a new leader has taken over, and has no write of its own yet. The reasons hold only in a run that `isSound`. */
 	function failoverOutcome(frame, session) {
 		const [leader, rival] = leadersOf$1(frame);
@@ -37268,23 +37158,16 @@ ${[...lines, ...below].join("\n")}
 		if (paused || lastTerm !== term || commitIndex < lastIndex || log.at(-1)?.index !== lastIndex) return false;
 		return hasMajority(frame, id) && problemOf(frame) === null;
 	}
-	var holds = ({ id }, { servers }) => servers.includes(serverNumber(id));
 	function latestEntry(writes, servers) {
 		return writes.flatMap(({ write, entries }) => entries.map((entry) => ({
 			...entry,
 			write
 		}))).filter((entry) => servers.some((server) => holds(server, entry))).sort((a, b) => a.term - b.term || a.index - b.index).at(-1);
 	}
-	var shownOn = ({ id }, index) => ({
-		type: "entry",
-		names: [id],
-		index,
-		is: "present"
-	});
 	function aboutWrite(entry, leader, crashed) {
 		const { index, term, write } = entry;
 		if (term === leader.term || index < (leader.log[0]?.index ?? 0)) return null;
-		const [who, what] = [named$4(leader.id), verbatim(operationLabel(write.operation))];
+		const [who, what] = [named$5(leader.id), verbatim(operationLabel(write.operation))];
 		const holders = crashed.filter((server) => holds(server, entry));
 		if (write.verdict.fate === "Safe" && holds(leader, entry)) {
 			const wasCommitted = holders.some(({ unpowered, committedAtStop = 0 }) => !unpowered && committedAtStop >= index);
@@ -37304,9 +37187,9 @@ ${[...lines, ...below].join("\n")}
 	function withoutData({ id, log, lastIndex, configuration }, frame) {
 		if (log.length < lastIndex || log.some(({ kind }) => kind !== "noop")) return null;
 		const others = reachedBy(frame, id).filter((other) => other !== id);
-		const next = isMajority$1(majorities(configuration, others)) ? phraseOf("write a value, then crash #", named$4(id)) : null;
+		const next = isMajority$1(majorities(configuration, others)) ? phraseOf("write a value, then crash #", named$5(id)) : null;
 		return {
-			...narrated(phraseOf("# now leads, and has added a #", named$4(id), entryName("no-op")), phraseOf("there is no data to lose yet"), next),
+			...narrated(phraseOf("# now leads, and has added a #", named$5(id), entryName("no-op")), phraseOf("there is no data to lose yet"), next),
 			claims: [{
 				type: "entry",
 				names: [id],
@@ -37316,15 +37199,31 @@ ${[...lines, ...below].join("\n")}
 			explainedIn: "no-op"
 		};
 	}
+	var holds, shownOn;
+	var init_failover = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_format();
+		init_operation();
+		init_outcome();
+		init_phrases();
+		init_quorum();
+		init_wording();
+		holds = ({ id }, { servers }) => servers.includes(serverNumber(id));
+		shownOn = ({ id }, index) => ({
+			type: "entry",
+			names: [id],
+			index,
+			is: "present"
+		});
+	}));
 	// www/generated/faults.ts
-	/** The faults after which a server lacks data that it had synced. */
-	var DISK_REPLACEMENTS = ["wipe", "restore-backup"];
+	var DISK_REPLACEMENTS;
+	var init_faults = __esmMin((() => {
+		/** The faults after which a server lacks data that it had synced. */
+		DISK_REPLACEMENTS = ["wipe", "restore-backup"];
+	}));
 	// www/explain/rule-history.ts
-	init_scenario();
-	init_rules_off();
-	var ALL_ON = /* @__PURE__ */ new Set();
-	var known$1 = /* @__PURE__ */ new WeakMap();
-	var losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
 	function breachesOf(scenario) {
 		let breaches = known$1.get(scenario);
 		if (!breaches) {
@@ -37353,37 +37252,39 @@ ${[...lines, ...below].join("\n")}
 		}
 		return off;
 	}
-	/**
-	* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
-	* no majority is given up.
-	*/
-	var isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
+	var ALL_ON, known$1, losesData, isSound;
+	var init_rule_history = __esmMin((() => {
+		init_scenario();
+		init_faults();
+		init_rules_off();
+		ALL_ON = /* @__PURE__ */ new Set();
+		known$1 = /* @__PURE__ */ new WeakMap();
+		losesData = (command) => command.type === "recover" || command.type === "fault" && DISK_REPLACEMENTS.includes(command.fault);
+		/**
+		* Whether Raft keeps its promises in the whole run: no rule is ever switched off, servers rely only on synced data, no disk is wiped, and
+		* no majority is given up.
+		*/
+		isSound = (lookup) => breachesOf(lookup.scenario()).isSound;
+	}));
 	// www/explain/answer-slugs.ts
-	var REFUSAL_ANSWERS = {
-		StaleTerm: "terms",
-		AlreadyVoted: "one-vote",
-		LogBehind: "up-to-date-vote",
-		HearsLeader: "leader-stickiness",
-		NoVote: "learners-vote",
-		LogTooShort: "log-check",
-		TermMismatch: "log-check"
-	};
+	var REFUSAL_ANSWERS;
+	var init_answer_slugs = __esmMin((() => {
+		REFUSAL_ANSWERS = {
+			StaleTerm: "terms",
+			AlreadyVoted: "one-vote",
+			LogBehind: "up-to-date-vote",
+			HearsLeader: "leader-stickiness",
+			NoVote: "learners-vote",
+			LogTooShort: "log-check",
+			TermMismatch: "log-check"
+		};
+	}));
 	// www/explain/refusals.ts
-	init_format();
-	init_phrases();
-	init_wording();
-	/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
-	var hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
-	var brief = (kind, ofOne, ofSeveral = ofOne) => ({
-		kind,
-		ofOne,
-		ofSeveral
-	});
 	/** Why servers in this term refuse to vote for a candidate; `null` if that is not worth a step of a story. */
 	function briefRefusal(because, off, candidate, term) {
 		switch (because.type) {
 			case "AlreadyVoted": return brief("voted", phraseOf("it has already voted in term #", termOf(term)), phraseOf("they have already voted in term #", termOf(term)));
-			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", phraseOf("its own log ends in a later term"), phraseOf("their logs end in a later term")) : brief("longer", phraseOf("#’s log lacks entries that it has", named$4(candidate)), phraseOf("#’s log lacks entries that they have", named$4(candidate)));
+			case "LogBehind": return hasLaterTerm(because, off) ? brief("laterTerm", phraseOf("its own log ends in a later term"), phraseOf("their logs end in a later term")) : brief("longer", phraseOf("#’s log lacks entries that it has", named$5(candidate)), phraseOf("#’s log lacks entries that they have", named$5(candidate)));
 			case "HearsLeader": return because.leader === null ? brief("mayHear", phraseOf("there may still be a leader")) : brief("hears", phraseOf("it believes the leader is alive"), phraseOf("they believe the leader is alive"));
 			case "StaleTerm":
 			case "NoVote":
@@ -37405,99 +37306,20 @@ ${[...lines, ...below].join("\n")}
 			case "TermMismatch": return phraseOf(verb(refusers, "its # is different", "their # is different"), entriesOf$3(because.prevLogIndex));
 		}
 	}
+	var hasLaterTerm, brief;
+	var init_refusals = __esmMin((() => {
+		init_format();
+		init_phrases();
+		init_wording();
+		/** Whether the last terms decided between two logs, and not their lengths. An empty log has no last term. */
+		hasLaterTerm = ({ ourTerm, theirTerm, ourIndex, theirIndex }, off) => off.has("term-before-index") ? ourIndex === theirIndex : ourTerm !== theirTerm && theirIndex > 0;
+		brief = (kind, ofOne, ofSeveral = ofOne) => ({
+			kind,
+			ofOne,
+			ofSeveral
+		});
+	}));
 	// www/explain/steps/defeats.ts
-	init_claims();
-	init_format();
-	init_phrases();
-	init_quorum();
-	init_wording();
-	/** Candidates that lose for the same reason within this time share a sentence. */
-	var TOGETHER_US = 2e4;
-	var Defeats = class {
-		#narration;
-		/** By candidate. */
-		#campaigns = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		/** Follows a new candidate. Returns whether its previous election has timed out undecided. */
-		follow(name, term) {
-			const last = this.#campaigns.get(name);
-			this.#campaigns.set(name, {
-				term,
-				answers: /* @__PURE__ */ new Map(),
-				refusers: /* @__PURE__ */ new Set()
-			});
-			return last?.term === term - 1 && last.lostUs === void 0;
-		}
-		read(traceEvent) {
-			if (this.#campaigns.size === 0) return;
-			const { event } = traceEvent;
-			if (event.type === "Delivered") this.#delivered(traceEvent);
-			else if (event.type === "Noted") this.#noted(traceEvent, event);
-			else if (event.type === "Crashed" || event.type === "PoweredOff") this.#campaigns.delete(serverName(event.server));
-		}
-		#campaign(id, term) {
-			const campaign = this.#campaigns.get(serverName(id));
-			return campaign?.term === term ? campaign : void 0;
-		}
-		#messageOf(traceEvent) {
-			const packet = this.#narration.packetOf(traceEvent);
-			return packet?.type === "Raft" ? packet.message : null;
-		}
-		#noted(traceEvent, { server, note }) {
-			const name = serverName(server);
-			if (note.type === "VoteGranted" || note.type === "VoteRefused") {
-				const request = this.#messageOf(traceEvent);
-				if (request?.body.type !== "RequestVote") return;
-				const answer = note.type === "VoteGranted" ? "granted" : note.because.type;
-				this.#campaign(request.from, request.term)?.answers.set(name, answer);
-			} else if (note.type === "Became" && note.role === "leader") this.#campaigns.delete(name);
-			else if (note.type === "Became" && note.role === "follower") this.#gaveUp(traceEvent, server);
-		}
-		#delivered(traceEvent) {
-			const reply = this.#messageOf(traceEvent);
-			if (reply?.body.type !== "RequestVoteReply" || reply.body.granted) return;
-			const campaign = this.#campaign(reply.to, reply.term);
-			if (!campaign || campaign.lostUs !== void 0) return;
-			const { cluster, lookup } = this.#narration;
-			const { answers, refusers } = campaign;
-			const name = serverName(reply.to);
-			refusers.add(serverName(reply.from));
-			const { unreachable } = cluster.sideOf(name);
-			const possible = cluster.servers.map((server) => server.name).filter((one) => answers.get(one) === "granted" || !(refusers.has(one) || unreachable.includes(one)));
-			if (isMajority$1(cluster.count(possible, name)) || rulesOffAt(traceEvent, lookup).size > 0) return;
-			campaign.lostUs = traceEvent.atUs;
-			this.#tell(traceEvent, name, campaign, refusalReason(campaign));
-		}
-		#gaveUp(traceEvent, id) {
-			const { cluster } = this.#narration;
-			const { name, term } = cluster.server(id);
-			const campaign = this.#campaign(id, cluster.previous?.term);
-			const message = this.#messageOf(traceEvent);
-			this.#campaigns.delete(name);
-			if (!campaign || !message || cluster.previous?.role === "leader") return;
-			const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
-			if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
-			const winner = serverName(message.from);
-			if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => phraseOf("term # has already begun", termOf(term)));
-			else this.#tell(traceEvent, name, campaign, () => phraseOf("# got enough votes first", named$4(winner)), winner);
-		}
-		#tell(traceEvent, name, { term }, reason, ...others) {
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# loses the election: #", "# lose the election: #"), namesOf$1(names), reason(names))),
-				claims: [mentions$1(...names, ...others)]
-			});
-			const why = englishName(reason([]));
-			const once = `${name} lost ${why} ${this.#narration.changes}`;
-			const topic = `lost ${term} ${why}`;
-			this.#narration.tell(traceEvent, "lost", [name], say, {
-				topic,
-				once,
-				withinUs: TOGETHER_US
-			});
-		}
-	};
 	function refusalReason({ answers, refusers }) {
 		const reasons = new Set([...refusers].map((name) => answers.get(name)));
 		if (reasons.has("LogBehind")) {
@@ -37506,279 +37328,379 @@ ${[...lines, ...below].join("\n")}
 		}
 		return () => phraseOf(reasons.has("AlreadyVoted") ? "too many votes went to others" : "too many servers refuse");
 	}
-	// www/explain/steps/elections.ts
-	init_caption();
-	init_claims();
-	init_format();
-	init_outcome();
-	init_phrases();
-	init_quorum();
-	init_timing();
-	init_wording();
-	/** How many failed elections in a row are told. */
-	var MOST_FAILURES = 2;
-	var TOO_SHORT = phraseOf("the timeout is shorter than the heartbeat");
-	var Elections = class {
-		#narration;
-		#defeats;
-		#election = null;
-		/** How many elections have failed in a row since the latest change from outside. */
-		#failures = 0;
-		/** How many such changes there had been when the last election began. */
-		#changes = -1;
-		/** The latest reason of each voter to refuse each candidate. */
-		#refusals = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-			this.#defeats = new Defeats(narration);
-		}
-		/** Whether the narration has said that elections go on and on. */
-		get #isOldNews() {
-			return this.#narration.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes;
-		}
-		/** Whether the requests for votes and the votes of this candidate are steps of their own. */
-		#isInDetail(candidate, traceEvent) {
-			return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
-		}
-		/** Whether a server reaches too few others to win an election. */
-		#isHopeless(id, traceEvent) {
-			const { cluster, lookup } = this.#narration;
-			const { name, isUp } = cluster.server(id);
-			return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (!this.#isOldNews) this.#defeats.read(traceEvent);
-			if (event.type === "Sent" && event.packet.type === "Raft") {
-				const { from, to, term, body } = event.packet.message;
-				if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				if (body.type === "RequestVote") this.#requested(traceEvent, from);
-				if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
-			} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
-			else if (event.type === "Noted" && !this.#narration.isRestless) this.#note(traceEvent, event);
-		}
-		#heartbeats(traceEvent, leader) {
-			if (this.#narration.isRestless) return;
-			const say = () => ({
-				...sentence([leader], phraseOf("# sends heartbeats, so that no other server starts an election", named$4(leader))),
-				claims: hasRole([leader], "leader")
-			});
-			this.#narration.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
-		}
-		#note(traceEvent, { server: id, note }) {
-			const server = this.#narration.cluster.server(id);
-			const { name, term } = server;
-			const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
-			const stepsDown = (clause, claims, explainedIn) => this.#narration.tell(traceEvent, "steppedDown", [name], () => ({
-				...sentence([name], clause),
-				claims,
-				explainedIn
-			}), { once: `${name} ${traceEvent.atUs}` });
-			if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
-			if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
-			if (note.type === "QuorumLost") stepsDown(phraseOf("# gets no replies from a majority, so it steps down", named$4(name)), hasRole([name], "follower"), "check-quorum");
-			if (note.type !== "Became") return;
-			if (note.role === "leader") this.#won(traceEvent, server);
-			else if (note.role === "follower") {
-				const { cluster } = this.#narration;
-				if (cluster.previous?.role !== "leader") return;
-				if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
-				else stepsDown(phraseOf("# learns of term # and steps down", named$4(name), termOf(term)), hasRole([name], "follower", term), "leader-steps-down");
-			} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
-			else if (note.role === "candidate") this.#stood(traceEvent, server);
-			else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
-				...sentence(names, phraseOf(verb(names, "# asks first whether a majority would vote for a new leader", "# ask first whether a majority would vote for a new leader"), namesOf$1(names))),
-				claims: hasRole(names, "preCandidate")
-			}), {
-				topic: "preVote",
-				once: `${name} ${term} preVote`
-			});
-		}
-		/** A leader has committed a configuration in which it has no vote. */
-		#left(traceEvent, id) {
-			const names = [serverName(id)];
-			const next = [...this.#narration.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
-			const stops = next.some(({ type }) => type === "Crashed");
-			const aside = next.some((event) => event.type === "Written" && event.write.snapshot) ? phraseOf("its snapshot records the change") : null;
-			const say = () => ({
-				...stops ? stateSentence(names, phraseOf("# was removed, so it steps down and stops", namesOf$1(names)), aside) : sentence(names, phraseOf("# is no longer a voter, so it steps down", namesOf$1(names)), aside),
-				claims: stops ? [{
-					type: "process",
-					names,
-					is: "down"
-				}] : hasRole(names, "follower")
-			});
-			this.#narration.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
-		}
-		/** Tells once for each side that its candidates are too few. */
-		#cannotWin(traceEvent, { name, role }) {
-			const { cluster, changes } = this.#narration;
-			const reached = cluster.reachedBy(name).map((one) => one.name);
-			const sets = cluster.count(reached, name);
-			const say = () => ({
-				...sentence([name], phraseOf("# wants to lead, but cannot win", named$4(name)), isMajority$1(sets) ? null : phraseOf("it reaches only #", shareOf(sets, "servers"))),
-				claims: [...hasRole([name], role), mentions$1(...reached)]
-			});
-			this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
-		}
-		/** A server has become a candidate. */
-		#stood(traceEvent, { name, term }) {
-			const narration = this.#narration;
-			const last = this.#election;
-			const isOpen = last !== null && !last.isWon;
-			const isNext = last === null || term > last.term;
-			const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
-			const whyDeposed = narration.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
-			if (isNext) {
-				const isRepeated = this.#changes === narration.changes;
-				this.#election = {
-					term,
-					isWon: false,
-					failed: isOpen ? term - 1 : null
-				};
-				this.#changes = narration.changes;
-				this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
-				narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
-				if (narration.isRestless) this.#election = null;
-				const clause = phraseOf(narration.isRestless ? "there is no stable leader" : "one election after another fails");
-				if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => narrated(clause, whyDeposed ?? timing?.cause ?? null));
+	var TOGETHER_US, Defeats;
+	var init_defeats = __esmMin((() => {
+		init_claims();
+		init_format();
+		init_phrases();
+		init_quorum();
+		init_rule_history();
+		init_wording();
+		/** Candidates that lose for the same reason within this time share a sentence. */
+		TOGETHER_US = 2e4;
+		Defeats = class {
+			#narration;
+			/** By candidate. */
+			#campaigns = /* @__PURE__ */ new Map();
+			constructor(narration) {
+				this.#narration = narration;
 			}
-			if (this.#isOldNews) return;
-			const wasUndecided = this.#defeats.follow(name, term);
-			const isTooShort = Boolean(whyDeposed);
-			const why = this.#whyCandidate(traceEvent, isTooShort);
-			const failed = this.#election?.term === term ? this.#election.failed : null;
-			const words = (names) => {
-				const [who, now] = [namesOf$1(names), termOf(term)];
-				if (names.length > 1 && failed !== null) return narrated(phraseOf("nobody has won term #, so # become candidates together", termOf(failed), who));
-				if (names.length > 1) return narrated(phraseOf("# become candidates at the same time", who), isTooShort ? TOO_SHORT : null);
-				if (wasUndecided) return sentence(names, phraseOf("# got too few votes in time, so it tries again in term #", who, now));
-				if (isOpen && isNext) return narrated(phraseOf("nobody has won term #, so # starts an election in term #", termOf(term - 1), who, now));
-				if (isOpen && term === last.term) return sentence(names, phraseOf("# is a candidate in term # too", who, now));
-				if (this.#narration.hadLeader) return narrated(phraseOf("#: # starts an election in term #", why, who, now));
-				return sentence(names, phraseOf("# times out first and becomes a candidate in term #", who, now));
-			};
-			narration.tell(traceEvent, "timeout", [name], (names) => ({
-				...words(names),
-				actors: names,
-				claims: hasRole(names, "candidate", term)
-			}), {
-				topic: `timeout ${term}`,
-				...narration.oneRound
-			});
-		}
-		/** Why a server starts an election although there has been a leader. */
-		#whyCandidate(traceEvent, isTooShort) {
-			const packet = this.#narration.packetOf(traceEvent);
-			if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return phraseOf("the leader has asked it to take over");
-			if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return phraseOf("a majority would vote for it");
-			const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
-			if (timer?.event.type !== "TimerFired" || timer.cause === null) return phraseOf("a timer runs out");
-			return isTooShort ? TOO_SHORT : phraseOf("no heartbeat came in time");
-		}
-		#requested(traceEvent, from) {
-			const { cluster } = this.#narration;
-			const { name, term, role } = cluster.server(from);
-			if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
-			if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
-			const [set] = cluster.count([], name);
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# votes for itself and asks the others", "# vote for themselves and ask the others"), namesOf$1(names)), set ? phraseOf("# of # are a majority", numberOf$1(set.needed), numberOf$1(set.voters.length)) : null),
-				claims: hasRole(names, "candidate")
-			});
-			this.#narration.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
-		}
-		/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
-		#granted(traceEvent, from, to, term) {
-			const { cluster } = this.#narration;
-			const { name: candidate, role } = cluster.server(to);
-			if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
-			const off = rulesOffAt(traceEvent, this.#narration.lookup);
-			const votesOnce = ![
-				"one-vote",
-				"durable-vote",
-				"synced-vote"
-			].some((rule) => off.has(rule));
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# votes for #", "# vote for #"), namesOf$1(names), named$4(candidate)), votesOnce ? phraseOf("a server votes only once per term") : null),
-				claims: [{
-					type: "votedFor",
-					names,
-					candidate
-				}]
-			});
-			this.#narration.tell(traceEvent, "votesGranted", [serverName(from)], say, {
-				topic: `votes for ${candidate} in ${term}`,
-				withinUs: Number.POSITIVE_INFINITY
-			});
-		}
-		#refused(traceEvent, { name, term }, { candidate, because }) {
-			const asks = serverName(candidate);
-			const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
-			if (reason === null) return;
-			this.#refusals.set(`${name} ${asks}`, reason);
-			const inTerm = because.type === "AlreadyVoted" ? [{
-				type: "term",
-				names: [name],
-				term
-			}] : [];
-			this.#narration.tell(traceEvent, "refused", [name], (names) => ({
-				...sentence(names, phraseOf(verb(names, "# refuses to vote for #", "# refuse to vote for #"), namesOf$1(names), named$4(asks)), sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? []))),
-				claims: [mentions$1(...names, asks), ...inTerm],
-				explainedIn: REFUSAL_ANSWERS[because.type]
-			}), {
-				topic: `refused ${asks}`,
-				once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
-			});
-		}
-		/** Tells that a vote comes too late. */
-		#ignored(traceEvent, { name }) {
-			const packet = this.#narration.packetOf(traceEvent);
-			if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
-			const { from, term, body } = packet.message;
-			if (!body.granted) return;
-			const said = sentence([name], phraseOf("# ignores #’s vote, because it is for term #", named$4(name), named$4(serverName(from)), termOf(term)));
-			const claims = [mentions$1(name, serverName(from))];
-			this.#narration.tell(traceEvent, "refused", [name], () => ({
-				...said,
-				claims
-			}), { once: "old vote" });
-		}
-		#won(traceEvent, { name, term, votes }) {
-			const { cluster } = this.#narration;
-			this.#narration.hadLeader = true;
-			this.#failures = 0;
-			if (this.#election && this.#election.term <= term) this.#election.isWon = true;
-			const sets = cluster.count(votes, name);
-			const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
-			let aside = old.length > 0 ? stillLeading(old) : null;
-			if (!isMajority$1(sets)) aside = phraseOf("no majority: a rule is off");
-			this.#narration.tell(traceEvent, "elected", [name], () => ({
-				...sentence([name], phraseOf("# wins term # with #|narrated", named$4(name), termOf(term), shareOf(sets, "votes")), aside),
-				claims: [
-					...hasRole([name], "leader", term),
-					{
-						type: "votes",
-						names: [name],
-						count: votes.length
-					},
-					...hasRole(old, "leader"),
-					mentions$1(...votes)
-				]
-			}));
-		}
-	};
-	var isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
-	init_format();
-	init_operation();
-	init_phrases();
-	init_wording();
+			/** Follows a new candidate. Returns whether its previous election has timed out undecided. */
+			follow(name, term) {
+				const last = this.#campaigns.get(name);
+				this.#campaigns.set(name, {
+					term,
+					answers: /* @__PURE__ */ new Map(),
+					refusers: /* @__PURE__ */ new Set()
+				});
+				return last?.term === term - 1 && last.lostUs === void 0;
+			}
+			read(traceEvent) {
+				if (this.#campaigns.size === 0) return;
+				const { event } = traceEvent;
+				if (event.type === "Delivered") this.#delivered(traceEvent);
+				else if (event.type === "Noted") this.#noted(traceEvent, event);
+				else if (event.type === "Crashed" || event.type === "PoweredOff") this.#campaigns.delete(serverName(event.server));
+			}
+			#campaign(id, term) {
+				const campaign = this.#campaigns.get(serverName(id));
+				return campaign?.term === term ? campaign : void 0;
+			}
+			#messageOf(traceEvent) {
+				const packet = this.#narration.packetOf(traceEvent);
+				return packet?.type === "Raft" ? packet.message : null;
+			}
+			#noted(traceEvent, { server, note }) {
+				const name = serverName(server);
+				if (note.type === "VoteGranted" || note.type === "VoteRefused") {
+					const request = this.#messageOf(traceEvent);
+					if (request?.body.type !== "RequestVote") return;
+					const answer = note.type === "VoteGranted" ? "granted" : note.because.type;
+					this.#campaign(request.from, request.term)?.answers.set(name, answer);
+				} else if (note.type === "Became" && note.role === "leader") this.#campaigns.delete(name);
+				else if (note.type === "Became" && note.role === "follower") this.#gaveUp(traceEvent, server);
+			}
+			#delivered(traceEvent) {
+				const reply = this.#messageOf(traceEvent);
+				if (reply?.body.type !== "RequestVoteReply" || reply.body.granted) return;
+				const campaign = this.#campaign(reply.to, reply.term);
+				if (!campaign || campaign.lostUs !== void 0) return;
+				const { cluster, lookup } = this.#narration;
+				const { answers, refusers } = campaign;
+				const name = serverName(reply.to);
+				refusers.add(serverName(reply.from));
+				const { unreachable } = cluster.sideOf(name);
+				const possible = cluster.servers.map((server) => server.name).filter((one) => answers.get(one) === "granted" || !(refusers.has(one) || unreachable.includes(one)));
+				if (isMajority$1(cluster.count(possible, name)) || rulesOffAt(traceEvent, lookup).size > 0) return;
+				campaign.lostUs = traceEvent.atUs;
+				this.#tell(traceEvent, name, campaign, refusalReason(campaign));
+			}
+			#gaveUp(traceEvent, id) {
+				const { cluster } = this.#narration;
+				const { name, term } = cluster.server(id);
+				const campaign = this.#campaign(id, cluster.previous?.term);
+				const message = this.#messageOf(traceEvent);
+				this.#campaigns.delete(name);
+				if (!campaign || !message || cluster.previous?.role === "leader") return;
+				const told = this.#narration.steps.findLast(({ kind, names }) => kind === "lost" && names.includes(name));
+				if (told && told.atUs >= (campaign.lostUs ?? 1e400)) return;
+				const winner = serverName(message.from);
+				if (term > campaign.term) this.#tell(traceEvent, name, campaign, () => phraseOf("term # has already begun", termOf(term)));
+				else this.#tell(traceEvent, name, campaign, () => phraseOf("# got enough votes first", named$5(winner)), winner);
+			}
+			#tell(traceEvent, name, { term }, reason, ...others) {
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# loses the election: #", "# lose the election: #"), namesOf$1(names), reason(names))),
+					claims: [mentions$1(...names, ...others)]
+				});
+				const why = englishName(reason([]));
+				const once = `${name} lost ${why} ${this.#narration.changes}`;
+				const topic = `lost ${term} ${why}`;
+				this.#narration.tell(traceEvent, "lost", [name], say, {
+					topic,
+					once,
+					withinUs: TOGETHER_US
+				});
+			}
+		};
+	}));
+	// www/explain/steps/elections.ts
+	var MOST_FAILURES, TOO_SHORT, Elections, isAboutVotes;
+	var init_elections = __esmMin((() => {
+		init_answer_slugs();
+		init_caption();
+		init_claims();
+		init_format();
+		init_outcome();
+		init_phrases();
+		init_quorum();
+		init_refusals();
+		init_rule_history();
+		init_timing();
+		init_wording();
+		init_defeats();
+		/** How many failed elections in a row are told. */
+		MOST_FAILURES = 2;
+		TOO_SHORT = phraseOf("the timeout is shorter than the heartbeat");
+		Elections = class {
+			#narration;
+			#defeats;
+			#election = null;
+			/** How many elections have failed in a row since the latest change from outside. */
+			#failures = 0;
+			/** How many such changes there had been when the last election began. */
+			#changes = -1;
+			/** The latest reason of each voter to refuse each candidate. */
+			#refusals = /* @__PURE__ */ new Map();
+			constructor(narration) {
+				this.#narration = narration;
+				this.#defeats = new Defeats(narration);
+			}
+			/** Whether the narration has said that elections go on and on. */
+			get #isOldNews() {
+				return this.#narration.isRestless || this.#failures >= MOST_FAILURES && this.#changes === this.#narration.changes;
+			}
+			/** Whether the requests for votes and the votes of this candidate are steps of their own. */
+			#isInDetail(candidate, traceEvent) {
+				return !this.#narration.hadLeader && !this.#isOldNews && !this.#isHopeless(candidate, traceEvent);
+			}
+			/** Whether a server reaches too few others to win an election. */
+			#isHopeless(id, traceEvent) {
+				const { cluster, lookup } = this.#narration;
+				const { name, isUp } = cluster.server(id);
+				return isUp && !cluster.sideOf(name).canElect && rulesOffAt(traceEvent, lookup).size === 0;
+			}
+			read(traceEvent) {
+				const { event } = traceEvent;
+				if (!this.#isOldNews) this.#defeats.read(traceEvent);
+				if (event.type === "Sent" && event.packet.type === "Raft") {
+					const { from, to, term, body } = event.packet.message;
+					if (!isAboutVotes(body) || this.#isOldNews || this.#isHopeless(from, traceEvent)) return;
+					this.#narration.watch(traceEvent.atUs, event);
+					if (body.type === "RequestVote") this.#requested(traceEvent, from);
+					if (body.type === "RequestVoteReply" && body.granted) this.#granted(traceEvent, from, to, term);
+				} else if (event.type === "TimerFired" && event.timer === "heartbeat") this.#heartbeats(traceEvent, serverName(event.server));
+				else if (event.type === "Noted" && !this.#narration.isRestless) this.#note(traceEvent, event);
+			}
+			#heartbeats(traceEvent, leader) {
+				if (this.#narration.isRestless) return;
+				const say = () => ({
+					...sentence([leader], phraseOf("# sends heartbeats, so that no other server starts an election", named$5(leader))),
+					claims: hasRole([leader], "leader")
+				});
+				this.#narration.tell(traceEvent, "heartbeats", [leader], say, { once: "heartbeats" });
+			}
+			#note(traceEvent, { server: id, note }) {
+				const server = this.#narration.cluster.server(id);
+				const { name, term } = server;
+				const isNews = () => !this.#isOldNews && !this.#isHopeless(id, traceEvent);
+				const stepsDown = (clause, claims, explainedIn) => this.#narration.tell(traceEvent, "steppedDown", [name], () => ({
+					...sentence([name], clause),
+					claims,
+					explainedIn
+				}), { once: `${name} ${traceEvent.atUs}` });
+				if (note.type === "VoteRefused" && isNews()) this.#refused(traceEvent, server, note);
+				if (note.type === "Ignored" && note.because === "staleTerm" && isNews()) this.#ignored(traceEvent, server);
+				if (note.type === "QuorumLost") stepsDown(phraseOf("# gets no replies from a majority, so it steps down", named$5(name)), hasRole([name], "follower"), "check-quorum");
+				if (note.type !== "Became") return;
+				if (note.role === "leader") this.#won(traceEvent, server);
+				else if (note.role === "follower") {
+					const { cluster } = this.#narration;
+					if (cluster.previous?.role !== "leader") return;
+					if (!cluster.count([name], name).some(({ counted }) => counted.length > 0) && cluster.previous.term === term) this.#left(traceEvent, id);
+					else stepsDown(phraseOf("# learns of term # and steps down", named$5(name), termOf(term)), hasRole([name], "follower", term), "leader-steps-down");
+				} else if (this.#isHopeless(id, traceEvent)) this.#cannotWin(traceEvent, server);
+				else if (note.role === "candidate") this.#stood(traceEvent, server);
+				else this.#narration.tell(traceEvent, "timeout", [name], (names) => ({
+					...sentence(names, phraseOf(verb(names, "# asks first whether a majority would vote for a new leader", "# ask first whether a majority would vote for a new leader"), namesOf$1(names))),
+					claims: hasRole(names, "preCandidate")
+				}), {
+					topic: "preVote",
+					once: `${name} ${term} preVote`
+				});
+			}
+			/** A leader has committed a configuration in which it has no vote. */
+			#left(traceEvent, id) {
+				const names = [serverName(id)];
+				const next = [...this.#narration.rest(traceEvent)].filter((event) => "server" in event && event.server === id);
+				const stops = next.some(({ type }) => type === "Crashed");
+				const aside = next.some((event) => event.type === "Written" && event.write.snapshot) ? phraseOf("its snapshot records the change") : null;
+				const say = () => ({
+					...stops ? stateSentence(names, phraseOf("# was removed, so it steps down and stops", namesOf$1(names)), aside) : sentence(names, phraseOf("# is no longer a voter, so it steps down", namesOf$1(names)), aside),
+					claims: stops ? [{
+						type: "process",
+						names,
+						is: "down"
+					}] : hasRole(names, "follower")
+				});
+				this.#narration.tell(traceEvent, "steppedDown", names, say, { once: `${names} ${traceEvent.atUs}` });
+			}
+			/** Tells once for each side that its candidates are too few. */
+			#cannotWin(traceEvent, { name, role }) {
+				const { cluster, changes } = this.#narration;
+				const reached = cluster.reachedBy(name).map((one) => one.name);
+				const sets = cluster.count(reached, name);
+				const say = () => ({
+					...sentence([name], phraseOf("# wants to lead, but cannot win", named$5(name)), isMajority$1(sets) ? null : phraseOf("it reaches only #", shareOf(sets, "servers"))),
+					claims: [...hasRole([name], role), mentions$1(...reached)]
+				});
+				this.#narration.tell(traceEvent, "stalemate", [name], say, { once: `${reached} cannot win ${changes}` });
+			}
+			/** A server has become a candidate. */
+			#stood(traceEvent, { name, term }) {
+				const narration = this.#narration;
+				const last = this.#election;
+				const isOpen = last !== null && !last.isWon;
+				const isNext = last === null || term > last.term;
+				const timing = badTiming(narration.script.settingsAt(traceEvent.atUs));
+				const whyDeposed = narration.cluster.servers.some(({ role }) => role === "leader") ? timing?.whyDeposed : null;
+				if (isNext) {
+					const isRepeated = this.#changes === narration.changes;
+					this.#election = {
+						term,
+						isWon: false,
+						failed: isOpen ? term - 1 : null
+					};
+					this.#changes = narration.changes;
+					this.#failures = isOpen && isRepeated ? this.#failures + 1 : 0;
+					narration.isRestless = (isRepeated || narration.script.isOpen && narration.hadLeader) && timing?.doLeadersLast === false;
+					if (narration.isRestless) this.#election = null;
+					const clause = phraseOf(narration.isRestless ? "there is no stable leader" : "one election after another fails");
+					if (narration.isRestless || this.#failures === MOST_FAILURES) narration.tell(traceEvent, "stalemate", [], () => narrated(clause, whyDeposed ?? timing?.cause ?? null));
+				}
+				if (this.#isOldNews) return;
+				const wasUndecided = this.#defeats.follow(name, term);
+				const isTooShort = Boolean(whyDeposed);
+				const why = this.#whyCandidate(traceEvent, isTooShort);
+				const failed = this.#election?.term === term ? this.#election.failed : null;
+				const words = (names) => {
+					const [who, now] = [namesOf$1(names), termOf(term)];
+					if (names.length > 1 && failed !== null) return narrated(phraseOf("nobody has won term #, so # become candidates together", termOf(failed), who));
+					if (names.length > 1) return narrated(phraseOf("# become candidates at the same time", who), isTooShort ? TOO_SHORT : null);
+					if (wasUndecided) return sentence(names, phraseOf("# got too few votes in time, so it tries again in term #", who, now));
+					if (isOpen && isNext) return narrated(phraseOf("nobody has won term #, so # starts an election in term #", termOf(term - 1), who, now));
+					if (isOpen && term === last.term) return sentence(names, phraseOf("# is a candidate in term # too", who, now));
+					if (this.#narration.hadLeader) return narrated(phraseOf("#: # starts an election in term #", why, who, now));
+					return sentence(names, phraseOf("# times out first and becomes a candidate in term #", who, now));
+				};
+				narration.tell(traceEvent, "timeout", [name], (names) => ({
+					...words(names),
+					actors: names,
+					claims: hasRole(names, "candidate", term)
+				}), {
+					topic: `timeout ${term}`,
+					...narration.oneRound
+				});
+			}
+			/** Why a server starts an election although there has been a leader. */
+			#whyCandidate(traceEvent, isTooShort) {
+				const packet = this.#narration.packetOf(traceEvent);
+				if (packet?.type === "Raft" && packet.message.body.type === "TimeoutNow") return phraseOf("the leader has asked it to take over");
+				if (packet?.type === "Raft" && packet.message.body.type === "PreVoteReply") return phraseOf("a majority would vote for it");
+				const timer = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause);
+				if (timer?.event.type !== "TimerFired" || timer.cause === null) return phraseOf("a timer runs out");
+				return isTooShort ? TOO_SHORT : phraseOf("no heartbeat came in time");
+			}
+			#requested(traceEvent, from) {
+				const { cluster } = this.#narration;
+				const { name, term, role } = cluster.server(from);
+				if (role !== "candidate" || !this.#isInDetail(from, traceEvent)) return;
+				if (!this.#narration.isNew(`${name} asks in ${term}`)) return;
+				const [set] = cluster.count([], name);
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# votes for itself and asks the others", "# vote for themselves and ask the others"), namesOf$1(names)), set ? phraseOf("# of # are a majority", numberOf$1(set.needed), numberOf$1(set.voters.length)) : null),
+					claims: hasRole(names, "candidate")
+				});
+				this.#narration.tell(traceEvent, "votesRequested", [name], say, { topic: "votesRequested" });
+			}
+			/** A vote is on its way to the candidate. All votes that follow each other are one step, because the picture shows them all. */
+			#granted(traceEvent, from, to, term) {
+				const { cluster } = this.#narration;
+				const { name: candidate, role } = cluster.server(to);
+				if (!(this.#election?.term === term && cluster.server(from).term === term) || role !== "candidate" || !this.#isInDetail(to, traceEvent)) return;
+				const off = rulesOffAt(traceEvent, this.#narration.lookup);
+				const votesOnce = ![
+					"one-vote",
+					"durable-vote",
+					"synced-vote"
+				].some((rule) => off.has(rule));
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# votes for #", "# vote for #"), namesOf$1(names), named$5(candidate)), votesOnce ? phraseOf("a server votes only once per term") : null),
+					claims: [{
+						type: "votedFor",
+						names,
+						candidate
+					}]
+				});
+				this.#narration.tell(traceEvent, "votesGranted", [serverName(from)], say, {
+					topic: `votes for ${candidate} in ${term}`,
+					withinUs: Number.POSITIVE_INFINITY
+				});
+			}
+			#refused(traceEvent, { name, term }, { candidate, because }) {
+				const asks = serverName(candidate);
+				const reason = briefRefusal(because, rulesOffAt(traceEvent, this.#narration.lookup), asks, term);
+				if (reason === null) return;
+				this.#refusals.set(`${name} ${asks}`, reason);
+				const inTerm = because.type === "AlreadyVoted" ? [{
+					type: "term",
+					names: [name],
+					term
+				}] : [];
+				this.#narration.tell(traceEvent, "refused", [name], (names) => ({
+					...sentence(names, phraseOf(verb(names, "# refuses to vote for #", "# refuse to vote for #"), namesOf$1(names), named$5(asks)), sharedRefusal(names.flatMap((one) => this.#refusals.get(`${one} ${asks}`) ?? []))),
+					claims: [mentions$1(...names, asks), ...inTerm],
+					explainedIn: REFUSAL_ANSWERS[because.type]
+				}), {
+					topic: `refused ${asks}`,
+					once: because.type === "LogBehind" ? `${asks} ${term}` : because.type
+				});
+			}
+			/** Tells that a vote comes too late. */
+			#ignored(traceEvent, { name }) {
+				const packet = this.#narration.packetOf(traceEvent);
+				if (packet?.type !== "Raft" || packet.message.body.type !== "RequestVoteReply") return;
+				const { from, term, body } = packet.message;
+				if (!body.granted) return;
+				const said = sentence([name], phraseOf("# ignores #’s vote, because it is for term #", named$5(name), named$5(serverName(from)), termOf(term)));
+				const claims = [mentions$1(name, serverName(from))];
+				this.#narration.tell(traceEvent, "refused", [name], () => ({
+					...said,
+					claims
+				}), { once: "old vote" });
+			}
+			#won(traceEvent, { name, term, votes }) {
+				const { cluster } = this.#narration;
+				this.#narration.hadLeader = true;
+				this.#failures = 0;
+				if (this.#election && this.#election.term <= term) this.#election.isWon = true;
+				const sets = cluster.count(votes, name);
+				const old = cluster.servers.filter((other) => other.isUp && other.role === "leader" && other.name !== name).map((other) => other.name);
+				let aside = old.length > 0 ? stillLeading(old) : null;
+				if (!isMajority$1(sets)) aside = phraseOf("no majority: a rule is off");
+				this.#narration.tell(traceEvent, "elected", [name], () => ({
+					...sentence([name], phraseOf("# wins term # with #|narrated", named$5(name), termOf(term), shareOf(sets, "votes")), aside),
+					claims: [
+						...hasRole([name], "leader", term),
+						{
+							type: "votes",
+							names: [name],
+							count: votes.length
+						},
+						...hasRole(old, "leader"),
+						mentions$1(...votes)
+					]
+				}));
+			}
+		};
+		isAboutVotes = ({ type }) => type === "RequestVote" || type === "RequestVoteReply";
+	}));
+	// www/explain/message-names.ts
 	/** The name of a message, such as `S1’s heartbeat`, and its receiver. */
 	function messageNoun(packet, lookup, purpose) {
 		const { from, noun, to } = messageParts(packet, lookup, purpose);
 		return {
-			the: phraseOf("#’s #|message", named$4(from), noun),
+			the: phraseOf("#’s #|message", named$5(from), noun),
 			to
 		};
 	}
@@ -37834,13 +37756,14 @@ ${[...lines, ...below].join("\n")}
 			default: return undescribed(body);
 		}
 	}
+	var init_message_names = __esmMin((() => {
+		init_format();
+		init_operation();
+		init_phrases();
+		init_two_phase_messages();
+		init_wording();
+	}));
 	// www/explain/interventions.ts
-	init_causes();
-	init_t();
-	init_format();
-	init_phrases();
-	init_wording();
-	var server = (id) => named$4(serverName(id));
 	/** `isFreeze`: the event belongs to a machine that stands still. */
 	function interventionClause(event, isFreeze = false) {
 		switch (event.type) {
@@ -37898,21 +37821,10 @@ ${[...lines, ...below].join("\n")}
 			default: return undescribed(change);
 		}
 	}
-	var OBSTACLES$1 = {
-		Down: translatable("# is down, so it does not #"),
-		Paused: translatable("# is paused, so it does not #"),
-		NoBackup: translatable("# has no backup, so it does not #"),
-		IsLeader: translatable("# is the leader itself, so it does not #")
-	};
-	var TRANSFERS = {
-		TransferStarted: translatable("# starts to transfer its leadership to #"),
-		TransferRefused: translatable("# does not transfer its leadership to #"),
-		TransferAborted: translatable("# cancels the transfer of its leadership to #")
-	};
 	/** What a server does with an order. */
 	function orderNoteClause(name, note) {
-		if (note.type === "ChangeRefused") return phraseOf("# refuses to change the cluster", named$4(name));
-		return phraseOf(TRANSFERS[note.type], named$4(name), server(note.to));
+		if (note.type === "ChangeRefused") return phraseOf("# refuses to change the cluster", named$5(name));
+		return phraseOf(TRANSFERS[note.type], named$5(name), server(note.to));
 	}
 	/** What happens to a message after it was sent. */
 	function deliveryClause(event, cause, lookup) {
@@ -37921,43 +37833,38 @@ ${[...lines, ...below].join("\n")}
 			the: phraseOf("Message #|number", event.message),
 			to: ""
 		};
-		const messageTo = to ? phraseOf("# to #|message", message, named$4(to)) : message;
+		const messageTo = to ? phraseOf("# to #|message", message, named$5(to)) : message;
 		switch (event.type) {
 			case "Duplicated": return phraseOf("the network duplicated #", messageTo);
-			case "Delivered": return to ? phraseOf("# received #", named$4(to), message) : phraseOf("# arrived", message);
+			case "Delivered": return to ? phraseOf("# received #", named$5(to), message) : phraseOf("# arrived", message);
 			case "Lost": return phraseOf("# was lost", messageTo);
-			case "Held": return to ? phraseOf("the network holds back # on its way to #", message, named$4(to)) : phraseOf("the network holds back #", message);
+			case "Held": return to ? phraseOf("the network holds back # on its way to #", message, named$5(to)) : phraseOf("the network holds back #", message);
 			case "Hastened": return phraseOf("the network now delivers #", messageTo);
 			default: return undescribed(event);
 		}
 	}
+	var server, OBSTACLES$1, TRANSFERS;
+	var init_interventions = __esmMin((() => {
+		init_causes();
+		init_t();
+		init_format();
+		init_message_names();
+		init_phrases();
+		init_wording();
+		server = (id) => named$5(serverName(id));
+		OBSTACLES$1 = {
+			Down: translatable("# is down, so it does not #"),
+			Paused: translatable("# is paused, so it does not #"),
+			NoBackup: translatable("# has no backup, so it does not #"),
+			IsLeader: translatable("# is the leader itself, so it does not #")
+		};
+		TRANSFERS = {
+			TransferStarted: translatable("# starts to transfer its leadership to #"),
+			TransferRefused: translatable("# does not transfer its leadership to #"),
+			TransferAborted: translatable("# cancels the transfer of its leadership to #")
+		};
+	}));
 	// www/explain/steps/settings.ts
-	init_settings();
-	init_t();
-	init_caption();
-	init_format();
-	init_phrases();
-	init_wording();
-	/** More changes than this are not listed. */
-	var MOST_LISTED$2 = 3;
-	/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
-	var TIMES = [
-		[
-			"election-timeout",
-			translatable("servers now wait # for a leader"),
-			translatable("timeout: #")
-		],
-		[
-			"heartbeat",
-			translatable("a leader now sends a heartbeat every #"),
-			translatable("heartbeat: #")
-		],
-		[
-			"latency",
-			translatable("a message now takes #"),
-			translatable("latency: #")
-		]
-	];
 	/** The new time or range of a setting for all servers and links, in words. */
 	function timeOf(name, settings) {
 		const value = settings.find((one) => one.name === name && !one.scope)?.value;
@@ -37966,25 +37873,7 @@ ${[...lines, ...below].join("\n")}
 		const { minUs, maxUs } = name === "election-timeout" ? leaderWait(settings) : value;
 		return minUs === maxUs ? duration(minUs) : phraseOf("# to #|range", duration(minUs), duration(maxUs));
 	}
-	/** The words of a `set` command. state/chinese.ts has a label for each name, and figures have those of the keywords. */
-	function settingOf(words) {
-		const [name = ""] = words.split(" ");
-		const rest = settingText(words).slice(settingText(name).length);
-		const keyword = /(?<= )[a-z-]+$/.exec(rest)?.[0] ?? "";
-		const before = rest.slice(0, rest.length - keyword.length);
-		return phraseOf("###", phraseOf(settingLabel(name)), printed(before), phraseOf(keyword));
-	}
-	/** The settings that have changed in a narration. A step knows each by the words of its event. */
-	var SettingChanges = class {
-		#byWords = /* @__PURE__ */ new Map();
-		add(words, setting) {
-			if (setting) this.#byWords.set(words, setting);
-		}
-		say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
-	};
 	function sayChanges(settings, words) {
-		const [only] = settings;
-		if (only?.name === "rule" && settings.length === 1) return narrated(phraseOf("the rule # is now #", String(only.scope), phraseOf(String(only.value))));
 		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
 		const distance = sayDistance(links);
 		if (distance !== null) return links.length === settings.length ? distance : withNewAside(distance, [phraseOf("more settings changed")]);
@@ -37996,8 +37885,16 @@ ${[...lines, ...below].join("\n")}
 			}];
 		});
 		if (first && settings.length === (second ? 2 : 1)) return narrated(first.long, second?.short ?? null);
-		if (settings.length <= MOST_LISTED$2) return narrated(phraseOf(verb(words, "a setting changed: #", "the settings changed: #"), listOf$1(words.map(settingOf))));
-		return narrated(phraseOf("# settings changed", numberOf$1(settings.length)), first?.long ?? null);
+		const changes = settingChanges(words);
+		const [only] = changes;
+		if (only && changes.length === 1) return sayChange(only);
+		if (changes.length <= MOST_LISTED$2) return narrated(phraseOf("the settings changed: #", listOf$1(changes.map(settingNote))));
+		return narrated(phraseOf("# settings changed", numberOf$1(changes.length)), first?.long ?? null);
+	}
+	function sayChange(change) {
+		const disks = slowDisksOf(change);
+		if (!disks) return narrated(phraseOf("# is now #|setting", subjectOf$3(change), valueWords(change)));
+		return narrated(phraseOf(verb(change.scopes, "# is now slow", "# are now slow"), disks), phraseOf("fsync time: #", valueWords(change)));
 	}
 	/** Says a distance between two groups of servers, if that is all that changes. */
 	function sayDistance(settings) {
@@ -38011,483 +37908,530 @@ ${[...lines, ...below].join("\n")}
 		const [few = [], many = []] = [group, others].sort((a, b) => a.length - b.length);
 		return narrated(phraseOf(verb(few, "# is now # from #", "# are now # from #"), namesOf$1(few), duration(us), namesOf$1(many)), phraseOf("round trip: #", duration(2 * us)));
 	}
+	var MOST_LISTED$2, TIMES, SettingChanges;
+	var init_settings = __esmMin((() => {
+		init_settings$1();
+		init_t();
+		init_caption();
+		init_format();
+		init_phrases();
+		init_setting_text();
+		init_wording();
+		/** More changes than this are not listed. */
+		MOST_LISTED$2 = 3;
+		/** The settings of the panel Timeouts: each as a sentence, and as a short one after another. */
+		TIMES = [
+			[
+				"election-timeout",
+				translatable("servers now wait # for a leader"),
+				translatable("timeout: #")
+			],
+			[
+				"heartbeat",
+				translatable("a leader now sends a heartbeat every #"),
+				translatable("heartbeat: #")
+			],
+			[
+				"latency",
+				translatable("a message now takes #"),
+				translatable("latency: #")
+			]
+		];
+		/** The settings that have changed in a narration. A step knows each by the words of its event. */
+		SettingChanges = class {
+			#byWords = /* @__PURE__ */ new Map();
+			add(words, setting) {
+				if (setting) this.#byWords.set(words, setting);
+			}
+			say = (words) => sayChanges(words.flatMap((one) => this.#byWords.get(one) ?? []), words);
+		};
+	}));
 	// www/explain/steps/incidents.ts
-	init_causes();
-	init_caption();
-	init_claims();
-	init_format();
-	init_phrases();
-	init_wording();
-	/** With more receivers of a lost message, the step would have no room to add that the sender crashed. */
-	var MOST_RECEIVERS = 4;
-	var Incidents = class {
-		#narration;
-		#settings = new SettingChanges();
-		/** Whether the scenario duplicates a message on purpose. */
-		#isDuplicating = false;
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			switch (event.type) {
-				case "Restored":
-					if (this.#narration.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
-					break;
-				case "Ordered":
-					if (event.order.type !== "Change" || ![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
-					break;
-				case "LinkCut":
-				case "LinkMended":
-					this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
-					break;
-				case "SettingChanged":
-					this.#settingChanged(traceEvent, event.setting);
-					break;
-				case "ServersAdded":
-					if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
-					break;
-				case "OrderLost":
-				case "Recovered":
-				case "ClockJumped":
-				case "DiskStalled":
-					this.#describe(traceEvent, event);
-					break;
-				case "Held":
-				case "Hastened":
-					this.#delivery(traceEvent, event);
-					break;
-				case "Healed":
-					this.#describe(traceEvent, event, [{
-						type: "apart",
-						names: []
-					}]);
-					break;
-				case "Partitioned":
-					this.#partitioned(traceEvent, event);
-					break;
-				case "ClientsAdded":
-					if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
-					break;
-				case "Planned":
-					this.#isDuplicating ||= event.handling === "duplicate";
-					break;
-				case "Duplicated":
-					if (this.#isDuplicating) this.#delivery(traceEvent, event);
-					break;
-				case "Lost":
-					this.#lost(traceEvent, event);
-					break;
-				case "Written":
-					this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
-					break;
-				case "Noted": this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
-			}
-		}
-		#tell(traceEvent, names, say, topic, once) {
-			this.#narration.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
-				topic,
-				once
-			});
-		}
-		#settingChanged(traceEvent, words) {
-			if (this.#narration.preparesWrite(traceEvent)) return;
-			this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
-			this.#tell(traceEvent, [words], this.#settings.say, "settings");
-		}
-		/** Tells an event in the words of the event list. */
-		#describe(traceEvent, event, claims = []) {
-			const said = narrated(interventionClause(event, traceEvent.cause !== null));
-			this.#tell(traceEvent, [], () => ({
-				...said,
-				claims
-			}), said.text);
-		}
-		#delivery(traceEvent, event, once) {
-			const said = narrated(deliveryClause(event, traceEvent.cause, this.#narration.lookup));
-			this.#tell(traceEvent, [], () => said, once ?? said.text, once);
-		}
-		#partitioned(traceEvent, event) {
-			const { cluster } = this.#narration;
-			const sides = sidesOf(cluster.groups);
-			if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
-			if (this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
-			const [small, large] = sides;
-			if (!small || !large || sides.length > 2) {
-				this.#describe(traceEvent, event);
-				return;
-			}
-			const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
-			const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
-			const isInMinority = leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));
-			const one = phraseOf(isInMinority ? "the leader has no majority" : "one side has a majority");
-			let aside = [phraseOf("neither side has a majority"), one][deciding.length] ?? phraseOf("each side has a majority");
-			const between = cluster.servers.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
-			if (deciding.length > 1 && between.length > 0) aside = phraseOf(verb(between, "# is between the two sides", "# are between the two sides"), namesOf$1(between));
-			this.#tell(traceEvent, [], () => ({
-				...narrated(phraseOf("# can no longer reach #", namesOf$1(small), namesOf$1(large)), cluster.isRaft ? aside : null),
-				claims: [{
-					type: "apart",
-					names: small
-				}, mentions$1(...large)]
-			}), "partition");
-		}
-		/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
-		#movedClient(traceEvent) {
-			const { groups, lastGroups } = this.#narration.cluster;
-			const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
-			const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
-			if (client === void 0) return false;
-			const side = sideOf(client, groups);
-			const clause = side ? phraseOf("# is now on the side of #", named$4(client), namesOf$1(side) || phraseOf("no server|side")) : phraseOf("# is now between the sides", named$4(client));
-			if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
-				...narrated(clause),
-				claims: [mentions$1(client, ...side ?? [])]
-			}), "partition");
-			return true;
-		}
-		/** Tells messages that the scenario drops, and answers that never reach their client. */
-		#lost(traceEvent, event) {
-			const { because } = event;
-			const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
-			if (packet === null || because === "cut" && packet.type !== "Response") return;
-			if (packet.type !== "Raft") {
-				this.#delivery(traceEvent, event, packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`);
-				return;
-			}
-			const { lookup } = this.#narration;
-			const sent = sendingOf(traceEvent.cause, lookup);
-			const { the: message, to } = messageNoun(packet, lookup, sent ? lookup.purpose(sent.seq) : void 0);
-			const say = (names) => {
-				const receivers = names.length > MOST_RECEIVERS ? phraseOf("# servers", names.length) : namesOf$1(names);
-				return narrated(phraseOf("# was lost", phraseOf("# to #|message", message, receivers)));
-			};
-			this.#tell(traceEvent, [to], say, `lost ${englishName(message)}`);
-		}
-		#note(traceEvent, server, note) {
-			if (this.#narration.isRestless) return;
-			switch (note.type) {
-				case "Truncated":
-					this.#truncated(traceEvent, server, note);
-					break;
-				case "AppendRefused":
-					this.#refused(traceEvent, server, note);
-					break;
-				case "ConfigurationChanged":
-					if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
-					break;
-				case "ChangeRefused":
-				case "TransferStarted":
-				case "TransferRefused":
-				case "TransferAborted": {
-					const said = narrated(orderNoteClause(server.name, note));
-					this.#tell(traceEvent, [], () => ({
-						...said,
-						actors: [server.name]
-					}), said.text);
-					break;
-				}
-			}
-		}
-		/** Tells when a server receives entries that were committed without it. */
-		#caughtUp(traceEvent, { name, term }, { append }) {
-			if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
-			const packet = this.#narration.packetOf(traceEvent);
-			const body = packet?.type === "Raft" ? packet.message.body : null;
-			if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# receives committed entries that it missed", "# receive committed entries that they missed"), namesOf$1(names))),
-				claims: [{
-					type: "entry",
-					names,
-					index: append.first + append.entries.length - 1,
-					is: "present"
-				}]
-			});
-			this.#narration.tell(traceEvent, "learned", [name], say, {
-				topic: `missed ${append.first + append.entries.length}`,
-				once: `${name} ${term} missed`
-			});
-		}
-		#truncated(traceEvent, server, { from, through }) {
-			const { cluster } = this.#narration;
-			const { removed } = cluster;
-			const isNamed = through - from < 2 && removed.length > through - from;
-			const texts = removed.map(({ text }) => text);
-			const what = isNamed ? listOf$1(texts.map(entryName)) : entriesOf$3(from, through);
-			const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
-			const packet = this.#narration.packetOf(traceEvent);
-			const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
-			const claim = (names) => ({
-				type: "removed",
-				names,
-				entries: removed
-			});
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# removes # to match the leader’s log", "# remove # to match the leader’s log"), namesOf$1(names), what), isHarmless ? phraseOf(verb(texts, "it was never committed", "they were never committed")) : null),
-				claims: [claim(names), mentions$1(...leader)],
-				explainedIn: "log-repair"
-			});
-			const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
-			this.#narration.tell(traceEvent, "incident", [server.name], say, {
-				topic,
-				...this.#narration.oneRound
-			});
-		}
-		#refused(traceEvent, { name }, { leader, because }) {
-			const sender = this.#narration.cluster.server(leader);
-			const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
-			if (because.type === "StaleTerm") {
-				if (this.#narration.script.isOpen && sender.term > because.theirs) return;
-				const said = sentence([name], phraseOf("# refuses a message from #, because #", named$4(name), named$4(sender.name), appendRefusal(because)));
-				const claims = [mentions$1(name, sender.name)];
-				this.#tell(traceEvent, [name], () => ({
-					...said,
-					claims
-				}), once, `${sender.name} is old in ${because.theirs}`);
-				return;
-			}
-			if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
-			const index = because.prevLogIndex;
-			if (!this.#narration.isNew(once)) return;
-			const retries = sender.role === "leader";
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# refuses #’s message: #", "# refuse #’s message: #"), namesOf$1(names), named$4(sender.name), appendRefusal(because, names)), retries ? phraseOf("# retries from an earlier entry", named$4(sender.name)) : null),
-				asideActors: [sender.name],
-				explainedIn: REFUSAL_ANSWERS[because.type],
-				claims: [
-					...retries ? hasRole([sender.name], "leader") : [],
-					because.type === "LogTooShort" ? {
-						type: "lacks",
-						names,
-						index
-					} : {
-						type: "entry",
-						names,
-						index,
-						is: "present"
-					},
-					{
-						type: "entry",
-						names: [sender.name],
-						index,
-						is: "present"
-					}
-				]
-			});
-			const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
-			this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
-		}
-		#reconfigured(traceEvent, { name }, { index, configuration }) {
-			const { voters, outgoing, learners } = configuration;
-			const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
-			const change = cause?.type === "Ordered" && cause.order.type === "Change" ? cause.order.change : null;
-			if (change?.type === "remove") {
-				const removed = serverName(change.servers);
-				const said = sentence([name], removed === name ? phraseOf("# begins to remove itself from the cluster", named$4(name)) : phraseOf("# begins to remove # from the cluster", named$4(name), named$4(removed)));
-				this.#tell(traceEvent, [name], () => ({
-					...said,
-					claims: [mentions$1(name, removed)]
-				}), `configuration ${index}`);
-				return;
-			}
-			const all = namesOf$1(voters.map(serverName));
-			let said = narrated(phraseOf("the voters are now #", all));
-			if (learners.length > 0 && change?.type !== "addVoter") said = this.#aboutLearners(learners.map(serverName));
-			else if (outgoing.length > 0) said = narrated(phraseOf("the change to # begins: both groups of voters must agree", all));
-			this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
-		}
-		#aboutLearners(names) {
-			if (names.some((name) => this.#narration.cluster.isStopped(name))) return narrated(phraseOf(verb(names, "# is a learner, and cannot vote", "# are learners, and cannot vote"), namesOf$1(names)));
-			return {
-				...narrated(phraseOf(verb(names, "# receives the log, but cannot vote", "# receive the log, but cannot vote"), namesOf$1(names))),
-				actors: names
-			};
-		}
-	};
 	/** The servers of each group, the fewest first. None if all servers are together. */
 	function sidesOf(groups) {
 		const sides = groups.map((group) => group.filter(isServer)).filter((side) => side.length > 0);
 		return sides.length > 1 ? sides.sort((a, b) => a.length - b.length) : [];
 	}
-	var concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
-	var isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
-	var sayLinks = (type) => (links) => {
-		const all = listOf$1(links.map((link) => phraseOf("# to #|link", ...link.split(" to ").map(named$4))));
-		return narrated(type === "LinkCut" ? phraseOf(verb(links, "the link from # is cut", "the links from # are cut"), all) : phraseOf(verb(links, "the link from # works again", "the links from # work again"), all));
-	};
-	// www/explain/steps/mishaps.ts
-	init_t();
-	init_caption();
-	init_claims();
-	init_format();
-	init_phrases();
-	init_quorum();
-	init_wording();
-	/** The labels. In those of {@link OF_A_PART}, one server is named as an owner: “S1’s” or “its”. */
-	var MISHAPS = {
-		Crashed: [
-			translatable("# crashed"),
-			"# crashed",
-			"down"
-		],
-		PoweredOff: [
-			translatable("# lost power"),
-			"# lost power",
-			"down"
-		],
-		Restarted: [
-			translatable("# restarted"),
-			"# restarted",
-			"up"
-		],
-		PowerCycled: [
-			translatable("# lost power and restarted"),
-			"# lost power and restarted",
-			"up"
-		],
-		Paused: [
-			translatable("# is paused"),
-			translatable("# are paused"),
-			"paused"
-		],
-		Frozen: [
-			translatable("# machine freezes, and its clock with it"),
-			translatable("# freeze, and their clocks with them"),
-			"paused"
-		],
-		Resumed: [
-			translatable("# resumed"),
-			"# resumed",
-			"up"
-		],
-		DiskFull: [translatable("# disk is full, so a write failed"), translatable("# have full disks, so their writes failed")],
-		Wiped: [translatable("# gets an empty disk"), translatable("# get empty disks")],
-		BackedUp: [translatable("# disk is backed up"), translatable("# have their disks backed up")],
-		BackupRestored: [translatable("# gets an older copy of its disk"), translatable("# get older copies of their disks")]
-	};
-	var OF_A_PART = [
-		"Frozen",
-		"DiskFull",
-		"BackedUp"
-	];
-	/** The commit index is not on disk. */
-	var FORGOTTEN_COMMITS = phraseOf("committed entries look dashed until a leader confirms them");
-	var Mishaps = class {
-		#narration;
-		/** The servers that were leaders when they stopped, as they were then. */
-		#stoppedLeaders = /* @__PURE__ */ new Map();
-		/** When each server last lost power. */
-		#poweredOffUs = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			const { previous } = this.#narration.cluster;
-			switch (event.type) {
-				case "Crashed":
-				case "PoweredOff":
-					if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
-					if (event.type === "PoweredOff") this.#poweredOffUs.set(event.server, traceEvent.atUs);
-					if (![...this.#narration.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
-					break;
-				case "Restarted":
-				case "Paused":
-					this.#stoppedLeaders.delete(event.server);
-					if (traceEvent.cause === null) this.#befalls(traceEvent, event);
-					break;
-				case "Frozen":
-				case "BackedUp":
-				case "BackupRestored":
-				case "Resumed":
-				case "DiskFull":
-				case "Wiped": this.#befalls(traceEvent, event);
+	var MOST_RECEIVERS, Incidents, concernsClients, isReconfiguration, sayLinks;
+	var init_incidents = __esmMin((() => {
+		init_causes();
+		init_answer_slugs();
+		init_caption();
+		init_claims();
+		init_format();
+		init_interventions();
+		init_message_names();
+		init_phrases();
+		init_refusals();
+		init_wording();
+		init_settings();
+		/** With more receivers of a lost message, the step would have no room to add that the sender crashed. */
+		MOST_RECEIVERS = 4;
+		Incidents = class {
+			#narration;
+			#settings = new SettingChanges();
+			/** Whether the scenario duplicates a message on purpose. */
+			#isDuplicating = false;
+			constructor(narration) {
+				this.#narration = narration;
 			}
-		}
-		/** Tells what befalls a server. The same for several servers becomes one step. */
-		#befalls(traceEvent, { type, server }) {
-			if (type === "Crashed" && this.#retired(traceEvent, serverName(server))) return;
-			const topic = type === "Restarted" && this.#poweredOffUs.get(server) === traceEvent.atUs ? "PowerCycled" : type;
-			const [, , is] = MISHAPS[topic];
-			const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
-			const forgets = type === "Restarted" && this.#narration.cluster.isRaft && this.#narration.hadLeader;
-			const say = (names) => ({
-				...mishapSentence(topic, names, is === "down" ? this.#afterLossOf(names, left) : forgets ? [FORGOTTEN_COMMITS] : []),
-				claims: [is ? {
-					type: "process",
+			read(traceEvent) {
+				const { event } = traceEvent;
+				switch (event.type) {
+					case "Restored":
+						if (this.#narration.isNew(`S${event.server} restored ${event.through}`)) this.#describe(traceEvent, event);
+						break;
+					case "Ordered":
+						if (event.order.type !== "Change" || ![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+						break;
+					case "LinkCut":
+					case "LinkMended":
+						this.#tell(traceEvent, [`${event.from} to ${event.to}`], sayLinks(event.type), event.type);
+						break;
+					case "SettingChanged":
+						this.#settingChanged(traceEvent, event.setting);
+						break;
+					case "ServersAdded":
+						if (![...this.#narration.rest(traceEvent)].some(isReconfiguration)) this.#describe(traceEvent, event);
+						break;
+					case "OrderLost":
+					case "Recovered":
+					case "ClockJumped":
+					case "DiskStalled":
+						this.#describe(traceEvent, event);
+						break;
+					case "Held":
+					case "Hastened":
+						this.#delivery(traceEvent, event);
+						break;
+					case "Healed":
+						this.#describe(traceEvent, event, [{
+							type: "apart",
+							names: []
+						}]);
+						break;
+					case "Partitioned":
+						this.#partitioned(traceEvent, event);
+						break;
+					case "ClientsAdded":
+						if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#describe(traceEvent, event);
+						break;
+					case "Planned":
+						this.#isDuplicating ||= event.handling === "duplicate";
+						break;
+					case "Duplicated":
+						if (this.#isDuplicating) this.#delivery(traceEvent, event);
+						break;
+					case "Lost":
+						this.#lost(traceEvent, event);
+						break;
+					case "Written":
+						this.#caughtUp(traceEvent, this.#narration.cluster.server(event.server), event.write);
+						break;
+					case "Noted": this.#note(traceEvent, this.#narration.cluster.server(event.server), event.note);
+				}
+			}
+			#tell(traceEvent, names, say, topic, once) {
+				this.#narration.tell(traceEvent, "incident", names, say, once === void 0 ? { topic } : {
+					topic,
+					once
+				});
+			}
+			#settingChanged(traceEvent, words) {
+				if (this.#narration.preparesWrite(traceEvent)) return;
+				this.#settings.add(words, this.#narration.changedSetting(traceEvent.seq));
+				this.#tell(traceEvent, [words], this.#settings.say, "settings");
+			}
+			/** Tells an event in the words of the event list. */
+			#describe(traceEvent, event, claims = []) {
+				const said = narrated(interventionClause(event, traceEvent.cause !== null));
+				this.#tell(traceEvent, [], () => ({
+					...said,
+					claims
+				}), said.text);
+			}
+			#delivery(traceEvent, event, once) {
+				const said = narrated(deliveryClause(event, traceEvent.cause, this.#narration.lookup));
+				this.#tell(traceEvent, [], () => said, once ?? said.text, once);
+			}
+			#partitioned(traceEvent, event) {
+				const { cluster } = this.#narration;
+				const sides = sidesOf(cluster.groups);
+				if (sides.join("|") === sidesOf(cluster.lastGroups).join("|") && this.#movedClient(traceEvent)) return;
+				if (this.#narration.lookup.event(traceEvent.seq - 1)?.event.type === "ServersAdded" && cluster.lastGroups.length > 0) return;
+				const [small, large] = sides;
+				if (!small || !large || sides.length > 2) {
+					this.#describe(traceEvent, event);
+					return;
+				}
+				const deciding = sides.filter((side) => side.some((name) => cluster.sideOf(name).canElect));
+				const [leader, rival] = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+				const isInMinority = leader && !rival && sides.some((side) => side.includes(leader.name) && !deciding.includes(side));
+				const one = phraseOf(isInMinority ? "the leader has no majority" : "one side has a majority");
+				let aside = [phraseOf("neither side has a majority"), one][deciding.length] ?? phraseOf("each side has a majority");
+				const between = cluster.servers.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
+				if (deciding.length > 1 && between.length > 0) aside = phraseOf(verb(between, "# is between the two sides", "# are between the two sides"), namesOf$1(between));
+				this.#tell(traceEvent, [], () => ({
+					...narrated(phraseOf("# can no longer reach #", namesOf$1(small), namesOf$1(large)), cluster.isRaft ? aside : null),
+					claims: [{
+						type: "apart",
+						names: small
+					}, mentions$1(...large)]
+				}), "partition");
+			}
+			/** Tells that a client has changed sides, unless it has done so for a request. Returns false if none has. */
+			#movedClient(traceEvent) {
+				const { groups, lastGroups } = this.#narration.cluster;
+				const sideOf = (name, all) => all.find((group) => group.includes(name))?.filter(isServer);
+				const client = [...groups, ...lastGroups].flat().find((name) => !isServer(name) && String(sideOf(name, groups)) !== String(sideOf(name, lastGroups)));
+				if (client === void 0) return false;
+				const side = sideOf(client, groups);
+				const clause = side ? phraseOf("# is now on the side of #", named$5(client), namesOf$1(side) || phraseOf("no server|side")) : phraseOf("# is now between the sides", named$5(client));
+				if (![...this.#narration.rest(traceEvent)].some(concernsClients)) this.#tell(traceEvent, [], () => ({
+					...narrated(clause),
+					claims: [mentions$1(client, ...side ?? [])]
+				}), "partition");
+				return true;
+			}
+			/** Tells messages that the scenario drops, and answers that never reach their client. */
+			#lost(traceEvent, event) {
+				const { because } = event;
+				const packet = because === "dropped" || because === "cut" ? this.#narration.packetOf(traceEvent) : null;
+				if (packet === null || because === "cut" && packet.type !== "Response") return;
+				if (packet.type !== "Raft") {
+					this.#delivery(traceEvent, event, packet.type === "Response" ? `lost ${packet.op}` : `lost ${traceEvent.seq}`);
+					return;
+				}
+				const { lookup } = this.#narration;
+				const sent = sendingOf(traceEvent.cause, lookup);
+				const { the: message, to } = messageNoun(packet, lookup, sent ? lookup.purpose(sent.seq) : void 0);
+				const say = (names) => {
+					const receivers = names.length > MOST_RECEIVERS ? phraseOf("# servers", names.length) : namesOf$1(names);
+					return narrated(phraseOf("# was lost", phraseOf("# to #|message", message, receivers)));
+				};
+				this.#tell(traceEvent, [to], say, `lost ${englishName(message)}`);
+			}
+			#note(traceEvent, server, note) {
+				if (this.#narration.isRestless) return;
+				switch (note.type) {
+					case "Truncated":
+						this.#truncated(traceEvent, server, note);
+						break;
+					case "AppendRefused":
+						this.#refused(traceEvent, server, note);
+						break;
+					case "ConfigurationChanged":
+						if (server.role === "leader" && note.index > 0) this.#reconfigured(traceEvent, server, note);
+						break;
+					case "ChangeRefused":
+					case "TransferStarted":
+					case "TransferRefused":
+					case "TransferAborted": {
+						const said = narrated(orderNoteClause(server.name, note));
+						this.#tell(traceEvent, [], () => ({
+							...said,
+							actors: [server.name]
+						}), said.text);
+						break;
+					}
+				}
+			}
+			/** Tells when a server receives entries that were committed without it. */
+			#caughtUp(traceEvent, { name, term }, { append }) {
+				if (!append || append.entries.length === 0 || this.#narration.isRestless) return;
+				const packet = this.#narration.packetOf(traceEvent);
+				const body = packet?.type === "Raft" ? packet.message.body : null;
+				if (body?.type !== "AppendEntries" || body.leaderCommit < append.first) return;
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# receives committed entries that it missed", "# receive committed entries that they missed"), namesOf$1(names))),
+					claims: [{
+						type: "entry",
+						names,
+						index: append.first + append.entries.length - 1,
+						is: "present"
+					}]
+				});
+				this.#narration.tell(traceEvent, "learned", [name], say, {
+					topic: `missed ${append.first + append.entries.length}`,
+					once: `${name} ${term} missed`
+				});
+			}
+			#truncated(traceEvent, server, { from, through }) {
+				const { cluster } = this.#narration;
+				const { removed } = cluster;
+				const isNamed = through - from < 2 && removed.length > through - from;
+				const texts = removed.map(({ text }) => text);
+				const what = isNamed ? listOf$1(texts.map(entryName)) : entriesOf$3(from, through);
+				const isHarmless = removed.length > 0 && !removed.some((entry) => cluster.wasCommitted(entry));
+				const packet = this.#narration.packetOf(traceEvent);
+				const leader = packet?.type === "Raft" ? [serverName(packet.message.from)] : [];
+				const claim = (names) => ({
+					type: "removed",
 					names,
-					is
-				} : mentions$1(...names), mentions$1(...is === "down" ? left : [])]
-			});
-			this.#narration.tell(traceEvent, "incident", [serverName(server)], say, { topic });
-		}
-		/** Tells that a removed server stops. Returns false if this is an ordinary crash. */
-		#retired(traceEvent, name) {
-			const { cluster, script } = this.#narration;
-			if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
-			const say = (names) => ({
-				...stateSentence(names, phraseOf("# stops, because its removal is committed", namesOf$1(names))),
-				claims: [{
-					type: "process",
-					names,
-					is: "down"
-				}]
-			});
-			this.#narration.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
-			return true;
-		}
-		/** What the loss of these servers means for those that are left. */
-		#afterLossOf(names, left) {
-			const { cluster, script } = this.#narration;
-			if (left.length === 0 || !cluster.isRaft) return [];
-			const sets = cluster.count(left);
-			const counted = sets.flatMap((set) => set.counted);
-			const are = phraseOf(verb(counted, "# is left", "# are left"), shareOf(sets));
-			const [areEnough, canElect] = [isMajority$1(sets), cluster.canElect(left)];
-			if (!areEnough && !canElect) return [phraseOf("only #: no majority", are)];
-			const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
-			const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
-			const newest = Math.max(...leaders.map(({ term }) => term));
-			const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
-			if (!leader && hadNoVote && script.isOpen) return [phraseOf(verb(names, "it is not a voter", "they are not voters"))];
-			const asides = [];
-			if (leader) asides.push(phraseOf("# was the leader", names.length > 1 ? named$4(leader.name) : phraseOf("it|server")));
-			if (areEnough && canElect && script.isOpen && cluster.groups.length === 0) asides.push(phraseOf("#: still a majority", are));
-			return asides;
-		}
-	};
+					entries: removed
+				});
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# removes # to match the leader’s log", "# remove # to match the leader’s log"), namesOf$1(names), what), isHarmless ? phraseOf(verb(texts, "it was never committed", "they were never committed")) : null),
+					claims: [claim(names), mentions$1(...leader)],
+					explainedIn: "log-repair"
+				});
+				const topic = `removed ${from} ${removed.map(({ term }) => term)}`;
+				this.#narration.tell(traceEvent, "incident", [server.name], say, {
+					topic,
+					...this.#narration.oneRound
+				});
+			}
+			#refused(traceEvent, { name }, { leader, because }) {
+				const sender = this.#narration.cluster.server(leader);
+				const once = `${name} ${because.type} ${sender.name} ${sender.term}`;
+				if (because.type === "StaleTerm") {
+					if (this.#narration.script.isOpen && sender.term > because.theirs) return;
+					const said = sentence([name], phraseOf("# refuses a message from #, because #", named$5(name), named$5(sender.name), appendRefusal(because)));
+					const claims = [mentions$1(name, sender.name)];
+					this.#tell(traceEvent, [name], () => ({
+						...said,
+						claims
+					}), once, `${sender.name} is old in ${because.theirs}`);
+					return;
+				}
+				if (because.type !== "LogTooShort" && because.type !== "TermMismatch") return;
+				const index = because.prevLogIndex;
+				if (!this.#narration.isNew(once)) return;
+				const retries = sender.role === "leader";
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# refuses #’s message: #", "# refuse #’s message: #"), namesOf$1(names), named$5(sender.name), appendRefusal(because, names)), retries ? phraseOf("# retries from an earlier entry", named$5(sender.name)) : null),
+					asideActors: [sender.name],
+					explainedIn: REFUSAL_ANSWERS[because.type],
+					claims: [
+						...retries ? hasRole([sender.name], "leader") : [],
+						because.type === "LogTooShort" ? {
+							type: "lacks",
+							names,
+							index
+						} : {
+							type: "entry",
+							names,
+							index,
+							is: "present"
+						},
+						{
+							type: "entry",
+							names: [sender.name],
+							index,
+							is: "present"
+						}
+					]
+				});
+				const topic = `${because.type} ${sender.name} ${sender.term} ${index}`;
+				this.#tell(traceEvent, [name], say, topic, `${topic} ${this.#narration.changes}`);
+			}
+			#reconfigured(traceEvent, { name }, { index, configuration }) {
+				const { voters, outgoing, learners } = configuration;
+				const cause = traceEvent.cause === null ? null : this.#narration.lookup.event(traceEvent.cause)?.event;
+				const change = cause?.type === "Ordered" && cause.order.type === "Change" ? cause.order.change : null;
+				if (change?.type === "remove") {
+					const removed = serverName(change.servers);
+					const said = sentence([name], removed === name ? phraseOf("# begins to remove itself from the cluster", named$5(name)) : phraseOf("# begins to remove # from the cluster", named$5(name), named$5(removed)));
+					this.#tell(traceEvent, [name], () => ({
+						...said,
+						claims: [mentions$1(name, removed)]
+					}), `configuration ${index}`);
+					return;
+				}
+				const all = namesOf$1(voters.map(serverName));
+				let said = narrated(phraseOf("the voters are now #", all));
+				if (learners.length > 0 && change?.type !== "addVoter") said = this.#aboutLearners(learners.map(serverName));
+				else if (outgoing.length > 0) said = narrated(phraseOf("the change to # begins: both groups of voters must agree", all));
+				this.#tell(traceEvent, [name], () => said, `configuration ${index}`);
+			}
+			#aboutLearners(names) {
+				if (names.some((name) => this.#narration.cluster.isStopped(name))) return narrated(phraseOf(verb(names, "# is a learner, and cannot vote", "# are learners, and cannot vote"), namesOf$1(names)));
+				return {
+					...narrated(phraseOf(verb(names, "# receives the log, but cannot vote", "# receive the log, but cannot vote"), namesOf$1(names))),
+					actors: names
+				};
+			}
+		};
+		concernsClients = ({ type }) => type === "Partitioned" || type === "Invoked";
+		isReconfiguration = (event) => event.type === "Noted" && event.note.type === "ConfigurationChanged";
+		sayLinks = (type) => (links) => {
+			const all = listOf$1(links.map((link) => phraseOf("# to #|link", ...link.split(" to ").map(named$5))));
+			return narrated(type === "LinkCut" ? phraseOf(verb(links, "the link from # is cut", "the links from # are cut"), all) : phraseOf(verb(links, "the link from # works again", "the links from # work again"), all));
+		};
+	}));
+	// www/explain/steps/mishaps.ts
 	function mishapSentence(mishap, names, asides) {
 		const [name = ""] = names;
 		const [ofOne, ofSeveral] = MISHAPS[mishap];
 		if (names.length > 1 || !OF_A_PART.includes(mishap)) return stateSentence(names, phraseOf(verb(names, ofOne, ofSeveral), namesOf$1(names)), ...asides);
 		return {
-			...narrated(phraseOf(ofOne, phraseOf("#’s|owner", named$4(name))), ...asides),
+			...narrated(phraseOf(ofOne, phraseOf("#’s|owner", named$5(name))), ...asides),
 			subject: {
 				name,
 				withPronoun: phraseOf(ofOne, phraseOf("its|owner"))
 			}
 		};
 	}
-	var restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
+	var MISHAPS, OF_A_PART, FORGOTTEN_COMMITS, Mishaps, restarts;
+	var init_mishaps = __esmMin((() => {
+		init_t();
+		init_caption();
+		init_claims();
+		init_format();
+		init_phrases();
+		init_quorum();
+		init_wording();
+		/** The labels. In those of {@link OF_A_PART}, one server is named as an owner: “S1’s” or “its”. */
+		MISHAPS = {
+			Crashed: [
+				translatable("# crashed"),
+				"# crashed",
+				"down"
+			],
+			PoweredOff: [
+				translatable("# lost power"),
+				"# lost power",
+				"down"
+			],
+			Restarted: [
+				translatable("# restarted"),
+				"# restarted",
+				"up"
+			],
+			PowerCycled: [
+				translatable("# lost power and restarted"),
+				"# lost power and restarted",
+				"up"
+			],
+			Paused: [
+				translatable("# is paused"),
+				translatable("# are paused"),
+				"paused"
+			],
+			Frozen: [
+				translatable("# machine freezes, and its clock with it"),
+				translatable("# freeze, and their clocks with them"),
+				"paused"
+			],
+			Resumed: [
+				translatable("# resumed"),
+				"# resumed",
+				"up"
+			],
+			DiskFull: [translatable("# disk is full, so a write failed"), translatable("# have full disks, so their writes failed")],
+			Wiped: [translatable("# gets an empty disk"), translatable("# get empty disks")],
+			BackedUp: [translatable("# disk is backed up"), translatable("# have their disks backed up")],
+			BackupRestored: [translatable("# gets an older copy of its disk"), translatable("# get older copies of their disks")]
+		};
+		OF_A_PART = [
+			"Frozen",
+			"DiskFull",
+			"BackedUp"
+		];
+		/** The commit index is not on disk. */
+		FORGOTTEN_COMMITS = phraseOf("committed entries look dashed until a leader confirms them");
+		Mishaps = class {
+			#narration;
+			/** The servers that were leaders when they stopped, as they were then. */
+			#stoppedLeaders = /* @__PURE__ */ new Map();
+			/** When each server last lost power. */
+			#poweredOffUs = /* @__PURE__ */ new Map();
+			constructor(narration) {
+				this.#narration = narration;
+			}
+			read(traceEvent) {
+				const { event } = traceEvent;
+				const { previous } = this.#narration.cluster;
+				switch (event.type) {
+					case "Crashed":
+					case "PoweredOff":
+						if (previous?.role === "leader") this.#stoppedLeaders.set(event.server, previous);
+						if (event.type === "PoweredOff") this.#poweredOffUs.set(event.server, traceEvent.atUs);
+						if (![...this.#narration.rest(traceEvent)].some(restarts(event.server))) this.#befalls(traceEvent, event);
+						break;
+					case "Restarted":
+					case "Paused":
+						this.#stoppedLeaders.delete(event.server);
+						if (traceEvent.cause === null) this.#befalls(traceEvent, event);
+						break;
+					case "Frozen":
+					case "BackedUp":
+					case "BackupRestored":
+					case "Resumed":
+					case "DiskFull":
+					case "Wiped": this.#befalls(traceEvent, event);
+				}
+			}
+			/** Tells what befalls a server. The same for several servers becomes one step. */
+			#befalls(traceEvent, { type, server }) {
+				if (type === "Crashed" && this.#retired(traceEvent, serverName(server))) return;
+				const topic = type === "Restarted" && this.#poweredOffUs.get(server) === traceEvent.atUs ? "PowerCycled" : type;
+				const [, , is] = MISHAPS[topic];
+				const left = this.#narration.cluster.servers.filter(({ isUp }) => isUp).map(({ name }) => name);
+				const forgets = type === "Restarted" && this.#narration.cluster.isRaft && this.#narration.hadLeader;
+				const say = (names) => ({
+					...mishapSentence(topic, names, is === "down" ? this.#afterLossOf(names, left) : forgets ? [FORGOTTEN_COMMITS] : []),
+					claims: [is ? {
+						type: "process",
+						names,
+						is
+					} : mentions$1(...names), mentions$1(...is === "down" ? left : [])]
+				});
+				this.#narration.tell(traceEvent, "incident", [serverName(server)], say, { topic });
+			}
+			/** Tells that a removed server stops. Returns false if this is an ordinary crash. */
+			#retired(traceEvent, name) {
+				const { cluster, script } = this.#narration;
+				if (!script.changesMembers || !cluster.stopsAsRemoved(name, traceEvent.atUs)) return false;
+				const say = (names) => ({
+					...stateSentence(names, phraseOf("# stops, because its removal is committed", namesOf$1(names))),
+					claims: [{
+						type: "process",
+						names,
+						is: "down"
+					}]
+				});
+				this.#narration.tell(traceEvent, "incident", [name], say, { once: `${name} ${traceEvent.atUs}` });
+				return true;
+			}
+			/** What the loss of these servers means for those that are left. */
+			#afterLossOf(names, left) {
+				const { cluster, script } = this.#narration;
+				if (left.length === 0 || !cluster.isRaft) return [];
+				const sets = cluster.count(left);
+				const counted = sets.flatMap((set) => set.counted);
+				const are = phraseOf(verb(counted, "# is left", "# are left"), shareOf(sets));
+				const [areEnough, canElect] = [isMajority$1(sets), cluster.canElect(left)];
+				if (!areEnough && !canElect) return [phraseOf("only #: no majority", are)];
+				const hadNoVote = sets.length > 0 && sets.every(({ voters }) => !names.some((name) => voters.includes(name)));
+				const leaders = [...this.#stoppedLeaders.values(), ...cluster.servers.filter(({ role }) => role === "leader")];
+				const newest = Math.max(...leaders.map(({ term }) => term));
+				const leader = leaders.find(({ name, term }) => names.includes(name) && term === newest);
+				if (!leader && hadNoVote && script.isOpen) return [phraseOf(verb(names, "it is not a voter", "they are not voters"))];
+				const asides = [];
+				if (leader) asides.push(phraseOf("# was the leader", names.length > 1 ? named$5(leader.name) : phraseOf("it|server")));
+				if (areEnough && canElect && script.isOpen && cluster.groups.length === 0) asides.push(phraseOf("#: still a majority", are));
+				return asides;
+			}
+		};
+		restarts = (id) => (event) => event.type === "Restarted" && event.server === id;
+	}));
 	// www/explain/commit-reasons.ts
-	init_format();
-	init_phrases();
-	init_wording();
 	function committedClause(reason, leader, entries, onDisk) {
 		const all = listOf$1(entries);
 		switch (reason) {
 			case "majority": return phraseOf(verb(entries, "# is committed: a majority has it on disk", "# are committed: a majority has them on disk"), all);
 			case "laterEntry": return phraseOf(verb(entries, "# is committed: an entry of the leader’s own term reached a majority", "# are committed: an entry of the leader’s own term reached a majority"), all);
-			case "earlierTermCounted": return phraseOf("# commits # without an entry of its own term", named$4(leader), all);
-			case "tooFewCopies": return phraseOf("# commits # with #", named$4(leader), all, shareOf(onDisk, "copies"));
+			case "earlierTermCounted": return phraseOf("# commits # without an entry of its own term", named$5(leader), all);
+			case "tooFewCopies": return phraseOf("# commits # with #", named$5(leader), all, shareOf(onDisk, "copies"));
 		}
 	}
+	var init_commit_reasons = __esmMin((() => {
+		init_format();
+		init_phrases();
+		init_wording();
+	}));
 	// www/explain/steps/request-words.ts
-	init_t();
-	init_operation();
-	init_phrases();
-	init_wording();
 	/** What an operation does, after "to": `write x=1`. */
 	function wish(operation) {
 		if (operation.words) return phraseOf(isRead(operation) ? "run #|request" : "write #", labelOf(operation));
@@ -38495,17 +38439,10 @@ ${[...lines, ...below].join("\n")}
 		if (writtenValue(operation) === null) return phraseOf("delete #", verbatim(operation.key));
 		return phraseOf("write #", labelOf(operation));
 	}
-	var labelOf = (operation) => verbatim(operationLabel(operation));
-	/** What a client does when several of its writes end in the same way. */
-	var SEVERAL_RESULTS = {
-		Ok: translatable("# learns that # writes have succeeded"),
-		Failed: translatable("# learns that # writes have failed"),
-		Unknown: translatable("# stops waiting for # answers. It cannot know what will be written")
-	};
 	/** If the client goes on at once, the picture no longer shows what it had asked for. So the sentence does not name that. */
 	function answerSentence$1(client, operation, outcome, goesOn) {
 		const isUnseen = goesOn && !isRead(operation);
-		const who = named$4(client);
+		const who = named$5(client);
 		if (outcome === "Failed") return sentence([client], isUnseen ? phraseOf("# learns that its write has failed", who) : phraseOf("# learns that it could not #", who, wish(operation)));
 		if (outcome === "Unknown") {
 			const doubt = phraseOf("it cannot know whether # will be written", isUnseen ? phraseOf("its change") : labelOf(operation));
@@ -38513,551 +38450,624 @@ ${[...lines, ...below].join("\n")}
 		}
 		return sentence([client], writtenValue(operation) === null && !operation.words ? phraseOf("# has its answer: # is deleted", who, verbatim(operation.key)) : phraseOf("# has its answer: # is written", who, labelOf(operation)), operation.type === "LeaderWrite" ? phraseOf("it did not wait for a majority") : null);
 	}
+	var labelOf, SEVERAL_RESULTS;
+	var init_request_words = __esmMin((() => {
+		init_t();
+		init_operation();
+		init_phrases();
+		init_wording();
+		labelOf = (operation) => verbatim(operationLabel(operation));
+		/** What a client does when several of its writes end in the same way. */
+		SEVERAL_RESULTS = {
+			Ok: translatable("# learns that # writes have succeeded"),
+			Failed: translatable("# learns that # writes have failed"),
+			Unknown: translatable("# stops waiting for # answers. It cannot know what will be written")
+		};
+	}));
 	// www/explain/steps/operations.ts
-	init_settings();
-	init_t();
-	init_caption();
-	init_claims();
-	init_format();
-	init_operation();
-	init_phrases();
-	init_quorum();
-	init_stale_answer();
-	init_stale_sentence();
-	init_wording();
-	/** Requests that follow each other this quickly are one stream. */
-	var STREAM_US = 15e4;
-	/** If an entry is not committed after this time, something prevents it. */
-	var STUCK_US = 12e4;
-	/** An answer that takes longer than this is worth telling. */
-	var LATE_US = 3e5;
-	/** A sentence lists at most this many writes that are stuck. */
-	var MOST_LISTED$1 = 3;
-	var Operations = class {
-		#narration;
-		#requests = /* @__PURE__ */ new Map();
-		/** The client of each operation that has not ended. */
-		#unanswered = /* @__PURE__ */ new Map();
-		/** The last request of each client. */
-		#last = /* @__PURE__ */ new Map();
-		/** The latest confirmed write of each key. */
-		#confirmed = /* @__PURE__ */ new Map();
-		#open = [];
-		/** The write that is told in detail. */
-		#example = null;
-		#exampleEntry = null;
-		/** `from` is the first frame of a narration that begins in the middle of a run. */
-		constructor(narration, from) {
-			this.#narration = narration;
-			for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
-		}
-		read(traceEvent) {
-			const { event } = traceEvent;
-			if (event.type === "Invoked") this.#invoked(traceEvent, event);
-			else if (event.type === "Queued") this.#queued(traceEvent, event);
-			else if (event.type === "Sent") this.#sent(traceEvent, event);
-			else if (event.type === "Written") this.#appended(traceEvent, event);
-			else if (event.type === "Synced") this.#synced(traceEvent);
-			else if (event.type === "Committed") this.#committed(traceEvent, event);
-			else if (event.type === "Returned") this.#returned(traceEvent, event);
-			else if (event.type === "Noted") this.#noted(event);
-			const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.atUs > STUCK_US);
-			if (stuck) this.#stuck(traceEvent, stuck);
-		}
-		#noted({ server, note }) {
-			if (note.type !== "AppendRefused" || note.because.type === "StaleTerm") return;
-			for (const { leader, refusedBy } of this.#open) if (leader === note.leader) refusedBy.add(serverName(server));
-		}
-		#invoked({ seq, atUs }, { client, op, operation }) {
-			const last = this.#last.get(client);
-			const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
-			const isQuick = (isOfLoad || !this.#narration.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
-			const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
-			const request = {
-				client: clientName(client),
-				operation: this.#narration.lookup.operation(op) ?? operation,
-				atUs,
-				seq,
-				isOfLoad,
-				isRepetition: isQuick || isOfLoad && !followsIncident,
-				confirmed: this.#confirmed.get(operation.key) ?? null,
-				asked: [],
-				isCommitted: false,
-				doneSeq: null,
-				staleCause: null
-			};
-			this.#requests.set(op, request);
-			this.#unanswered.set(op, request.client);
-			this.#last.set(client, request);
-			if (!isRead(operation) && !isOfLoad) this.#example ??= request;
-		}
-		#queued(traceEvent, event) {
-			if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
-			const name = clientName(event.client);
-			const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
-			this.#narration.tell(traceEvent, "requested", [], () => ({
-				...narrated(phraseOf("# will # after its earlier request", named$4(name), wish(operation))),
-				claims: [mentions$1(name)]
-			}));
-		}
-		#sent(traceEvent, event) {
-			const { packet } = event;
-			if (packet.type === "Request" || packet.type === "Query") {
-				const request = this.#requests.get(packet.op);
-				if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
-			} else if (packet.type === "Response") {
-				const request = this.#requests.get(packet.op);
-				if (!request || request.isRepetition) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
-			} else if (packet.type === "Forwarded" && "op" in packet.packet) {
-				const request = this.#requests.get(packet.packet.op);
-				if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
-			} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#narration.watch(traceEvent.atUs, event);
-		}
-		#staleCause(response, server) {
-			const query = this.#narration.packetOf(response);
-			if (query?.type !== "Query") return null;
-			const { servers, groups } = this.#narration.cluster;
-			const standing = servers.map(({ name, isUp, role, term }) => ({
-				id: name,
-				up: isUp,
-				role,
-				term
-			}));
-			return staleCause(server, query.mode, {
-				servers: standing,
-				groups
-			}, (ids) => isMajority$1(this.#narration.cluster.count(ids, server)));
-		}
-		/** Whether a message carries or acknowledges the entry of a told write for the first time. */
-		#isAboutOpenEntry({ from, to, body }) {
-			const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
-			return this.#open.some(({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`));
-		}
-		#asked(traceEvent, event, request, server) {
-			const { client, operation, asked } = request;
-			const isAgain = asked.length > 0;
-			const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
-			if (request.isRepetition) this.#stream(traceEvent, client);
-			else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
-			else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
-			else {
-				this.#narration.watch(traceEvent.atUs, event);
-				request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
-				const asks = phraseOf("# asks # to #", named$4(client), named$4(server), wish(operation));
-				const before = this.#narration.steps.at(-1);
-				const say = (names) => {
-					const claims = [
-						...names.length > 1 ? before?.claims ?? [] : [],
-						waits(client),
-						mentions$1(server)
-					];
-					if (names.length > 2) return {
-						...narrated(phraseOf("# send requests", namesOf$1(names))),
-						claims
-					};
-					const [first] = before?.phrases?.clauses ?? [];
-					if (names.length > 1 && first) return {
-						...narrated(first, asks),
-						claims
-					};
-					return {
-						...sentence([client], asks, this.#aboutRequest(request, server)),
-						claims
-					};
-				};
-				const kind = isRead(operation) ? "readRequested" : "requested";
-				this.#narration.tell(traceEvent, kind, [client], say, { topic: "requested" });
-			}
-			asked.push(server);
-		}
-		/** What the user should know when a client first asks. */
-		#aboutRequest({ client, operation, atUs }, server) {
-			const { cluster, script } = this.#narration;
-			if (operation.type === "Read" && operation.mode === "stale") return phraseOf("any server may answer, even with a stale value");
-			if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
-			if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
-			const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
-			if (leaders.length === 0) return phraseOf("but there is no leader to accept it");
-			const { unreachable } = cluster.sideOf(client);
-			if (leaders.every(({ name }) => unreachable.includes(name))) return phraseOf("but it reaches no leader");
-			return leaders.some(({ name }) => name === server) ? null : phraseOf("but # is not the leader", named$4(server));
-		}
-		#stream(traceEvent, client) {
-			if (traceEvent.atUs === this.#narration.incidentUs) return;
-			const say = (names) => ({
-				...sentence(names, phraseOf(verb(names, "# sends one request after another", "# send one request after another"), namesOf$1(names))),
-				claims: [mentions$1(...names)]
-			});
-			this.#narration.tell(traceEvent, "requested", [client], say, {
-				topic: "stream",
-				once: `stream ${client}`
-			});
-		}
-		/** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
-		#askedAgain(traceEvent, event, request, server) {
-			const { cluster, isRestless } = this.#narration;
-			const { client, operation, asked, seq } = request;
-			const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
-			const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
-			const tell = (once, clause, ...others) => {
-				if (!this.#narration.isNew(`${seq} ${once}`)) return;
-				this.#narration.watch(traceEvent.atUs, event);
-				const claims = [waits(client), mentions$1(...others)];
-				this.#narration.tell(traceEvent, "requested", [client], () => ({
-					...sentence([client], clause),
-					claims
-				}));
-			};
-			const boss = phraseOf(cluster.isRaft ? "leader" : "coordinator");
-			if (leaders.length === 0) tell("waits", phraseOf("# finds no #, so it cannot # yet", named$4(client), boss, wish(operation)));
-			else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, phraseOf("# finds the # #, and asks it to #", named$4(client), boss, named$4(server), wish(operation)), server);
-		}
-		/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
-		#appended(traceEvent, { server: id, write: { append } }) {
-			if (append === null) return;
-			const leader = this.#narration.cluster.server(id);
-			const arrived = leader.role === "leader" ? this.#narration.packetOf(traceEvent) : null;
-			const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
-			const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
-			if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
-			const index = append.first + append.entries.length - 1;
-			const { atUs } = traceEvent;
-			const entry = {
-				request,
-				leader: id,
-				index,
-				term: leader.term,
-				atUs,
-				isStuck: false,
-				refusedBy: /* @__PURE__ */ new Set()
-			};
-			this.#open.push(entry);
-			const isExample = request === this.#example && this.#exampleEntry === null;
-			if (isExample) this.#exampleEntry = entry;
-			else if (!this.#narration.script.isByHand(request.atUs) || !this.#narration.isNew(`${request.seq} appended by ${id}`)) return;
-			if (this.#isHealedSince(request.atUs)) return;
-			const [label, aside] = this.#aboutEntry(traceEvent, isExample);
-			this.#narration.tell(traceEvent, "appended", [leader.name], () => ({
-				...sentence([leader.name], phraseOf(label, named$4(leader.name), labelOf(request.operation)), aside),
-				claims: [{
-					type: "entry",
-					names: [leader.name],
-					index,
-					is: "open"
-				}]
-			}));
-		}
-		/** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
-		#isHealedSince(atUs) {
-			const { healedUs, script } = this.#narration;
-			return healedUs > atUs && script.isByHand(healedUs);
-		}
-		/** A user who has paused here wants to know whether a crash can still lose the entry. */
-		#aboutEntry(traceEvent, isExample) {
-			const { script } = this.#narration;
-			if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [translatable("# adds # to its log"), phraseOf("it is not committed yet")];
-			if (isExample) return [translatable("# adds # to its log and sends it out"), phraseOf("it is not committed yet")];
-			const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
-			return [translatable("# waits for a majority to confirm #"), haveLeft ? phraseOf("copies have already left") : null];
-		}
-		/** Tells the example when a majority has it on disk. */
-		#synced(traceEvent) {
-			const entry = this.#exampleEntry;
-			if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold("written")) return;
-			const { cluster } = this.#narration;
-			const { index, request } = entry;
-			const leader = serverName(entry.leader);
-			const { holders, onDisk } = cluster.copies(entry);
-			const others = holders.filter((name) => name !== leader);
-			const isStored = isMajority$1(cluster.count(onDisk));
-			if (others.length === 0 || !isStored || !this.#narration.isNew("written")) return;
-			this.#narration.tell(traceEvent, "written", others, () => ({
-				...stateSentence(others, phraseOf(verb(others, "# has # too", "# have # too"), namesOf$1(others), labelOf(request.operation)), phraseOf("# waits until a majority has answered", named$4(leader))),
-				asideActors: [leader],
-				claims: [{
-					type: "entry",
-					names: holders,
-					index,
-					is: "present"
-				}, mentions$1(leader)]
-			}));
-		}
-		#committed(traceEvent, { server: id, through }) {
-			const { cluster } = this.#narration;
-			const server = cluster.server(id);
-			if (server.role !== "leader") {
-				this.#learned(traceEvent, id, through);
-				return;
-			}
-			const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
-			const last = done.at(-1);
-			if (last === void 0) return;
-			const requests = new Set(done.map(({ request }) => request));
-			for (const request of requests) request.isCommitted = true;
-			this.#open = this.#open.filter(({ request }) => !requests.has(request));
-			if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
-			const names = done.map(({ request }) => operationLabel(request.operation));
-			const answers = [...this.#narration.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
-			const claims = done.flatMap(({ index, term }) => [{
-				type: "entry",
-				names: [server.name],
-				index,
-				is: "committed"
-			}, {
-				type: "entry",
-				names: cluster.copies({
-					index,
-					term
-				}).holders,
-				index,
-				is: "present"
-			}]);
-			const before = this.#narration.steps.at(-1)?.claims ?? [];
-			const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
-			const copies = cluster.count(cluster.copies(last).onDisk, server.name);
-			let aside = answers.length > 0 ? phraseOf("# has answered #", named$4(server.name), namesOf$1(answers)) : null;
-			if (reason === "earlierTermCounted") aside = phraseOf("a rule is off");
-			if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? phraseOf("a rule is off") : null);
-			const say = (all) => ({
-				...narrated(committedClause(reason, server.name, all.map(verbatim), copies), aside),
-				actors: reason === "earlierTermCounted" || reason === "tooFewCopies" ? [server.name] : [],
-				claims: [
-					...all.length > names.length ? before : [],
-					...claims,
-					mentions$1(...answers)
-				]
-			});
-			this.#narration.tell(traceEvent, "committed", names, say, {
-				topic: `committed ${reason}`,
-				...this.#narration.oneRound
-			});
-		}
-		/** Tells when all servers know that the example is committed. */
-		#learned(traceEvent, id, through) {
-			const entry = this.#exampleEntry;
-			if (entry === null || this.#open.includes(entry) || through < entry.index) return;
-			if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
-			const { servers } = this.#narration.cluster;
-			const { informed } = this.#narration.cluster.copies(entry);
-			if (informed.length < servers.length) return;
-			if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
-			this.#narration.tell(traceEvent, "learned", [], () => ({
-				...narrated(phraseOf("# know that # is committed", allServersOf(servers.length), labelOf(entry.request.operation)), phraseOf("the leader’s next message told the others")),
-				claims: [{
-					type: "entry",
-					names: informed,
-					index: entry.index,
-					is: "committed"
-				}]
-			}), { once: "learned" });
-		}
-		/** Tells why an entry is not committed, together with the leader's later ones. */
-		#stuck(traceEvent, entry) {
-			const waiting = this.#open.filter(({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck);
-			for (const one of waiting) one.isStuck = true;
-			const { cluster } = this.#narration;
-			const { name, isUp, role, term } = cluster.server(entry.leader);
-			if (!isUp || role !== "leader" || term !== entry.term) return;
-			if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
-			const holders = cluster.copies(entry).onDisk;
-			const sets = cluster.count(holders, name);
-			const labels = [...new Set(waiting.map(({ request }) => operationLabel(request.operation)))];
-			const first = verbatim(labels[0] ?? "");
-			const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
-			const isListed = labels.length <= MOST_LISTED$1;
-			const what = isListed ? listOf$1(labels.map(verbatim)) : phraseOf("# and # more|writes", first, numberOf$1(labels.length - 1));
-			const disks = shareOf(sets, "disks");
-			const tooFew = isEven ? phraseOf(verb(labels, "it is on only #", "they are on only #"), disks) : phraseOf("# is on only #", first, disks);
-			const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder)) ? phraseOf("it has retried after a refusal, and is waiting for acknowledgements") : phraseOf("it is waiting for acknowledgements from a majority");
-			this.#narration.tell(traceEvent, "written", labels, () => ({
-				...narrated(phraseOf("# cannot commit #", named$4(name), what), isMajority$1(sets) ? unacknowledged : tooFew),
-				actors: [name],
-				claims: [...(isListed ? waiting : [entry]).map(({ index }) => ({
-					type: "entry",
-					names: [name],
-					index,
-					is: "open"
-				})), {
-					type: "entry",
-					names: holders,
-					index: entry.index,
-					is: "present"
-				}]
-			}));
-		}
-		#returned(traceEvent, { op, outcome }) {
-			const request = this.#requests.get(op);
-			this.#unanswered.delete(op);
-			if (!request) return;
-			const { client, operation, isRepetition, atUs } = request;
-			const isWrite = !isRead(operation);
-			if (!isWrite) this.#requests.delete(op);
-			else if (outcome.type === "Ok") {
-				request.doneSeq = traceEvent.seq;
-				this.#confirmed.set(operation.key, request);
-			}
-			const isLate = traceEvent.atUs - atUs > LATE_US;
-			const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
-			if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
-			const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#narration.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
-			const { claims = [], ...words } = outcome.type === "Ok" && isRead(request.operation) ? this.#aboutRead(request, outcome) : answerSentence$1(client, request.operation, outcome.type, goesOn);
-			const result = goesOn ? mentions$1(client) : {
-				type: "client",
-				names: [client],
-				is: RESULTS[outcome.type]
-			};
-			const say = ({ length }) => ({
-				...length > 1 ? sentence([client], phraseOf(SEVERAL_RESULTS[outcome.type], named$4(client), numberOf$1(length))) : words,
-				claims: [result, ...claims]
-			});
-			const shared = isWrite && this.#narration.script.isOpen ? {
-				topic: `${client} ${outcome.type}`,
-				withinUs: 1e400
-			} : {};
-			this.#narration.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
-		}
-		/** The result of a read. `tag` is the write whose value it returned. */
-		#aboutRead(request, { value, tag }) {
-			const { client, operation, confirmed, asked, staleCause: cause } = request;
-			const [{ key }, server = ""] = [operation, asked.at(-1)];
-			const source = tag === null ? void 0 : this.#requests.get(tag);
-			const mode = operation.type === "Read" ? operation.mode : null;
-			const way = mode ?? "log";
-			const claims = [{
-				type: "value",
-				names: [server],
-				key
-			}];
-			if (mode === "lease") claims.push({
-				type: "lease",
-				names: [server]
-			});
-			const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
-			const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
-			if (confirmed && current !== value) {
-				const knowers = mentions$1(confirmed.client, ...confirmed.asked.slice(-1));
-				return {
-					...staleSentence({
-						client,
-						server,
-						key,
-						way,
-						value,
-						current,
-						cause
-					}, this.#narration.cluster.isStopped(server)),
-					claims: [...claims, knowers]
-				};
-			}
-			const isAlone = mode !== null && mode !== "read-index";
-			return {
-				...sentence([client], value === null ? phraseOf("# reads # and finds no value", named$4(client), verbatim(key)) : phraseOf("# reads # and gets #", named$4(client), verbatim(key), verbatim(value)), isAlone ? phraseOf("# has answered without asking the others", named$4(server)) : null),
-				claims,
-				way
-			};
-		}
-	};
 	function sendsEntries(event) {
 		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
 		return body?.type === "AppendEntries" && body.entries.length > 0;
 	}
-	var RESULTS = {
-		Ok: "ok",
-		Failed: "failed",
-		Unknown: "unknown"
-	};
-	var waits = (client) => ({
-		type: "client",
-		names: [client],
-		is: "waiting"
-	});
-	// www/explain/steps/transactions.ts
-	init_caption();
-	init_claims();
-	init_format();
-	init_phrases();
-	init_two_phase_names();
-	init_wording();
-	var Transactions = class {
-		#narration;
-		/** What each transaction changes, by its name. */
-		#changes = /* @__PURE__ */ new Map();
-		constructor(narration) {
-			this.#narration = narration;
-		}
-		read(traceEvent) {
-			const { event, atUs } = traceEvent;
-			if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
-			if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
-			const { from, to, transaction, body } = event.packet.message;
-			const name = transactionName(transaction);
-			const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
-			if (isNew) this.#narration.watch(atUs, event);
-			if (!isNew || body.type !== "Vote") return;
-			const key = this.#changes.get(name)?.key ?? "";
-			const isYes = body.refused === null;
-			this.#narration.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
-				...sentence(names, phraseOf(isYes ? verb(names, "# votes yes", "# vote yes") : verb(names, "# votes no", "# vote no"), namesOf$1(names)), isYes ? phraseOf("until the decision, # is locked", verbatim(key)) : null),
-				claims: [mentions$1(...names)]
-			}), { topic: `${name} ${isYes}` });
-		}
-		#note(traceEvent, server, note) {
-			const name = transactionName(note.transaction);
-			if (note.type === "Began") this.#changes.set(name, note.change);
-			const change = this.#changes.get(name);
-			if (change === void 0) return;
-			const narration = this.#narration;
-			const what = verbatim(changeText$1(change));
-			switch (note.type) {
-				case "Began":
-					narration.tell(traceEvent, "votesRequested", [server], () => sentence([server], phraseOf("# asks every server to vote on #", named$4(server), what), phraseOf("a single no stops it")));
-					break;
-				case "GaveUp":
-					narration.tell(traceEvent, "refused", [server], () => sentence([server], phraseOf("# aborts #", named$4(server), what), whyAborted(note.because)));
-					break;
-				case "AcknowledgementCounted":
-					if (serverName(note.from) === server) narration.tell(traceEvent, "committed", [server], () => ({
-						...narrated(phraseOf("all have voted yes, so # commits # and tells the others", named$4(server), what)),
-						actors: [server]
-					}));
-					break;
-				case "Blocked":
-					narration.tell(traceEvent, "incident", [server], (names) => ({
-						...sentence(names, phraseOf(verb(names, "# is blocked: it has no decision on #", "# are blocked: they have no decision on #"), namesOf$1(names), what), phraseOf("# stays locked", verbatim(change.key))),
-						claims: [mentions$1(...names)]
-					}), {
-						topic: `blocked ${name}`,
-						once: `blocked ${name} ${server}`
-					});
-					break;
-				case "ReadWaits": narration.tell(traceEvent, "incident", [server], () => narrated(phraseOf("a read of #1 has to wait: #1 is locked", verbatim(note.key))), { once: `${name} delays a read` });
+	var STREAM_US, STUCK_US, LATE_US, MOST_LISTED$1, Operations, RESULTS, unsynced, waits;
+	var init_operations = __esmMin((() => {
+		init_settings$1();
+		init_t();
+		init_caption();
+		init_claims();
+		init_commit_reasons();
+		init_format();
+		init_operation();
+		init_phrases();
+		init_quorum();
+		init_server_health();
+		init_stale_answer();
+		init_stale_sentence();
+		init_wording();
+		init_request_words();
+		/** Requests that follow each other this quickly are one stream. */
+		STREAM_US = 15e4;
+		/** If an entry is not committed after this time, something prevents it. */
+		STUCK_US = 12e4;
+		/** An answer that takes longer than this is worth telling. */
+		LATE_US = 3e5;
+		/** A sentence lists at most this many writes that are stuck. */
+		MOST_LISTED$1 = 3;
+		Operations = class {
+			#narration;
+			#requests = /* @__PURE__ */ new Map();
+			/** The client of each operation that has not ended. */
+			#unanswered = /* @__PURE__ */ new Map();
+			/** The last request of each client. */
+			#last = /* @__PURE__ */ new Map();
+			/** The latest confirmed write of each key. */
+			#confirmed = /* @__PURE__ */ new Map();
+			#open = [];
+			/** The write that is told in detail. */
+			#example = null;
+			#exampleEntry = null;
+			/** `from` is the first frame of a narration that begins in the middle of a run. */
+			constructor(narration, from) {
+				this.#narration = narration;
+				for (const { id, current } of from?.clients ?? []) if (current) this.#unanswered.set(current.op, id);
 			}
-		}
-	};
+			read(traceEvent) {
+				const { event } = traceEvent;
+				if (event.type === "Invoked") this.#invoked(traceEvent, event);
+				else if (event.type === "Queued") this.#queued(traceEvent, event);
+				else if (event.type === "Sent") this.#sent(traceEvent, event);
+				else if (event.type === "Written") this.#appended(traceEvent, event);
+				else if (event.type === "Synced") this.#synced(traceEvent, event);
+				else if (event.type === "Committed") this.#committed(traceEvent, event);
+				else if (event.type === "Returned") this.#returned(traceEvent, event);
+				else if (event.type === "Noted") this.#noted(event);
+				const stuck = this.#open.find((entry) => !entry.isStuck && traceEvent.atUs - entry.sinceUs > STUCK_US);
+				if (stuck) this.#stuck(traceEvent, stuck);
+			}
+			#noted({ server, note }) {
+				if (note.type !== "AppendRefused" || note.because.type === "StaleTerm") return;
+				for (const { leader, refusedBy } of this.#open) if (leader === note.leader) refusedBy.add(serverName(server));
+			}
+			#invoked({ seq, atUs }, { client, op, operation }) {
+				const last = this.#last.get(client);
+				const isOfLoad = this.#narration.loads.claims(clientName(client), atUs);
+				const isQuick = (isOfLoad || !this.#narration.script.isOpen) && last !== void 0 && atUs - last.atUs <= STREAM_US && isRead(last.operation) === isRead(operation);
+				const followsIncident = last?.isOfLoad === true && last.atUs < this.#narration.incidentUs;
+				const request = {
+					client: clientName(client),
+					operation: this.#narration.lookup.operation(op) ?? operation,
+					atUs,
+					seq,
+					isOfLoad,
+					isRepetition: isQuick || isOfLoad && !followsIncident,
+					confirmed: this.#confirmed.get(operation.key) ?? null,
+					asked: [],
+					isCommitted: false,
+					doneSeq: null,
+					staleCause: null
+				};
+				this.#requests.set(op, request);
+				this.#unanswered.set(op, request.client);
+				this.#last.set(client, request);
+				if (!isRead(operation) && !isOfLoad) this.#example ??= request;
+			}
+			#queued(traceEvent, event) {
+				if (!this.#narration.script.isByHand(traceEvent.atUs)) return;
+				const name = clientName(event.client);
+				const operation = queuedOperation(event, traceEvent.atUs, this.#narration.lookup);
+				this.#narration.tell(traceEvent, "requested", [], () => ({
+					...narrated(phraseOf("# will # after its earlier request", named$5(name), wish(operation))),
+					claims: [mentions$1(name)]
+				}));
+			}
+			#sent(traceEvent, event) {
+				const { packet } = event;
+				if (packet.type === "Request" || packet.type === "Query") {
+					const request = this.#requests.get(packet.op);
+					if (request) this.#asked(traceEvent, event, request, serverName(packet.to));
+				} else if (packet.type === "Response") {
+					const request = this.#requests.get(packet.op);
+					if (!request || request.isRepetition) return;
+					this.#narration.watch(traceEvent.atUs, event);
+					request.staleCause = this.#staleCause(traceEvent, serverName(packet.from));
+				} else if (packet.type === "Forwarded" && "op" in packet.packet) {
+					const request = this.#requests.get(packet.packet.op);
+					if (request && !request.isRepetition) this.#narration.watch(traceEvent.atUs, event);
+				} else if (packet.type === "Raft" && this.#isAboutOpenEntry(packet.message)) this.#narration.watch(traceEvent.atUs, event);
+			}
+			#staleCause(response, server) {
+				const query = this.#narration.packetOf(response);
+				if (query?.type !== "Query") return null;
+				const { servers, groups } = this.#narration.cluster;
+				const standing = servers.map(({ name, isUp, role, term }) => ({
+					id: name,
+					up: isUp,
+					role,
+					term
+				}));
+				return staleCause(server, query.mode, {
+					servers: standing,
+					groups
+				}, (ids) => isMajority$1(this.#narration.cluster.count(ids, server)));
+			}
+			/** Whether a message carries or acknowledges the entry of a told write for the first time. */
+			#isAboutOpenEntry({ from, to, body }) {
+				const carries = (index) => body.type === "AppendEntries" ? body.prevLogIndex < index && index <= body.prevLogIndex + body.entries.length : body.type === "AppendEntriesReply" && body.success && body.index >= index;
+				return this.#open.some(({ index, term }) => carries(index) && this.#narration.isNew(`${from} ${to} ${index} ${term}`));
+			}
+			#asked(traceEvent, event, request, server) {
+				const { client, operation, asked } = request;
+				const isAgain = asked.length > 0;
+				const givesUp = (next) => next.type === "Returned" && clientName(next.client) === client;
+				if (request.isRepetition) this.#stream(traceEvent, client);
+				else if ([...this.#narration.rest(traceEvent)].some(givesUp)) return;
+				else if (isAgain) this.#askedAgain(traceEvent, event, request, server);
+				else {
+					this.#narration.watch(traceEvent.atUs, event);
+					request.hadMajority = this.#narration.cluster.sideOf(server).canCommit;
+					const asks = phraseOf("# asks # to #", named$5(client), named$5(server), wish(operation));
+					const before = this.#narration.steps.at(-1);
+					const say = (names) => {
+						const claims = [
+							...names.length > 1 ? before?.claims ?? [] : [],
+							waits(client),
+							mentions$1(server)
+						];
+						if (names.length > 2) return {
+							...narrated(phraseOf("# send requests", namesOf$1(names))),
+							claims
+						};
+						const [first] = before?.phrases?.clauses ?? [];
+						if (names.length > 1 && first) return {
+							...narrated(first, asks),
+							claims
+						};
+						return {
+							...sentence([client], asks, this.#aboutRequest(request, server)),
+							claims
+						};
+					};
+					const kind = isRead(operation) ? "readRequested" : "requested";
+					this.#narration.tell(traceEvent, kind, [client], say, { topic: "requested" });
+				}
+				asked.push(server);
+			}
+			/** What the user should know when a client first asks. */
+			#aboutRequest({ client, operation, atUs }, server) {
+				const { cluster, script } = this.#narration;
+				if (operation.type === "Read" && operation.mode === "stale") return phraseOf("any server may answer, even with a stale value");
+				if (!cluster.isRaft || !script.isByHand(atUs) || isRead(operation)) return null;
+				if (settingValue(script.settingsAt(atUs), "client-retry") !== "never") return null;
+				const leaders = cluster.servers.filter(({ isUp, role }) => isUp && role === "leader");
+				if (leaders.length === 0) return phraseOf("but there is no leader to accept it");
+				const { unreachable } = cluster.sideOf(client);
+				if (leaders.every(({ name }) => unreachable.includes(name))) return phraseOf("but it reaches no leader");
+				return leaders.some(({ name }) => name === server) ? null : phraseOf("but # is not the leader", named$5(server));
+			}
+			#stream(traceEvent, client) {
+				if (traceEvent.atUs === this.#narration.incidentUs) return;
+				const say = (names) => ({
+					...sentence(names, phraseOf(verb(names, "# sends one request after another", "# send one request after another"), namesOf$1(names))),
+					claims: [mentions$1(...names)]
+				});
+				this.#narration.tell(traceEvent, "requested", [client], say, {
+					topic: "stream",
+					once: `stream ${client}`
+				});
+			}
+			/** A client tries one server after another. The narration is about its request: that it has to wait, and that it finds a leader. */
+			#askedAgain(traceEvent, event, request, server) {
+				const { cluster, isRestless } = this.#narration;
+				const { client, operation, asked, seq } = request;
+				const leaders = cluster.reachedBy(client).filter(({ role, name }) => cluster.isRaft ? role === "leader" : name === "S1").map(({ name }) => name);
+				const hasIt = server === asked.at(-1) || this.#open.some((entry) => entry.request === request && serverName(entry.leader) === server);
+				const tell = (once, clause, ...others) => {
+					if (!this.#narration.isNew(`${seq} ${once}`)) return;
+					this.#narration.watch(traceEvent.atUs, event);
+					const claims = [waits(client), mentions$1(...others)];
+					this.#narration.tell(traceEvent, "requested", [client], () => ({
+						...sentence([client], clause),
+						claims
+					}));
+				};
+				const boss = phraseOf(cluster.isRaft ? "leader" : "coordinator");
+				if (leaders.length === 0) tell("waits", phraseOf("# finds no #, so it cannot # yet", named$5(client), boss, wish(operation)));
+				else if (leaders.includes(server) && !hasIt && !isRestless) tell(server, phraseOf("# finds the # #, and asks it to #", named$5(client), boss, named$5(server), wish(operation)), server);
+			}
+			/** A server has written something. If it is a leader and a request led to it, that is the entry of the request. */
+			#appended(traceEvent, { server: id, write: { append } }) {
+				if (append === null) return;
+				const leader = this.#narration.cluster.server(id);
+				const arrived = leader.role === "leader" ? this.#narration.packetOf(traceEvent) : null;
+				const packet = arrived?.type === "Forwarded" ? arrived.packet : arrived;
+				const request = packet?.type === "Request" ? this.#requests.get(packet.op) : void 0;
+				if (!request || request.isRepetition || request.isCommitted || isRead(request.operation)) return;
+				const index = append.first + append.entries.length - 1;
+				const { atUs } = traceEvent;
+				const settings = this.#narration.script.settingsAt(atUs);
+				const entry = {
+					request,
+					leader: id,
+					index,
+					term: leader.term,
+					atUs,
+					sinceUs: atUs,
+					isUnsent: settingValue(settings, "storage") !== "parallel" && ![...this.#narration.rest(traceEvent)].some(sendsEntries),
+					isStuck: false,
+					refusedBy: /* @__PURE__ */ new Set()
+				};
+				this.#open.push(entry);
+				const isExample = request === this.#example && this.#exampleEntry === null;
+				if (isExample) this.#exampleEntry = entry;
+				else if (!this.#narration.script.isByHand(request.atUs) || !this.#narration.isNew(`${request.seq} appended by ${id}`)) return;
+				if (this.#isHealedSince(request.atUs)) return;
+				const isDelayed = entry.isUnsent && hasSlowDisk(leader.name, settings);
+				const [label, aside] = isDelayed ? [translatable("# adds # to its log"), phraseOf("it waits for its own disk")] : this.#aboutEntry(traceEvent, isExample);
+				this.#narration.tell(traceEvent, "appended", [leader.name], () => ({
+					...sentence([leader.name], phraseOf(label, named$5(leader.name), labelOf(request.operation)), aside),
+					claims: [{
+						type: "entry",
+						names: [leader.name],
+						index,
+						is: "open"
+					}, ...isDelayed ? [unsynced(entry)] : []]
+				}));
+			}
+			/** A user who has healed the network waits for the effect of that. The progress of earlier writes is old news then. */
+			#isHealedSince(atUs) {
+				const { healedUs, script } = this.#narration;
+				return healedUs > atUs && script.isByHand(healedUs);
+			}
+			/** A user who has paused here wants to know whether a crash can still lose the entry. */
+			#aboutEntry(traceEvent, isExample) {
+				const { script } = this.#narration;
+				if (settingValue(script.settingsAt(traceEvent.atUs), "storage") === "write-first" && script.isOpen) return [translatable("# adds # to its log"), phraseOf("it is not committed yet")];
+				if (isExample) return [translatable("# adds # to its log and sends it out"), phraseOf("it is not committed yet")];
+				const haveLeft = [...this.#narration.rest(traceEvent)].some(sendsEntries);
+				return [translatable("# waits for a majority to confirm #"), haveLeft ? phraseOf("copies have already left") : null];
+			}
+			#isOnOwnDisk(entry) {
+				return this.#narration.cluster.copies(entry).onDisk.includes(serverName(entry.leader));
+			}
+			/** Tells the example when a majority has it on disk. */
+			#synced(traceEvent, { server }) {
+				for (const open of this.#open) {
+					if (!open.isUnsent || open.leader !== server || !this.#isOnOwnDisk(open)) continue;
+					open.isUnsent = false;
+					if (traceEvent.atUs - open.atUs < 1e4) continue;
+					open.sinceUs = traceEvent.atUs;
+					open.isStuck = false;
+				}
+				const entry = this.#exampleEntry;
+				if (entry === null || !this.#open.includes(entry) || this.#narration.hasTold("written")) return;
+				const { cluster } = this.#narration;
+				const { index, request } = entry;
+				const leader = serverName(entry.leader);
+				const { holders, onDisk } = cluster.copies(entry);
+				const others = holders.filter((name) => name !== leader);
+				const isStored = isMajority$1(cluster.count(onDisk));
+				if (others.length === 0 || !isStored || !this.#narration.isNew("written")) return;
+				this.#narration.tell(traceEvent, "written", others, () => ({
+					...stateSentence(others, phraseOf(verb(others, "# has # too", "# have # too"), namesOf$1(others), labelOf(request.operation)), phraseOf("# waits until a majority has answered", named$5(leader))),
+					asideActors: [leader],
+					claims: [{
+						type: "entry",
+						names: holders,
+						index,
+						is: "present"
+					}, mentions$1(leader)]
+				}));
+			}
+			#committed(traceEvent, { server: id, through }) {
+				const { cluster } = this.#narration;
+				const server = cluster.server(id);
+				if (server.role !== "leader") {
+					this.#learned(traceEvent, id, through);
+					return;
+				}
+				const done = this.#open.filter((entry) => entry.index <= through && cluster.whyCommitted(id, entry) !== null);
+				const last = done.at(-1);
+				if (last === void 0) return;
+				const requests = new Set(done.map(({ request }) => request));
+				for (const request of requests) request.isCommitted = true;
+				this.#open = this.#open.filter(({ request }) => !requests.has(request));
+				if (done.every(({ request }) => request.hadMajority && this.#isHealedSince(request.atUs))) return;
+				const names = done.map(({ request }) => operationLabel(request.operation));
+				const answers = [...this.#narration.rest(traceEvent)].flatMap((event) => event.type === "Sent" && event.packet.type === "Response" ? [clientName(event.packet.to)] : []);
+				const claims = done.flatMap(({ index, term }) => [{
+					type: "entry",
+					names: [server.name],
+					index,
+					is: "committed"
+				}, {
+					type: "entry",
+					names: cluster.copies({
+						index,
+						term
+					}).holders,
+					index,
+					is: "present"
+				}]);
+				const before = this.#narration.steps.at(-1)?.claims ?? [];
+				const reason = done.map((entry) => cluster.whyCommitted(id, entry)).findLast((one) => one !== "majority") ?? "majority";
+				const copies = cluster.count(cluster.copies(last).onDisk, server.name);
+				let aside = answers.length > 0 ? phraseOf("# has answered #", named$5(server.name), namesOf$1(answers)) : null;
+				if (reason === "earlierTermCounted") aside = phraseOf("a rule is off");
+				if (reason === "tooFewCopies") aside = cluster.failureOfDisk ?? (cluster.knowsAll ? phraseOf("a rule is off") : null);
+				const say = (all) => ({
+					...narrated(committedClause(reason, server.name, all.map(verbatim), copies), aside),
+					actors: reason === "earlierTermCounted" || reason === "tooFewCopies" ? [server.name] : [],
+					claims: [
+						...all.length > names.length ? before : [],
+						...claims,
+						mentions$1(...answers)
+					]
+				});
+				this.#narration.tell(traceEvent, "committed", names, say, {
+					topic: `committed ${reason}`,
+					...this.#narration.oneRound
+				});
+			}
+			/** Tells when all servers know that the example is committed. */
+			#learned(traceEvent, id, through) {
+				const entry = this.#exampleEntry;
+				if (entry === null || this.#open.includes(entry) || through < entry.index) return;
+				if (!this.#narration.isNew(`${id} has learned ${this.#narration.changes}`)) return;
+				const { servers } = this.#narration.cluster;
+				const { informed } = this.#narration.cluster.copies(entry);
+				if (informed.length < servers.length) return;
+				if ([...this.#narration.rest(traceEvent)].some(({ type }) => type === "Crashed")) return;
+				this.#narration.tell(traceEvent, "learned", [], () => ({
+					...narrated(phraseOf("# know that # is committed", allServersOf(servers.length), labelOf(entry.request.operation)), phraseOf("the leader’s next message told the others")),
+					claims: [{
+						type: "entry",
+						names: informed,
+						index: entry.index,
+						is: "committed"
+					}]
+				}), { once: "learned" });
+			}
+			/** Tells why an entry is not committed, together with the leader's later ones. */
+			#stuck(traceEvent, entry) {
+				const waiting = this.#open.filter(({ leader, term, isStuck }) => leader === entry.leader && term === entry.term && !isStuck);
+				for (const one of waiting) one.isStuck = true;
+				const { cluster } = this.#narration;
+				const { name, isUp, role, term } = cluster.server(entry.leader);
+				if (!isUp || role !== "leader" || term !== entry.term) return;
+				if (this.#isHealedSince(entry.atUs) && cluster.sideOf(name).canCommit) return;
+				const holders = cluster.copies(entry).onDisk;
+				const sets = cluster.count(holders, name);
+				const labels = [...new Set(waiting.map(({ request }) => operationLabel(request.operation)))];
+				const first = verbatim(labels[0] ?? "");
+				const isEven = waiting.every((one) => cluster.copies(one).onDisk.length === holders.length);
+				const isListed = labels.length <= MOST_LISTED$1;
+				const what = isListed ? listOf$1(labels.map(verbatim)) : phraseOf("# and # more|writes", first, numberOf$1(labels.length - 1));
+				const disks = shareOf(sets, "disks");
+				const tooFew = isEven ? phraseOf(verb(labels, "it is on only #", "they are on only #"), disks) : phraseOf("# is on only #", first, disks);
+				const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder)) ? phraseOf("it has retried after a refusal, and is waiting for acknowledgements") : phraseOf("it is waiting for acknowledgements from a majority");
+				const waitsForDisk = this.#waitsForOwnDisk(entry, holders, traceEvent.atUs);
+				let why = isMajority$1(sets) ? unacknowledged : tooFew;
+				if (waitsForDisk) why = phraseOf("it waits for its own disk");
+				this.#narration.tell(traceEvent, "written", labels, () => ({
+					...narrated(phraseOf("# cannot commit #", named$5(name), what), why),
+					actors: [name],
+					claims: [
+						...(isListed ? waiting : [entry]).map(({ index }) => ({
+							type: "entry",
+							names: [name],
+							index,
+							is: "open"
+						})),
+						{
+							type: "entry",
+							names: holders,
+							index: entry.index,
+							is: "present"
+						},
+						...waitsForDisk ? [unsynced(entry)] : []
+					]
+				}));
+			}
+			/** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
+			#waitsForOwnDisk({ leader, isUnsent }, onDisk, atUs) {
+				const { cluster, script } = this.#narration;
+				const name = serverName(leader);
+				if (onDisk.includes(name) || !cluster.sideOf(name).canCommit) return false;
+				if (isUnsent || settingValue(script.settingsAt(atUs), "storage") === "blocking") return true;
+				return !isMajority$1(cluster.count(onDisk, name)) && isMajority$1(cluster.count([...onDisk, name], name));
+			}
+			#returned(traceEvent, { op, outcome }) {
+				const request = this.#requests.get(op);
+				this.#unanswered.delete(op);
+				if (!request) return;
+				const { client, operation, isRepetition, atUs } = request;
+				const isWrite = !isRead(operation);
+				if (!isWrite) this.#requests.delete(op);
+				else if (outcome.type === "Ok") {
+					request.doneSeq = traceEvent.seq;
+					this.#confirmed.set(operation.key, request);
+				}
+				const isLate = traceEvent.atUs - atUs > LATE_US;
+				const isUsual = isWrite && outcome.type === "Ok" && request !== this.#example && !isLate;
+				if (isRepetition || isUsual && operation.type !== "LeaderWrite") return;
+				const goesOn = [...this.#unanswered.values()].includes(client) || [...this.#narration.rest(traceEvent)].some((next) => next.type === "Invoked" && clientName(next.client) === client);
+				const { claims = [], ...words } = outcome.type === "Ok" && isRead(request.operation) ? this.#aboutRead(request, outcome) : answerSentence$1(client, request.operation, outcome.type, goesOn);
+				const result = goesOn ? mentions$1(client) : {
+					type: "client",
+					names: [client],
+					is: RESULTS[outcome.type]
+				};
+				const say = ({ length }) => ({
+					...length > 1 ? sentence([client], phraseOf(SEVERAL_RESULTS[outcome.type], named$5(client), numberOf$1(length))) : words,
+					claims: [result, ...claims]
+				});
+				const shared = isWrite && this.#narration.script.isOpen ? {
+					topic: `${client} ${outcome.type}`,
+					withinUs: 1e400
+				} : {};
+				this.#narration.tell(traceEvent, outcome.type === "Unknown" ? "gaveUp" : "answered", [String(op)], say, shared);
+			}
+			/** The result of a read. `tag` is the write whose value it returned. */
+			#aboutRead(request, { value, tag }) {
+				const { client, operation, confirmed, asked, staleCause: cause } = request;
+				const [{ key }, server = ""] = [operation, asked.at(-1)];
+				const source = tag === null ? void 0 : this.#requests.get(tag);
+				const mode = operation.type === "Read" ? operation.mode : null;
+				const way = mode ?? "log";
+				const claims = [{
+					type: "value",
+					names: [server],
+					key
+				}];
+				if (mode === "lease") claims.push({
+					type: "lease",
+					names: [server]
+				});
+				const isOld = tag === null || (source?.doneSeq ?? Number.POSITIVE_INFINITY) < (confirmed?.seq ?? 0);
+				const current = confirmed && isOld ? writtenValue(confirmed.operation) : value;
+				if (confirmed && current !== value) {
+					const knowers = mentions$1(confirmed.client, ...confirmed.asked.slice(-1));
+					return {
+						...staleSentence({
+							client,
+							server,
+							key,
+							way,
+							value,
+							current,
+							cause
+						}, this.#narration.cluster.isStopped(server)),
+						claims: [...claims, knowers]
+					};
+				}
+				const isAlone = mode !== null && mode !== "read-index";
+				return {
+					...sentence([client], value === null ? phraseOf("# reads # and finds no value", named$5(client), verbatim(key)) : phraseOf("# reads # and gets #", named$5(client), verbatim(key), verbatim(value)), isAlone ? phraseOf("# has answered without asking the others", named$5(server)) : null),
+					claims,
+					way
+				};
+			}
+		};
+		RESULTS = {
+			Ok: "ok",
+			Failed: "failed",
+			Unknown: "unknown"
+		};
+		unsynced = ({ leader, index, term }) => ({
+			type: "unsynced",
+			names: [serverName(leader)],
+			entry: {
+				index,
+				term
+			}
+		});
+		waits = (client) => ({
+			type: "client",
+			names: [client],
+			is: "waiting"
+		});
+	}));
+	// www/explain/steps/transactions.ts
 	function whyAborted(because) {
-		if (because.type === "VotedNo") return phraseOf("# has voted no", named$4(serverName(because.by)));
+		if (because.type === "VotedNo") return phraseOf("# has voted no", named$5(serverName(because.by)));
 		return phraseOf(because.type === "TimeIsUp" ? "some votes are missing" : "its disk has no decision");
 	}
+	var Transactions;
+	var init_transactions = __esmMin((() => {
+		init_caption();
+		init_claims();
+		init_format();
+		init_phrases();
+		init_two_phase_messages();
+		init_two_phase_names();
+		init_wording();
+		Transactions = class {
+			#narration;
+			/** What each transaction changes, by its name. */
+			#changes = /* @__PURE__ */ new Map();
+			constructor(narration) {
+				this.#narration = narration;
+			}
+			read(traceEvent) {
+				const { event, atUs } = traceEvent;
+				if (event.type === "TwoPhaseNoted") this.#note(traceEvent, serverName(event.server), event.note);
+				if (event.type !== "Sent" || event.packet.type !== "TwoPhase") return;
+				const { from, to, transaction, body } = event.packet.message;
+				const name = transactionName(transaction);
+				const isNew = this.#narration.isNew(`${name} ${from} ${to} ${body.type}`);
+				if (isNew) this.#narration.watch(atUs, event);
+				if (!isNew || body.type !== "Vote") return;
+				const key = this.#changes.get(name)?.key ?? "";
+				const isYes = body.refused === null;
+				this.#narration.tell(traceEvent, isYes ? "votesGranted" : "refused", [serverName(from)], (names) => ({
+					...sentence(names, phraseOf(isYes ? verb(names, "# votes yes", "# vote yes") : verb(names, "# votes no", "# vote no"), namesOf$1(names)), isYes ? phraseOf("until the decision, # is locked", verbatim(key)) : null),
+					claims: [mentions$1(...names)]
+				}), { topic: `${name} ${isYes}` });
+			}
+			#note(traceEvent, server, note) {
+				const name = transactionName(note.transaction);
+				if (note.type === "Began") this.#changes.set(name, note.change);
+				const change = this.#changes.get(name);
+				if (change === void 0) return;
+				const narration = this.#narration;
+				const what = verbatim(changeText$1(change));
+				switch (note.type) {
+					case "Began":
+						narration.tell(traceEvent, "votesRequested", [server], () => sentence([server], phraseOf("# asks every server to vote on #", named$5(server), what), phraseOf("a single no stops it")));
+						break;
+					case "GaveUp":
+						narration.tell(traceEvent, "refused", [server], () => sentence([server], phraseOf("# aborts #", named$5(server), what), whyAborted(note.because)));
+						break;
+					case "AcknowledgementCounted":
+						if (serverName(note.from) === server) narration.tell(traceEvent, "committed", [server], () => ({
+							...narrated(phraseOf("all have voted yes, so # commits # and tells the others", named$5(server), what)),
+							actors: [server]
+						}));
+						break;
+					case "Blocked":
+						narration.tell(traceEvent, "incident", [server], (names) => ({
+							...sentence(names, phraseOf(verb(names, "# is blocked: it has no decision on #", "# are blocked: they have no decision on #"), namesOf$1(names), what), phraseOf("# stays locked", verbatim(change.key))),
+							claims: [mentions$1(...names)]
+						}), {
+							topic: `blocked ${name}`,
+							once: `blocked ${name} ${server}`
+						});
+						break;
+					case "ReadWaits": narration.tell(traceEvent, "incident", [server], () => narrated(phraseOf("a read of #1 has to wait: #1 is locked", verbatim(note.key))), { once: `${name} delays a read` });
+				}
+			}
+		};
+	}));
 	// www/explain/steps.ts
-	/** Also tells the events that no step has decided. */
-	var Narrator = class extends ScriptedNarrator {
-		tellerClasses(omitsClients) {
-			return [
-				Mishaps,
-				Incidents,
-				Elections,
-				...omitsClients ? [] : [Operations],
-				Transactions
-			];
-		}
-		/** The reasons hold only for the built-in Raft, and only if nothing breaks its promises. */
-		failoverIn(frame, session) {
-			return this.trace.scenario().program === null && isSound(this.trace) ? failoverOutcome(frame, session) : null;
-		}
-	};
+	var Narrator;
+	var init_steps = __esmMin((() => {
+		init_failover();
+		init_rule_history();
+		init_scripted_narrator();
+		init_elections();
+		init_incidents();
+		init_mishaps();
+		init_operations();
+		init_transactions();
+		/** Also tells the events that no step has decided. */
+		Narrator = class extends ScriptedNarrator {
+			tellerClasses(omitsClients) {
+				return [
+					Mishaps,
+					Incidents,
+					Elections,
+					...omitsClients ? [] : [Operations],
+					Transactions
+				];
+			}
+			/** The reasons hold only for the built-in Raft, and only if nothing breaks its promises. */
+			failoverIn(frame, session) {
+				return this.trace.scenario().program === null && isSound(this.trace) ? failoverOutcome(frame, session) : null;
+			}
+		};
+	}));
 	// www/trace-queries/past.ts
+	init_steps();
 	init_transmission();
 	init_format();
 	init_operation();
@@ -39132,7 +39142,7 @@ ${[...lines, ...below].join("\n")}
 			case "reads": return briefReads(line, past);
 		}
 	}
-	var named = (id) => server$1(serverNumber(id));
+	var named$1 = (id) => server$1(serverNumber(id));
 	function briefWrites(line, analysis, past) {
 		const chosen = mainWrite(analysis);
 		if (chosen === null) return line;
@@ -39183,8 +39193,8 @@ ${[...lines, ...below].join("\n")}
 			return [why, phrase$2("It is safe all the same: no server can win an election without it.")];
 		}
 		const sentences = [strong(phrase$2("# is safe.", name))];
-		if (commit?.reason === "majority") sentences.push(phrase$2("# committed it once a majority had it.", named(commit.leader)));
-		if (commit?.reason === "laterEntry") sentences.push(phrase$2("# committed it later, together with an entry of its own term.", named(commit.leader)));
+		if (commit?.reason === "majority") sentences.push(phrase$2("# committed it once a majority had it.", named$1(commit.leader)));
+		if (commit?.reason === "laterEntry") sentences.push(phrase$2("# committed it later, together with an entry of its own term.", named$1(commit.leader)));
 		if (write.isAcknowledged) sentences.push(phrase$2("# got the confirmation.", clientOf$1(write)));
 		else if (isForgotten) sentences.push(phrase$2("*# gets no answer unless it retries.*", clientOf$1(write)));
 		else sentences.push(phrase$2("# has no confirmation.", clientOf$1(write)));
@@ -39277,7 +39287,7 @@ ${[...lines, ...below].join("\n")}
 			return retoldLines(analysis, vocabularyOf(ui), (line, id) => briefLine(line, id, analysis, past));
 		});
 	}
-	var inOrder = (lines, ids) => (ids ?? []).flatMap((id) => lines.filter((line) => line.id === id));
+	var inOrder$1 = (lines, ids) => (ids ?? []).flatMap((id) => lines.filter((line) => line.id === id));
 	/** A sentence on the first command up to `untilUs` after which the real system acts otherwise than its preset. Usually empty. */
 	function caveatUntil(scenario, untilUs, ui) {
 		for (const { atUs, command } of scenario.script) {
@@ -39286,43 +39296,12 @@ ${[...lines, ...below].join("\n")}
 		}
 		return "";
 	}
-	// www/pictures/analysis/lines.ts
-	init_lit_html();
-	init_appearance();
-	init_text_direction();
-	/** A click on the line shows its reasons. Its note qualifies it, so that is always visible. */
-	function finding(line, isOpen, below = A$1) {
-		const { id, label, parts, note, tone, reasons } = line;
-		const words = T`<span class="finding-label">${label}</span>
-    <span><span class="finding-text">${parts.map(({ text, isStrong }) => isStrong ? T`<b>${text}</b>` : text)}</span>
-      <span class="finding-note">${note}</span></span>`;
-		const shown = reasons.length === 0 ? T`<div class="finding-row">${words}</div>` : T`<details ?open=${isOpen}><summary class="finding-row">${words}</summary><p>${reasons.join(" ")}</p></details>`;
-		return T`<div class="finding tone-${tone}" data-line=${id}>${shown}${below}</div>`;
-	}
-	function answerLines(lines, showsReasons) {
-		return T`<div class="findings">${lines.map((line) => finding(line, showsReasons(line)))}</div>`;
-	}
-	/** The sender's words must not pass for ours, so a link with `labels` gets the English mark. */
-	var commentLabel = ({ labels }, ui, label = "The sender adds:") => labelOf$1(labels ? {} : ui, label);
-	function sendersComment(scene, ui) {
-		if (!scene.comment) return A$1;
-		return T`<p class="finding-comment"><span class="finding-label">${commentLabel(scene, ui)}</span>
-    <q dir=${dirOf(scene.comment)}>${scene.comment}</q></p>`;
-	}
-	function analysisBox({ ui, lines, isQuiet, verdict, buttonsOf }) {
-		if (lines.length === 0) return A$1;
-		const undecided = buttonsOf ? verdict?.rows.filter(({ fate }) => fate === "CanBeLost") ?? [] : [];
-		const buttons = undecided.map((row) => T`<p>${undecided.length > 1 ? row.headline : A$1}${buttonsOf?.(row)}</p>`);
-		const [first, ...others] = lines.map((line) => finding(line, false, line.id === "writes" ? buttons : A$1));
-		const rest = isQuiet && undecided.length === 0 ? T`<details class="findings-rest"><summary>${labelOf$1(ui, "Next leader, writes and reads")}</summary>${others}</details>` : others;
-		return T`<div class="findings story-analysis" role="group" aria-label=${labelOf$1(ui, "Analysis")}>
-    <small>${labelOf$1(ui, "After the last panel:")}</small>${first}${rest}</div>`;
-	}
 	// www/explain/rule-behind.ts
 	init_phrase();
+	init_answer_slugs();
 	init_format();
 	init_phrases();
-	/** More holders of an entry than this are counted. */
+	/** More servers than this are counted, and not named. */
 	var MOST_NAMED = 3;
 	var phrase = phraseOf;
 	var ruleBehind = (fact) => ({
@@ -39335,6 +39314,13 @@ ${[...lines, ...below].join("\n")}
 			case "vote-refused":
 				if (fact.because.type === "HearsLeader" && fact.isPreVote) return "pre-vote";
 				return hasVotedForItself(fact) ? "split-vote" : REFUSAL_ANSWERS[fact.because.type];
+			case "won": return fact.sets.length > 1 ? "both-majorities" : "election-majority";
+			case "timed-out": return "heartbeats";
+			case "pre-vote": return "pre-vote";
+			case "split-vote": return "split-vote";
+			case "transfer-waits": return "transfer-caught-up";
+			case "lost-forward": return "client-finds-leader";
+			case "read-needs-index": return "how-reads-work";
 			case "append-refused": return fact.because.type === "StaleTerm" ? "stale-append" : REFUSAL_ANSWERS[fact.because.type];
 			case "committed":
 			case "too-few-copies":
@@ -39355,20 +39341,27 @@ ${[...lines, ...below].join("\n")}
 	}
 	var hasVotedForItself = ({ server, because }) => because.type === "AlreadyVoted" && serverName(because.candidate) === server;
 	function clauseOf(fact) {
-		const server = named$4(fact.server);
+		const server = named$5(fact.server);
 		switch (fact.kind) {
 			case "vote-refused":
 			case "append-refused": return refusalClause(fact);
+			case "won":
+			case "timed-out":
+			case "pre-vote":
+			case "split-vote":
+			case "transfer-waits": return electionClause(fact);
+			case "lost-forward": return phrase("Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again", server, named$5(fact.leader), named$5(fact.client));
 			case "committed": return commitClause(fact);
 			case "too-few-copies": return shortfallClause(fact);
 			case "old-term": return oldTermClause(fact);
-			case "higher-term": return phrase("A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #", server, termOf(fact.led), named$4(fact.sender), termOf(fact.term));
+			case "higher-term": return phrase("A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #", server, termOf(fact.led), named$5(fact.sender), termOf(fact.term));
 			case "check-quorum": return phrase("With CheckQuorum, a leader steps down unless a majority answers it within an election timeout, and a majority here is #", fact.sets.every(({ voters }) => voters.includes(fact.server)) ? phrase("#, including # itself", majority(fact.sets), server) : majority(fact.sets));
-			case "overwritten": return phrase(fact.isUncommitted ? "Where logs conflict, the leader’s wins: #, so # deletes its own from there on. That entry was not committed, so no server has applied it" : "Where logs conflict, the leader’s wins: #, so # deletes its own from there on", conflict(fact.index, fact, server, named$4(fact.leader)), server);
+			case "overwritten": return phrase(fact.isUncommitted ? "Where logs conflict, the leader’s wins: #, so # deletes its own from there on. That entry was not committed, so no server has applied it" : "Where logs conflict, the leader’s wins: #, so # deletes its own from there on", conflict(fact.index, fact, server, named$5(fact.leader)), server);
 			case "skipped-retry": return skipClause(fact);
-			case "snapshot": return phrase("A leader cannot send entries that it has compacted, and # needs some of those, so # sends its snapshot through entry # instead", named$4(fact.follower), server, fact.through);
+			case "snapshot": return phrase("A leader cannot send entries that it has compacted, and # needs some of those, so # sends its snapshot through entry # instead", named$5(fact.follower), server, fact.through);
 			case "read-needs-majority":
 			case "read-needs-commit":
+			case "read-needs-index":
 			case "stale-copy":
 			case "stale-leader":
 			case "stale-lease": return readClause(fact);
@@ -39380,17 +39373,40 @@ ${[...lines, ...below].join("\n")}
 		return phrase(sets.length > 1 ? "# of # new and # of # old voters" : "# of #", ...counts);
 	}
 	var conflict = (index, terms, own, leader) => phrase("entry # is from term # on #, but from term # on #", index, termOf(terms.ours), own, termOf(terms.theirs), leader);
+	function electionClause(fact) {
+		const server = named$5(fact.server);
+		switch (fact.kind) {
+			case "won": return winClause(fact);
+			case "timed-out": return phrase("A server starts an election when its election timer runs out: # moves to term # and votes for itself", server, termOf(fact.term));
+			case "pre-vote": return phrase("With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it", server, majority(fact.sets));
+			case "split-vote": return splitClause(fact);
+			case "transfer-waits": return phrase("A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer", named$5(fact.successor), server);
+		}
+	}
+	function winClause({ server, term, sets, voters }) {
+		const [winner, now] = [named$5(server), termOf(term)];
+		const others = voters.filter((name) => name !== server);
+		let votes = phrase("# got # votes in term #", winner, voters.length, now);
+		if (others.length === 0) votes = phrase("# is the only voter", winner);
+		else if (others.length < voters.length && others.length <= MOST_NAMED) votes = phrase("in term #, # got its own vote and #", now, winner, phrase(others.length > 1 ? "those of #" : "that of #", listOf$1(others.map(named$5))));
+		return phrase("A candidate needs votes from a majority (#) to become the leader: #", majority(sets), votes);
+	}
+	function splitClause({ term, sets, candidates }) {
+		let tally = listOf$1(candidates.map(({ name, votes }) => phrase("# got #", named$5(name), votes)));
+		if (candidates.length > MOST_NAMED) tally = phrase("the best of # candidates got #", candidates.length, Math.max(...candidates.map(({ votes }) => votes)));
+		return phrase("A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #", majority(sets), termOf(term), tally);
+	}
 	function refusalClause(fact) {
 		const { because } = fact;
 		const isVote = fact.kind === "vote-refused";
-		const [server, asker] = [named$4(fact.server), named$4(isVote ? fact.candidate : fact.leader)];
+		const [server, asker] = [named$5(fact.server), named$5(isVote ? fact.candidate : fact.leader)];
 		const mustMatch = "A follower accepts entries only if its log matches the leader’s up to that point: #";
 		switch (because.type) {
 			case "StaleTerm": return phrase("A server rejects any request from an earlier term: #’s is from term #, and # is already in term #", asker, termOf(because.theirs), server, termOf(because.ours));
 			case "AlreadyVoted": {
 				const term = termOf(isVote ? fact.term : 0);
 				if (isVote && hasVotedForItself(fact)) return phrase("A server votes only once per term, and a candidate votes for itself, so # has no vote left for # in term #", server, asker, term);
-				return phrase("A server votes only once per term, and # has already voted for # in term #", server, named$4(serverName(because.candidate)), term);
+				return phrase("A server votes only once per term, and # has already voted for # in term #", server, named$5(serverName(because.candidate)), term);
 			}
 			case "LogBehind": return phrase("A server votes only for a candidate whose log is at least as up to date as its own: #", comparedLogs(because, server, asker));
 			case "HearsLeader": return phrase("With #, a server supports no candidate while it believes that a leader is alive, and #", phrase(isVote && fact.isPreVote ? "PreVote" : "leader stickiness"), knownLeader(fact.server, because.leader));
@@ -39406,14 +39422,14 @@ ${[...lines, ...below].join("\n")}
 		return phrase("both logs end in term #, but #’s reaches entry # and #’s only entry #", ours, voter, ourIndex, candidate, theirIndex);
 	}
 	function knownLeader(server, leader) {
-		if (leader === null) return phrase("# may have heard from one recently", named$4(server));
-		if (serverName(leader) === server) return phrase("# is the leader itself", named$4(server));
-		return phrase("# still regards # as the leader", named$4(server), named$4(serverName(leader)));
+		if (leader === null) return phrase("# may have heard from one recently", named$5(server));
+		if (serverName(leader) === server) return phrase("# is the leader itself", named$5(server));
+		return phrase("# still regards # as the leader", named$5(server), named$5(serverName(leader)));
 	}
 	function commitClause({ sets, learners }) {
 		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
 		const [first = "", second] = sets[0]?.voters ?? [];
-		return phrase(learners.length > 0 ? "Learners do not count: an entry is committed once a majority of the voters has stored it, and #" : "An entry is committed once a majority has stored it, and #", second ? phrase("# is a majority", majority(sets)) : phrase("# is the only voter", named$4(first)));
+		return phrase(learners.length > 0 ? "Learners do not count: an entry is committed once a majority of the voters has stored it, and #" : "An entry is committed once a majority has stored it, and #", second ? phrase("# is a majority", majority(sets)) : phrase("# is the only voter", named$5(first)));
 	}
 	function shortfallClause({ entry, sets, learners, holders }) {
 		if (sets.length > 1) return phrase("While the voters change, an entry needs a majority of both groups: #", majority(sets));
@@ -39421,34 +39437,34 @@ ${[...lines, ...below].join("\n")}
 		const [first] = voters;
 		let copies = phrase("only # voters have #", voters.length, entry.name);
 		if (first === void 0) copies = phrase("no voter has #", entry.name);
-		else if (voters.length === holders.length && holders.length <= MOST_NAMED) copies = phrase("# is only on #", entry.name, listOf$1(holders.map(named$4)));
-		else if (voters.length === 1) copies = phrase("the only voter that has # is #", entry.name, named$4(first));
+		else if (voters.length === holders.length && holders.length <= MOST_NAMED) copies = phrase("# is only on #", entry.name, listOf$1(holders.map(named$5)));
+		else if (voters.length === 1) copies = phrase("the only voter that has # is #", entry.name, named$5(first));
 		return phrase(learners.length > 0 ? "Learners do not count: an entry needs a majority of the voters (#), and #" : "An entry is committed only once a majority (#) has stored it, and #", majority(sets), copies);
 	}
 	function oldTermClause({ server, entry, leaderTerm, committedWith }) {
-		return phrase(committedWith === null ? "A leader does not commit an entry of an earlier term by counting copies: # is from term #, so # must first get an entry of term # onto a majority. Until then, it is not committed on any server" : "A leader commits an entry of an earlier term only together with one of its own: # is from term #, and is committed with entry # of term #", entry.name, termOf(entry.term), committedWith ?? named$4(server), termOf(leaderTerm));
+		return phrase(committedWith === null ? "A leader does not commit an entry of an earlier term by counting copies: # is from term #, so # must first get an entry of term # onto a majority. Until then, it is not committed on any server" : "A leader commits an entry of an earlier term only together with one of its own: # is from term #, and is committed with entry # of term #", entry.name, termOf(entry.term), committedWith ?? named$5(server), termOf(leaderTerm));
 	}
 	function skipClause({ client, entry, appliedAt, isSameRequest }) {
 		if (isSameRequest) return phrase("Servers remember each client’s latest request and skip repeats: # was already applied as entry #, so entry # changes nothing", entry.name, appliedAt, entry.index);
-		return phrase("Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing", appliedAt, named$4(client), entry.name);
+		return phrase("Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing", appliedAt, named$5(client), entry.name);
 	}
 	function readClause(fact) {
-		const server = named$4(fact.server);
+		const server = named$5(fact.server);
 		switch (fact.kind) {
 			case "read-needs-majority": return phrase(fact.hasNoLease ? "Without a valid lease, # answers a read only after a majority (#) confirms that it still leads" : "A leader may have been replaced without knowing it, so # answers a read only after a majority (#) confirms that it still leads", server, majority(fact.sets));
 			case "read-needs-commit": return phrase("A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #", server, termOf(fact.term));
+			case "read-needs-index": return phrase("A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet", server, fact.index);
 			case "stale-copy": return phrase("In this read mode, # answers from its own copy without asking any other server, so it can miss newer writes. Raft as in the paper does not read like this: only a leader answers, once a majority confirms that it still leads", server);
 			case "stale-leader":
-			case "stale-lease": return phrase(fact.kind === "stale-lease" ? "A lease is safe only if it ends before another leader is elected, but # still trusts its lease after #" : "In this read mode, # answers without checking that it still leads, so it does not notice that #", server, fact.successor ? phrase("# has replaced it", named$4(fact.successor)) : phrase("a later term has begun"));
+			case "stale-lease": return phrase(fact.kind === "stale-lease" ? "A lease is safe only if it ends before another leader is elected, but # still trusts its lease after #" : "In this read mode, # answers without checking that it still leads, so it does not notice that #", server, fact.successor ? phrase("# has replaced it", named$5(fact.successor)) : phrase("a later term has begun"));
 		}
 	}
-	// www/scenario/answer-url.ts
-	/** Relative to the playground's own page. Embeds and the single-file page have no such pages. */
-	var answerUrl = (slug) => `questions/${slug}.html`;
 	// www/trace-queries/rules/evidence.ts
 	init_trace_reader();
 	init_operation();
 	init_phrases();
+	init_rule_history();
+	init_excerpt();
 	/** A search reads at most this many events. What lies further away counts as unknown. */
 	var MOST_EVENTS = 2e4;
 	/** The configuration is looked for among this many entries. */
@@ -39460,6 +39476,17 @@ ${[...lines, ...below].join("\n")}
 		constructor(session) {
 			this.session = session;
 			this.trace = new TraceReader(session, CHUNK);
+		}
+		/** From one time through another. */
+		stretch(fromUs, toUs) {
+			const { session } = this;
+			const endSeq = toUs === session.atUs() ? session.seq() : firstSeqAt(session, toUs + 1);
+			return {
+				fromUs: Math.max(0, fromUs),
+				toUs,
+				fromSeq: firstSeqAt(session, fromUs),
+				endSeq
+			};
 		}
 		/** The events from `fromSeq` up to `endSeq`, without it. */
 		*between(fromSeq, endSeq) {
@@ -39510,6 +39537,213 @@ ${[...lines, ...below].join("\n")}
 			term,
 			name: ["entry #", [String(index)]]
 		};
+	}
+	// www/trace-queries/rules/pointers.ts
+	init_causes();
+	init_caption();
+	init_claims();
+	init_format();
+	init_operation();
+	/** Links contain these words, so none can change. */
+	var POINTED_SUBJECTS = [
+		"timeout",
+		"vote-refused",
+		"split-vote",
+		"win",
+		"step-down",
+		"transfer",
+		"append-refused",
+		"overwritten",
+		"snapshot",
+		"commit",
+		"open-entry",
+		"lost-forward",
+		"waiting-read",
+		"stale-read"
+	];
+	/** How far back a sentence can be about a stale read. */
+	var RECENT_US = 2e6;
+	/** The labels of the narrator that tell an election without a winner. */
+	var FAILED_ELECTIONS = [
+		"nobody has won term #, so # become candidates together",
+		"nobody has won term #, so # starts an election in term #",
+		"# got too few votes in time, so it tries again in term #",
+		"one election after another fails"
+	];
+	/** What a sentence that is shown at `atUs` can be about, the most important first. */
+	function* pointersOf(run, said, atUs) {
+		const { kind, seq, claims = [] } = said;
+		const event = kind !== "outcome" && kind !== "start" && kind !== "opening" && kind !== "written" && seq !== void 0 && atUs < (said.expiresUs ?? 1e400) ? run.trace.event(seq) : null;
+		if (event && event.atUs === said.atUs) yield* ofNarrated(run, event, said, atUs);
+		if (said.way && said.explainedIn) yield* latestStaleRead(run, atUs);
+		for (const claim of claims) {
+			const [server] = claim.names;
+			if (claim.type === "entry" && claim.is === "open" && server) yield {
+				about: "open-entry",
+				atUs,
+				server,
+				entry: claim.index
+			};
+			if (kind === "outcome" && said.explainedIn && claim.type === "role" && server) yield* latestWin(run, server, atUs);
+		}
+	}
+	/** `traceEvent` has completed a step of the narration. */
+	function* ofNarrated(run, traceEvent, said, nowUs) {
+		const { event, atUs, seq, cause } = traceEvent;
+		const { kind, claims = [], actors = [], asideActors = [] } = said;
+		const [headline] = said.phrases?.clauses ?? [];
+		if (Array.isArray(headline) && FAILED_ELECTIONS.includes(headline[0])) yield {
+			about: "split-vote",
+			atUs
+		};
+		if (kind === "stalemate") return;
+		if (kind === "lost") {
+			yield* ofDefeat(run, traceEvent);
+			return;
+		}
+		if (event.type === "Committed") {
+			for (const claim of claims.toReversed()) if (claim.type === "entry" && claim.is === "committed") yield {
+				about: "commit",
+				atUs,
+				entry: claim.index
+			};
+		}
+		if (event.type === "Returned") yield* ofResult(run, traceEvent, event.op);
+		const packet = event.type === "Lost" ? packetOf(cause, run.trace) : null;
+		if (packet?.type === "Forwarded" && packet.packet.type === "Request") yield {
+			about: "lost-forward",
+			atUs,
+			op: packet.packet.op
+		};
+		if (claims.some((claim) => claim.type === "client" && claim.is === "waiting") && event.type === "Sent" && (event.packet.type === "Query" || event.packet.type === "Request")) yield {
+			about: event.packet.type === "Query" ? "waiting-read" : "lost-forward",
+			atUs: nowUs,
+			op: event.packet.op
+		};
+		const named = [
+			...actors,
+			...asideActors,
+			...subjectsOf(claims),
+			...valuesIn(said).map(({ words }) => words)
+		];
+		const own = ofServerEvent(traceEvent);
+		if (own && named.includes(own.server)) yield own.about === "transfer" ? {
+			...own,
+			atUs: nowUs
+		} : own;
+		if (!said.explainedIn) return;
+		for (const later of run.between(seq + 1, 1e400)) {
+			if (later.atUs > atUs) break;
+			const aside = ofServerEvent(later);
+			if (aside && asideActors.includes(aside.server)) yield aside;
+		}
+	}
+	function ofServerEvent({ event, atUs }) {
+		if (event.type === "Restored") return {
+			about: "snapshot",
+			atUs,
+			server: serverName(event.server)
+		};
+		if (event.type !== "Noted") return null;
+		const { note } = event;
+		const where = {
+			atUs,
+			server: serverName(event.server)
+		};
+		switch (note.type) {
+			case "Became":
+				if (note.role === "follower") return {
+					about: "step-down",
+					...where
+				};
+				return {
+					about: note.role === "leader" ? "win" : "timeout",
+					...where
+				};
+			case "QuorumLost": return {
+				about: "step-down",
+				...where
+			};
+			case "VoteRefused": return {
+				about: "vote-refused",
+				...where
+			};
+			case "AppendRefused": return {
+				about: "append-refused",
+				...where
+			};
+			case "Truncated": return {
+				about: "overwritten",
+				...where
+			};
+			case "TransferStarted":
+			case "TransferAborted": return {
+				about: "transfer",
+				...where
+			};
+			default: return null;
+		}
+	}
+	/** A client has got its answer, or has given up. */
+	function* ofResult(run, { event, atUs, cause }, op) {
+		const outcome = event.type === "Returned" && event.outcome.type;
+		if (outcome === "Unknown") for (const about of [
+			"waiting-read",
+			"open-entry",
+			"lost-forward"
+		]) yield {
+			about,
+			atUs,
+			op
+		};
+		const operation = run.trace.operation(op);
+		if (outcome !== "Ok" || !operation || operation.type === "LeaderWrite" || isRead(operation)) return;
+		yield {
+			about: "commit",
+			atUs: sendingOf(cause, run.trace)?.atUs ?? atUs,
+			op
+		};
+	}
+	function* latestStaleRead({ session }, atUs) {
+		const [read] = session.lanes(Math.max(0, atUs - RECENT_US), atUs).ops.filter(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= atUs).sort((a, b) => (b.returnedUs ?? 0) - (a.returnedUs ?? 0));
+		if (read?.returnedUs) yield {
+			about: "stale-read",
+			atUs: read.returnedUs,
+			op: read.op
+		};
+	}
+	function* latestWin(run, server, atUs) {
+		for (const earlier of run.before(run.stretch(atUs, atUs).endSeq)) {
+			const pointer = ofServerEvent(earlier);
+			if (pointer?.about !== "win" || pointer.server !== server) continue;
+			yield pointer;
+			return;
+		}
+	}
+	/** A candidate has received one refusal too many, or has heard of the winner. If any voter had a better log, the sentence says that. */
+	function* ofDefeat(run, { event: last, cause, seq, atUs }) {
+		const packet = packetOf(cause, run.trace);
+		if (packet?.type !== "Raft") return;
+		const { from, to: candidate, term } = packet.message;
+		if (last.type !== "Delivered") {
+			if (run.session.roleAt(seq, candidate)?.term === term) yield* latestWin(run, serverName(from), atUs);
+			return;
+		}
+		const replied = /* @__PURE__ */ new Set([from]);
+		let chosen = null;
+		for (const earlier of run.before(seq)) {
+			const { event } = earlier;
+			const arrived = event.type === "Delivered" ? packetOf(earlier.cause, run.trace) : null;
+			if (arrived?.type === "Raft" && arrived.message.to === candidate && arrived.message.body.type === "RequestVoteReply") replied.add(arrived.message.from);
+			if (event.type !== "Noted") continue;
+			const { server, note } = event;
+			if (server === candidate && note.type === "Became") break;
+			if (note.type !== "VoteRefused" || note.candidate !== candidate || !replied.has(server)) continue;
+			if (!chosen || note.because.type === "AlreadyVoted" || note.because.type === "LogBehind") chosen = earlier;
+			if (note.because.type === "LogBehind") break;
+		}
+		const pointer = chosen && ofServerEvent(chosen);
+		if (pointer) yield pointer;
 	}
 	// www/trace-queries/rules/commits.ts
 	init_format();
@@ -39658,6 +39892,127 @@ ${[...lines, ...below].join("\n")}
 		const { holders } = session.copiesAt(seq, index, term);
 		return isMajority$1(session.majoritiesAt(seq, Uint32Array.from(holders, serverNumber), leader));
 	}
+	// www/trace-queries/rules/elections.ts
+	init_causes();
+	init_format();
+	init_quorum();
+	/** Of the elections of a stretch, only this many at the end are looked at. */
+	var MOST_TERMS = 4;
+	/** `won` is the event in which a server becomes the leader. */
+	function ruleOfWin(run, won, id) {
+		const { seq, atUs } = won;
+		if (run.isAnyOff(atUs, "election-majority", "votes-of-this-term", "both-majorities", "removed-does-not-count")) return null;
+		const leader = run.session.roleAt(seq + 1, id);
+		if (!leader) return null;
+		const sets = run.voterSets(seq, id);
+		const voters = [...new Set(leader.votes)].filter((name) => sets.some((set) => set.voters.includes(name)));
+		if (!isMajority$1(run.session.majoritiesAt(seq, Uint32Array.from(voters, serverNumber), id))) return null;
+		voters.sort((a, b) => serverNumber(a) - serverNumber(b));
+		return {
+			kind: "won",
+			server: leader.name,
+			term: leader.term,
+			sets,
+			voters
+		};
+	}
+	/** Why a server has become a candidate, or asks for pre-votes. */
+	function ruleOfCampaign(run, { seq, cause }, id, { role, term }) {
+		const server = serverName(id);
+		const packet = packetOf(cause, run.trace);
+		const hasPreVotes = packet?.type === "Raft" && packet.message.body.type === "PreVoteReply";
+		if (role === "preCandidate" || hasPreVotes) return {
+			kind: "pre-vote",
+			server,
+			sets: run.voterSets(seq, id)
+		};
+		return cause !== null && run.trace.event(cause)?.event.type === "TimerFired" ? {
+			kind: "timed-out",
+			server,
+			term
+		} : null;
+	}
+	/**
+	* The latest election of a stretch that a candidate would have won if the servers that it asked had not voted for rivals. An election
+	* that only begins at the stretch's end stands for the one before it. `isStated` says that the sentence itself names those votes as the
+	* reason, so no refusal is needed to show it.
+	*/
+	function ruleOfSplitVote(run, stretch, isStated = false) {
+		const { fromUs, toUs, fromSeq, endSeq } = stretch;
+		if (run.isAnyOff(toUs, "one-vote", "durable-vote", "synced-vote", "election-majority")) return null;
+		const terms = /* @__PURE__ */ new Set();
+		for (const { event } of run.between(fromSeq, endSeq)) if (event.type === "Noted" && event.note.type === "Became" && event.note.role === "candidate") terms.add(fromUs === toUs ? event.note.term - 1 : event.note.term);
+		for (const term of [...terms].sort((a, b) => b - a).slice(0, MOST_TERMS)) {
+			const tallies = talliesOf(run, endSeq, term);
+			const [first] = tallies.keys();
+			const sets = first === void 0 ? [] : run.voterSets(endSeq, first);
+			const [set, joint] = sets;
+			if (first === void 0 || !set || joint) continue;
+			const count = (names) => set.voters.filter((name) => names.includes(name)).length;
+			const all = [...tallies.values()];
+			const cast = all.flatMap(({ votes }) => votes);
+			const wasDecisive = all.some(({ votes, taken }) => count(isStated ? cast : [...votes, ...taken]) >= set.needed);
+			if (all.length < 2 || !wasDecisive || all.some(({ votes }) => count(votes) >= set.needed)) continue;
+			const candidates = Array.from(tallies, ([id, { votes }]) => ({
+				name: serverName(id),
+				votes: count(votes)
+			}));
+			return {
+				kind: "split-vote",
+				server: serverName(first),
+				term,
+				sets,
+				candidates
+			};
+		}
+		return null;
+	}
+	/** By candidate, in their order. Empty if the term has a winner, or if the search does not reach its beginning. */
+	function talliesOf(run, endSeq, term) {
+		const tallies = /* @__PURE__ */ new Map();
+		function tallyOf(id) {
+			const tally = tallies.get(id) ?? {
+				votes: [],
+				taken: []
+			};
+			tallies.set(id, tally);
+			return tally;
+		}
+		for (const { event, cause, seq } of run.before(endSeq)) {
+			if (event.type !== "Noted") continue;
+			const { server, note } = event;
+			const packet = packetOf(cause, run.trace);
+			const isAsked = packet?.type === "Raft" && packet.message.body.type === "RequestVote" && packet.message.term === term;
+			if (isAsked && note.type === "VoteGranted") tallyOf(note.candidate).votes.push(serverName(server));
+			if (isAsked && note.type === "VoteRefused" && note.because.type === "AlreadyVoted") tallyOf(note.candidate).taken.push(serverName(server));
+			if (note.type !== "Became" || note.term !== term) continue;
+			if (note.role === "leader") return /* @__PURE__ */ new Map();
+			if (note.role === "candidate") tallyOf(server).votes.push(serverName(server));
+			if (isFirstOfTerm(run, seq, term)) return new Map([...tallies].sort(([a], [b]) => a - b));
+		}
+		return /* @__PURE__ */ new Map();
+	}
+	function isFirstOfTerm({ session }, seq, term) {
+		for (let id = 1;; id++) {
+			const server = session.roleAt(seq, id);
+			if (!server) return true;
+			if (server.term >= term) return false;
+		}
+	}
+	/** The latest transfer of the leadership, unless its leader has told the successor to take over. */
+	function ruleOfTransfer(run, { endSeq }) {
+		for (const { event, atUs } of run.before(endSeq)) {
+			if ((event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message : null)?.body.type === "TimeoutNow") return null;
+			if (event.type !== "Noted" || event.note.type !== "TransferStarted") continue;
+			if (run.isAnyOff(atUs, "transfer-caught-up")) return null;
+			return {
+				kind: "transfer-waits",
+				server: serverName(event.server),
+				successor: serverName(event.note.to)
+			};
+		}
+		return null;
+	}
 	// www/trace-queries/rules/events.ts
 	init_causes();
 	init_format();
@@ -39714,7 +40069,9 @@ ${[...lines, ...below].join("\n")}
 				sets: run.voterSets(seq, id)
 			};
 			case "Became": {
-				const before = note.role === "follower" ? run.session.roleAt(seq, id) : null;
+				if (note.role === "leader") return ruleOfWin(run, traceEvent, id);
+				if (note.role !== "follower") return ruleOfCampaign(run, traceEvent, id, note);
+				const before = run.session.roleAt(seq, id);
 				if (before?.role !== "leader" || !before.isUp || before.term >= note.term) return null;
 				const message = messageBehind(run, traceEvent);
 				if (message?.term !== note.term) return null;
@@ -39758,6 +40115,28 @@ ${[...lines, ...below].join("\n")}
 		}
 		return false;
 	}
+	// www/trace-queries/rules/forwarding.ts
+	init_causes();
+	init_format();
+	/** `null` unless the client's latest attempt before `endSeq` was lost between two servers. */
+	function ruleOfLostForward(run, write, endSeq) {
+		if (endSeq - write.seq > 2e4) return null;
+		const isRequest = (packet) => packet.type === "Request" && packet.op === write.op;
+		let fact = null;
+		for (const { event, cause } of run.between(write.seq, endSeq)) {
+			if (event.type === "Sent" && isRequest(event.packet)) fact = null;
+			const packet = event.type === "Lost" || event.type === "Delivered" ? packetOf(cause, run.trace) : null;
+			if (packet?.type !== "Forwarded" || !isRequest(packet.packet)) continue;
+			if (event.type === "Delivered") return null;
+			fact = {
+				kind: "lost-forward",
+				server: serverName(packet.from),
+				leader: serverName(packet.to),
+				client: write.client
+			};
+		}
+		return fact;
+	}
 	// www/trace-queries/rules/reads.ts
 	init_causes();
 	init_format();
@@ -39789,12 +40168,12 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	/** Why a leader has not answered this read before an event. */
+	/** Why a server has not answered this read before an event. */
 	function ruleOfWaitingRead(run, read, { seq, atUs }) {
 		const { operation } = read;
 		if (operation.type !== "Read" || operation.mode !== "read-index" && operation.mode !== "lease") return null;
 		const holder = holderOf(run, read, seq);
-		if (!holder) return null;
+		if (!holder) return ruleOfReadAtFollower(run, read, seq);
 		const { id, term } = holder;
 		const server = serverName(id);
 		const commitIndex = commitIndexOf(run, id, seq);
@@ -39812,6 +40191,31 @@ ${[...lines, ...below].join("\n")}
 			sets: run.voterSets(seq, id),
 			hasNoLease
 		};
+	}
+	/** A follower has the leader's read index for this read, and waits until it has applied that entry. */
+	function ruleOfReadAtFollower(run, read, endSeq) {
+		if (endSeq - read.seq > 2e4) return null;
+		let asked = null;
+		let index = null;
+		for (const { event, cause } of run.between(read.seq, endSeq)) {
+			const packet = packetOf(cause, run.trace);
+			const sent = event.type === "Sent" ? event.packet : null;
+			if (packet?.type === "Query" && packet.op === read.op && sent?.type === "Raft" && sent.message.body.type === "ReadIndex") [asked, index] = [{
+				server: sent.message.from,
+				id: sent.message.body.id
+			}, null];
+			if (!asked) continue;
+			const reply = event.type === "Delivered" && packet?.type === "Raft" ? packet.message : null;
+			if (reply?.to === asked.server && reply.body.type === "ReadIndexReply" && reply.body.id === asked.id) index = reply.body.index;
+			const isAnswered = sent?.type === "Response" && sent.op === read.op && sent.from === asked.server;
+			const stops = (event.type === "Crashed" || event.type === "PoweredOff") && event.server === asked.server;
+			if (isAnswered || stops) asked = null;
+		}
+		return asked && index !== null ? {
+			kind: "read-needs-index",
+			server: serverName(asked.server),
+			index
+		} : null;
 	}
 	/** The leader that has received a read, has not answered it, and still leads the same term. */
 	function holderOf(run, read, endSeq) {
@@ -39850,15 +40254,16 @@ ${[...lines, ...below].join("\n")}
 	// www/trace-queries/rules/search.ts
 	init_format();
 	init_operation();
+	init_excerpt();
 	/** Of the events that fit a topic, only this many are looked at. */
 	var MOST_CANDIDATES = 50;
 	/** The rule that says the most. Among equals, that of the topic that the sentence mentions first. */
 	function ruleOfTopics(run, stretch, topics) {
 		let best = null;
-		for (const [i, topic] of topics.entries()) {
+		for (const topic of topics) {
 			const fact = ruleOfTopic(run, stretch, topic);
 			if (!fact) continue;
-			const rank = rankOf(fact, topic, i === 0);
+			const rank = rankOf(fact);
 			if (rank === 0) return fact;
 			if (!best || rank < best.rank) best = {
 				fact,
@@ -39871,11 +40276,12 @@ ${[...lines, ...below].join("\n")}
 	* Lower ranks come first. For “Entry 4 is committed. S4 installs a snapshot.”, a reader asks about the snapshot. For “S1 learns of
 	* term 2 and steps down. The new leader overwrites x=1.”, the first sentence has its reason already.
 	*/
-	function rankOf(fact, { about }, isHeadline) {
-		if (about === "election") return isHeadline && fact.kind === "vote-refused" && hasVotedForItself(fact) ? 0 : 2;
-		if (fact.kind === "committed") return 2;
-		return fact.kind === "higher-term" ? 1 : 0;
+	function rankOf(fact) {
+		if (fact.kind === "committed" || fact.kind === "timed-out" || fact.kind === "pre-vote") return 2;
+		return fact.kind === "higher-term" || fact.kind === "won" ? 1 : 0;
 	}
+	/** Whether a rule applies in nearly every run. */
+	var isRoutine = (fact) => rankOf(fact) > 0;
 	function ruleOfTopic(run, stretch, topic) {
 		const end = {
 			seq: stretch.endSeq,
@@ -39884,7 +40290,9 @@ ${[...lines, ...below].join("\n")}
 		switch (topic.about) {
 			case "commit": return commitIn(run, stretch, topic);
 			case "open-entry": {
-				const { last: index, term } = topic.entries ?? {};
+				const index = topic.entries?.last;
+				const [holder] = topic.servers ?? [];
+				const term = topic.entries?.term ?? (index && holder && run.cell(end.seq, serverNumber(holder), index)?.term);
 				if (index && term) return ruleOfOpenEntry(run, end, {
 					index,
 					term
@@ -39901,6 +40309,13 @@ ${[...lines, ...below].join("\n")}
 				const read = operationsIn(run, stretch, topic).findLast(({ stale, returnedUs }) => stale && (returnedUs ?? 1e400) <= stretch.toUs);
 				return read ? ruleOfStaleRead(run, read, stretch.endSeq) : null;
 			}
+			case "lost-forward": {
+				const write = operationsIn(run, stretch, topic).findLast(({ operation }) => !isRead(operation));
+				return write ? ruleOfLostForward(run, write, stretch.endSeq) : null;
+			}
+			case "split-vote": return ruleOfSplitVote(run, stretch);
+			case "AlreadyVoted": return eventIn(run, stretch, topic) ?? ruleOfSplitVote(run, stretch, true);
+			case "transfer": return ruleOfTransfer(run, stretch);
 			default: return eventIn(run, stretch, topic);
 		}
 	}
@@ -39949,7 +40364,13 @@ ${[...lines, ...below].join("\n")}
 		if (about === "append-refused") return note.type === "AppendRefused";
 		if (about === "overwritten") return note.type === "Truncated";
 		if (about === "step-down") return note.type === "QuorumLost" || note.type === "Became" && note.role === "follower";
-		return note.type === "VoteRefused" && (about === "election" || about === note.because.type);
+		if (about === "win") return note.type === "Became" && note.role === "leader";
+		if (about === "timeout") return note.type === "Became" && (note.role === "candidate" || note.role === "preCandidate");
+		return note.type === "VoteRefused" && [
+			"election",
+			"vote-refused",
+			note.because.type
+		].includes(about);
 	}
 	/** The server that a sentence about this event would name. */
 	function subjectOf(event, about) {
@@ -39960,9 +40381,13 @@ ${[...lines, ...below].join("\n")}
 	function eventIn(run, stretch, { about, servers = [] }) {
 		const events = [...run.between(stretch.fromSeq, stretch.endSeq)].filter(({ event }) => fits(event, about));
 		const named = events.filter(({ event }) => servers.includes(serverName(subjectOf(event, about))));
-		const facts = (named.length > 0 || about === "election" ? named : events).slice(0, MOST_CANDIDATES).flatMap((event) => ruleOfEvent(run, event) ?? []);
+		const facts = (named.length > 0 || [
+			"election",
+			"win",
+			"timeout"
+		].includes(about) ? named : events).slice(0, MOST_CANDIDATES).flatMap((event) => ruleOfEvent(run, event) ?? []);
 		const votes = facts.filter((fact) => fact.kind === "vote-refused");
-		if (votes.length === 0) return facts[0] ?? null;
+		if (votes.length === 0) return facts.at(about === "win" ? -1 : 0) ?? null;
 		return votes.findLast(({ because }) => because.type === "LogBehind") ?? votes.findLast(hasVotedForItself) ?? votes.findLast(isLeadersRefusal) ?? votes.at(-1) ?? null;
 	}
 	// www/trace-queries/rules/topics.ts
@@ -39993,10 +40418,41 @@ ${[...lines, ...below].join("\n")}
 			"# refuses to vote until it times out too (its own requests are lost)",
 			"# refuse to vote until they time out too (their own requests are lost)"
 		],
-		election: [
+		election: ["# is refused"],
+		"vote-refused": [],
+		win: [
 			"# wins term #",
+			"# win term #",
 			"# hears no heartbeats, times out and wins term #",
-			"# is refused"
+			"# hands over to #, which wins term #",
+			"After #, # leads term #"
+		],
+		timeout: [
+			"# starts an election in term #",
+			"# start elections in term #",
+			"# asks for pre-votes",
+			"# ask for pre-votes"
+		],
+		"split-vote": [
+			"the vote is split",
+			"#’s attempt in term # fails",
+			"#, at its second attempt",
+			"# times out, and elections continue up to term # without a winner"
+		],
+		transfer: [
+			"# begins to hand over to #",
+			"The transfer to # does not finish",
+			"# gives up the transfer to #",
+			"# sends no TimeoutNow, because # has not acknowledged its whole log"
+		],
+		"lost-forward": [
+			"# is paused, and the request that # forwards is lost",
+			"#’s write # is lost",
+			"# has no answer yet",
+			"# still has no answer",
+			"# still has no answer for #",
+			"# gives up",
+			"# ends with an unknown outcome"
 		],
 		"append-refused": [
 			"# is refused",
@@ -40032,6 +40488,7 @@ ${[...lines, ...below].join("\n")}
 		snapshot: ["# installs a snapshot through entry #", "# install a snapshot through entry #"],
 		commit: [
 			"# is on # of # # and is committed",
+			"the writes # are on # of # # and are committed",
 			"# is committed",
 			"# are committed",
 			"# is committed too",
@@ -40046,6 +40503,7 @@ ${[...lines, ...below].join("\n")}
 		"open-entry": [
 			"# is on # of # # but is not committed",
 			"# is on # of # #, too few to commit it",
+			"the writes # are on # of # #, too few to commit them",
 			"# is not committed",
 			"# can commit # only together with a new entry of its own term",
 			"# has no answer yet",
@@ -40088,33 +40546,44 @@ ${[...lines, ...below].join("\n")}
 		return topics;
 	}
 	// www/trace-queries/rule-at.ts
-	init_causes();
 	init_caption();
-	init_format();
-	init_operation();
 	init_results();
-	/** How far back a sentence can be about an election, or about a stale read. */
-	var RECENT_US = 2e6;
 	/** The rule behind the sentence that is shown at a time. The run must be known that far, but the playhead can be anywhere. */
 	function ruleAt(session, said, atUs = session.atUs()) {
 		if (!runsBuiltInRaft(session) || said.kind === "running" || said.kind === "waiting") return null;
 		if (isResult(said) || said.kind === "caption") {
 			const toUs = said.atUs ?? atUs;
-			return ruleBetween(session, startOfMove(session, toUs), toUs, said);
+			const fact = ruleBetween(session, startOfMove(session, toUs), toUs, said);
+			return fact && {
+				fact,
+				pointer: null
+			};
 		}
-		const run = new RuleEvidence(session);
-		const event = said.kind !== "outcome" && atUs < (said.expiresUs ?? 1e400) && said.seq !== void 0 ? run.trace.event(said.seq) : null;
-		const fact = event && (ruleOfNarrated(run, event, said) ?? ruleOfAside(run, event, said));
-		if (fact) return fact;
-		const now = stretchOf(session, atUs, atUs);
-		if (said.way && said.explainedIn) return ruleOfTopics(run, stretchOf(session, atUs - RECENT_US, atUs), [{ about: "stale-read" }]);
-		const request = event?.event.type === "Sent" ? event.event.packet : null;
-		const isWaiting = said.claims?.some((claim) => claim.type === "client" && claim.is === "waiting");
-		if (request?.type === "Query" && isWaiting) return ruleOfTopics(run, now, [{
-			about: "waiting-read",
-			op: request.op
+		let ordinary = null;
+		for (const pointer of pointersOf(new RuleEvidence(session), said, atUs)) {
+			const fact = ruleOfPointer(session, pointer);
+			if (fact?.kind === "committed") ordinary ??= {
+				fact,
+				pointer
+			};
+			else if (fact) return {
+				fact,
+				pointer
+			};
+		}
+		return ordinary;
+	}
+	function ruleOfPointer(session, pointer) {
+		const { about, atUs, server, entry, op } = pointer;
+		return ruleAbout(session, atUs, atUs, [{
+			about,
+			servers: server ? [server] : [],
+			...entry !== void 0 && { entries: {
+				first: entry,
+				last: entry
+			} },
+			...op !== void 0 && { op }
 		}]);
-		return ruleOfTopics(run, now, openEntriesOf(run, said, now.endSeq));
 	}
 	/**
 	* The rule behind a panel of a story, or behind a move: the steps that end after `fromUs` and until `toUs`.
@@ -40127,25 +40596,17 @@ ${[...lines, ...below].join("\n")}
 		const ruleOf = (clauses) => ruleAbout(session, first.fromUs, toUs, topicsOf(clauses));
 		if (phrases && !phrases.isNarrated) return ruleOf([...phrases.clauses, ...phrases.asides]);
 		const fact = ruleOf(results.toReversed().flatMap((result) => result.phrases.flat()));
-		return fact?.kind === "committed" || fact?.kind === "higher-term" ? ruleOf(last.phrases.flat()) : fact;
+		return fact && isRoutine(fact) ? ruleOf(last.phrases.flat()) : fact;
 	}
 	/** The rule behind what happened from one time through another, for a sentence with these topics. */
 	function ruleAbout(session, fromUs, toUs, topics) {
 		if (topics.length === 0 || !runsBuiltInRaft(session)) return null;
-		return ruleOfTopics(new RuleEvidence(session), stretchOf(session, fromUs, toUs), topics);
+		const run = new RuleEvidence(session);
+		return ruleOfTopics(run, run.stretch(fromUs, toUs), topics);
 	}
 	function runsBuiltInRaft(session) {
 		const { protocol, program } = session.scenario();
 		return protocol === "raft" && program === null;
-	}
-	function stretchOf(session, fromUs, toUs) {
-		const endSeq = toUs === session.atUs() ? session.seq() : firstSeqAt(session, toUs + 1);
-		return {
-			fromUs: Math.max(0, fromUs),
-			toUs,
-			fromSeq: firstSeqAt(session, fromUs),
-			endSeq
-		};
 	}
 	/** When the steps that lead to this time began: after the previous caption, or with the move that they belong to. */
 	function startOfMove(session, atUs) {
@@ -40162,134 +40623,800 @@ ${[...lines, ...below].join("\n")}
 		}
 		return startUs;
 	}
-	/** The rule behind the event that has completed a step of the narration. */
-	function ruleOfNarrated(run, traceEvent, said) {
-		const { event, atUs, seq, cause } = traceEvent;
-		if (said.kind === "written") return null;
-		if (said.kind === "lost" && event.type === "Delivered") return ruleOfDefeat(run, traceEvent);
-		if (event.type === "Committed") {
-			const told = (said.claims ?? []).flatMap((claim) => claim.type === "entry" ? claim.index : []);
-			return ruleOfCommit(run, traceEvent, newlyCommitted(run, traceEvent).filter(({ index }) => told.includes(index)));
-		}
-		if (event.type !== "Returned") return ruleOfEvent(run, traceEvent);
-		const { op, outcome } = event;
-		const operation = run.trace.operation(op);
-		const now = {
-			fromUs: atUs,
-			toUs: atUs,
-			fromSeq: seq,
-			endSeq: seq + 1
+	// www/state/move-narration.ts
+	function withMoves(automatic, scenario, atUs) {
+		const { fork, endUs } = scenario;
+		if (!fork) return automatic;
+		const own = arranged.get(automatic.pace) ?? arrange(automatic, scenario, fork);
+		arranged.set(automatic.pace, own);
+		const steps = [...automatic.steps.filter((step) => step.atUs < fork.atUs), ...own.steps];
+		const at = steps.findLastIndex((step) => step.atUs <= atUs);
+		return {
+			...automatic,
+			steps,
+			at: Math.max(0, at),
+			pace: own.pace,
+			restUs: endUs,
+			isPaceFixed: true
 		};
-		if (outcome.type === "Unknown") return ruleOfTopics(run, now, [{
-			about: "waiting-read",
-			op
-		}, {
-			about: "open-entry",
-			op
-		}]);
-		if (outcome.type !== "Ok" || !operation || operation.type === "LeaderWrite") return null;
-		if (isRead(operation)) return said.explainedIn ? ruleOfTopics(run, now, [{
-			about: "stale-read",
-			op
-		}]) : null;
-		const answeredUs = sendingOf(cause, run.trace)?.atUs ?? atUs;
-		return ruleOfTopics(run, stretchOf(run.session, answeredUs, answeredUs), [{
-			about: "commit",
-			op
-		}]);
 	}
-	/** Two steps of one instant can share a sentence: “S1 resumed. It learns of term 2 and steps down.” */
-	function ruleOfAside(run, { seq, atUs }, { explainedIn, asideActors = [] }) {
-		if (!explainedIn) return null;
-		for (const later of run.between(seq + 1, 1e400)) {
-			if (later.atUs > atUs) break;
-			const fact = ruleOfEvent(run, later);
-			if (fact && asideActors.includes(fact.server)) return fact;
+	function arrange(automatic, scenario, fork) {
+		const sentences = sentencesOf(scenario, fork);
+		const steps = [];
+		const pace = automatic.pace.filter(({ fromUs }) => fromUs < fork.atUs);
+		let read = 0;
+		for (const [i, told] of sentences.entries()) {
+			while ((automatic.steps[read + 1]?.atUs ?? 1e400) <= told.atUs) read += 1;
+			const untilUs = sentences[i + 1]?.atUs ?? told.atUs;
+			const step = {
+				...told,
+				seq: automatic.steps[read]?.seq ?? 0,
+				untilUs,
+				claims: [],
+				isSteered: true
+			};
+			steps.push(step);
+			pace.push(...paceOfStep(step, automatic.flights ?? []));
 		}
-		return null;
+		return {
+			steps,
+			pace
+		};
 	}
-	/** A candidate has received one refusal too many. If any voter had a better log, the sentence says that. */
-	function ruleOfDefeat(run, { cause, seq }) {
-		const packet = packetOf(cause, run.trace);
-		if (packet?.type !== "Raft") return null;
-		const { from, to: candidate } = packet.message;
-		const replied = /* @__PURE__ */ new Set([from]);
-		let last = null;
-		for (const earlier of run.before(seq)) {
-			const { event } = earlier;
-			const arrived = event.type === "Delivered" ? packetOf(earlier.cause, run.trace) : null;
-			if (arrived?.type === "Raft" && arrived.message.to === candidate && arrived.message.body.type === "RequestVoteReply") replied.add(arrived.message.from);
-			if (event.type !== "Noted") continue;
-			const { server, note } = event;
-			if (server === candidate && note.type === "Became") break;
-			if (note.type !== "VoteRefused" || note.candidate !== candidate || !replied.has(server)) continue;
-			if (note.because.type === "LogBehind") return ruleOfEvent(run, earlier);
-			if (!last || note.because.type === "AlreadyVoted") last = earlier;
+	function sentencesOf(scenario, fork) {
+		const sentences = [{
+			...AT_FORK,
+			kind: "outcome",
+			atUs: fork.atUs
+		}];
+		for (const { atUs, typed } of movesOf(scenario).moves) {
+			const last = typed?.steps.findLast(({ result }) => isReported(result));
+			if (!typed || !last?.result) continue;
+			const move = statedMove(typed);
+			let label = resultCaption({
+				clauses: move ? [clauseOf$2(move)] : [],
+				asides: []
+			});
+			if (typed.caption) label = resultCaption({
+				clauses: [captionClause(typed.caption)],
+				asides: []
+			});
+			if (atUs < last.result.toUs) sentences.push({
+				...label,
+				kind: "running",
+				atUs
+			});
+			sentences.push(resultSentence(last.text, last.result));
 		}
-		return last && ruleOfEvent(run, last);
+		return sentences;
 	}
-	/** The entries of which a sentence says that they are not committed. */
-	function openEntriesOf(run, { claims = [] }, seq) {
-		const topics = [];
-		for (const claim of claims) {
-			if (claim.type !== "entry" || claim.is !== "open" || !claim.names[0]) continue;
-			const { index, term } = run.cell(seq, serverNumber(claim.names[0]), claim.index) ?? {};
-			if (index && term) topics.push({
-				about: "open-entry",
-				entries: {
-					first: index,
-					last: index,
-					term
-				}
+	function paceOfStep(step, flights) {
+		const { atUs, untilUs, kind } = step;
+		const lengthUs = untilUs - atUs;
+		if (lengthUs === 0) return [{
+			fromUs: atUs,
+			speed: 1
+		}];
+		if (kind !== "running") return [{
+			fromUs: atUs,
+			speed: lengthUs / 1e6 / MOVE_S.result
+		}];
+		const parts = partsOf$2(step, flights.filter(({ sentUs, arrivesUs }) => sentUs < untilUs && arrivesUs > atUs)).map(({ fromUs, us, speed }) => ({
+			fromUs,
+			us,
+			seconds: speed === null ? us / lengthUs * MOVE_S.idle : us / 1e6 / speed * MOVE_S.crossing
+		}));
+		const haste = Math.max(1, parts.reduce((sum, { seconds }) => sum + seconds, 0) / MOVE_S.longest);
+		return parts.map(({ fromUs, us, seconds }) => ({
+			fromUs,
+			speed: us / 1e6 / seconds * haste
+		}));
+	}
+	var MOVE_S, AT_FORK, arranged;
+	var init_move_narration = __esmMin((() => {
+		init_caption();
+		init_results();
+		init_run_moves();
+		init_stated_move();
+		init_kinds();
+		init_pace();
+		/** In seconds: how long a message takes to cross, all the time without messages, a whole move, and a result that another move follows. */
+		MOVE_S = {
+			crossing: .4,
+			idle: .8,
+			longest: 2,
+			result: 1.2
+		};
+		AT_FORK = resultCaption({
+			clauses: [["time waits for your move", []]],
+			asides: [["no election timer fires until you let it run", []]]
+		});
+		/** By the pace of the automatic narration, which is a new array whenever more of the run has been read. */
+		arranged = /* @__PURE__ */ new WeakMap();
+	}));
+	// www/trace-queries/stop-messages.ts
+	/** The elections that a step tells. A caption replaces the steps just before it. */
+	function campaignsOf(step, session) {
+		if (step.kind !== "elected" && step.kind !== "caption") return [];
+		const first = Math.max(0, step.seq + 1 - NEAR_EVENTS$1);
+		const campaigns = /* @__PURE__ */ new Map();
+		for (const { event, seq, atUs } of session.events(first, step.seq + 1 - first)) {
+			if (step.atUs - atUs > 5e3 || event.type !== "Noted" || event.note.type !== "Became") continue;
+			const { role } = event.note;
+			if (role === "candidate" || role === "leader") campaigns.set(event.server, {
+				name: serverName(event.server),
+				hasWon: role === "leader",
+				seq,
+				atUs
 			});
 		}
-		return topics;
+		return [...campaigns.values()];
 	}
-	// www/pictures/analysis/rule.ts
-	init_lit_html();
+	/** Whether a step tells that a follower refuses an AppendEntries. */
+	function refusesAppend({ kind, seq }, session) {
+		const event = kind === "incident" ? session.events(seq, 1)[0]?.event : void 0;
+		return event?.type === "Noted" && event.note.type === "AppendRefused";
+	}
+	var NEAR_EVENTS$1;
+	var init_stop_messages = __esmMin((() => {
+		init_transmission();
+		init_format();
+		init_narration$1();
+		init_rounds();
+		/** A caption's election is this close to it, among nine servers. */
+		NEAR_EVENTS$1 = 200;
+	}));
+	// www/state/stops/merge.ts
+	function weightOf(step, session) {
+		const { kind, claims, way } = step;
+		return claims.some(({ type }) => type === "removed" || type === "process" || type === "apart") || way !== void 0 || refusesAppend(step, session) ? "essential" : WEIGHTS[kind];
+	}
+	/** `all` are the steps of one move, which is made at `moveUs`. */
+	function worthStopping(all, moveUs, session) {
+		const steps = withoutEndlessElections(all);
+		const weighing = (weight) => steps.filter((step) => weightOf(step, session) === weight);
+		const kept = /* @__PURE__ */ new Set([...steps.filter(({ atUs }) => atUs === moveUs), ...weighing("essential")]);
+		for (const step of [...weighing("cause"), ...weighing("detail")]) {
+			const isRepetition = [...kept].some(({ kind }) => kind === step.kind && kind !== "incident");
+			if (kept.size < USUAL_STOPS && !isRepetition) kept.add(step);
+		}
+		for (const step of campaignsAround(steps, kept)) kept.add(step);
+		return steps.filter((step) => kept.has(step) && WEIGHTS[step.kind] !== "none");
+	}
+	/** A stop in the middle of an election needs the rest of it: "S3 starts an election in term 2" cannot be followed by "S4 wins term 3". */
+	function campaignsAround(steps, kept) {
+		const needed = [];
+		let campaigns = [];
+		for (const step of steps) {
+			if (CAMPAIGNING.includes(step.kind)) campaigns.push(step);
+			if (step.kind === "elected" && campaigns.some((one) => kept.has(one))) needed.push(...campaigns);
+			if (step.kind === "elected" || step.kind === "caption") campaigns = [];
+		}
+		return needed;
+	}
+	/** If the narration says again and again that elections fail, the leaders in between are no news. */
+	function withoutEndlessElections(steps) {
+		const failures = steps.filter(({ kind }) => kind === "stalemate");
+		const [first, , ...later] = failures.filter(({ text }) => text === failures.at(-1)?.text);
+		const last = later.at(-1);
+		if (!first || !last) return steps;
+		return steps.filter(({ atUs, kind }) => atUs <= first.atUs || atUs >= last.atUs || NEWS.includes(kind));
+	}
+	var USUAL_STOPS, WEIGHTS, CAMPAIGNING, NEWS;
+	var init_merge = __esmMin((() => {
+		init_stop_messages();
+		/** A move has more stops than this only if more of its steps are essential. */
+		USUAL_STOPS = 3;
+		WEIGHTS = {
+			start: "essential",
+			opening: "essential",
+			caption: "essential",
+			result: "essential",
+			stopped: "essential",
+			elected: "essential",
+			steppedDown: "essential",
+			stalemate: "essential",
+			committed: "essential",
+			violation: "essential",
+			violating: "essential",
+			refused: "essential",
+			timeout: "cause",
+			lost: "cause",
+			written: "cause",
+			gaveUp: "cause",
+			learned: "cause",
+			incident: "detail",
+			requested: "detail",
+			readRequested: "detail",
+			answered: "detail",
+			appended: "detail",
+			votesRequested: "detail",
+			votesGranted: "detail",
+			heartbeats: "none",
+			running: "none",
+			waiting: "none",
+			outcome: "none"
+		};
+		CAMPAIGNING = [
+			"timeout",
+			"refused",
+			"lost"
+		];
+		/** These are still stops while one election follows another. */
+		NEWS = [
+			"caption",
+			"committed",
+			"violation",
+			"violating"
+		];
+	}));
+	// www/state/stops/settle.ts
+	/**
+	* The stop of a step. It stays at the step's own time if it would have to wait until `limitUs`. A refused vote then has no stop, because
+	* its "no" could not be drawn.
+	*/
+	function settled(step, limitUs, session) {
+		const winner = campaignsOf(step, session).findLast(({ hasWon }) => hasWon)?.name;
+		const awaited = winner ? [followedUs(winner, step, session)] : awaitedTimes(step, session);
+		const atUs = Math.max(step.atUs, ...awaited);
+		if (atUs < Math.min(limitUs, step.expiresUs ?? 1e400)) return {
+			atUs,
+			told: step
+		};
+		if (step.kind === "refused" && atUs > step.atUs) return null;
+		if (step.kind !== "elected") return {
+			atUs: step.atUs,
+			told: step
+		};
+		return {
+			atUs: step.atUs,
+			told: withNewAside(step, [NOT_FOLLOWED, ...asidesOf(step)])
+		};
+	}
+	function followedUs(winner, { seq }, session) {
+		const leaderAt = (atUs) => session.timelineLanes(atUs, atUs, false).terms.at(-1)?.leader;
+		return [...new Set(session.events(seq, NEAR_EVENTS).map(({ atUs }) => atUs))].find((atUs) => leaderAt(atUs) === winner) ?? 1e400;
+	}
+	function awaitedTimes(step, session) {
+		const { kind, text, claims } = step;
+		if (kind === "caption" && COUNTS_VOTES.test(text)) return eventsUntil(step, session).flatMap(({ event }) => event.type === "Sent" && grantsVote(event) ? event.arrivesUs : []);
+		if (refusesAppend(step, session)) return refusalsOf(step, session).map(({ arrivesUs }) => arrivesUs);
+		if (kind === "refused" || kind === "steppedDown" && step.aside !== null) {
+			const sentTimes = refusalsOf(step, session).map(({ sentUs }) => sentUs);
+			if (sentTimes.length > 0) return sentTimes;
+		}
+		if (kind === "caption") {
+			const candidacies = campaignsOf(step, session).flatMap((one) => syncTimes(one, session));
+			if (candidacies.length > 0) return candidacies;
+		}
+		return kind === "timeout" || claims.some(({ type }) => type === "removed") ? syncTimes(step, session) : [];
+	}
+	/** The replies in which the actors of a step refuse. A server that has learned of a new term stores that before it replies. */
+	function refusalsOf({ seq, atUs, actors = [], claims }, session) {
+		const named = subjectsOf(claims);
+		const unsent = {
+			sentUs: 1e400,
+			arrivesUs: 1e400
+		};
+		const replies = /* @__PURE__ */ new Map();
+		for (const { event, atUs: eventUs } of session.events(Math.max(0, seq - NEAR_EVENTS), 400)) {
+			if (eventUs < atUs - 5e3) continue;
+			if (event.type === "Noted" && eventUs <= atUs && actors.includes(serverName(event.server))) {
+				const asker = refusedIn(event.note);
+				if (asker !== null && (named.length === 1 || named.includes(serverName(asker)))) replies.set(`${event.server} ${asker}`, unsent);
+			}
+			if (event.type !== "Sent" || event.packet.type !== "Raft") continue;
+			const { from, to, body } = event.packet.message;
+			if (("granted" in body && !body.granted || "success" in body && !body.success) && replies.get(`${from} ${to}`) === unsent) replies.set(`${from} ${to}`, {
+				sentUs: eventUs,
+				arrivesUs: event.arrivesUs
+			});
+		}
+		return [...replies.values()];
+	}
+	function refusedIn(note) {
+		if (note.type === "VoteRefused") return note.candidate;
+		return note.type === "AppendRefused" ? note.leader : null;
+	}
+	/** When the disks have stored what was written in the instant of a step. */
+	function syncTimes({ seq, atUs }, session) {
+		const writers = /* @__PURE__ */ new Set();
+		const times = [];
+		for (const { event, atUs: eventUs } of session.events(seq, NEAR_EVENTS)) {
+			if (event.type === "Written" && eventUs === atUs) writers.add(event.server);
+			if (event.type === "Synced" && writers.delete(event.server)) times.push(eventUs);
+		}
+		return times;
+	}
+	function grantsVote({ packet }) {
+		const body = packet.type === "Raft" ? packet.message.body : null;
+		return body?.type === "RequestVoteReply" && body.granted;
+	}
+	var NEAR_EVENTS, COUNTS_VOTES, NOT_FOLLOWED, eventsUntil;
+	var init_settle = __esmMin((() => {
+		init_claims();
+		init_format();
+		init_phrases();
+		init_narration$1();
+		init_wording();
+		init_stop_messages();
+		/** What a step waits for is this close to it, among nine servers. */
+		NEAR_EVENTS = 200;
+		/** An author's caption has no claims, so only its words say that it counts votes. */
+		COUNTS_VOTES = /\b(has|have) (one|two|three|four|five|\d+) votes?\b/;
+		NOT_FOLLOWED = phraseOf("no majority follows it yet");
+		/** Up to and including the step's own event. */
+		eventsUntil = ({ seq }, session) => session.events(Math.max(0, seq + 1 - NEAR_EVENTS), Math.min(seq + 1, NEAR_EVENTS));
+	}));
+	// www/state/stops/find.ts
+	/** The stops around the event `middleSeq`, which is near the playhead. */
+	function findStops(session, frame, scenario, { builtIn, omitsClients }, middleSeq = frame.seq) {
+		const { fork } = scenario;
+		const endUs = fork?.atUs ?? frame.scenarioEndUs;
+		const written = writtenSteps(builtIn ?? "", endUs ?? -1);
+		if (written) return {
+			stops: [...written.map(stopAt), {
+				atUs: scenario.endUs,
+				told: "outcome"
+			}],
+			isWhole: true,
+			endSeq: 0
+		};
+		const narrator = new Narrator(session, earlierFrame(session, frame, REACH_EVENTS, middleSeq), omitsClients);
+		const isRead = readAround(narrator, session, frame, endUs, middleSeq + REACH_EVENTS);
+		const isFromStart = narrator.start.seq === 0;
+		const steps = narrator.steps.slice(isFromStart ? 0 : 1).filter(({ atUs }) => atUs < (fork?.atUs ?? 1e400));
+		const stops = timedStops(steps, scenario, session, endUs ?? narrator.knownUs);
+		if (fork) stops.push(...typedStops(scenario));
+		else if (isRead && !hasSteps(scenario) && !endsWithCaption(steps, endUs)) stops.push({
+			atUs: endUs ?? calmedUs(narrator, frame),
+			told: "outcome"
+		});
+		return {
+			stops: inOrder(stops, startUsOf(scenario)),
+			isWhole: isFromStart && isRead,
+			endSeq: narrator.seq
+		};
+	}
+	/** Returns whether the narrator has reached the end. Without `endUs`, that is where nothing more happens. */
+	function readAround(narrator, session, frame, endUs, lastSeq) {
+		while (narrator.seq < lastSeq) {
+			const { knownUs, steps, commandedUs } = narrator;
+			const isRestless = endUs === null && (steps.at(-12)?.atUs ?? 0) > commandedUs;
+			const wantedUs = endUs ?? calmUs(narrator, frame);
+			if (isRestless || knownUs >= wantedUs && steps.length > 0) return true;
+			const toUs = Math.min(wantedUs, knownUs + SLICE.us);
+			narrator.readOn(Math.min(toUs, session.lookAhead(toUs, SLICE.budgetMs)), lastSeq - narrator.seq);
+			if (narrator.knownUs === knownUs) return true;
+		}
+		return false;
+	}
+	function timedStops(steps, scenario, session, endUs) {
+		const movesUs = movesOf(scenario).moves.flatMap(({ atUs, typed }) => typed ? [] : atUs);
+		const isVisitors = isMoveByMove(scenario) || scenario.script.at(-1)?.command.type !== "end";
+		const stops = [];
+		for (const [i, moveUs] of [0, ...movesUs].entries()) {
+			const nextUs = movesUs[i] ?? endUs + 1;
+			const kept = worthStopping(steps.filter(({ atUs }) => moveUs <= atUs && atUs < nextUs), moveUs, session);
+			const essential = kept.filter((step) => weightOf(step, session) === "essential");
+			for (const step of kept) {
+				const isLimit = (next) => next.atUs > step.atUs && !(step.kind !== "incident" && refusesAppend(next, session));
+				const stop = settled(step, essential.find(isLimit)?.atUs ?? nextUs, session);
+				if (!stop) continue;
+				if ((refusesAppend(step, session) ? stop.atUs : step.atUs) > (stops.at(-1)?.atUs ?? -1)) stops.push(stop);
+			}
+			if (isVisitors && i > 0 && kept.length === 0) stops.push({
+				atUs: moveUs,
+				told: null
+			});
+			if (isVisitors && i === 0 && movesUs.length > 0) stops.push({
+				atUs: (Math.ceil(nextUs / 1e3) - 1) * 1e3,
+				told: "outcome"
+			});
+		}
+		return stops;
+	}
+	/** The position from which the first typed move is made, and the result of each. */
+	function typedStops(scenario) {
+		const endsUs = movesOf(scenario).moves.flatMap(({ typed }) => typed?.endUs ?? []);
+		return [scenario.fork?.atUs ?? 0, ...endsUs].map((atUs) => ({
+			atUs,
+			told: null
+		}));
+	}
+	/** When the effects of the last step have spread. */
+	function calmedUs({ steps, commandedUs, changedUs }, frame) {
+		const toldUs = Math.max(steps.at(-1)?.atUs ?? 0, commandedUs);
+		return toldUs + Math.min(Math.max(changedUs - toldUs, longest(frame, "heartbeat")), SETTLING_US);
+	}
+	/** Leaves out the set-up of a scenario with steps, and each stop that is not before the next one. */
+	function inOrder(stops, startUs) {
+		const kept = [];
+		for (const stop of stops.toReversed()) if (stop.atUs > startUs && stop.atUs < (kept.at(-1)?.atUs ?? 1e400)) kept.push(stop);
+		return [stops.findLast(({ atUs }) => atUs === startUs) ?? {
+			atUs: startUs,
+			told: null
+		}, ...kept.reverse()];
+	}
+	var REACH_EVENTS, SLICE, SETTLING_US, stopAt, endsWithCaption;
+	var init_find = __esmMin((() => {
+		init_scenario();
+		init_written_stories();
+		init_run_moves();
+		init_stop_messages();
+		init_narration();
+		init_narration_builder();
+		init_merge();
+		init_settle();
+		/** Of a long run, this many events are read on each side of the playhead. Five idle servers take ten seconds for them. */
+		REACH_EVENTS = 6e3;
+		SLICE = {
+			us: 25e4,
+			budgetMs: 100
+		};
+		/** The last stop waits this long at most for the logs to become equal. */
+		SETTLING_US = 1e6;
+		stopAt = (step) => ({
+			atUs: step.atUs,
+			told: step
+		});
+		endsWithCaption = (steps, endUs) => steps.some(({ kind, atUs }) => kind === "caption" && atUs === endUs);
+	}));
+	// www/state/stops/route.ts
+	function stopsAround({ session, frame, scenario, text, options }, mayBeFar = false) {
+		const key = `${options.builtIn ?? null} ${Boolean(options.omitsClients)} ${text}`;
+		const middleSeq = Math.round(frame.seq / GRID_EVENTS) * GRID_EVENTS;
+		const known = cache.get(session);
+		if (known?.key === key) {
+			const readsWholeRun = known.isWhole && middleSeq <= 12e3 && known.endSeq < middleSeq + 6e3;
+			if (known.middleSeq === middleSeq || readsWholeRun || mayBeFar) return known;
+		}
+		const found = {
+			...findStops(session, frame, scenario, options, middleSeq),
+			key,
+			middleSeq
+		};
+		cache.set(session, found);
+		return found;
+	}
+	function withRoute(narration, moment) {
+		const { frame, scenario } = moment;
+		const nowUs = positionUs(frame.atUs, scenario);
+		function fromUs() {
+			const { stops, isWhole } = stopsAround(moment);
+			const last = stops.at(-1);
+			return isWhole && last?.told === "outcome" ? Math.min(nowUs, last.atUs) : nowUs;
+		}
+		const route = {
+			isAtStop: moment.isResting && currentStop(moment) !== void 0,
+			toStop: (by) => towards(stopTimes(moment), by, fromUs()),
+			toMove: (by) => towards(moveTimes(stopTimes(moment), scenario), by, fromUs()),
+			all() {
+				const { stops, isWhole } = stopsAround(moment, true);
+				return isWhole ? stops.map(stepOf) : null;
+			}
+		};
+		return {
+			...narration,
+			route
+		};
+	}
+	/** At a stop, the sentence is that of the stop. */
+	function withStop(narration, moment) {
+		const here = currentStop(moment);
+		const { steps, at } = narration;
+		const shown = steps[at];
+		const isTold = here?.told === "outcome" ? shown?.kind === "outcome" : here?.told?.atUs === shown?.atUs;
+		if (!shown || !here?.told || isTold && (here.told === "outcome" || shown.kind === "caption")) return narration;
+		const step = here.told === "outcome" ? {
+			...stepOf(here),
+			...outcome$1(moment.frame)
+		} : here.told;
+		return {
+			...narration,
+			steps: steps.with(at, {
+				...step,
+				unnamed: shown.unnamed ?? []
+			})
+		};
+	}
+	function currentStop(moment) {
+		const nowUs = positionUs(moment.frame.atUs, moment.scenario);
+		return stopsAround(moment).stops.find(({ atUs }) => atUs === nowUs);
+	}
+	/** Nothing happens between the end of a typed move and the next one, so all of that time is one stop. */
+	function positionUs(atUs, scenario) {
+		const { fork } = scenario;
+		if (!fork || atUs < fork.atUs) return atUs;
+		const last = movesOf(scenario).moves.findLast((move) => move.typed && move.atUs <= atUs);
+		return Math.min(atUs, last?.typed?.endUs ?? fork.atUs);
+	}
+	function stepOf({ atUs, told }) {
+		return told === null || told === "outcome" ? outcomeAfter({ seq: 0 }, atUs, atUs) : {
+			...told,
+			atUs
+		};
+	}
+	/** Beyond the part of a long run that has been read, its moves stand in for its stops. */
+	function stopTimes(moment) {
+		const { stops, isWhole } = stopsAround(moment);
+		const times = stops.map(({ atUs }) => atUs);
+		if (isWhole) return times;
+		const movesUs = movesOf(moment.scenario).moves.map(({ atUs, typed }) => typed?.endUs ?? atUs);
+		return [
+			...times,
+			...movesUs,
+			moment.frame.scenarioEndUs ?? 0
+		].sort((a, b) => a - b);
+	}
+	/** The stop before the first move, the first stop of each move, and the last stop. A typed move has only its result. */
+	function moveTimes(stopsUs, scenario) {
+		const { moves } = movesOf(scenario);
+		const firstUs = moves[0]?.atUs ?? 0;
+		const times = [stopsUs.findLast((us) => us < firstUs), stopsUs.at(-1)];
+		for (const { atUs, typed } of moves) times.push(typed?.endUs ?? stopsUs.find((us) => us >= atUs));
+		return times.filter((us) => us !== void 0).sort((a, b) => a - b);
+	}
+	function towards(times, by, nowUs) {
+		const atUs = by > 0 ? times.find((us) => us > nowUs) : times.findLast((us) => us < nowUs);
+		if (atUs !== void 0) return {
+			type: "stepChosen",
+			atUs,
+			playing: false
+		};
+		return { type: by > 0 ? "lastStopPassed" : "paused" };
+	}
+	var cache, GRID_EVENTS;
+	var init_route = __esmMin((() => {
+		init_outcome();
+		init_run_moves();
+		init_narration();
+		init_find();
+		cache = /* @__PURE__ */ new WeakMap();
+		/** A long run is read around the nearest multiple of this many events. So the stops at a moment do not depend on the way to it. */
+		GRID_EVENTS = REACH_EVENTS / 2;
+	}));
+	// www/state/stops/moment.ts
+	var moment_exports = /* @__PURE__ */ __exportAll({
+		lastUncaptionedStep: () => lastUncaptionedStep,
+		latestViolation: () => latestViolation,
+		pausedNarration: () => pausedNarration,
+		pausedSentence: () => pausedSentence,
+		withPausedSentence: () => withPausedSentence
+	});
+	/** The narration at the playhead. `builtIn` names a built-in scenario that is unchanged, because some have a narration of their own. */
+	function pausedNarration(session, builtIn, omitsClients = false) {
+		const text = session.text();
+		return knownNarrations(session, [
+			text,
+			session.atUs(),
+			session.seq(),
+			builtIn,
+			omitsClients
+		], () => {
+			const [frame, scenario] = [stageFrame(session, null), session.scenario()];
+			const options = {
+				builtIn,
+				omitsClients,
+				runsOn: true,
+				tellsFailover: true
+			};
+			const builder = new NarrationBuilder(() => Narrator);
+			let narration = builder.build(session, frame, text, options);
+			for (let reads = 1; narration.isReading && reads < MOST_READS; reads++) narration = builder.build(session, frame, text, options);
+			if (frame.atUs > (scenario.fork?.atUs ?? 1e400)) return withMoves(narration, scenario, frame.atUs);
+			return withStop(narration, {
+				session,
+				frame,
+				scenario,
+				text,
+				options,
+				isResting: true
+			});
+		});
+	}
+	/** If the playhead rests, replaces what `shown` has told so far. Only the playground's own stage gets the route from stop to stop. */
+	function withPausedSentence(shown, moment, layout, hasRoute) {
+		const { session, frame, scenario, options, isResting } = moment;
+		const narration = hasRoute ? withRoute(shown, moment) : shown;
+		const isWaiting = layout === "stage" && frame.atUs >= (scenario.fork?.atUs ?? 1e400);
+		if (!isResting || isWaiting) return narration;
+		const { steps, at } = pausedNarration(session, options.builtIn ?? null, options.omitsClients);
+		return {
+			...narration,
+			steps: [...steps.slice(0, at + 1), ...shown.steps.slice(shown.at + 1)],
+			at
+		};
+	}
+	/** The sentence at the playhead. `dismissed` is the violation that the reader has closed. */
+	function pausedSentence(session, ui, builtIn, dismissed) {
+		const frame = stageFrame(session, null);
+		const violation = latestViolation(session, frame);
+		return chooseSentence({
+			frame,
+			ui,
+			narration: pausedNarration(session, builtIn),
+			violation: violation?.seq === dismissed ? null : violation
+		});
+	}
+	/** What the narrator would have said last if the run had no captions. */
+	function lastUncaptionedStep(session) {
+		const frame = stageFrame(session, null);
+		const narrator = new Narrator(session, earlierFrame(session, frame));
+		narrator.tellsCaptions = false;
+		narrator.readOn(frame.atUs);
+		return narrator.steps.at(-1);
+	}
+	function latestViolation(session, frame) {
+		const violation = violationAt(frame);
+		if (violation === null) return null;
+		const context = session.violationContext(violation.seq);
+		const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
+		return {
+			...violation,
+			events: context.events,
+			at: context.events.length - 1,
+			isSteppedThrough: false,
+			stale
+		};
+	}
+	var MOST_READS, knownNarrations;
+	var init_moment = __esmMin((() => {
+		init_trace_reader();
+		init_stale_answer();
+		init_steps();
+		init_violations();
+		init_frames();
+		init_move_narration();
+		init_narration_builder();
+		init_sentence();
+		init_route();
+		/** A busy run is read ahead only this many times, so that pausing stays quick. */
+		MOST_READS = 2;
+		knownNarrations = memo();
+	}));
+	// www/state/stops/load.ts
+	init_lazy();
+	init_preload_helper();
+	var STOPS = new Lazy(() => __vitePreload(() => Promise.resolve().then(() => (init_moment(), moment_exports)), void 0, {}.url));
+	// www/state/moment-rule.ts
 	init_appearance();
 	init_scenario();
+	init_caption();
 	init_outcome();
 	init_quorum();
-	init_narration_builder();
-	/** `null` if the run does not show the reason. A moment at which timers run needs the `narrator`. */
-	function ruleOfMoment(session, moment, narrator) {
-		const { atUs, caption = { text: "" }, afterUs = -1 } = moment;
+	init_say_lines();
+	init_formats();
+	init_phrase();
+	init_frames();
+	init_sentence();
+	init_state();
+	/** `null` until `STOPS` has loaded. The run must be known until `atUs`. */
+	function toldAt$1(session, atUs, audience) {
+		const { ui, builtIn = null, dismissed = null } = audience;
+		const moments = STOPS.value;
+		if (!moments) return null;
+		return readAt(session, { atUs }, () => {
+			const said = moments.pausedSentence(session, ui, builtIn, dismissed);
+			const sentence = withAside(worded(said, stageFrame(session, null), ui));
+			if (said.kind !== "caption") return {
+				sentence,
+				rule: ruleAt(session, said, atUs)
+			};
+			return {
+				sentence,
+				rule: ruleOfCaption(session, said, {
+					afterUs: sayLines(session.scenario()).findLast((line) => line.atUs < (said.atUs ?? atUs))?.atUs ?? -1,
+					atUs
+				}, ui)
+			};
+		});
+	}
+	/**
+	* The rule behind an author's caption that is shown at `atUs`. It stands for what has happened since `afterUs`. While timers run, nothing says what it
+	* is about. Then it gets the rule of the last event, and only if it names a server or a write that this rule names too.
+	*/
+	function ruleOfCaption(session, caption, { afterUs, atUs }, ui) {
 		const scenario = session.scenario();
 		if (beginsWithSteps(scenario) || atUs > (scenario.fork?.atUs ?? 1e400)) return ruleAt(session, {
 			...caption,
-			kind: "caption",
-			atUs
+			kind: "caption"
 		}, atUs);
-		if (!narrator) return null;
 		return readAt(session, { atUs }, () => {
 			const frame = stageFrame(session, null);
-			const teller = new narrator(session, earlierFrame(session, frame));
-			teller.readOn(atUs);
-			const step = teller.steps.findLast((one) => one.kind !== "caption" && one.atUs > afterUs);
-			return (step && ruleAt(session, step, atUs)) ?? ruleAt(session, {
+			const step = STOPS.value?.lastUncaptionedStep(session);
+			const candidates = [step && step.atUs > afterUs ? ruleAt(session, step, atUs) : null, ruleAt(session, {
 				...outcome$1(frame),
 				kind: "outcome"
-			}, atUs) ?? ruleOfOldEntry(session, frame);
+			}, atUs)];
+			const leader = leaderOf(frame);
+			if (leader) {
+				const pointer = {
+					about: "open-entry",
+					atUs,
+					server: leader.id,
+					entry: leader.lastIndex
+				};
+				const fact = ruleOfPointer(session, pointer);
+				if (fact?.kind === "old-term") candidates.push({
+					fact,
+					pointer
+				});
+			}
+			return candidates.find((found) => found && sharesName(captionText(ui, caption), found.fact, ui)) ?? null;
 		});
 	}
-	/** No event tells that a leader does not commit an entry of an earlier term, so the narrator has no sentence about it. */
-	function ruleOfOldEntry(session, frame) {
-		const leader = leaderOf(frame);
-		if (!leader) return null;
-		const entries = {
-			first: leader.lastIndex,
-			last: leader.lastIndex,
-			term: leader.lastTerm
-		};
-		const fact = ruleAbout(session, frame.atUs, frame.atUs, [{
-			about: "open-entry",
-			entries
-		}]);
-		return fact?.kind === "old-term" ? fact : null;
+	function sharesName(text, fact, ui) {
+		const subjects = ["entry" in fact ? fact.entry.name : "", ruleBehind(fact).clause];
+		const words = new Set(text.split(/[\s,.:;’'()，。：、（）]+/));
+		return rendered(subjects, vocabularyOf(ui), true).some((run) => (run.value?.type === "server" || run.value?.type === "command") && words.has(run.text));
 	}
+	/** The value of the field `rule`. `null` says that the caption has no rule. */
+	var RULE_POINTER = {
+		expected: "“none”, or an event such as “commit 412.5ms entry 3”",
+		read(text) {
+			if (text.trim() === "none") return null;
+			const [, word, time = "", server, entry, op] = /^(\S+) (\S+)(?: (S\d{1,3}))?(?: entry (\d{1,9}))?(?: op (\d{1,9}))?$/.exec(text.trim()) ?? [];
+			const [about, atUs] = [POINTED_SUBJECTS.find((one) => one === word), TIME.read(time)];
+			if (!about || atUs === void 0) return void 0;
+			return {
+				about,
+				atUs,
+				...server && { server },
+				...entry && { entry: Number(entry) },
+				...op && { op: Number(op) }
+			};
+		},
+		write(pointer) {
+			if (pointer === null) return "none";
+			const { about, atUs, server, entry, op } = pointer;
+			const words = [about, TIME.write(atUs)];
+			if (server) words.push(server);
+			if (entry !== void 0) words.push(`entry ${entry}`);
+			if (op !== void 0) words.push(`op ${op}`);
+			return words.join(" ");
+		}
+	};
+	// www/pictures/analysis/lines.ts
+	init_lit_html();
+	init_appearance();
+	init_text_direction();
+	/** A click on the line shows its reasons. Its note qualifies it, so that is always visible. */
+	function finding(line, isOpen, below = A$1) {
+		const { id, label, parts, note, tone, reasons } = line;
+		const words = T`<span class="finding-label">${label}</span>
+    <span><span class="finding-text">${parts.map(({ text, isStrong }) => isStrong ? T`<b>${text}</b>` : text)}</span>
+      <span class="finding-note">${note}</span></span>`;
+		const shown = reasons.length === 0 ? T`<div class="finding-row">${words}</div>` : T`<details ?open=${isOpen}><summary class="finding-row">${words}</summary><p>${reasons.join(" ")}</p></details>`;
+		return T`<div class="finding tone-${tone}" data-line=${id}>${shown}${below}</div>`;
+	}
+	function answerLines(lines, showsReasons) {
+		return T`<div class="findings">${lines.map((line) => finding(line, showsReasons(line)))}</div>`;
+	}
+	/** The sender's words must not pass for ours, so a link with `labels` gets the English mark. */
+	var commentLabel = ({ labels }, ui, label = "The sender adds:") => labelOf$1(labels ? {} : ui, label);
+	function sendersComment(scene, ui) {
+		if (!scene.comment) return A$1;
+		return T`<p class="finding-comment"><span class="finding-label">${commentLabel(scene, ui)}</span>
+    <q dir=${dirOf(scene.comment)}>${scene.comment}</q></p>`;
+	}
+	function analysisBox({ ui, lines, isQuiet, verdict, buttonsOf }) {
+		if (lines.length === 0) return A$1;
+		const undecided = buttonsOf ? verdict?.rows.filter(({ fate }) => fate === "CanBeLost") ?? [] : [];
+		const buttons = undecided.map((row) => T`<p>${undecided.length > 1 ? row.headline : A$1}${buttonsOf?.(row)}</p>`);
+		const [first, ...others] = lines.map((line) => finding(line, false, line.id === "writes" ? buttons : A$1));
+		const rest = isQuiet && undecided.length === 0 ? T`<details class="findings-rest"><summary>${labelOf$1(ui, "Next leader, writes and reads")}</summary>${others}</details>` : others;
+		return T`<div class="findings story-analysis" role="group" aria-label=${labelOf$1(ui, "Analysis")}>
+    <small>${labelOf$1(ui, "After the last panel:")}</small>${first}${rest}</div>`;
+	}
+	// www/scenario/answer-url.ts
+	/** Relative to the playground's own page. Embeds and the single-file page have no such pages. */
+	var answerUrl = (slug) => `questions/${slug}.html`;
+	// www/pictures/analysis/rule.ts
+	init_lit_html();
+	init_appearance();
 	function shownRule(fact, ui) {
-		if (fact === null) return null;
+		if (!fact) return null;
 		return {
 			text: ruleSentence(fact, vocabularyOf(ui)),
 			slug: ruleBehind(fact).explainedIn
@@ -40305,13 +41432,14 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_text_direction();
 	init_caption();
-	function answerSentence({ caption, frame }, scene, ui) {
+	init_sentence();
+	function answerSentence(panel, scene, ui) {
 		if (scene.comment) return {
 			label: commentLabel(scene, ui, "The sender’s answer:"),
 			text: scene.comment,
 			colours: []
 		};
-		const sentence = worded(caption, frame, ui);
+		const sentence = worded(sentenceOfPanel(panel), panel.frame, ui);
 		return {
 			label: "",
 			text: withAside(sentence),
@@ -40326,6 +41454,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_appearance();
 	init_scenario();
+	init_sliced();
 	init_format();
 	init_fields();
 	/** With more lines, their reasons would push the story off the first screen. */
@@ -40410,7 +41539,7 @@ ${[...lines, ...below].join("\n")}
 	function chosenLines({ session, scene, stills }, all, moment, ui) {
 		if (!scene.answers?.length || all.length === 0) return [];
 		if (!scene.isBrief) return (scene.isPointed ? linesOf$1(analysisAt(session, moment), ui) : all).filter(({ id }) => scene.answers?.includes(id));
-		const chosen = inOrder(briefLinesAt(session, moment, ui), scene.answers);
+		const chosen = inOrder$1(briefLinesAt(session, moment, ui), scene.answers);
 		const lastLine = chosen.at(-1);
 		const caveat = stills.length > 0 ? caveatUntil(session.scenario(), moment.atUs, ui) : "";
 		if (lastLine && caveat) chosen.splice(-1, 1, {
@@ -40419,14 +41548,18 @@ ${[...lines, ...below].join("\n")}
 		});
 		return chosen;
 	}
-	function* ruleOf({ session, narrator }, panel, answeredUs, ui) {
+	function* ruleOf({ session, scene, errors }, panel, answeredUs, ui) {
 		const atUs = panel?.frame.atUs ?? answeredUs;
 		yield* simulate(session, atUs);
-		return shownRule(ruleOfMoment(session, {
-			atUs,
-			caption: panel?.caption,
-			afterUs: panel?.previous?.atUs
-		}, narrator), ui);
+		if (scene.ruleEvent !== null) {
+			const pointer = RULE_POINTER.read(scene.ruleEvent);
+			if (pointer === void 0) errors.add(new FieldError(FIELDS$1.common.ruleEvent, `Expected ${RULE_POINTER.expected}.`).message);
+			return shownRule(pointer && ruleOfPointer(session, pointer), ui);
+		}
+		return shownRule((panel ? ruleOfCaption(session, sentenceOfPanel(panel), {
+			afterUs: panel.previous?.atUs ?? -1,
+			atUs
+		}, ui) : toldAt$1(session, atUs, { ui })?.rule)?.fact, ui);
 	}
 	// www/diagrams/readouts.ts
 	init_lit_html();
@@ -40469,6 +41602,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/state/figure/write-costs.ts
 	init_transmission();
+	init_sliced();
 	init_operation();
 	/** Reading this many events takes a few milliseconds. */
 	var EVENTS_PER_STEP = 1024;
@@ -40533,6 +41667,7 @@ ${[...lines, ...below].join("\n")}
 	var carries = ({ body }, command) => body.type === "AppendEntries" && body.entries.some(({ payload }) => payload.type === "command" && payload.text === command);
 	// www/state/figure/readouts.ts
 	init_appearance();
+	init_sliced();
 	init_format();
 	init_quorum();
 	var UNKNOWN = "–";
@@ -41189,6 +42324,7 @@ ${[...lines, ...below].join("\n")}
 		"with PreVote and leases": "启用 PreVote 和租约",
 		"with CheckQuorum and leases": "启用 CheckQuorum 和租约",
 		"with PreVote, CheckQuorum and leases": "启用 PreVote、CheckQuorum 和租约",
+		"with the single-server membership changes of the thesis": "采用博士论文中的单节点成员变更",
 		"with the settings of #": "采用 # 的设置",
 		"#2 is the only server, and the leader. It runs Raft #1.": "#2 是唯一的节点，也是 Leader。Raft 规则：#1。",
 		"#3 leads a cluster of #1 servers. They run Raft #2.": "集群有 #1 个节点，#3 是 Leader。Raft 规则：#2。",
@@ -41297,6 +42433,7 @@ ${[...lines, ...below].join("\n")}
 		election: "选举",
 		"# leads": "# 是 Leader",
 		"no leader": "无 Leader",
+		"no working leader": "没有可用的 Leader",
 		"no leader for #": "无 Leader：#",
 		"no working leader for #": "无可用 Leader：#",
 		"at least #": "至少 #",
@@ -41373,6 +42510,7 @@ ${[...lines, ...below].join("\n")}
 		"disk lies": "谎报落盘",
 		"waits for disk": "等待磁盘",
 		"disk stalls": "磁盘卡顿",
+		"slow disk": "慢磁盘",
 		"Raft rule off: #": "已关闭 Raft 规则：#",
 		"Raft rules off: #": "已关闭 Raft 规则：#",
 		"# (for part of the run)": "#（部分时段）",
@@ -41798,6 +42936,16 @@ ${[...lines, ...below].join("\n")}
 		"turn on #": "开启 #",
 		"turn off #": "关闭 #",
 		"the rule #": "规则 #",
+		"#’s #|setting": "# 的 #",
+		"#’s disk": "# 的磁盘",
+		"“#”": "“#”",
+		"# servers": "# 个节点",
+		"# disks": "# 块磁盘",
+		"#, sometimes #": "#，偶尔 #",
+		"make # slow": "调慢 #",
+		"make # normal": "还原 #",
+		"restore the default timeouts": "恢复默认超时",
+		"#’s next reply to #": "# 发给 # 的下一条回复",
 		"run like #": "采用 # 的设置",
 		"the leader, #": "Leader #",
 		"the old leader, #": "旧 Leader #",
@@ -42009,6 +43157,8 @@ ${[...lines, ...below].join("\n")}
 			"# is asked to remove #": "# 收到请求：移除 #",
 			"# is asked to change the voters": "# 收到请求：变更投票者",
 			"# is on # of # # and is committed": "# 存在于 #/# 个#上，已提交",
+			"the writes # are on # of # # and are committed": "写入 # 存在于 #/# 个#上，均已提交",
+			"the writes # are on # of # #, too few to commit them": "写入 # 存在于 #/# 个#上，不足以提交",
 			"# is on # of # # but is not committed": "# 存在于 #/# 个#上，但未提交",
 			"# is on # of # #, too few to commit it": "# 存在于 #/# 个#上，不足以提交",
 			"# is on # of # # and was already committed": "# 存在于 #/# 个#上，此前已提交",
@@ -42145,6 +43295,7 @@ ${[...lines, ...below].join("\n")}
 			"the votes of # are lost on the way back": "# 的选票在返回途中丢失",
 			"# refuses, and its reply is lost": "# 拒绝了，且回复丢失",
 			"# refuse, and their replies are lost": "# 拒绝了，且回复丢失",
+			"the vote is split": "选票被瓜分",
 			"# is not asked": "# 没有被询问",
 			"# are not asked": "# 没有被询问",
 			"# is silent": "# 没有回应",
@@ -42527,6 +43678,17 @@ ${[...lines, ...below].join("\n")}
 	};
 	// www/translations/rules.ts
 	var RULE_LABELS = {
+		"A candidate needs votes from a majority (#) to become the leader: #": "Candidate 要获得多数派（#）的选票才能成为 Leader：#",
+		"in term #, # got its own vote and #": "在任期 #，# 得到了自己的一票和 #",
+		"that of #": "# 的一票",
+		"those of #": "# 的选票",
+		"# got # votes in term #": "#1 在任期 #3 得到了 #2 票",
+		"A server starts an election when its election timer runs out: # moves to term # and votes for itself": "选举计时器到期后，节点就发起选举：# 进入任期 #，并投票给自己",
+		"With PreVote, a server whose timer runs out first asks the others, so # starts an election only if a majority (#) would vote for it": "启用 PreVote 后，计时器到期的节点会先询问其他节点，所以 # 要等多数派（#）愿意投给它，才发起选举",
+		"A server votes only once per term, so candidates can split the votes and none gets a majority (#): in term #, #": "每个节点在一个任期内只投一票，所以选票可能被瓜分，谁都得不到多数派（#）：在任期 #，#",
+		"# got #": "# 得到 # 票",
+		"the best of # candidates got #": "# 个 Candidate 中，得票最多的也只有 # 票",
+		"A leader hands over only once its successor has acknowledged its whole log, and # had not done so when # began the transfer": "继任者确认了完整的日志之后，Leader 才会移交，而 #2 开始移交时，#1 还没有确认",
 		"A server rejects any request from an earlier term: #’s is from term #, and # is already in term #": "节点会拒绝任期更低的请求：# 的请求来自任期 #，而 # 已进入任期 #",
 		"A server votes only once per term, and # has already voted for # in term #": "每个节点在一个任期内只投一票，而 #1 在任期 #3 已经投给了 #2",
 		"A server votes only once per term, and a candidate votes for itself, so # has no vote left for # in term #": "每个节点在一个任期内只投一票，而 Candidate 会投给自己，所以 #1 在任期 #3 不能再投给 #2",
@@ -42562,12 +43724,14 @@ ${[...lines, ...below].join("\n")}
 		"A leader commits an entry of an earlier term only together with one of its own: # is from term #, and is committed with entry # of term #": "Leader 只能随自己任期内的条目一起提交之前任期的条目：#1 属于任期 #2，随任期 #4 的条目 #3 一起提交",
 		"Servers remember each client’s latest request and skip repeats: # was already applied as entry #, so entry # changes nothing": "节点会记住每个客户端最近的请求，并跳过重复的请求：# 已作为条目 # 应用过，所以条目 # 不会再生效",
 		"Servers remember each client’s latest request and skip older ones: entry # has a later request from #, so # changes nothing": "节点会记住每个客户端最近的请求，并跳过更早的请求：条目 # 是 # 之后发出的请求，所以 # 不会生效",
+		"Only a leader can add a write to the log, so # forwarded it to # and kept no copy. That message was lost, and only # can send the write again": "只有 Leader 能把写入加进日志，所以 # 把它转发给了 #，自己没有保留。这条消息丢失了，只有 # 能重新发送这次写入",
 		"A leader steps down as soon as it sees a higher term: # led term #, and a message from # carried term #": "Leader 一旦看到更高的任期就会退位：# 是任期 # 的 Leader，而 # 的消息带有任期 #",
 		"With CheckQuorum, a leader steps down unless a majority answers it within an election timeout, and a majority here is #": "启用 CheckQuorum 后，Leader 若在一个选举超时内得不到多数派的回复就会退位，而这里的多数派是 #",
 		"#, including # itself": "#（包括 # 自己）",
 		"A leader may have been replaced without knowing it, so # answers a read only after a majority (#) confirms that it still leads": "Leader 可能已被取代而不自知，所以 # 要等多数派（#）确认它仍是 Leader，才响应读请求",
 		"Without a valid lease, # answers a read only after a majority (#) confirms that it still leads": "没有有效的租约，# 要等多数派（#）确认它仍是 Leader，才响应读请求",
 		"A new leader does not know what is committed until it commits an entry of its own term, so # holds reads until it has committed one in term #": "新 Leader 提交自己任期内的条目之前，并不知道哪些条目已提交，所以 # 要先提交任期 # 的条目，才响应读请求",
+		"A follower answers a read only after it has applied its log up to the index that the leader has given it, and # has not applied entry # yet": "Follower 要把日志应用到 Leader 给出的索引，才响应读请求，而 # 还没有应用条目 #",
 		"In this read mode, # answers from its own copy without asking any other server, so it can miss newer writes. Raft as in the paper does not read like this: only a leader answers, once a majority confirms that it still leads": "在这种读取方式下，# 不询问其他节点，直接用自己的副本响应，因此可能读不到较新的写入。论文中的算法不会这样读：只有 Leader 响应，而且要先由多数派确认它仍是 Leader",
 		"In this read mode, # answers without checking that it still leads, so it does not notice that #": "在这种读取方式下，# 不确认自己是否仍是 Leader 就响应，因此没有发现 #",
 		"A lease is safe only if it ends before another leader is elected, but # still trusts its lease after #": "租约必须在新 Leader 当选之前到期才安全，但 #1 在 #2 之后仍然相信自己的租约",
@@ -42590,6 +43754,8 @@ ${[...lines, ...below].join("\n")}
 		stepWording: () => stepWording
 	});
 	init_scenario();
+	init_setting_text();
+	init_settings$2();
 	init_phrase();
 	var CHINESE = Object.assign({}, MOVE_LABELS, PUZZLE_LABELS, ...Object.values(RESULT_LABELS));
 	/** The sentences about rules are translated too, but their labels are no keys of `labels=`. */
@@ -42616,6 +43782,10 @@ ${[...lines, ...below].join("\n")}
 			if (text !== void 0) own.set(label, text);
 		}
 		const labels = labelsFor(lang ?? "", own, WITH_RULES);
+		for (const name of Object.keys(DEFAULTS)) {
+			const text = labels.get(name);
+			if (text !== void 0) labels.set(settingLabel(name), text);
+		}
 		const resultLabels = [...labels];
 		if (!hasSteps(scenario) || !(isChinese(lang ?? "") || own.has(OPENING))) return { resultLabels };
 		const opening = scenario.protocol === "raft" ? [[OPENING, [String(scenario.servers)]]] : [];
@@ -42627,13 +43797,15 @@ ${[...lines, ...below].join("\n")}
 	// www/export/headless/figure.ts
 	init_layout();
 	init_show();
-	init_trace_reader();
-	init_stale_answer();
+	init_steps();
 	init_scene();
 	init_narration_builder();
 	init_own_narration();
+	init_moment();
 	init_view_details();
+	init_view_details_code();
 	VIEW_DETAILS.value = view_details_exports;
+	STOPS.value = moment_exports;
 	/** The command line cannot load code on demand, and has already run the experiment of a chart. */
 	function allPainters(sweep) {
 		const painters = new Map(PICTURE_NAMES.map((name) => [name, PICTURES[name]]));
@@ -42691,6 +43863,7 @@ ${[...lines, ...below].join("\n")}
 		const builder = new NarrationBuilder(() => Narrator);
 		let narration = builder.build(session, frame, "");
 		while (narration.isReading) narration = builder.build(session, frame, "");
+		if (scene.isRecap) narration = pausedNarration(session, null);
 		return {
 			frame,
 			ui: {
@@ -42699,20 +43872,7 @@ ${[...lines, ...below].join("\n")}
 				logFrom: scene.logFrom ?? firstIndexAtEnd(frame, logCount)
 			},
 			narration: hasOwnNarration(scene) ? ownNarration(narration, frame, session.scenario(), scene) : narration,
-			violation: shownViolation(session, frame)
-		};
-	}
-	function shownViolation(session, frame) {
-		const violation = violationAt(frame);
-		if (violation === null) return null;
-		const context = session.violationContext(violation.seq);
-		const stale = staleAnswerIn(context, new TraceReader(session), session, frame);
-		return {
-			...violation,
-			events: context.events,
-			at: context.events.length - 1,
-			isSteppedThrough: false,
-			stale
+			violation: latestViolation(session, frame)
 		};
 	}
 	// www/export/headless/main.ts
@@ -42720,6 +43880,7 @@ ${[...lines, ...below].join("\n")}
 	init_layout();
 	init_types();
 	init_violation_highlight();
+	init_violations();
 	init_scene();
 	init_engine$1();
 	/** The usual height of a server's log, and of what is above and below all logs. */
@@ -42940,6 +44101,7 @@ ${[...lines, ...below].join("\n")}
 			if (field && !pictures.includes(picture)) yield* noEffect([field], `without the picture “${picture}”`);
 		}
 		if (!scene.answers && !scene.isPointed) yield* noEffect(["answered"], "without “answers”");
+		if (!scene.isPointed) yield* noEffect(["rule"], "without “pointed”");
 		if (!pictures.includes("compare")) yield* noEffect(["read"], "without the picture “compare”");
 		if (!pictures.includes("reads")) yield* noEffect(["stale"], "without the picture “reads”");
 		if (!(pictures.length === 0 || pictures.includes("logs") || pictures.includes("terms"))) yield* noEffect(["index"], "without the picture “logs” or “terms”");
@@ -43185,7 +44347,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/inspector.css?inline
 	var inspector_default = ".inspect-title {\n  font-size: var(--size-large);\n  color: var(--ink);\n}\n\n.inspect-facts {\n  grid-template-columns: fit-content(55%) minmax(0, 1fr);\n  gap: 4px 14px;\n  display: grid;\n}\n\n.inspect-facts dt {\n  color: var(--ink-soft);\n}\n\n.inspect-facts dd {\n  overflow-wrap: anywhere;\n}\n\n.inspect-facts .chip {\n  padding: 0 8px;\n}\n\n.inspect-table {\n  border-collapse: collapse;\n  font-size: var(--size-small);\n}\n\n.inspect-table :is(th, td) {\n  text-align: left;\n  padding: 2px 10px 2px 0;\n  font-weight: 400;\n}\n\n.inspect-table thead th {\n  color: var(--ink-soft);\n}\n\n.inspect-answer {\n  border-left: 3px solid var(--accent);\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 3px;\n  padding: 8px 12px;\n  display: flex;\n}\n\n.inspect-answer h3 {\n  color: var(--ink);\n}\n";
 	// www/style/panels.css?inline
-	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
+	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.field-error {\n  color: var(--bad);\n  overflow-wrap: anywhere;\n  grid-column: 1 / -1;\n}\n\n.obstacle {\n  color: var(--ink);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
 	// www/style/toolbar.css?inline
 	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.medium.alone > .bar > .views {\n  width: auto;\n}\n\n.page.narrow:not(.stage) > .bar.title-row {\n  flex-wrap: wrap;\n  justify-content: end;\n  height: auto;\n  min-height: 48px;\n}\n\n.page.narrow.low:not(.stage) > .bar.title-row {\n  min-height: 40px;\n}\n\n.page.narrow:not(.stage) > .title-row > :is(.title, .scenario-title) {\n  flex: 99 56px;\n}\n\n.page.narrow.alone > .title-row > :is(.title, .scenario-title) {\n  flex-basis: 140px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
 	// www/style/violations.css?inline
@@ -43399,8 +44561,26 @@ ${[...lines, ...below].join("\n")}
 			1
 		])
 	};
+	// www/panels/renamed.ts
+	init_directive_helpers();
+	init_appearance();
+	/** The markup before a value that is an attribute for the code, not for the reader. */
+	var BEFORE_DATA = /\s(?!title=|aria-label=)[\w.-]+=(?:"[^"]*)?$/;
+	/** The same template with these names in its texts. It cannot look into a directive such as `guard`, whose content needs its own call. */
+	function renamed(part, ui) {
+		if (!ui.names && !ui.appearance) return part;
+		if (typeof part === "string") return withNames(ui, part);
+		if (Array.isArray(part)) return part.map((one) => renamed(one, ui));
+		if (!l(part) || !("strings" in part)) return part;
+		const values = part.values.map((value, i) => BEFORE_DATA.test(part.strings[i] ?? "") ? value : renamed(value, ui));
+		return {
+			...part,
+			values
+		};
+	}
 	// www/pages/judge/explain.ts
 	init_format();
+	init_violations();
 	/** A server's reaction to a message is at most so many steps after it. */
 	var REACTION = 3;
 	function actionsOf(replay, at) {
@@ -43689,9 +44869,12 @@ ${[...lines, ...below].join("\n")}
 		}
 		return low;
 	}
+	var LONGEST_NAME = 16;
 	var Replay = class {
 		run;
 		names;
+		/** The trace's own names, where `names` are S1, S2 and so on instead. Missing if they are too long for a diagram. */
+		printed;
 		endUs;
 		/** What the page calls a step. A simulated run has no file with lines. */
 		unit;
@@ -43704,6 +44887,7 @@ ${[...lines, ...below].join("\n")}
 		constructor(run) {
 			this.run = run;
 			this.names = run.servers.map(({ id }) => id);
+			if (run.servers.some(({ id, printed }) => id !== printed) && run.servers.every(({ printed }) => printed.length <= LONGEST_NAME)) this.printed = new Map(run.servers.map(({ id, printed }) => [id, printed]));
 			this.endUs = run.simulation?.endUs ?? run.steps.at(-1)?.atUs ?? 0;
 			this.unit = run.simulation ? "step" : "line";
 			this.faults = run.simulation?.faults ?? [];
@@ -44160,6 +45344,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_layout();
 	init_types();
+	init_violations();
 	init_engine();
 	/** While the layout changes, an area can be narrower than any diagram. */
 	var NARROWEST = 100;
@@ -44178,6 +45363,8 @@ ${[...lines, ...below].join("\n")}
 		const logCount = logColumns(size.width);
 		return {
 			...UNTOUCHED,
+			names: replay.printed,
+			appearance: replay.printed && appearanceOf({ names: Object.fromEntries(replay.printed) }),
 			size: {
 				cluster: size,
 				timeline: size,
@@ -44212,6 +45399,8 @@ ${[...lines, ...below].join("\n")}
 			}))
 		};
 	}
+	/** Puts the trace's own names into sentences. Lines of the trace and scenarios must stay as they are. */
+	var named = ({ replay }, part) => renamed(part, { names: replay.printed });
 	/** `line 79`, as a link to that step. */
 	var lineLink = ({ replay, dispatch }, at) => T`<button type="button" class="link" @click=${() => dispatch({
 		type: "lineShown",
@@ -44323,8 +45512,8 @@ ${[...lines, ...below].join("\n")}
 		return [...kept].sort((a, b) => a - b);
 	}
 	/** How the scenario differs from the trace in names and numbers. */
-	function differences({ order, indices }) {
-		const renamed = order.flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
+	function differences({ order, indices }, printed) {
+		const renamed = order.map((name) => printed?.get(name) ?? name).flatMap((name, i) => name === `S${i + 1}` ? [] : `${name} is S${i + 1}`);
 		const longest = indices.at(-1) ?? 0;
 		return [renamed.length === 0 ? "" : `In the scenario, ${list$1(renamed)}.`, longest === indices.length ? "" : `The scenario keeps ${indices.length} of the ${longest} log indices, among them the end of each log.`].join(" ").trim();
 	}
@@ -44338,9 +45527,9 @@ ${[...lines, ...below].join("\n")}
 	function comparison(props, continued, clipboard) {
 		const finding = findingAt(props.replay, props.at);
 		return T`<div class="comparison ${props.replay.names.length <= 3 ? "few" : ""}">
-    <section class="card" aria-label="What happened">${happened(props, finding)}</section>
+    <section class="card" aria-label="What happened">${named(props, happened(props, finding))}</section>
     <section class="card" aria-label="What the built-in Raft does">
-      ${typeof continued === "string" ? T`<p role="status">${continued}</p>` : builtIn(props, continued, finding, clipboard)}
+      ${typeof continued === "string" ? T`<p role="status">${named(props, continued)}</p>` : builtIn(props, continued, finding, clipboard)}
     </section>
   </div>`;
 	}
@@ -44370,8 +45559,8 @@ ${[...lines, ...below].join("\n")}
 			idle: `Copy the ${link ? "link" : "scenario"}`
 		};
 		return T`<div class="told"><h2>What the built-in Raft does</h2>
-      <p class="soft">${continuation.start}</p>
-      ${answer ? T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A$1}` : T`<p>This file contains no simulation. Paste this scenario into the playground, or pass it to <code class="mono">raft run</code>.</p>`}</div>
+      <p class="soft">${named(props, continuation.start)}</p>
+      ${answer ? named(props, T`<ol>${answer.story.map((sentence) => T`<li>${sentence}</li>`)}</ol>${finding ? outcome(...verdictOf(props.replay, finding, answer)) : A$1}`) : T`<p>This file contains no simulation. Paste this scenario into the playground, or pass it to <code class="mono">raft run</code>.</p>`}</div>
     ${answer ? logs$1({
 			...props,
 			state: {
@@ -44382,7 +45571,7 @@ ${[...lines, ...below].join("\n")}
     <div class="row wrap">
       ${link ? T`<a class="button primary" href=${link} target="_blank" rel="noopener" title="Play this run, crash servers, cut links and write values">Take over in the playground</a>` : A$1}
       <button type="button" class="button" aria-live="polite" @click=${() => clipboard.copy(link ?? continuation.text)}>${copy[clipboard.copied ?? "idle"]}</button>
-      <span class="soft aside">${differences(continuation)}</span>
+      <span class="soft aside">${differences(continuation, props.replay.printed)}</span>
     </div>`;
 	}
 	/** Whether the built-in Raft avoids what was found. It cannot if the cause is in the state that it takes over. */
@@ -45118,9 +46307,9 @@ ${[...lines, ...below].join("\n")}
 	// www/pages/judge/checks.ts
 	init_lit_html();
 	init_format();
+	init_violations();
 	function checks(props) {
 		const { file, replay: { run } } = props;
-		const renamed = run.servers.filter(({ id, printed }) => id !== printed);
 		const gravestFirst = [...run.findings.filter(isViolation), ...run.findings];
 		const judged = /* @__PURE__ */ new Set([...gravestFirst.map(({ property }) => property), ...run.judged]);
 		const isPartial = file.brokenCount > 0 || run.gaps.length > 0 || run.question !== null;
@@ -45130,7 +46319,7 @@ ${[...lines, ...below].join("\n")}
     ${section("Observations", run.observations)}
     ${run.observations.length === 0 ? A$1 : T`<p class="soft">The test may have cut links or stopped servers, and a trace does not show that.</p>`}
     ${file.otherFailedTests.map(failedOutput)}
-    ${run.safeSteps.map((step) => note(props, step))}
+    ${run.safeSteps.map((step) => named(props, note(props, step)))}
     ${file.brokenCount === 0 ? A$1 : T`<h2>Only partly parsed</h2>${brokenLines(file)}`}
     ${section("Notes", [...run.notes, ...skipped])}
     <h2>Not judged</h2>
@@ -45138,7 +46327,6 @@ ${[...lines, ...below].join("\n")}
     <p>${run.simulation ? NOT_DRAWN : "A trace does not show disks, timers or cut links. They are neither drawn nor judged."}</p>
     <h2>Judged${isPartial ? `, as far as the ${props.replay.unit}s could be read` : " in the whole run"}</h2>
     <ul class="verdict-properties">${[...judged].map((name) => result(props, name, isPartial))}</ul>
-    ${renamed.length === 0 ? A$1 : T`<h2>Names</h2><p>${list$1(renamed.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`}
   </div>`;
 	}
 	var NOT_DRAWN = "The simulator does not parse messages, so only their labels are shown. Disks, timers and clients are not drawn. A server’s new state appears once its writes are on disk.";
@@ -45196,14 +46384,14 @@ ${[...lines, ...below].join("\n")}
 		const [title, body] = about(props, props.state.selection) ?? [];
 		if (title === void 0) return A$1;
 		return T`<section class="card selection" aria-label="Inspector"><div class="panel" tabindex="0">
-    <div class="titled"><h2 class="inspect-title">${title}</h2>
+    <div class="titled"><h2 class="inspect-title">${named(props, title)}</h2>
       <button type="button" class="tool small" aria-label="Close the inspector" title="Close (Esc)" @click=${() => props.dispatch({ type: "selectionCleared" })}>${icons.close}</button></div>
     ${body}</div></section>`;
 	}
 	function about(props, selection) {
-		const { servers, messages } = props.replay.run;
+		const { messages } = props.replay.run;
 		switch (selection?.type) {
-			case "server": return [`Server ${servers.find(({ id }) => id === selection.id)?.printed}`, aboutServer(props, selection.id)];
+			case "server": return [`Server ${selection.id}`, aboutServer(props, selection.id)];
 			case "entry": return [`Entry ${selection.index} of ${selection.server}`, aboutEntry(props, selection.server, selection.index)];
 			case "message": {
 				const message = messages[selection.id];
@@ -45223,11 +46411,11 @@ ${[...lines, ...below].join("\n")}
 			["condition", unpowered ? "no power" : up ? paused && "paused" : "crashed"],
 			["role", up && (role === "preCandidate" ? "pre-candidate" : role)],
 			["currentTerm", state.term],
-			["votedFor", state.vote],
+			["votedFor", named(props, state.vote)],
 			["log", replay.showsLogs(at) && logEnd(replay.lastEntry(state))],
 			["snapshot", state.base && `up to entry ${state.base[0]}, term ${state.base[1]}`],
 			["commitIndex", replay.run.judged.includes("MonotonicCommit") && state.commit],
-			["voters", state.voters && list$1(state.voters)],
+			["voters", state.voters && named(props, list$1(state.voters))],
 			["last change", lineLink(props, changed)]
 		])}<code class="quoted">${replay.step(changed).text}</code>`;
 	}
@@ -45241,9 +46429,9 @@ ${[...lines, ...below].join("\n")}
 		return T`${known([
 			["command", entry.text !== "" && T`<span class="mono">${entry.text}</span>`],
 			["term", entry.term],
-			["held by", list$1(replay.holders(entry, at))],
+			["held by", named(props, list$1(replay.holders(entry, at)))],
 			["committed in", why === null && committed !== void 0 && lineLink(props, committed)]
-		])}${answer("Why is this not known to be committed?", why)}`;
+		])}${answer("Why is this not known to be committed?", named(props, why))}`;
 	}
 	function aboutMessage(props, message) {
 		const { kind, term, entries, success, sent, received, isGuessed, original } = message;
@@ -45254,7 +46442,7 @@ ${[...lines, ...below].join("\n")}
 			["answer", success !== null && (success ? "yes" : "no")],
 			["sent in", lineLink(props, sent)],
 			["received in", received === null ? `no ${props.replay.unit}` : lineLink(props, received)]
-		])}${answer("Why does it not arrive?", fateOf(message))}${answer("Why is this a guess?", isGuessed ? "Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
+		])}${answer("Why does it not arrive?", named(props, fateOf(message)))}${answer("Why is this a guess?", isGuessed ? "Several identical messages were sent, and no id tells them apart. Each arrival is paired with the newest one." : null)}
     <code class="quoted">${props.replay.step(sent).text}</code>`;
 	}
 	// www/pages/judge/lines.ts
@@ -45286,14 +46474,15 @@ ${[...lines, ...below].join("\n")}
 		const faults = replay.faults.flatMap(({ atUs }, i) => atUs >= fromUs && atUs <= toUs ? faultSeq(i) : []);
 		return [...steps, ...faults].sort((a, b) => timeOf(a) - timeOf(b));
 	}
-	function faultRow({ replay, state, dispatch }, seq) {
+	function faultRow(props, seq) {
+		const { replay, state, dispatch } = props;
 		const fault = replay.faults[faultSeq(seq)];
 		return T`<li class=${classes("event", fault.atUs > state.atUs && "future")}>
     <button type="button" tabindex="-1" @click=${() => dispatch({
 			type: "eventSelected",
 			seq
 		})}>
-      <span class="when"></span><b class="what">${faultSentence(fault)}</b>
+      <span class="when"></span><b class="what">${named(props, faultSentence(fault))}</b>
     </button>
   </li>`;
 	}
@@ -45306,7 +46495,7 @@ ${[...lines, ...below].join("\n")}
 			seq: at
 		})}>
       <span class="when">${replay.step(at).line}</span>
-      <span class="what">${isEvidence ? T`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : A$1}${sentenceOf(replay, at)}</span>
+      <span class="what">${isEvidence ? T`<b class="blame">${icons.bad}<span class="visually-hidden">evidence:</span></b> ` : A$1}${named(props, sentenceOf(replay, at))}</span>
     </button>
     ${isCurrent && !state.playing ? details(props) : A$1}
   </li>`;
@@ -45315,9 +46504,9 @@ ${[...lines, ...below].join("\n")}
 		const { replay, at } = props;
 		const causes = causesOf(replay, at).slice(0, MOST_CAUSES);
 		return T`<div class="line-details">
-    ${actionsOf(replay, at).map(({ why, isWrong }) => why ? T`<p class=${isWrong ? "wrong" : "soft"}>${why}</p>` : A$1)}
+    ${actionsOf(replay, at).map(({ why, isWrong }) => why ? T`<p class=${isWrong ? "wrong" : "soft"}>${named(props, why)}</p>` : A$1)}
     <code class="quoted">${replay.step(at).text}</code>
-    ${causes.length === 0 ? A$1 : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${sentenceOf(replay, cause)}</li>`)}</ul>`}
+    ${causes.length === 0 ? A$1 : T`<b>What led to it</b><ul>${causes.map((cause) => T`<li>${lineLink(props, cause)} ${named(props, sentenceOf(replay, cause))}</li>`)}</ul>`}
   </div>`;
 	}
 	// www/pages/judge/verdict.ts
@@ -45433,6 +46622,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/pages/judge/view.ts
 	init_lit_html();
+	init_format();
 	var VIEWS = {
 		cluster: ["Cluster", cluster],
 		logs: ["Logs", logs],
@@ -45448,9 +46638,15 @@ ${[...lines, ...below].join("\n")}
 		return T`<div class="page recording ${isNarrow ? "narrow" : "wide"}" data-area="page">
     <section class="bar" aria-label="Trace">${bar}</section>
     ${isNarrow ? A$1 : timeControls(props)}
-    <main>${verdictNote(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
+    <main>${named(props, verdictNote(props))}${namesKey(props)}${comparison ?? (isNarrow ? oneView(props) : allViews(props))}</main>
     ${isNarrow ? timeControls(props) : A$1}
   </div>`;
+	}
+	/** Says which server is which, if their names are too long to be used. */
+	function namesKey({ replay }) {
+		const others = replay.printed ? [] : replay.run.servers.filter(({ id, printed }) => id !== printed);
+		if (others.length === 0) return A$1;
+		return T`<p class="soft">${list$1(others.map(({ id, printed }) => `${id} is ${printed}`))}.</p>`;
 	}
 	function timeControls(props) {
 		const { replay, state, at, dispatch } = props;
@@ -45500,6 +46696,7 @@ ${[...lines, ...below].join("\n")}
 		width,
 		rows: runRows(0, 12),
 		servers: replay.names,
+		names: replay.printed,
 		commandsUs: lanes.faultsUs,
 		violationsUs: replay.run.findings.map(({ step }) => replay.timeOf(step)),
 		windowAt: () => ({
@@ -45667,7 +46864,7 @@ ${[...lines, ...below].join("\n")}
 				answer: this.#host.answer
 			};
 			const compared = state.continues ? comparison(props, this.#continued, this.#clipboard) : null;
-			const told = state.playing ? "" : toldAt(replay, state.atUs);
+			const told = state.playing ? "" : named(props, toldAt(replay, state.atUs));
 			B$1(T`${recordingPage(props, this.#bar(), compared)}<p class="visually-hidden" role="status">${told}</p>`, this.element);
 			keepTranslatable(this.element);
 			for (const area of this.element.querySelectorAll("[data-area]")) this.#measurer.observe(area);

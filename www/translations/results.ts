@@ -40,8 +40,8 @@ const HEADLINES = {
 
   // Entries and clients.
   '# is on # of # # and is committed': '# 存在于 #/# 个#上，已提交',
-  '# are on # of # # and are committed': '# 存在于 #/# 个#上，均已提交',
-  '# are on # of # #, too few to commit them': '# 存在于 #/# 个#上，不足以提交',
+  'the writes # are on # of # # and are committed': '写入 # 存在于 #/# 个#上，均已提交',
+  'the writes # are on # of # #, too few to commit them': '写入 # 存在于 #/# 个#上，不足以提交',
   '# is on # of # # but is not committed': '# 存在于 #/# 个#上，但未提交',
   '# is on # of # #, too few to commit it': '# 存在于 #/# 个#上，不足以提交',
   '# is on # of # # and was already committed': '# 存在于 #/# 个#上，此前已提交',

@@ -62,7 +62,8 @@ const LABELS: Readonly<Record<Subject, readonly ResultLabel[]>> = {
   ],
   timeout: ['# starts an election in term #', '# start elections in term #', '# asks for pre-votes', '# ask for pre-votes'],
   'split-vote': [
-    '#’s attempt in term # fails', '#, at its second attempt', '# times out, and elections continue up to term # without a winner',
+    'the vote is split', '#’s attempt in term # fails', '#, at its second attempt',
+    '# times out, and elections continue up to term # without a winner',
   ],
   transfer: [
     '# begins to hand over to #', 'The transfer to # does not finish', '# gives up the transfer to #',
@@ -88,14 +89,14 @@ const LABELS: Readonly<Record<Subject, readonly ResultLabel[]>> = {
   ],
   snapshot: ['# installs a snapshot through entry #', '# install a snapshot through entry #'],
   commit: [
-    '# is on # of # # and is committed', '# are on # of # # and are committed',
+    '# is on # of # # and is committed', 'the writes # are on # of # # and are committed',
     '# is committed', '# are committed', '# is committed too', '# are committed too',
     '#’s write succeeds', '# succeeds', '# survives', 'the membership change completes',
     'the log has this write more than once, but it takes effect only once',
     '# has no effect, because a later request from # was committed first',
   ],
   'open-entry': [
-    '# is on # of # # but is not committed', '# is on # of # #, too few to commit it', '# are on # of # #, too few to commit them',
+    '# is on # of # # but is not committed', '# is on # of # #, too few to commit it', 'the writes # are on # of # #, too few to commit them',
     '# is not committed',
     '# can commit # only together with a new entry of its own term', '# has no answer yet', '# still has no answer',
     '# still has no answer for #', '# can no longer be committed',

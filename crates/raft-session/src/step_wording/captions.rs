@@ -124,8 +124,8 @@ fn headline_of_writes(writes: &[PlayedStep<'_>]) -> Option<Phrase> {
         names.push(content_or_index(&plain_write(*write)?.1));
     }
     let label = match spread.is_committed {
-        true => "# are on # of # # and are committed",
-        false => "# are on # of # #, too few to commit them",
+        true => "the writes # are on # of # # and are committed",
+        false => "the writes # are on # of # #, too few to commit them",
     };
     let among = counted(spread.voters, counts_all);
     Some(say!(label, joined(names), spread.copies, spread.voters, among))
