@@ -1,7 +1,7 @@
 // Words a setting as its control does, for the list of moves, the narrator and the timeline.
 
+import type { Setting } from '../generated/engine.ts';
 import type { Phrase } from '../translations/phrase.ts';
-import { isServer } from './format.ts';
 import { listOf, named, phraseOf } from './phrases.ts';
 import { switchLabel } from './switch-labels.ts';
 import { wayName } from './ways-to-read.ts';
@@ -56,13 +56,21 @@ export interface SettingChange {
 
 const SCOPE = /^S\d+$|->/;
 
-/** Groups what follows `set` in these lines, such as `drift S1 5000ppm` or `rule one-vote off`, by setting and value. */
+const isServer = (scope: string): boolean => !scope.includes('->');
+
+/** `line` is a change as the trace has it, such as `drift S1 5000ppm` or `off one-vote`. */
+function changeIn(line: string): SettingChange {
+  const [name = '', ...words] = line.split(' ');
+  if (name === 'on' || name === 'off') return { name: 'rule', scopes: words, value: name };
+  const scopes = SCOPE.test(words[0] ?? '') ? words.splice(0, 1) : [];
+  return { name, scopes, value: words.join(' ') };
+}
+
+/** Joins the lines that give one setting the same value. */
 export function settingChanges(lines: readonly string[]): SettingChange[] {
   const changes = new Map<string, SettingChange>();
   for (const line of lines) {
-    const [name = '', ...words] = line.split(' ');
-    const scopes = name === 'rule' || SCOPE.test(words[0] ?? '') ? words.splice(0, 1) : [];
-    const value = words.join(' ');
+    const { name, scopes, value } = changeIn(line);
     const key = name === 'rule' ? line : `${name} ${scopes.length} ${value}`;
     changes.set(key, { name, scopes: [...(changes.get(key)?.scopes ?? []), ...scopes], value });
   }
@@ -92,7 +100,6 @@ export function subjectOf({ name, scopes }: SettingChange): Phrase {
 export const amountText = (value: string): string =>
   value
     .replace(/(\d+)ppm/, (_, ppm) => `${ppm / 10_000}%`)
-    .replace(/\b(\d{2,}00)ms/g, (_, ms) => `${ms / 1000}s`)
     .replace(/\b(\d+)000kB/, '$1MB')
     .replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, '$1..') // both ends of a range share their unit
     .replaceAll('..', '–')
@@ -109,17 +116,13 @@ export function valueWords({ name, value }: SettingChange): Phrase {
 /** *Make a disk slow* sets at least this fsync time. */
 export const SLOW_SYNC_US = 100_000;
 
-/** “S3’s disk” or “5 disks”, if this is the change that *Make a disk slow* makes. */
-export function slowDisksOf({ name, scopes, value }: SettingChange): Phrase | null {
-  const ms = Number(/^(\d+)ms$/.exec(value)?.[1]);
-  return name === 'fsync' && scopes.length > 0 && 1000 * ms >= SLOW_SYNC_US ? disksOf(scopes) : null;
-}
+/** Whether a setting is what *Make a disk slow* sets. */
+export const slowsDisk = ({ name, scope, value }: Setting): boolean =>
+  name === 'fsync' && Boolean(scope) && typeof value === 'object' && value.minUs >= SLOW_SYNC_US;
 
 export const disksOf = (servers: readonly string[]): Phrase =>
   servers.length === 1 ? phraseOf('#’s disk', named(servers[0] ?? '')) : phraseOf('# disks', servers.length);
 
-/** Without a verb: “S1’s clock drift 50 %”, “PreVote on”, “S3’s disk slow”. */
-export function settingNote(change: SettingChange): Phrase {
-  const disks = slowDisksOf(change);
-  return disks ? phraseOf('# slow', disks) : phraseOf('# #', subjectOf(change), valueWords(change));
-}
+/** Without a verb: “S1’s clock drift 50 %”, “PreVote on”. */
+export const settingNote = (change: SettingChange): Phrase =>
+  phraseOf('# #', subjectOf(change), valueWords(change));

@@ -3,6 +3,7 @@
 import { phraseOf } from '../../explain/phrases.ts';
 import { settingChanges, settingNote, subjectOf } from '../../explain/setting-text.ts';
 import type { LaneMark, MarkWords, TimelineLanes, WallSpan } from '../../generated/engine.ts';
+import { DEFAULTS } from '../../generated/settings.ts';
 import { filledIn, type Phrase, plainText, rendered } from '../../translations/phrase.ts';
 import { labelOf, nameOf, type Styled, translated, vocabularyOf, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
@@ -61,14 +62,21 @@ function markTexts(ui: Styled, { kind, server, text, words }: LaneMark): string[
   return [...[said, short].map((one) => labelOf(ui, '#: #', nameOf(ui, server), one)), short];
 }
 
+/** A setting of one server's disk or clock has the mark of a fault. */
+const isSetting = ({ kind, words }: LaneMark): boolean =>
+  kind === 'setting' || (words?.phrase ?? '') in DEFAULTS;
+
 /** A line such as `set latency S3 50ms` changes several links. Naming only the first would hide the others. */
 function settingTexts(ui: Styled, mark: LaneMark, marks: readonly LaneMark[]): string[] {
+  // A figure quotes its author's command, whose words are the keys of its labels.
+  if (!ui.appearance) {
+    const together = marks.filter((other) => other.atUs === mark.atUs && isSetting(other));
+    return settingPhrases(together).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
+  }
+  if (mark.kind !== 'setting') return markTexts(ui, mark);
   const others = marks.filter(
     (other) => other !== mark && other.atUs === mark.atUs && other.kind === 'setting',
   );
-  // A figure quotes its author's command, whose words are the keys of its labels.
-  if (!ui.appearance)
-    return settingPhrases([mark, ...others]).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
   const [full = '', ...shorter] = markTexts(ui, mark);
   return [
     others.length > 0 ? labelOf(ui, '#, #', full, labelOf(ui, '# more', others.length)) : full,
@@ -116,7 +124,7 @@ export function notesOf(ui: Styled, data: TimelineLanes, window: Window, changes
       // Settings at the start are the setup of the run, like those of the header.
       if (atUs > 0 && !notes.has(atUs)) add(atUs, 'plain', settingTexts(ui, mark, marks));
     } else if ((kind === 'disk' || kind === 'clockJumped') && !notes.has(atUs))
-      add(atUs, 'warn', markTexts(ui, mark));
+      add(atUs, 'warn', isSetting(mark) ? settingTexts(ui, mark, marks) : markTexts(ui, mark));
   }
   for (const [i, { fromUs, servers }] of data.isolations.entries()) {
     const before = data.isolations[i - 1];

@@ -9,10 +9,11 @@ import type { Statement } from '../claims.ts';
 import { duration, verb } from '../format.ts';
 import { listOf, phraseOf } from '../phrases.ts';
 import {
+  disksOf,
   type SettingChange,
   settingChanges,
   settingNote,
-  slowDisksOf,
+  slowsDisk,
   subjectOf,
   valueWords,
 } from '../setting-text.ts';
@@ -67,17 +68,16 @@ function sayChanges(settings: Settings, words: readonly string[]): Statement {
   if (first && settings.length === (second ? 2 : 1)) return narrated(first.long, second?.short ?? null);
   const changes = settingChanges(words);
   const [only] = changes;
-  if (only && changes.length === 1) return sayChange(only);
+  if (only && changes.length === 1) return sayChange(only, settings.every(slowsDisk));
   if (changes.length <= MOST_LISTED)
     return narrated(phraseOf('the settings changed: #', listOf(changes.map(settingNote))));
   return narrated(phraseOf('# settings changed', numberOf(changes.length)), first?.long ?? null);
 }
 
-function sayChange(change: SettingChange): Statement {
-  const disks = slowDisksOf(change);
-  if (!disks) return narrated(phraseOf('# is now #|setting', subjectOf(change), valueWords(change)));
+function sayChange(change: SettingChange, areDisksSlow: boolean): Statement {
+  if (!areDisksSlow) return narrated(phraseOf('# is now #|setting', subjectOf(change), valueWords(change)));
   return narrated(
-    phraseOf(verb(change.scopes, '# is now slow', '# are now slow'), disks),
+    phraseOf(verb(change.scopes, '# is now slow', '# are now slow'), disksOf(change.scopes)),
     phraseOf('fsync time: #', valueWords(change)),
   );
 }

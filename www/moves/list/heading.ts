@@ -6,7 +6,7 @@ import { isSameValue } from '../../engine/settings.ts';
 import { isServer } from '../../explain/format.ts';
 import { isRead, operationLabel, writtenValue } from '../../explain/operation.ts';
 import { verbatim } from '../../explain/phrases.ts';
-import { disksOf, settingChanges, slowDisksOf, subjectOf, valueWords } from '../../explain/setting-text.ts';
+import { disksOf, settingChanges, slowsDisk, subjectOf, valueWords } from '../../explain/setting-text.ts';
 import type { Command, Procedure, ReadMode, Setting } from '../../generated/engine.ts';
 import { DEFAULTS } from '../../generated/settings.ts';
 import { preparesWrite } from '../../scenario/direct-write.ts';
@@ -310,18 +310,14 @@ function operationPart(
 const isDefault = ({ name, value }: Setting): boolean => isSameValue(value, DEFAULTS[name]);
 
 /** The words of a setting as the trace has them. */
-const lineOf = (setting: Setting): string =>
-  setting.name === 'rule'
-    ? `rule ${setting.scope} ${setting.value}`
-    : commandText({ type: 'set', setting }).replace('set ', '');
+const lineOf = (setting: Setting): string => commandText({ type: 'set', setting }).replace('set ', '');
 
 /** One control can set many servers or links. `null` unless all get the same value. */
 function settingsPart(settings: readonly Setting[]): Part | null {
   const [change, other] = settingChanges(settings.map(lineOf));
   if (!change || other) return null;
   const { name, scopes, value } = change;
-  const slowDisks = slowDisksOf(change);
-  if (slowDisks) return ['make # slow', slowDisks];
+  if (settings.every(slowsDisk)) return ['make # slow', disksOf(scopes)];
   if (name === 'fsync' && scopes.length > 0 && settings.every(isDefault))
     return ['make # normal', disksOf(scopes)];
   if (value === 'on' || value === 'off') return [`turn ${value} #`, subjectOf(change)];

@@ -10,6 +10,7 @@ import { hasSteps } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { isAllWell } from '../../explain/analysis/lines.ts';
+import { resultCaption } from '../../explain/caption.ts';
 import { duration } from '../../explain/format.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { type AnalysedMoment, analysisAt, linesOf } from '../../state/figure/analysis.ts';
@@ -73,10 +74,7 @@ export function* answerOf(request: AnswerRequest): Sliced<FigureAnswer> {
   const ruleText = rule?.text ?? '';
   return {
     text: [labelled?.text, ruleText, spokenLines(chosen, noteOf), comment].filter(Boolean).join(' '),
-    quoted:
-      panel && sentence?.text.includes(captionText(ui, panel.caption))
-        ? { mark: panel.mark, text: labelOf(ui, 'This is the moment that the answer describes.') }
-        : undefined,
+    quoted: panel && sentence && captionBeside(sentence.text, panel, ui),
     header(isVaried, home) {
       if (sentence)
         return html`<div class="story-answer">${sentenceHtml(sentence)}${ruleHtml(rule, ui, home)}${chosen.length > 0 ? answerLines(chosen, showsReasons) : nothing}</div>`;
@@ -98,6 +96,19 @@ export function* answerOf(request: AnswerRequest): Sliced<FigureAnswer> {
       }),
     drawOthers: (width) => analysisDiagram(others, { width, detailsOf: noteOf }),
   };
+}
+
+/** The deciding panel keeps those sentences of its caption that the answer does not repeat. `undefined` if it keeps all. */
+function captionBeside(answer: string, { mark, caption }: Still, ui: Styled): FigureAnswer['quoted'] {
+  const { phrases } = caption;
+  const sentences = phrases
+    ? [...phrases.clauses, ...phrases.asides].map((clause) =>
+        captionText(ui, resultCaption({ ...phrases, clauses: [clause], asides: [] })),
+      )
+    : [captionText(ui, caption)];
+  const others = sentences.filter((one) => !answer.includes(one));
+  if (others.length === sentences.length) return undefined;
+  return { mark, text: others.join(' ') || labelOf(ui, 'This is the moment that the answer describes.') };
 }
 
 /** The lines that `answers` names. `all` are those of the end, and empty if the run has no analysis. */

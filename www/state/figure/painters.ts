@@ -157,7 +157,7 @@ export interface AnswerRequest {
 export interface FigureAnswer {
   /** For an alt text. */
   readonly text: string;
-  /** The panel whose caption has become the answer, and what it says instead. */
+  /** The panel whose caption the answer repeats, and what it says instead. */
   readonly quoted?: { readonly mark: string; readonly text: string } | undefined;
   /** The HTML below a story's title. `isVaried`: the reader has given the story another end. `home` is the URL of the website, or empty. */
   header(isVaried: boolean, home: string): unknown;

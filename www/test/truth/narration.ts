@@ -174,7 +174,7 @@ const CLAIMS: readonly (readonly [RegExp, Claim])[] = [
       ),
   ],
   ...SETTINGS.map(({ name, kind }): readonly [RegExp, Claim] => [
-    new RegExp(`^(?:(S\\d+)’s )?${settingName(name)}(?: \\(.+\\))? is now (.+?)\\.(?: |$)`, 'i'),
+    new RegExp(`^(?:(S\\d+)’s )?${settingName(name)}(?: \\(.+\\))? is now (?!slow)(.+?)\\.(?: |$)`, 'i'),
     ({ settings }, id, said) =>
       settings.some((one) => {
         const value = valueText(VALUE_FIELDS[kind], one.value);

@@ -59,7 +59,7 @@ test.each<{ link: string; panels: { picture: string }[] }>([
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
   do await page.settle();
-  while (page.root.querySelector('[aria-busy]'));
+  while (page.root.querySelector('.story-body[aria-busy]'));
   expect(page.notice()).toBeNull();
   const shown = Array.from(
     page.root.querySelectorAll('.story-panel'),
@@ -248,11 +248,11 @@ describe.each([
       else expect(page.scene()).toMatchObject({ atUs, playing: false, isPlayable: form !== 'stage' });
       if (form === 'stage') expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(moments[run].servers);
 
-      expect(page.root.textContent.includes(moments.question)).toBe(isAsked);
-      expect(page.root.querySelector('.finding-comment q')?.textContent).toBe(
-        isAsked ? moments.comment : undefined,
-      );
-      expect(linesIn(page.root, '.finding')).toEqual(isAsked ? ['cluster'] : []);
+      // In an embed, the answer is a picture.
+      const said = [page.root.textContent, ...labelsOf(page.root, '.findings-picture')].join();
+      for (const words of [moments.question, moments.comment])
+        expect(said.includes(words), words).toBe(isAsked);
+      expect(page.scene().answers).toEqual(isAsked ? ['cluster'] : null);
       if (isAsked)
         expect(page.scene()).toMatchObject({ isPointed: true, answeredUs: form === 'story' ? null : atUs });
     },

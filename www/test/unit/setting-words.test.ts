@@ -40,8 +40,8 @@ test('a setting has the title of its control', () => {
 });
 
 test.each([
-  ['800ms..2000ms', '800 ms–2 s'],
-  ['1000ms..1900ms', '1–1.9 s'],
+  ['800ms..2s', '800 ms–2 s'],
+  ['1000ms..1900ms', '1000–1900 ms'],
   ['1250ms', '1250 ms'],
   ['500us', '500 µs'],
   ['2.5%', '2.5 %'],
@@ -64,7 +64,7 @@ test.each([
     null,
     'Make S1’s disk slow',
     'S1’s disk is now slow.',
-    'S1’s disk slow',
+    'S1’s fsync time 100 ms',
   ],
   [
     'one vote',
@@ -99,7 +99,7 @@ test('the timeline and Timeouts are Chinese throughout', async () => {
   );
   texts.push(withLabels(LABELS, () => presetEffectText(session.scenario(), 1000)) ?? '');
   expect(texts.join('\n')).toMatch(/设置已更改[\s\S]*S3.*S4/);
-  expect(texts.join(' ').match(/\b(?!ms|fsync)[a-z]{2,}/g)).toBeNull();
+  expect(texts.join(' ').match(/\b(?!ms)[a-z]{2,}/g)).toBeNull();
 });
 
 const ENTRIES = [

@@ -118,7 +118,7 @@ test('in Chinese, the title, the captions and the answer are translated', async 
 
 test('on the stage, the answer stays with its moment, and goes when the run changes', async () => {
   const sender = await visit(STAGE);
-  expect(await stageLink(sender)).not.toMatch(/asked|answer/);
+  expect(await stageLink(sender)).not.toMatch(/asked|answers/);
   const link = await stageLink(sender, { question: 'How long?', answers: ['cluster'] });
   for (const change of ['Restart', 'Leave out', 'Close the question']) {
     const page = await visit(link);

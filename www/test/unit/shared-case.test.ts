@@ -39,11 +39,10 @@ const untitled = (text: string): string => editScenario(text, { title: '' });
 const linkOf = async (text: string): Promise<string> =>
   `#${await new LinkMaker(ENGINE).make({ text }, { view: 'stage' }, false)}`;
 const captions = ({ root }: DrawnPage) =>
-  // The caption of the last panel has become the answer.
-  [...root.querySelectorAll('.story-body .story-caption')]
-    .slice(0, -1)
-    .concat(root.querySelector('.finding-sentence') ?? [])
-    .map((one) => one.textContent);
+  Array.from(
+    root.querySelectorAll('.story-body .story-caption, .finding-sentence'),
+    (one) => one.textContent,
+  );
 
 async function visit(link: string): Promise<DrawnPage> {
   const page = await drawnPage(link.slice(link.indexOf('#')));
@@ -65,8 +64,11 @@ test.each([
   const text = played(start, 'joinLearner S6; write C2 x=2; crash S6; run 1500ms');
   const story = await visit(await (await visit(await linkOf(text))).share());
   expect(story.refusals).toEqual([]);
+  // The answer comes first, and the last panel does not repeat it.
   expect(captions(story)).toEqual(
-    [...past, /S6/, /x=2/, /^S6 crashes/].map((one) => expect.stringMatching(one)),
+    [/^After 1.5s, S\d still leads/, ...past, /S6/, /x=2/, /^S6 crashes\.$/].map((one) =>
+      expect.stringMatching(one),
+    ),
   );
   const stage = await continued(story);
   expect(untitled(stage.session().text())).toBe(untitled(text));
@@ -81,7 +83,7 @@ test('Your own case has its moves, its analysis and its story in Chinese', async
   const page = await visit(`${OWN_CASE_URL.replace('/view', '/move+crash+S1/crash+S1/view')}/lang=zh`);
   for (const part of ['.move-slots', '.analysis-text', '.move-title'])
     expect(page.root.querySelector(part)?.textContent, part).toMatch(/\p{sc=Han}/u);
-  expect(captions(await visit(await page.share()))[0]).toContain('集群有 5 个节点');
+  expect(captions(await visit(await page.share()))[1]).toContain('集群有 5 个节点');
 });
 
 test('in Chinese, the timed moves are translated too', async () => {

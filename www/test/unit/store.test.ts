@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { SPEEDS } from '../../scene/speed.ts';
 import type { Action, Report } from '../../state/actions.ts';
-import { giving } from '../../state/actions.ts';
+import { problem } from '../../state/actions.ts';
 import { INITIAL_STATE, isEditing, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
@@ -235,7 +235,7 @@ test('opening a scenario clears the errors of the last text and the last refusal
   const refused = after(
     INITIAL_STATE,
     { type: 'scenarioRefused', errors: [error], text: 'raft 1\nx', isDraft: true },
-    giving('No.'),
+    problem({ type: 'commandRefused', reason: 'No.' }),
   );
   expect(refused).toMatchObject({ errors: [error], problem: { reason: 'No.' } });
   const next = after(refused, { type: 'scenarioOpened', preset: null, written: WRITTEN, isDraft: true });

@@ -176,7 +176,7 @@ export const MORE_LABELS = {
   'Message loss': '丢包率',
   'Message duplication': '消息重复率',
   'Disk write time': '磁盘写入耗时',
-  'Fsync time': 'fsync 耗时',
+  'Fsync time': '落盘耗时',
   'Full or lying disk': '磁盘写满或谎报',
   'While the disk writes': '写盘期间',
   'Clock drift': '时钟漂移',

@@ -51,7 +51,7 @@ export const SEARCH_LABELS = {
   'Network latency|search': '时延, 网络慢, 抖动, 往返时间',
   'Message loss|search': '丢包, 网络不稳定, 弱网',
   'Bandwidth|search': '限速, 限流, 拥塞',
-  'Fsync time|search': '刷盘, 落盘, 慢盘',
+  'Fsync time|search': 'fsync 耗时, 刷盘, 落盘, 慢盘',
   'Full or lying disk|search': '磁盘满, 空间不足, 拜占庭',
   'Clock drift|search': '时钟偏移, 时钟不同步, 时钟不准',
   'PreVote|search': '预投票, 预选举',
