@@ -56,7 +56,7 @@ export interface SettingChange {
 
 const SCOPE = /^S\d+$|->/;
 
-const isServer = (scope: string): boolean => !scope.includes('->');
+const isLink = (scope: string): boolean => scope.includes('->');
 
 /** `line` is a change as the trace has it, such as `drift S1 5000ppm` or `off one-vote`. */
 function changeIn(line: string): SettingChange {
@@ -81,7 +81,7 @@ export function settingChanges(lines: readonly string[]): SettingChange[] {
 const MOST_SCOPES = 3;
 
 function scopePhrase(scope: string): Phrase {
-  if (isServer(scope)) return named(scope);
+  if (!isLink(scope)) return named(scope);
   return { type: 'printed', words: scope.replace('<->', ' ↔ ').replace('->', ' → ') };
 }
 
@@ -91,8 +91,8 @@ export function subjectOf({ name, scopes }: SettingChange): Phrase {
   const title = phraseOf(settingLabel(name));
   if (first === undefined) return title;
   if (name === 'rule') return phraseOf('the rule #', phraseOf('“#”', phraseOf(switchLabel(first))));
-  if (scopes.length === 1 && isServer(first)) return phraseOf('#’s #|setting', named(first), title);
-  const count = phraseOf(isServer(first) ? '# servers' : '# links', scopes.length);
+  if (scopes.length === 1 && !isLink(first)) return phraseOf('#’s #|setting', named(first), title);
+  const count = phraseOf(isLink(first) ? '# links' : '# servers', scopes.length);
   return phraseOf('# (#)', title, scopes.length > MOST_SCOPES ? count : listOf(scopes.map(scopePhrase)));
 }
 

@@ -1,4 +1,4 @@
-// The rules of the protocol. Each has a switch, and a scenario that shows a violation without the rule.
+// The rules of the protocol. Each has a switch, and a scenario that shows what goes wrong without it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isOn } from '../../engine/settings.ts';
@@ -22,7 +22,7 @@ export function ruleRow(rule: Rule, panel: ControlsProps): TemplateResult {
   const holds = isOn(panel.viewModel.frame.settings, name);
   const commands = [set('rule', holds ? 'off' : 'on', name)];
   const content = html`<span class="setting-name">${label}${holds ? nothing : html` <b class="off-word">${t('off')}</b>`}</span>
-    <button type="button" class="link" aria-label=${t('why? #', label)} title=${t('Open a scenario that shows a violation without this rule')}
+    <button type="button" class="link" aria-label=${t('why? #', label)} title=${t('Open a scenario that shows what goes wrong without this rule')}
       @click=${() => panel.dispatch({ type: 'presetChosen', name: `broken/${name}` })}>${t('why?')}</button>
     ${breakLink(panel.state, t('break it'), { rule: name, name: t('break it: #', label) })}
     ${toggle(label, `rule-${name}`, holds, () => panel.dispatch({ type: 'commandGiven', commands }))}`;

@@ -249,8 +249,9 @@ const leaderIn = (frame: Frame): string => mainServer(frame)?.id ?? 'S1';
 /** The link between the servers that the query names. The leader and a follower stand in for missing ones. */
 function linkFields(named: readonly string[], frame: Frame): Fields {
   const leader = leaderIn(frame);
-  const ends =
-    named.length > 1 ? named : [leader, ...named, ...reachedBy(frame, leader), ...idsOf(frame.servers)];
+  const all = idsOf(frame.servers);
+  const onItsSide = all.filter((id) => sideOf(id, frame) === sideOf(leader, frame));
+  const ends = named.length > 1 ? named : [leader, ...named, ...onItsSide, ...all];
   const [from = '', to = ''] = new Set(ends);
   return { from, to };
 }

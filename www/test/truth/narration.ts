@@ -397,6 +397,7 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
     /^Fsync time: (.+)\./,
     ({ settings }, time) => exceptions(settings, 'fsync').some(({ value }) => duration(value.minUs) === time),
   ],
+  [/^(S\d) waits for its own disk\./, each(({ syncedIndex, lastIndex }) => syncedIndex < lastIndex)],
   [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],
   [
     / (?:left:|new voters are) still a majority\./,

@@ -38,11 +38,13 @@ test('the signs of reading text are found', () => {
 });
 
 test('the page reads the lines of a scenario only through the engine', () => {
+  // The trace and the timeline have a changed setting only as text, which is reworded for display.
   // A button of a lesson has placeholders such as LEADER, so the engine can parse it only when the reader presses it.
   // A scene writes its ranges like the language.
   // The variations of a link are differences of canonical lines, because the engine would play the steps of each.
   // A puzzle compares canonical steps with its allowed moves, because the engine gives a step no other form.
   expect(filesWith(READS_A_LINE)).toEqual([
+    'explain/setting-text.ts',
     'lessons/lesson.ts',
     'puzzles/played-steps.ts',
     'scenario/linked-variations.ts',

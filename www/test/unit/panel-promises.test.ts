@@ -2,7 +2,7 @@
 // Each action of *More…* and of *Timeouts* does what its label says, on a healthy and on a split stage, or says why it cannot.
 
 import { render } from 'lit-html';
-import { describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { parseCommands } from '../../engine/engine.ts';
 import { leaderOf } from '../../explain/quorum.ts';
 import { find, ITEMS } from '../../panels/more/find.ts';
@@ -93,6 +93,9 @@ vi.spyOn(HTMLOptionElement.prototype, 'selected', 'set').mockImplementation(func
 ) {
   selected.set(this, isSelected);
 });
+
+// A spy remembers its calls, and with them every page.
+afterEach(() => vi.clearAllMocks());
 
 /** A trial that begins now. */
 function trialOn(page: Page, within: string, isSplit: boolean, label = ''): Trial {

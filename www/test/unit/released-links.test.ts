@@ -59,7 +59,7 @@ test.each<{ link: string; panels: { picture: string }[] }>([
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
   do await page.settle();
-  while (page.root.querySelector('.story-body[aria-busy]'));
+  while (page.root.querySelector('[aria-busy]'));
   expect(page.notice()).toBeNull();
   const shown = Array.from(
     page.root.querySelectorAll('.story-panel'),
@@ -241,7 +241,7 @@ describe.each([
     'opens as $form, with a question: $isAsked',
     async ({ form, isAsked, text, picture }) => {
       const page = await OPENERS[form](text);
-      while (page.root.querySelector('[aria-busy]')) await page.settle();
+      while (page.root.querySelector('.story-body[aria-busy]')) await page.settle();
       expect([page.refusals, page.notice()]).toEqual([[], null]);
       expect(page.text()).toMatch(steps);
       if (form === 'story') expect(labelsOf(page.root, '.story-deciding [role=img]')[0]).toBe(picture);

@@ -264,7 +264,8 @@ export const MORE_LABELS = {
   '  and # more': '，另有 # 条',
   'Servers|group': '节点',
   'why? #': '为什么？#',
-  'Open a scenario that shows a violation without this rule': '打开一个场景，看看没有这条规则会违反什么性质',
+  'Open a scenario that shows what goes wrong without this rule':
+    '打开一个场景，看看没有这条规则会出什么问题',
   'why?': '为什么？',
   'break it': '破坏它',
   'break it: #': '破坏它：#',
