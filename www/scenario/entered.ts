@@ -49,6 +49,13 @@ export function engineRefusal(call: () => unknown): string | null {
 /** A scenario that has every server and client that a command can name. */
 const LARGEST = 'raft 1;servers 101;clients 9';
 
+/** Some commands exist in only one protocol, so a command is wrong only if both refuse it. */
+function commandRefusal(command: Command): string | null {
+  const refusalIn = (scenario: string) => engineRefusal(() => parseCommands(scenario, commandText(command)));
+  const refusal = refusalIn(LARGEST);
+  return refusal && refusalIn(`${LARGEST};protocol two-phase-commit`) && refusal;
+}
+
 /** The commands that `make` builds, unless a field that it reads has no number, or the engine would refuse a value. */
 export function entered(make: (read: ReadNumber) => readonly Command[]): Entered {
   let refusal: string | undefined;
@@ -60,5 +67,5 @@ export function entered(make: (read: ReadNumber) => readonly Command[]): Entered
   });
   // The commands of one form differ only in their servers.
   const [first] = commands;
-  return refusal ?? (first && engineRefusal(() => parseCommands(LARGEST, commandText(first)))) ?? commands;
+  return refusal ?? (first && commandRefusal(first)) ?? commands;
 }

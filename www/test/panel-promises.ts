@@ -753,10 +753,14 @@ export const GROUP_ACTIONS: Readonly<Record<string, readonly PanelAction[]>> = {
       expectBlocked(now(), alone('S4'));
     }),
   ],
-  Clients: sends(
-    (trial) => expect([answers(trial)[0]?.type, ...stored(trial)]).toEqual(['Ok', 'x=7']),
-    writing,
-  ),
+  // Here the client chooses the server, which in a split need not be the leader.
+  Clients: sends((trial) => {
+    const [invoked] = trial.events('Invoked');
+    expect(invoked).toMatchObject({ operation: { key: 'x', value: '7' } });
+    expect(`C${invoked?.client}`).toBe(trial.shown('Client'));
+    expect(trial.events('Sent').some(({ packet }) => packet.type === 'Request')).toBe(true);
+    if (!trial.isSplit) expect([answers(trial)[0]?.type, ...stored(trial)]).toEqual(['Ok', 'x=7']);
+  }, writing),
   Members: [
     refuses(
       'Add',

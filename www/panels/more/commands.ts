@@ -6,7 +6,7 @@ import { namesOrCount } from '../../diagrams/large-clusters.ts';
 import { isMoveByMove } from '../../engine/scenario.ts';
 import { givenFor, settingValue } from '../../engine/settings.ts';
 import { duration } from '../../explain/format.ts';
-import { currentConfiguration, hasMajority, reachedBy } from '../../explain/quorum.ts';
+import { currentConfiguration, hasMajority } from '../../explain/quorum.ts';
 import { SLOW_SYNC_US } from '../../explain/setting-text.ts';
 import {
   type Command,

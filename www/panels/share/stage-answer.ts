@@ -6,11 +6,12 @@ import { dirOf } from '../../diagrams/text-direction.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { duration } from '../../explain/format.ts';
 import { answerLines, sendersComment } from '../../pictures/analysis/lines.ts';
-import { ruleHtml, type ShownRule, shownRule } from '../../pictures/analysis/rule.ts';
+import { ruleHtml, shownRule } from '../../pictures/analysis/rule.ts';
 import { NO_ANSWER } from '../../scene/scene.ts';
 import { analysisAt, linesOf } from '../../state/figure/analysis.ts';
 import { briefLinesAt, inOrder } from '../../state/figure/brief-answer.ts';
-import { audienceOf, toldAt } from '../../state/moment-rule.ts';
+import { audienceOf, type ExplainedMoment, toldAt } from '../../state/moment-rule.ts';
+import { isLow } from '../../state/page-shape.ts';
 import { STOPS } from '../../state/stops/load.ts';
 import findings from '../../style/findings.css?inline';
 import style from '../../style/shared-answer.css?inline';
@@ -22,7 +23,7 @@ import { icons } from '../icons.ts';
 answerSheet.replaceSync(findings + style);
 
 const knownLines = memo<AnalysisLine[]>();
-const knownRules = memo<ShownRule | null>();
+const knownMoments = memo<ExplainedMoment | null>();
 
 export function stageAnswer({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing {
   const { frame, text, ui } = viewModel;
@@ -39,13 +40,14 @@ export function stageAnswer({ viewModel, state, dispatch }: PageProps): Template
           : linesOf(analysisAt(session, { atUs }), ui).filter(({ id }) => answers?.includes(id)),
       ),
     );
-  let rule: ShownRule | null = null;
+  let moment: ExplainedMoment | null = null;
   if (isKnown && isPointed && STOPS.request())
-    rule = viewModel.query((session) =>
-      knownRules(session, [text, atUs, ui.translations], () =>
-        shownRule(toldAt(session, atUs, audienceOf(viewModel, state))?.rule?.fact, ui),
+    moment = viewModel.query((session) =>
+      knownMoments(session, [text, atUs, ui.translations], () =>
+        toldAt(session, atUs, audienceOf(viewModel, state)),
       ),
     );
+  const rule = shownRule(moment?.rule?.fact, ui);
   const hasQuestion = Boolean(asked || comment || answers?.length);
   if (!hasQuestion && rule === null) return nothing;
   const time = html`<button type="button" class="link" title=${t('Go to this moment')}
@@ -54,9 +56,12 @@ export function stageAnswer({ viewModel, state, dispatch }: PageProps): Template
   if (!hasQuestion) about = tParts('This link was shared at #.', time);
   else if (answers?.length || answeredUs !== null)
     about = tParts('The answer is about the cluster at #.', time);
-  return html`<section class="shared-answer" aria-label=${hasQuestion ? t('Shared question') : t('Shared moment')}>
+  // On a phone, the question pushes the stage's own sentence off the first screen.
+  const repeatsSentence = hasQuestion && moment !== null && state.layout === 'narrow' && !isLow(state.page);
+  return html`<section class="shared-answer ${hasQuestion ? '' : 'only-rule'}" aria-label=${hasQuestion ? t('Shared question') : t('Shared moment')}>
     <div class="shared-question">${asked ? html`<h2 dir=${dirOf(asked)}>${asked}</h2>` : nothing}
       <small>${about}</small></div>
+    ${repeatsSentence ? html`<p class="finding-sentence">${moment?.sentence}</p>` : nothing}
     ${lines.length > 0 ? answerLines(lines, () => lines.length === 1 && !isBrief) : nothing}
     ${sendersComment(state.scene, ui)}${ruleHtml(rule, ui, state.home && './')}
     <button type="button" class="tool small" aria-label=${hasQuestion ? t('Close the question') : t('Close the rule')} @click=${() => dispatch({ type: 'sceneChanged', changes: NO_ANSWER })}>${icons.close}</button>

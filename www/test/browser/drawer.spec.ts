@@ -94,3 +94,11 @@ test('the pointer and the keys change its height, until it fills the stage', asy
   await expect.poll(top).toBe(before);
   await expect(drawer.locator(`#${await handle.getAttribute('aria-controls')}`)).toBeVisible();
 });
+
+test('at 1280×800, the head of Events is one row', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=398ms/drawer=events');
+  const tab = await page.getByRole('tab', { name: 'Events' }).boundingBox();
+  for (const name of ['Next event', 'Close the drawer'])
+    expect((await button(page, name).boundingBox())?.y, name).toBeLessThan((tab?.y ?? 0) + 10);
+});

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { chooseSize, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';
-import { accessibilityProblems, expect, freshTest, sample, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, playUntil, sample, test } from './page.ts';
 
 const SCREENS = [
   { width: 1366, height: 650 },
@@ -97,6 +97,34 @@ freshTest(
     await expectAnswered(page, 'Who leads after a crash?', /S\d (is the leader|now leads)/);
   },
 );
+
+freshTest(
+  'a won election is shared with its sentence and the rule of the majority @main',
+  async ({ page }) => {
+    await page.goto('./');
+    await button(page, 'Skip').click();
+    await page.locator('[data-control]', { hasText: 'Crash' }).click();
+    const sentence = page.locator('.stage-text');
+    await playUntil(page, sentence.filter({ hasText: /S\d wins term 2/ }), 'ArrowRight');
+    const [won = ''] = /S\d wins term 2[^.]*/.exec((await sentence.textContent()) ?? '') ?? [];
+    await button(page, 'Share').click();
+    await expectAnswered(
+      page,
+      'Why does it lead?',
+      new RegExp(won),
+      /needs votes from a majority \(3 of 5\)/,
+    );
+  },
+);
+
+freshTest('on a phone, a long question leaves its sentence and its rule in view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const run = './#raft+1/0ms+timeout+S2/300ms+C1+put+x=2/view=stage/at=340ms/answered=340ms/pointed=1';
+  await page.goto(`${run}/answers=cluster/brief=1/asked=${'Is+this+write+safe+now+'.repeat(7)}`);
+  for (const part of ['h2', '.finding-sentence', '.findings', '.finding-rule'])
+    await expect(page.locator(`.shared-answer ${part}`)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText('Untitled scenario')).toHaveCount(0);
+});
 
 test('a click on a panel of the preview leads with it', async ({ page }) => {
   await page.goto(`./${OWN_CASE_URL}`);

@@ -1,7 +1,7 @@
 // Looks through a stretch of a run for the rule behind each topic of a sentence, and chooses one.
 
 import { serverName, serverNumber } from '../../explain/format.ts';
-import { isRead } from '../../explain/operation.ts';
+import { isRead, operationLabel } from '../../explain/operation.ts';
 import { hasVotedForItself } from '../../explain/rule-behind.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import type { Event, LogCell, OpFrame } from '../../generated/engine.ts';
@@ -98,6 +98,7 @@ function operationsIn(
     .ops.filter(
       ({ op, client, seq }) => seq < endSeq && op === (topic.op ?? op) && client === (topic.client ?? client),
     )
+    .filter(({ operation }) => topic.write === undefined || topic.write === operationLabel(operation))
     .sort((a, b) => a.op - b.op);
 }
 

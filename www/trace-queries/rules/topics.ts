@@ -34,6 +34,8 @@ export interface RuleTopic {
   /** The client that it names, and that client's operation. */
   readonly client?: string | undefined;
   readonly op?: number;
+  /** The write that it names, such as `x=1`. A client can have several open at once. */
+  readonly write?: string | undefined;
 }
 
 type Results = typeof RESULT_LABELS;
@@ -122,8 +124,9 @@ export function topicsOf(clauses: readonly Phrase[]): RuleTopic[] {
     const servers = values.flatMap((value) => (value.type === 'server' ? value.words : []));
     const entries = values.find((value) => 'first' in value);
     const client = values.find((value) => value.type === 'client')?.words as string | undefined;
+    const write = values.find((value) => value.type === 'command')?.words as string | undefined;
     for (const [about, labels] of Object.entries(LABELS) as [Subject, readonly string[]][])
-      if (labels.includes(label)) topics.push({ about, servers, entries, client });
+      if (labels.includes(label)) topics.push({ about, servers, entries, client, write });
     topics.push(...topicsOf(parts));
   }
   return topics;
