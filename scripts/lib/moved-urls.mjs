@@ -22,6 +22,7 @@ const FORMER_ANCHORS = {
     ],
   },
   'CHANGELOG.md': {
+    '0140': ['0140-not-released-yet'],
     '0130': ['0130-not-released-yet'],
     '0120': ['0120-not-released-yet'],
     '0110': ['0110-not-released-yet'],

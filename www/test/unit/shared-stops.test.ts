@@ -103,6 +103,17 @@ const propsOf = (page: DrawnPage) => ({
   dispatch: page.dispatch,
 });
 
+/** Without spaces, because an image breaks its lines itself. */
+async function imageText(page: DrawnPage): Promise<string> {
+  async function image() {
+    await page.settle();
+    return page.root.querySelector('.share-sheet:not([aria-busy]) img')?.getAttribute('src');
+  }
+  const url = await vi.waitUntil(image, { timeout: 60_000, interval: 1 });
+  const texts = decodeURIComponent(url).match(/<text.*?<\/text>/gs) ?? [];
+  return texts.join('').replace(/<.*?>|\s/gs, '');
+}
+
 async function ask(page: DrawnPage, question: string): Promise<void> {
   Object.assign(field(page, '.share-answer input'), { value: question }).dispatchEvent(new Event('input'));
   await page.settle();
@@ -133,6 +144,10 @@ async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
     expect(plain(embed.sentence() ?? ''), `embed, “${question}”, ${where}`).toBe(offered().sentence);
     const answer = embed.root.querySelector('.findings-picture')?.getAttribute('aria-label') ?? '';
     if (!isPrompt) expect(plain(answer.replace(question, '')), `embed, “${question}”, ${where}`).toBe(rule);
+    await sender.click('Image', '.share');
+    const drawn = await imageText(sender);
+    for (const text of [offered().sentence, isPrompt ? '' : rule])
+      expect(drawn, `image, “${question}”, ${where}`).toContain(text.replace(/\s/g, ''));
   }
   await sender.click('Link', '.share');
   await sender.press('Escape');
@@ -194,3 +209,13 @@ test.each(inTurn(SEEDS.slice(0, 4), 3))(
   },
   600_000,
 );
+
+test.each(inTurn(SEEDS, 4))('timed run %i, paused between its stops', async (seed) => {
+  const sender = await visit(await linkTo(timedRun(seed)));
+  const pick = picker(seed);
+  for (const ms of sample([150, 500, 900, 1300], 4)) {
+    sender.dispatch({ type: 'scrubbed', atUs: 1000 * (ms + pick([1, 17, 33, 90])) });
+    await sender.settle();
+    await expectSameForRecipient(sender);
+  }
+});
