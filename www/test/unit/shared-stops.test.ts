@@ -61,7 +61,7 @@ function timedRun(seed: number, header = 'servers 5', moves = 5): string {
 const busyRun = (seed: number): string =>
   timedRun(seed, seed % 2 ? 'servers 41' : 'servers 7', 3).replace(
     'timeout S1',
-    `timeout S1${seed % 2 ? '' : '\n@50ms C3 load 300/s'}`,
+    `timeout S1${seed % 2 ? '' : '\n@50ms load C3 put every 4ms queue 100'}`,
   );
 
 function runWithSteps(seed: number, start: string): string {
