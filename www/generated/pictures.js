@@ -2399,7 +2399,7 @@ isOn: optional("figure", FLAG) },
 	/** A scope for the reader: `S1`, `S1 → S2`, `europe ↔ us`. Empty for all servers and links. */
 	function scopeText(scope) {
 		if (!scope || typeof scope === "string") return scope ?? "";
-		return isLink(scope) ? `${scope.from} → ${scope.to}` : scope.regions.join(" ↔ ");
+		return isLink$1(scope) ? `${scope.from} → ${scope.to}` : scope.regions.join(" ↔ ");
 	}
 	/** What was given for a server, link or rule, or else for all of them. */
 	function givenFor(settings, name, scope = null) {
@@ -2418,10 +2418,10 @@ isOn: optional("figure", FLAG) },
 			maxUs: settingValue(settings, "follower-timer") === "polling" ? minUs + maxUs : maxUs
 		};
 	}
-	var isLink, targetOf$1, indexes, settingValue, isOn, exceptions, partsOf$4, isSameValue;
+	var isLink$1, targetOf$1, indexes, settingValue, isOn, exceptions, partsOf$4, isSameValue;
 	var init_settings$1 = __esmMin((() => {
 		init_settings$2();
-		isLink = (scope) => typeof scope === "object" && scope !== null && "from" in scope;
+		isLink$1 = (scope) => typeof scope === "object" && scope !== null && "from" in scope;
 		/** Tells what a setting is for from all that others are for. */
 		targetOf$1 = ({ name, scope }) => `${name} ${scopeText(scope)}`;
 		indexes = /* @__PURE__ */ new WeakMap();
@@ -4865,7 +4865,7 @@ isOn: optional("figure", FLAG) },
 		sitesOf = ({ servers, clients, settings }, to = " to ") => {
 			const distances = /* @__PURE__ */ new Map();
 			const usual = settingValue(settings, "latency").maxUs;
-			for (const { scope, value } of exceptions(settings, "latency")) if (value.minUs > usual && isLink(scope)) distances.set(`${scope.from} ${scope.to}`, {
+			for (const { scope, value } of exceptions(settings, "latency")) if (value.minUs > usual && isLink$1(scope)) distances.set(`${scope.from} ${scope.to}`, {
 				...scope,
 				...value
 			});
@@ -15148,12 +15148,12 @@ isOn: optional("figure", FLAG) },
 		const inSteps = `${text}\nstart`;
 		return cases.some(({ action }) => !fits(text, action) && fits(inSteps, action)) ? inSteps : text;
 	}
-	var isSetting = (word) => Object.hasOwn(DEFAULTS, word);
+	var isSetting$1 = (word) => Object.hasOwn(DEFAULTS, word);
 	/** The slider shows one value, so all cases have it, even before it is moved. */
 	function sliderValue({ slider }, { servers, settings }) {
 		const [name = "", scope = null] = slider?.setting.split(" ") ?? [];
 		if (name === "servers") return { servers };
-		if (!isSetting(name)) return {};
+		if (!isSetting$1(name)) return {};
 		return {
 			settings: [{
 				name,
@@ -21775,13 +21775,25 @@ ${[...lines, ...below].join("\n")}
 		switchLabel = (rule) => LABELS$1[rule] ?? rule;
 	}));
 	// www/explain/setting-text.ts
-	/** Groups what follows `set` in these lines, such as `drift S1 5000ppm` or `rule one-vote off`, by setting and value. */
+	/** `line` is a change as the trace has it, such as `drift S1 5000ppm` or `off one-vote`. */
+	function changeIn(line) {
+		const [name = "", ...words] = line.split(" ");
+		if (name === "on" || name === "off") return {
+			name: "rule",
+			scopes: words,
+			value: name
+		};
+		return {
+			name,
+			scopes: SCOPE.test(words[0] ?? "") ? words.splice(0, 1) : [],
+			value: words.join(" ")
+		};
+	}
+	/** Joins the lines that give one setting the same value. */
 	function settingChanges(lines) {
 		const changes = /* @__PURE__ */ new Map();
 		for (const line of lines) {
-			const [name = "", ...words] = line.split(" ");
-			const scopes = name === "rule" || SCOPE.test(words[0] ?? "") ? words.splice(0, 1) : [];
-			const value = words.join(" ");
+			const { name, scopes, value } = changeIn(line);
 			const key = name === "rule" ? line : `${name} ${scopes.length} ${value}`;
 			changes.set(key, {
 				name,
@@ -21792,7 +21804,7 @@ ${[...lines, ...below].join("\n")}
 		return [...changes.values()];
 	}
 	function scopePhrase(scope) {
-		if (isServer(scope)) return named$5(scope);
+		if (!isLink(scope)) return named$5(scope);
 		return {
 			type: "printed",
 			words: scope.replace("<->", " ↔ ").replace("->", " → ")
@@ -21804,8 +21816,8 @@ ${[...lines, ...below].join("\n")}
 		const title = phraseOf(settingLabel(name));
 		if (first === void 0) return title;
 		if (name === "rule") return phraseOf("the rule #", phraseOf("“#”", phraseOf(switchLabel(first))));
-		if (scopes.length === 1 && isServer(first)) return phraseOf("#’s #|setting", named$5(first), title);
-		const count = phraseOf(isServer(first) ? "# servers" : "# links", scopes.length);
+		if (scopes.length === 1 && !isLink(first)) return phraseOf("#’s #|setting", named$5(first), title);
+		const count = phraseOf(isLink(first) ? "# links" : "# servers", scopes.length);
 		return phraseOf("# (#)", title, scopes.length > MOST_SCOPES ? count : listOf$1(scopes.map(scopePhrase)));
 	}
 	function valueWords({ name, value }) {
@@ -21814,19 +21826,8 @@ ${[...lines, ...below].join("\n")}
 		const [usual = "", rare] = amountText(value).split(" sometimes ");
 		return rare ? phraseOf("#, sometimes #", usual, rare) : usual;
 	}
-	/** “S3’s disk” or “5 disks”, if this is the change that *Make a disk slow* makes. */
-	function slowDisksOf({ name, scopes, value }) {
-		const ms = Number(/^(\d+)ms$/.exec(value)?.[1]);
-		return name === "fsync" && scopes.length > 0 && 1e3 * ms >= 1e5 ? disksOf(scopes) : null;
-	}
-	/** Without a verb: “S1’s clock drift 50 %”, “PreVote on”, “S3’s disk slow”. */
-	function settingNote(change) {
-		const disks = slowDisksOf(change);
-		return disks ? phraseOf("# slow", disks) : phraseOf("# #", subjectOf$3(change), valueWords(change));
-	}
-	var TITLES, settingName, settingLabel, SCOPE, MOST_SCOPES, amountText, disksOf;
+	var TITLES, settingName, settingLabel, SCOPE, isLink, MOST_SCOPES, amountText, slowsDisk, disksOf, settingNote;
 	var init_setting_text = __esmMin((() => {
-		init_format();
 		init_phrases();
 		init_switch_labels();
 		init_ways_to_read();
@@ -21868,15 +21869,21 @@ ${[...lines, ...below].join("\n")}
 		/** The label of that name. state/figure/wording.ts and state/chinese.ts translate it. */
 		settingLabel = (name) => `${settingName(name)}|setting`;
 		SCOPE = /^S\d+$|->/;
+		isLink = (scope) => scope.includes("->");
 		/** More servers or links than this are counted. */
 		MOST_SCOPES = 3;
 		/** `150ms..152ms` becomes “150–152 ms”, and `5000ppm` “0.5 %”. Nothing is rounded. */
-		amountText = (value) => value.replace(/(\d+)ppm/, (_, ppm) => `${ppm / 1e4}%`).replace(/\b(\d{2,}00)ms/g, (_, ms) => `${ms / 1e3}s`).replace(/\b(\d+)000kB/, "$1MB").replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/\b(\d+)u/g, "$1µ").replace(/\b(\d+)([\p{L}%])/gu, "$1 $2");
+		amountText = (value) => value.replace(/(\d+)ppm/, (_, ppm) => `${ppm / 1e4}%`).replace(/\b(\d+)000kB/, "$1MB").replace(/(\d)([a-z]+)\.\.(?=[\d.]+\2\b)/g, "$1..").replaceAll("..", "–").replace(/\b(\d+)u/g, "$1µ").replace(/\b(\d+)([\p{L}%])/gu, "$1 $2");
+		/** Whether a setting is what *Make a disk slow* sets. */
+		slowsDisk = ({ name, scope, value }) => name === "fsync" && Boolean(scope) && typeof value === "object" && value.minUs >= 1e5;
 		disksOf = (servers) => servers.length === 1 ? phraseOf("#’s disk", named$5(servers[0] ?? "")) : phraseOf("# disks", servers.length);
+		/** Without a verb: “S1’s clock drift 50 %”, “PreVote on”. */
+		settingNote = (change) => phraseOf("# #", subjectOf$3(change), valueWords(change));
 	}));
 	// www/diagrams/timeline/faults.ts
 	init_phrases();
 	init_setting_text();
+	init_settings$2();
 	init_phrase();
 	init_appearance();
 	function isolationTexts(ui, servers) {
@@ -21925,10 +21932,13 @@ ${[...lines, ...below].join("\n")}
 		if (server === null || kind === "configuration") return [said, short];
 		return [...[said, short].map((one) => labelOf$1(ui, "#: #", nameOf$1(ui, server), one)), short];
 	}
+	/** A setting of one server's disk or clock has the mark of a fault. */
+	var isSetting = ({ kind, words }) => kind === "setting" || (words?.phrase ?? "") in DEFAULTS;
 	/** A line such as `set latency S3 50ms` changes several links. Naming only the first would hide the others. */
 	function settingTexts(ui, mark, marks) {
+		if (!ui.appearance) return settingPhrases(marks.filter((other) => other.atUs === mark.atUs && isSetting(other))).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
+		if (mark.kind !== "setting") return markTexts(ui, mark);
 		const others = marks.filter((other) => other !== mark && other.atUs === mark.atUs && other.kind === "setting");
-		if (!ui.appearance) return settingPhrases([mark, ...others]).map((one) => plainText(rendered([one], vocabularyOf(ui), true)));
 		const [full = "", ...shorter] = markTexts(ui, mark);
 		return [others.length > 0 ? labelOf$1(ui, "#, #", full, labelOf$1(ui, "# more", others.length)) : full, ...shorter];
 	}
@@ -21983,7 +21993,7 @@ ${[...lines, ...below].join("\n")}
 				});
 			} else if (kind === "setting") {
 				if (atUs > 0 && !notes.has(atUs)) add(atUs, "plain", settingTexts(ui, mark, marks));
-			} else if ((kind === "disk" || kind === "clockJumped") && !notes.has(atUs)) add(atUs, "warn", markTexts(ui, mark));
+			} else if ((kind === "disk" || kind === "clockJumped") && !notes.has(atUs)) add(atUs, "warn", isSetting(mark) ? settingTexts(ui, mark, marks) : markTexts(ui, mark));
 		}
 		for (const [i, { fromUs, servers }] of data.isolations.entries()) {
 			const before = data.isolations[i - 1];
@@ -32027,7 +32037,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	var isDefault = ({ name, value }) => isSameValue(value, DEFAULTS[name]);
 	/** The words of a setting as the trace has them. */
-	var lineOf$1 = (setting) => setting.name === "rule" ? `rule ${setting.scope} ${setting.value}` : commandText$1({
+	var lineOf$1 = (setting) => commandText$1({
 		type: "set",
 		setting
 	}).replace("set ", "");
@@ -32036,8 +32046,7 @@ ${[...lines, ...below].join("\n")}
 		const [change, other] = settingChanges(settings.map(lineOf$1));
 		if (!change || other) return null;
 		const { name, scopes, value } = change;
-		const slowDisks = slowDisksOf(change);
-		if (slowDisks) return ["make # slow", slowDisks];
+		if (settings.every(slowsDisk)) return ["make # slow", disksOf(scopes)];
 		if (name === "fsync" && scopes.length > 0 && settings.every(isDefault)) return ["make # normal", disksOf(scopes)];
 		if (value === "on" || value === "off") return [`turn ${value} #`, subjectOf$3(change)];
 		return ["set #", phrase$1("# to #", subjectOf$3(change), valueWords(change))];
@@ -37874,7 +37883,7 @@ ${[...lines, ...below].join("\n")}
 		return minUs === maxUs ? duration(minUs) : phraseOf("# to #|range", duration(minUs), duration(maxUs));
 	}
 	function sayChanges(settings, words) {
-		const links = settings.filter(({ name, scope }) => name === "latency" && isLink(scope));
+		const links = settings.filter(({ name, scope }) => name === "latency" && isLink$1(scope));
 		const distance = sayDistance(links);
 		if (distance !== null) return links.length === settings.length ? distance : withNewAside(distance, [phraseOf("more settings changed")]);
 		const [first, second] = TIMES.flatMap(([name, long, short]) => {
@@ -37887,20 +37896,19 @@ ${[...lines, ...below].join("\n")}
 		if (first && settings.length === (second ? 2 : 1)) return narrated(first.long, second?.short ?? null);
 		const changes = settingChanges(words);
 		const [only] = changes;
-		if (only && changes.length === 1) return sayChange(only);
+		if (only && changes.length === 1) return sayChange(only, settings.every(slowsDisk));
 		if (changes.length <= MOST_LISTED$2) return narrated(phraseOf("the settings changed: #", listOf$1(changes.map(settingNote))));
 		return narrated(phraseOf("# settings changed", numberOf$1(changes.length)), first?.long ?? null);
 	}
-	function sayChange(change) {
-		const disks = slowDisksOf(change);
-		if (!disks) return narrated(phraseOf("# is now #|setting", subjectOf$3(change), valueWords(change)));
-		return narrated(phraseOf(verb(change.scopes, "# is now slow", "# are now slow"), disks), phraseOf("fsync time: #", valueWords(change)));
+	function sayChange(change, areDisksSlow) {
+		if (!areDisksSlow) return narrated(phraseOf("# is now #|setting", subjectOf$3(change), valueWords(change)));
+		return narrated(phraseOf(verb(change.scopes, "# is now slow", "# are now slow"), disksOf(change.scopes)), phraseOf("fsync time: #", valueWords(change)));
 	}
 	/** Says a distance between two groups of servers, if that is all that changes. */
 	function sayDistance(settings) {
 		const [us = null, ...rest] = settings.map(({ value }) => typeof value === "object" && value.minUs === value.maxUs && !value.rare ? value.minUs : null);
 		if (us === null || rest.some((other) => other !== us)) return null;
-		const between = settings.map(({ scope }) => scope).filter(isLink).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
+		const between = settings.map(({ scope }) => scope).filter(isLink$1).filter(({ from, to }) => from.startsWith("S") && to.startsWith("S"));
 		const farFrom = (id) => between.filter(({ from }) => from === id).map(({ to }) => to);
 		const others = farFrom(between[0]?.from);
 		const group = farFrom(others[0]);
@@ -40321,7 +40329,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The operations that were open during the stretch, and that the topic can mean. The oldest comes first. */
 	function operationsIn({ session }, { fromUs, toUs, endSeq }, topic) {
-		return session.lanes(fromUs, toUs).ops.filter(({ op, client, seq }) => seq < endSeq && op === (topic.op ?? op) && client === (topic.client ?? client)).sort((a, b) => a.op - b.op);
+		return session.lanes(fromUs, toUs).ops.filter(({ op, client, seq }) => seq < endSeq && op === (topic.op ?? op) && client === (topic.client ?? client)).filter(({ operation }) => topic.write === void 0 || topic.write === operationLabel(operation)).sort((a, b) => a.op - b.op);
 	}
 	/** The entries that were written for an operation, until the end of the stretch. */
 	function entriesOf$1(run, { endSeq }, op) {
@@ -40535,11 +40543,13 @@ ${[...lines, ...below].join("\n")}
 			const servers = values.flatMap((value) => value.type === "server" ? value.words : []);
 			const entries = values.find((value) => "first" in value);
 			const client = values.find((value) => value.type === "client")?.words;
+			const write = values.find((value) => value.type === "command")?.words;
 			for (const [about, labels] of Object.entries(LABELS)) if (labels.includes(label)) topics.push({
 				about,
 				servers,
 				entries,
-				client
+				client,
+				write
 			});
 			topics.push(...topicsOf(parts));
 		}
@@ -41455,6 +41465,7 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_scenario();
 	init_sliced();
+	init_caption();
 	init_format();
 	init_fields();
 	/** With more lines, their reasons would push the story off the first screen. */
@@ -41502,10 +41513,7 @@ ${[...lines, ...below].join("\n")}
 				spokenLines(chosen, noteOf),
 				comment
 			].filter(Boolean).join(" "),
-			quoted: panel && sentence?.text.includes(captionText(ui, panel.caption)) ? {
-				mark: panel.mark,
-				text: labelOf$1(ui, "This is the moment that the answer describes.")
-			} : void 0,
+			quoted: panel && sentence && captionBeside(sentence.text, panel, ui),
 			header(isVaried, home) {
 				if (sentence) return T`<div class="story-answer">${sentenceHtml(sentence)}${ruleHtml(rule, ui, home)}${chosen.length > 0 ? answerLines(chosen, showsReasons) : A$1}</div>`;
 				if (chosen.length === 0 && !comment) return A$1;
@@ -41533,6 +41541,21 @@ ${[...lines, ...below].join("\n")}
 				width,
 				detailsOf: noteOf
 			})
+		};
+	}
+	/** The deciding panel keeps those sentences of its caption that the answer does not repeat. `undefined` if it keeps all. */
+	function captionBeside(answer, { mark, caption }, ui) {
+		const { phrases } = caption;
+		const sentences = phrases ? [...phrases.clauses, ...phrases.asides].map((clause) => captionText(ui, resultCaption({
+			...phrases,
+			clauses: [clause],
+			asides: []
+		}))) : [captionText(ui, caption)];
+		const others = sentences.filter((one) => !answer.includes(one));
+		if (others.length === sentences.length) return void 0;
+		return {
+			mark,
+			text: others.join(" ") || labelOf$1(ui, "This is the moment that the answer describes.")
 		};
 	}
 	/** The lines that `answers` names. `all` are those of the end, and empty if the run has no analysis. */
