@@ -111,7 +111,10 @@ async function imageText(page: DrawnPage): Promise<string> {
   }
   const url = await vi.waitUntil(image, { timeout: 60_000, interval: 1 });
   const texts = decodeURIComponent(url).match(/<text.*?<\/text>/gs) ?? [];
-  return texts.join('').replace(/<.*?>|\s/gs, '');
+  return texts
+    .join('')
+    .replace(/<.*?>|\s/gs, '')
+    .replaceAll('&gt;', '>');
 }
 
 async function ask(page: DrawnPage, question: string): Promise<void> {
@@ -119,17 +122,22 @@ async function ask(page: DrawnPage, question: string): Promise<void> {
   await page.settle();
 }
 
-/** Returns what the sender saw. */
-async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
+function seenBy(sender: DrawnPage): Told {
   const props = propsOf(sender);
   const fact = stageRule(props)?.fact;
   const rule = fact ? ruleSentence(fact, vocabularyOf(props.viewModel.ui)) : '';
-  const seen = { sentence: plain(stageSentence(props)), rule };
+  return { sentence: plain(stageSentence(props)), rule };
+}
+
+/** Returns what the sender saw. */
+async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
+  const seen = seenBy(sender);
+  const { rule } = seen;
   const where = `${sender.text()}\nat ${sender.scene().atUs} µs`;
   await sender.press('s');
   await sender.settle(); // the form loads when it is first drawn
   // The request for a first move says nothing about the run, so there the dialog offers another sentence.
-  const isPrompt = sender.scene().atUs === props.viewModel.scenario.fork?.atUs;
+  const isPrompt = sender.scene().atUs === sender.view().scenario.fork?.atUs;
   function offered(): Told {
     const sentence = plain(field(sender, '#share-answer').value);
     if (!isPrompt) expect(sentence, where).toBe(seen.sentence);
@@ -156,9 +164,8 @@ async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
 }
 
 /** The sender goes from stop to stop, so their narrator has read the run from its start. */
-async function shareEachStop(text: string, every: number): Promise<Told[]> {
-  const link = await linkTo(text);
-  const walker = await visit(link);
+async function shareEachStop(textOrLink: string, every: number): Promise<Told[]> {
+  const walker = await visit(textOrLink.startsWith('#') ? textOrLink : await linkTo(textOrLink));
   walker.dispatch({ type: 'scrubbed', atUs: 0 });
   const told: Told[] = [];
   const presses = [...Array(60).keys()];
@@ -217,5 +224,27 @@ test.each(inTurn(SEEDS, 4))('timed run %i, paused between its stops', async (see
     sender.dispatch({ type: 'scrubbed', atUs: 1000 * (ms + pick([1, 17, 33, 90])) });
     await sender.settle();
     await expectSameForRecipient(sender);
+  }
+});
+
+test.each(inTurn(['leader-crash', 'split-vote', 'stale-read', 'figure-8', 'first-value'], 0))(
+  'the built-in scenario %s',
+  async (name) => {
+    expect(await shareEachStop(`#raft+1/scenario=${name}/view=stage/play=0`, 12)).not.toEqual([]);
+  },
+  600_000,
+);
+
+test('a link from the Chinese stage', async () => {
+  const run = 'raft 1\n@0ms timeout S1\n@100ms C1 put x=1\n@300ms crash leader';
+  const sender = await visit(`${await linkTo(run)}/lang=zh/at=300ms`);
+  for (let stops = 0; stops < 2; stops++) await sender.press('ArrowRight');
+  const seen = seenBy(sender);
+  expect(seen.rule).toContain('多数派');
+  await sender.press('s');
+  await sender.settle();
+  for (const question of ['', '为什么？']) {
+    await ask(sender, question);
+    expect(await received(await toCopy(sender))).toEqual(seen);
   }
 });
