@@ -161,6 +161,7 @@ export const LONG_UNIT_TESTS = [
     'present',
     'puzzle-search',
     'read-reasons',
+    'released-histories',
     'released-links',
     'released-names',
     'replay-walks',

@@ -2,7 +2,8 @@
 
 import { engine } from '../engine/engine.ts';
 import { openingOf } from '../pages/play/opening.ts';
-import { type OpenedLink, openLink } from '../scenario/links.ts';
+import type { LinkReader } from '../panels/what-if/answer-page.ts';
+import { openLink } from '../scenario/links.ts';
 import { frameAttributes } from '../scene/frame-attributes.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { View } from '../scene/scene.ts';
@@ -27,10 +28,9 @@ const VIEW_HEIGHTS: Readonly<Record<View, number>> = {
   stage: 520,
 };
 
-/** The element of frames and answers. An answer's own script has no engine, so it reads its URL through this class. */
-export class PagePlayground extends EmbeddedPlayground {
-  static readonly openLink = async (link: string): Promise<OpenedLink | null> =>
-    openLink(await engine(), link);
+/** The element of frames and answers. */
+class PagePlayground extends EmbeddedPlayground {
+  static readonly openLink: LinkReader['openLink'] = async (link) => openLink(await engine(), link);
 }
 
 export const defineEmbedded = (): void => customElements.define('raft-playground', PagePlayground);

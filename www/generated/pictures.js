@@ -38439,6 +38439,28 @@ ${[...lines, ...below].join("\n")}
 		init_phrases();
 		init_wording();
 	}));
+	// www/explain/steps/own-disk.ts
+	/** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
+	function waitsForOwnDisk({ cluster, script }, { leader, isUnsent }, onDisk, atUs) {
+		const name = serverName(leader);
+		if (onDisk.includes(name) || !cluster.sideOf(name).canCommit) return false;
+		if (isUnsent || settingValue(script.settingsAt(atUs), "storage") === "blocking") return true;
+		return !isMajority$1(cluster.count(onDisk, name)) && isMajority$1(cluster.count([...onDisk, name], name));
+	}
+	var unsynced;
+	var init_own_disk = __esmMin((() => {
+		init_settings$1();
+		init_format();
+		init_quorum();
+		unsynced = ({ leader, index, term }) => ({
+			type: "unsynced",
+			names: [serverName(leader)],
+			entry: {
+				index,
+				term
+			}
+		});
+	}));
 	// www/explain/steps/request-words.ts
 	/** What an operation does, after "to": `write x=1`. */
 	function wish(operation) {
@@ -38477,7 +38499,7 @@ ${[...lines, ...below].join("\n")}
 		const body = event.type === "Sent" && event.packet.type === "Raft" ? event.packet.message.body : null;
 		return body?.type === "AppendEntries" && body.entries.length > 0;
 	}
-	var STREAM_US, STUCK_US, LATE_US, MOST_LISTED$1, Operations, RESULTS, unsynced, waits;
+	var STREAM_US, STUCK_US, LATE_US, MOST_LISTED$1, Operations, RESULTS, waits;
 	var init_operations = __esmMin((() => {
 		init_settings$1();
 		init_t();
@@ -38492,6 +38514,7 @@ ${[...lines, ...below].join("\n")}
 		init_stale_answer();
 		init_stale_sentence();
 		init_wording();
+		init_own_disk();
 		init_request_words();
 		/** Requests that follow each other this quickly are one stream. */
 		STREAM_US = 15e4;
@@ -38853,7 +38876,7 @@ ${[...lines, ...below].join("\n")}
 				const disks = shareOf(sets, "disks");
 				const tooFew = isEven ? phraseOf(verb(labels, "it is on only #", "they are on only #"), disks) : phraseOf("# is on only #", first, disks);
 				const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder)) ? phraseOf("it has retried after a refusal, and is waiting for acknowledgements") : phraseOf("it is waiting for acknowledgements from a majority");
-				const waitsForDisk = this.#waitsForOwnDisk(entry, holders, traceEvent.atUs);
+				const waitsForDisk = waitsForOwnDisk(this.#narration, entry, holders, traceEvent.atUs);
 				let why = isMajority$1(sets) ? unacknowledged : tooFew;
 				if (waitsForDisk) why = phraseOf("it waits for its own disk");
 				this.#narration.tell(traceEvent, "written", labels, () => ({
@@ -38875,14 +38898,6 @@ ${[...lines, ...below].join("\n")}
 						...waitsForDisk ? [unsynced(entry)] : []
 					]
 				}));
-			}
-			/** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
-			#waitsForOwnDisk({ leader, isUnsent }, onDisk, atUs) {
-				const { cluster, script } = this.#narration;
-				const name = serverName(leader);
-				if (onDisk.includes(name) || !cluster.sideOf(name).canCommit) return false;
-				if (isUnsent || settingValue(script.settingsAt(atUs), "storage") === "blocking") return true;
-				return !isMajority$1(cluster.count(onDisk, name)) && isMajority$1(cluster.count([...onDisk, name], name));
 			}
 			#returned(traceEvent, { op, outcome }) {
 				const request = this.#requests.get(op);
@@ -38961,14 +38976,6 @@ ${[...lines, ...below].join("\n")}
 			Failed: "failed",
 			Unknown: "unknown"
 		};
-		unsynced = ({ leader, index, term }) => ({
-			type: "unsynced",
-			names: [serverName(leader)],
-			entry: {
-				index,
-				term
-			}
-		});
 		waits = (client) => ({
 			type: "client",
 			names: [client],

@@ -17,6 +17,7 @@ import { type StaleCause, staleCause } from '../stale-answer.ts';
 import { staleSentence } from '../stale-sentence.ts';
 import { allServersOf, namesOf, numberOf, sentence, shareOf, stateSentence } from '../wording.ts';
 import type { NarrationWriter } from './narration.ts';
+import { unsynced, waitsForOwnDisk } from './own-disk.ts';
 import { answerSentence, labelOf, SEVERAL_RESULTS, wish } from './request-words.ts';
 
 type Of<T extends Event['type']> = Extract<Event, { type: T }>;
@@ -477,7 +478,7 @@ export class Operations {
     const unacknowledged = holders.some((holder) => entry.refusedBy.has(holder))
       ? phraseOf('it has retried after a refusal, and is waiting for acknowledgements')
       : phraseOf('it is waiting for acknowledgements from a majority');
-    const waitsForDisk = this.#waitsForOwnDisk(entry, holders, traceEvent.atUs);
+    const waitsForDisk = waitsForOwnDisk(this.#narration, entry, holders, traceEvent.atUs);
     let why = isMajority(sets) ? unacknowledged : tooFew;
     if (waitsForDisk) why = phraseOf('it waits for its own disk');
     this.#narration.tell(traceEvent, 'written', labels, () => ({
@@ -491,15 +492,6 @@ export class Operations {
         ...(waitsForDisk ? [unsynced(entry)] : []),
       ],
     }));
-  }
-
-  /** Whether the leader's disk is what keeps it from committing an entry that these servers have on disk. */
-  #waitsForOwnDisk({ leader, isUnsent }: OpenEntry, onDisk: readonly string[], atUs: number): boolean {
-    const { cluster, script } = this.#narration;
-    const name = serverName(leader);
-    if (onDisk.includes(name) || !cluster.sideOf(name).canCommit) return false;
-    if (isUnsent || settingValue(script.settingsAt(atUs), 'storage') === 'blocking') return true;
-    return !isMajority(cluster.count(onDisk, name)) && isMajority(cluster.count([...onDisk, name], name));
   }
 
   #returned(traceEvent: TraceEvent, { op, outcome }: Of<'Returned'>): void {
@@ -591,11 +583,5 @@ function sendsEntries(event: Event): boolean {
 }
 
 const RESULTS = { Ok: 'ok', Failed: 'failed', Unknown: 'unknown' } as const;
-
-const unsynced = ({ leader, index, term }: OpenEntry): Claim => ({
-  type: 'unsynced',
-  names: [serverName(leader)],
-  entry: { index, term },
-});
 
 const waits = (client: string): Claim => ({ type: 'client', names: [client], is: 'waiting' });

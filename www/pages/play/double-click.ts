@@ -12,7 +12,9 @@ function meaningAt(target: Element): string | null {
 /** Drops the second click of a double click if it would do something else than the first. The browser decides what a double click is. */
 export function guardDoubleClicks(root: HTMLElement): void {
   let first: string | null = null;
-  function clicked(event: MouseEvent): void {
+  function clicked(event: PointerEvent): void {
+    // People double-click out of habit, but two quick taps are meant as two.
+    if (event.pointerType === 'touch') return;
     const target = event.target as Element;
     if (event.detail === 1) first = meaningAt(target);
     // A switch does the opposite each time, also while it still waits for its code to load.

@@ -1,8 +1,13 @@
 // *What if…?* on an answer's page: hands a press to the element, and keeps the reader's variations in the URL.
 
-import type { PagePlayground } from '../../embed/frame.ts';
 import { type EncodedRun, writeLink } from '../../scenario/link-format.ts';
+import type { OpenedLink } from '../../scenario/links.ts';
 import { whileLoading } from './while-loading.ts';
+
+/** The class of an answer's element has the reader of all links. The answer's own script has no engine for that. */
+export interface LinkReader {
+  readonly openLink: (link: string) => Promise<OpenedLink | null>;
+}
 
 /** `editLink` opens the answer's `story` in the editor, and gets the variations too. */
 export function offerWhatIf(
@@ -37,7 +42,7 @@ export function offerWhatIf(
     if (!/^#raft[+%]/.test(hash)) return;
     const element = await goLive();
     if (!element) return;
-    const { openLink } = element.constructor as typeof PagePlayground;
+    const { openLink } = element.constructor as unknown as LinkReader;
     const [own, opened] = await Promise.all([openLink(writeLink(story)), openLink(hash).catch(() => null)]);
     if (hash !== location.hash) return;
     // The story page reports a damaged link. If the answer has changed since, it shows the text that the reader had.

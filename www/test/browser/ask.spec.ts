@@ -31,18 +31,18 @@ test('on a phone, pasted logs have their answers after three clicks, and an answ
   await expect(page.getByRole('textbox', { name: 'Logs as text' })).toBeFocused();
   await page.keyboard.insertText('(a) 1 2 4\r\n(b) 1 2\r\n(c) 1 2\r\n(d) 1\r\n(e) 1 3\r\n');
   await expect(sentence(page)).toContainText(
-    'Four servers can win the next election. The first entry of S1 is safe. These logs can arise in four terms.',
+    'Four servers can win the next election. The first entry of a is safe. These logs can arise in four terms.',
   );
-  await expect(page.getByRole('rowheader', { name: 'S4: cannot win, votes: S4' })).toBeVisible();
-  await cell(page, 'S2, index 2, term 2, can be lost').click();
+  await expect(page.getByRole('rowheader', { name: 'd: cannot win, votes: d' })).toBeVisible();
+  await cell(page, 'b, index 2, term 2, can be lost').click();
   expect(await collisions(page)).toEqual([]);
   await button(page, 'Show how it is lost').click();
-  await expect(page.getByRole('button', { name: /^S5, / })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^e, / })).toBeVisible();
   await button(page, 'Back to the question').click();
   await expect(sentence(page)).toContainText(
-    'Entry 2 of S2 is on three of five servers, and can still be lost.',
+    'Entry 2 of b is on three of five servers, and can still be lost.',
   );
-  await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13&cell=S2\.2$/);
+  await expect(page).toHaveURL(/\?logs=124\/12\/12\/1\/13\/names:a,b,c,d,e&cell=S2\.2$/);
   await button(page, 'Close').click();
   await expect(scenarioTitle(page)).toHaveText('Five servers');
 });

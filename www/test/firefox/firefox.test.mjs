@@ -20,7 +20,6 @@ import {
   loseWriteMoveByMove,
   offlineFiles,
   STAGE_WITH_LEADER,
-  singleClick,
   useFiveControls,
 } from '../cross-browser.mjs';
 import { browserSuite, CHROMIUM, FIREFOX, launch, Playground, resize, SLOW, until } from './playground.mjs';
@@ -60,7 +59,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     const page = await app.visit(running.server.address + STAGE_WITH_LEADER);
     const tap = async (name) => {
       const { x, y } = await app.centre('button', name);
-      await singleClick({ x, y }, () => page.touchscreen.tap(x, y));
+      await page.touchscreen.tap(x, y);
     };
     for (const press of [(name) => app.click('button', name), tap, (_, key) => app.press(key)]) {
       await useFiveControls(app, press);
