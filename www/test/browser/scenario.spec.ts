@@ -20,15 +20,17 @@ import {
   test,
 } from './page.ts';
 
-test('a refused command is explained', async ({ page }) => {
+test('a refused value is explained at its field', async ({ page }) => {
   await open(page);
   await chooseControls(page, 'Timing');
   await page.getByLabel('Heartbeat', { exact: true }).fill('-5');
   await page.getByLabel('Heartbeat', { exact: true }).press('Enter');
-  await expect(page.getByRole('alert')).toBeVisible();
-  await page.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+  await expect(page.getByRole('alert')).toContainText('instead of “-5”');
+  await expect(page.getByLabel('Heartbeat', { exact: true })).toHaveValue('-5');
+  await page.getByLabel('Heartbeat', { exact: true }).fill('60ms');
+  await page.getByLabel('Heartbeat', { exact: true }).press('Enter');
   await expect(page.getByRole('alert')).toHaveCount(0);
-  await expect(page.getByLabel('Heartbeat', { exact: true })).toHaveValue('50ms');
+  await expect(page.getByRole('button', { name: /^Reset Heartbeat/ })).toBeVisible();
 });
 
 test('changing the number of servers or the seed restarts the scenario', async ({ page }) => {

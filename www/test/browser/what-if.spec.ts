@@ -166,6 +166,7 @@ test('the URL of a variation opens as it arrives in a chat or a mail', async ({ 
     await expect(captions(page), arrived).toContainText(['B crashes', 'The network heals']);
     await expect(page).toHaveURL(/partition\.html#/);
   }
+  expectProblems(page); // the status 404 of the URL with %23
 });
 
 test('a story with times opens on the stage', async ({ page }) => {
