@@ -274,8 +274,6 @@ export default defineConfig(({ mode }) => ({
     hookTimeout: 180_000,
     setupFiles: ['www/test/setup.ts'],
     execArgv: [
-      // Without this flag Node 20 sometimes crashes ("unreachable code") when it discards optimised code that calls WebAssembly.
-      '--no-turbo-inline-js-wasm-calls',
       // Frames are short-lived garbage, which a larger young generation collects less often.
       '--min-semi-space-size=64',
       '--max-semi-space-size=64',

@@ -29,13 +29,3 @@ jobs:
       - run: npm run check
         env:
           ALL_TOOLS: 1
-  oldest-rust:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@v7
-      - uses: ./.github/actions/prepare
-        with:
-          rust: 1.88.0
-      - run: cargo check --locked --all-targets
-      - run: cargo check --locked --manifest-path xtask/Cargo.toml

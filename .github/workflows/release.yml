@@ -47,8 +47,8 @@ jobs:
       matrix:
         # Linux builds on Debian 12, because a program linked on Ubuntu 24.04 can need its newer glibc.
         include:
-          - { os: ubuntu-24.04, container: 'rust:1.95.0-bookworm' }
-          - { os: ubuntu-24.04-arm, container: 'rust:1.95.0-bookworm' }
+          - { os: ubuntu-24.04, container: 'rust:1.100.1-bookworm' }
+          - { os: ubuntu-24.04-arm, container: 'rust:1.100.1-bookworm' }
           - { os: macos-latest }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
@@ -74,7 +74,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           pattern: files*
@@ -93,7 +93,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24 # its npm is newer than 11.5.1, which trusted publishing needs
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: files
@@ -109,7 +109,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - id: auth
         uses: rust-lang/crates-io-auth-action@bbd81622f20ce9e2dd9622e3218b975523e45bbe # v1.0.4
       - run: node scripts/run.mjs release crate

@@ -2,11 +2,10 @@
 
 import { Stop } from './shell.mjs';
 
-/** Stops if Vite does not run on this version of Node. */
+/** Stops if this version of Node is too old. */
 export function requireNode(version = process.versions.node) {
-  const [major, minor] = version.split('.').map(Number);
-  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
-  throw new Stop(`Node ${version} is not supported: install Node 22.12 or newer. Node 20.19 also works.`);
+  if (Number.parseInt(version, 10) >= 26) return;
+  throw new Stop(`Node ${version} is not supported: install Node 26 or newer.`);
 }
 
 /** Stops on Windows, where the programs that these commands start have other names. */

@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path';
 import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { buildStep, digest } from './if-changed.mjs';
-import { cargoFor, requireRust, WASM } from './rust.mjs';
+import { requireRust, requireTarget, WASM } from './rust.mjs';
 import { allSettled, run, Stop, say } from './shell.mjs';
 import { stage } from './stages.mjs';
 
@@ -85,15 +85,15 @@ function xtaskOptions() {
  */
 async function compile(profile, names) {
   requireRust();
-  const { program, args, env } = await cargoFor(WASM);
+  await requireTarget(WASM);
   say(`Compiling ${names.join(', ')} to WebAssembly`);
   /** @type {(modules: string[], ...options: string[]) => Promise<boolean>} */
   const build = async (modules, ...options) => {
     if (modules.length === 0) return true;
     const packages = modules.flatMap((name) => ['--package', name]);
-    const command = ['build', '--profile', profile, ...packages, ...options, '--locked', ...args];
+    const command = ['build', '--profile', profile, ...packages, ...options, '--locked', '--target', WASM];
     const what = modules.includes(ENGINE) ? 'the engine' : 'the modules of the tools';
-    return stage(`Compiling ${what}`, () => run(program, command, env));
+    return stage(`Compiling ${what}`, () => run('cargo', command));
   };
   const small = profile === PUBLISHED.profile && names.includes(ENGINE) ? [ENGINE] : [];
   const others = names.filter((name) => !small.includes(name));

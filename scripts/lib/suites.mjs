@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path';
 import { findWebKit, requireBrowser, tryFirefox } from './browser.mjs';
 import { honest, inWords, one, without } from './counts.mjs';
 import { locked } from './lock.mjs';
-import { BARE, cargoFor } from './rust.mjs';
+import { BARE, requireTarget } from './rust.mjs';
 import { npmBin, run, runAndRead, Stop, say } from './shell.mjs';
 import { stage } from './stages.mjs';
 
@@ -62,10 +62,10 @@ function countRustTests(output) {
 
 /** `raft-core` compiles without the standard library. */
 export async function withoutStd() {
-  const { program, args, env } = await cargoFor(BARE);
+  await requireTarget(BARE);
   say('The core without the standard library');
-  const check = ['check', '--package', 'raft-core', '--no-default-features', '--locked', ...args];
-  return one(await stage('The core without the standard library', () => run(program, check, env)));
+  const check = ['check', '--package', 'raft-core', '--no-default-features', '--locked', '--target', BARE];
+  return one(await stage('The core without the standard library', () => run('cargo', check)));
 }
 
 /**

@@ -8,7 +8,7 @@ import { printTotal } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
 import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
 import { installPackages } from './packages.mjs';
-import { BARE, cargoFor, requireRust, WASM } from './rust.mjs';
+import { requireRust } from './rust.mjs';
 import { allSettled } from './shell.mjs';
 import { chromiumTests, compileRustTests, rustTests, unitTests, withoutStd } from './suites.mjs';
 
@@ -24,7 +24,6 @@ export const SAMPLE_ANSWERS = [
 /** Installs what the tests need, runs them, prints the total, and fails if a test failed. */
 export async function test() {
   requireRust();
-  for (const target of [WASM, BARE]) await cargoFor(target); // a system installs only one package at a time
   // Each step leaves a core idle at times, or waits for the network. So several run at once.
   await allSettled([
     installPackages().then(requireBrowser),

@@ -3,13 +3,13 @@ description: Installs Node and Rust, and restores what earlier runs of the job h
 inputs:
   rust:
     description: The toolchain. It is pinned, so that a new warning or error cannot stop a publication.
-    default: 1.95.0
+    default: 1.100.1
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 24
+        node-version: 26
         cache: npm
     - shell: bash
       env:
