@@ -19,7 +19,7 @@ export default defineConfig({
       testIgnore: 'draft.spec.ts',
       ...(!process.env.SWEEP && { grepInvert: /@slow|@main/ }),
     },
-    // The website with the earlier releases, as it is published.
+    // The website as it is published.
     { name: 'website', testDir: 'www/test/website' },
     // Share's snippets in real site generators, which scripts/lib/generators.mjs installs.
     { name: 'generators', testDir: 'www/test/generators' },

@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { createServer } from 'vite';
 import { benchPuzzle } from './lib/bench-puzzle.mjs';
@@ -18,24 +19,13 @@ const TRIES = 3;
 const SEEKS = 1000;
 const EDITS = 50;
 
-/** With `--programs`, only the programs of users are measured. */
-const only = process.argv.includes('--programs') ? ['--programs'] : [];
-/** With `--reads`, only Compare reads is. */
-const isReadsOnly = process.argv.includes('--reads');
-/** With `--steps`, only the resolving of steps and the retelling of runs are. */
-const isStepsOnly = process.argv.includes('--steps');
-/** With `--history`, only the history in WebAssembly is. */
-const isHistoryOnly = process.argv.includes('--history');
-/** With `--analysis`, only the analysis of a position is. */
-const isAnalysisOnly = process.argv.includes('--analysis');
-/** With `--replays`, only replays of moves are. */
-const isReplaysOnly = process.argv.includes('--replays');
-/** With `--puzzle`, only a move in a puzzle is, on the built page. */
-const isPuzzleOnly = process.argv.includes('--puzzle');
-const hasNative =
-  !isPuzzleOnly && !isReplaysOnly && !isAnalysisOnly && !isReadsOnly && !isStepsOnly && !isHistoryOnly;
+/** Each flag, such as `--steps`, measures only that part. docs/BENCHMARKS.md describes the parts. */
+const PARTS = ['programs', 'reads', 'steps', 'history', 'analysis', 'replays', 'puzzle'];
+const { values: chosen } = parseArgs({ options: Object.fromEntries(PARTS.map((name) => [name, { type: 'boolean' }])) });
+const isAll = Object.keys(chosen).length === 0;
+const hasNative = isAll || chosen.programs;
 
-const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...only];
+const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...(chosen.programs ? ['--programs'] : [])];
 const native = !hasNative
   ? ''
   : execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
@@ -46,16 +36,15 @@ const { memory } = initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') 
 const worker = await import('../www/pkg/raft_worker_wasm.js');
 worker.initSync({ module: readFileSync('www/pkg/raft_worker_wasm_bg.wasm') });
 
-const isAll = hasNative && only.length === 0;
 if (isAll) engine();
-if (isHistoryOnly) history();
-if (isAll || isAnalysisOnly) analysis();
-if (isAll || isStepsOnly) steps();
-if (isAll || isStepsOnly) cases();
-if (isAll || isStepsOnly) retelling();
-if (isAll || isReadsOnly) await fiveReads();
-if (isAll || isReplaysOnly) await benchReplays(row);
-if (isAll || isPuzzleOnly) await benchPuzzle(row);
+if (chosen.history) history();
+if (isAll || chosen.analysis) analysis();
+if (isAll || chosen.steps) steps();
+if (isAll || chosen.steps) cases();
+if (isAll || chosen.steps) retelling();
+if (isAll || chosen.reads) await fiveReads();
+if (isAll || chosen.replays) await benchReplays(row);
+if (isAll || chosen.puzzle) await benchPuzzle(row);
 if (hasNative) await programs();
 
 function engine() {

@@ -10,7 +10,6 @@ import { fuzz } from './lib/fuzz.mjs';
 import { generate } from './lib/generate.mjs';
 import { requireNode, requireUnix } from './lib/machine.mjs';
 import { release } from './lib/release.mjs';
-import { earlierRelease, releases } from './lib/releases.mjs';
 import { run, Stop } from './lib/shell.mjs';
 import { sizeTable } from './lib/size.mjs';
 import { slowTests } from './lib/slow-tests.mjs';
@@ -28,10 +27,6 @@ const commands = {
       await buildAll(PUBLISHED);
       if (!(await run(process.argv[3], process.argv.slice(4)))) process.exitCode = 1;
     }),
-  /** Builds everything into `dist/`, with the earlier releases of the page. */
-  releases: () => usingBuild(PUBLISHED, releases),
-  /** Builds one earlier release, which `releases` then reuses. */
-  'earlier-release': earlierRelease,
   /** Copies `dist/` to `target/deploy/`, and adds the hashed files of the published website in the argument. */
   'prepare-deploy': async () => {
     const [published, ...others] = process.argv.slice(3);
@@ -40,8 +35,7 @@ const commands = {
         'Usage: node scripts/run.mjs prepare-deploy URL-OR-DIRECTORY (of the published website)',
       );
     await usingBuild(PUBLISHED, async () => {
-      // Building here could drop the earlier releases from `dist/` unnoticed.
-      if (!isComplete(PUBLISHED)) throw new Stop('Run `npm run releases` first.');
+      if (!isComplete(PUBLISHED)) throw new Stop('Run `npm run build` first.');
       await prepareDeploy(PUBLISHED.folder, published, DEPLOY_FOLDER);
     });
   },

@@ -33,7 +33,6 @@ const PAGES = {
 };
 const FRAME = new Lazy(() => import('./embed/frame.ts'));
 const DIAGNOSIS = new Lazy(() => import('./pages/play/diagnosis.ts'));
-const ORIGINAL_RUN = new Lazy(() => import('./pages/play/original-run.ts'));
 
 let shown: { readonly name: PageName | null; readonly element: HTMLElement } = {
   name: null,
@@ -77,7 +76,6 @@ helpers.openEditor = async (props, leave) => {
   await page.enterFrom(props, leave);
   await followAddress();
 };
-helpers.originalRun = async (...link) => (await ORIGINAL_RUN.load()).originalRun(...link);
 
 if (import.meta.env.MODE === 'draft')
   modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);

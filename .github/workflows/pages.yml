@@ -24,25 +24,15 @@ jobs:
       pages: read
   test:
     uses: ./.github/workflows/ci.yml
-  earlier:
-    needs: address
-    uses: ./.github/workflows/earlier-releases.yml
-    with:
-      url: ${{ needs.address.outputs.url }}
   build:
-    needs: [address, earlier]
+    needs: address
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: earlier-*
-          merge-multiple: true
-          path: target/releases
       - run: sudo apt-get update && sudo apt-get install --yes hugo
-      - run: npm run test:slow -- website # builds dist/, and opens it below a sub-path
+      - run: npm run test:slow -- hosting # builds dist/, and opens it below a sub-path
         env:
           ALL_TOOLS: 1
           WEBSITE_URL: ${{ needs.address.outputs.url }}

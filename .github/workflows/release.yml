@@ -15,23 +15,13 @@ jobs:
       pages: read
   test:
     uses: ./.github/workflows/ci.yml
-  earlier:
-    needs: address
-    uses: ./.github/workflows/earlier-releases.yml
-    with:
-      url: ${{ needs.address.outputs.url }}
   pack:
-    needs: [address, earlier]
+    needs: address
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
-      - uses: actions/download-artifact@v8
-        with:
-          pattern: earlier-*
-          merge-multiple: true
-          path: target/releases
       - run: node scripts/run.mjs release website
         env:
           WEBSITE_URL: ${{ needs.address.outputs.url }}

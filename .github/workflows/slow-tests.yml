@@ -14,16 +14,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, toolchains, generators, website]
+        part: [browser-sweeps, page-sweeps, rust-sweeps, limits, searches, programs, libraries, fuzz, toolchains, generators, hosting]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # earlier releases are built from the history
       - uses: ./.github/actions/prepare
       - run: sudo apt-get update && sudo apt-get install --yes fonts-wqy-microhei # tests measure Chinese labels
-      - if: matrix.part == 'website'
+      - if: matrix.part == 'hosting'
         run: sudo apt-get install --yes hugo
       - if: matrix.part == 'generators'
         run: sudo apt-get install --yes hugo jekyll

@@ -5,7 +5,6 @@ import { anchorOf, storyTextOf } from '../../www/scenario/answer-file.mjs';
 import { notesHtml, proseHtml } from './answer-prose.mjs';
 import { escaped } from './html.mjs';
 import { editorUrl } from './live-figures.mjs';
-import { withFormerAnchors } from './moved-urls.mjs';
 
 /** @import { DrawnStory } from '../../www/embed/ahead/answer.ts' */
 /** @import { Answer } from './answers.mjs' */
@@ -26,7 +25,7 @@ ${headerHtml(title, trail, proseHtml(lead), editorUrl(text, `questions/${slug}.h
 ${readerModeImage(slug, story?.alt ?? title)}
 <div id="stills">${story?.html ?? ''}</div>
 </div>
-${withFormerAnchors(notesHtml(answer), `questions/${slug}.md`)}
+${notesHtml(answer)}
 <nav class="further" aria-label="Further reading">${links.map(linkGroupHtml).join('\n')}</nav>
 </main>`;
 }

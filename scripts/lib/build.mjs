@@ -98,8 +98,6 @@ export async function buildPage({ folder, mode }) {
   await buildStep('packages', `${folder}/.stamp`, digest(PAGE, WEBSITE), async () => {
     await installPagePackages(); // another command may have been interrupted while it replaced them
     await bundle('the page', mode, folder);
-    mkdirSync(`${folder}/releases`, { recursive: true });
-    writeFileSync(`${folder}/releases/versions.txt`, ''); // `npm run releases` fills this list
   });
 }
 

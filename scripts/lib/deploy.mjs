@@ -23,6 +23,9 @@ const HASHED_FILE = /^(embed\/)?assets\/[\w-][\w.-]*$/;
 /** A build has less than 10 MB of hashed files, and this many outlast any cache, even on a day of many deploys. */
 export const KEPT_BUILDS = 10;
 
+/** The limit of GitHub Pages. */
+const MAX_MEGABYTES = 1000;
+
 /**
  * Copies a build to `output`, and adds the hashed files of the earlier builds from the website that it will replace.
  *
@@ -30,7 +33,7 @@ export const KEPT_BUILDS = 10;
  * @param {string} published the URL or the folder of the current website. Before the first deploy, it has no files.
  * @param {string} output
  */
-export async function prepareDeploy(built, published, output) {
+export async function prepareDeploy(built, published, output, maxMegabytes = MAX_MEGABYTES) {
   const isUrl = /^https?:\/\//.test(published);
   if (!isUrl && resolve(published) === resolve(output))
     throw new Stop(`${output} is about to be replaced: name the website that is published.`);
@@ -52,6 +55,13 @@ export async function prepareDeploy(built, published, output) {
   const missing = await copyFiles(kept.flat(), read, output);
   const found = kept.map((files) => files.filter((file) => !missing.has(file)));
   writeFileSync(join(output, LIST), JSON.stringify([current, ...found]));
+  const megabytes = bytesIn(output) / 1e6;
+  if (megabytes > maxMegabytes) {
+    rmSync(output, { recursive: true });
+    throw new Stop(
+      `The website would have ${Math.ceil(megabytes)} MB, and GitHub Pages takes at most ${maxMegabytes} MB. Name an empty directory to drop the files of earlier builds.`,
+    );
+  }
   if (missing.size > 0) say(`${published} lacks ${missing.size} of the files that it lists`);
   say(`${output}/ is ready to upload. Files kept from earlier builds: ${found.flat().length}`);
 }
@@ -70,6 +80,14 @@ function keptBuilds(builds) {
     if (own.length > 0) kept.push(own);
   }
   return kept.slice(0, 1 + KEPT_BUILDS);
+}
+
+/** @type {(folder: string) => number} */
+function bytesIn(folder) {
+  let bytes = 0;
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) bytes += statSync(join(entry.parentPath, entry.name)).size;
+  return bytes;
 }
 
 /** @type {(site: string) => string[]} */

@@ -11,7 +11,6 @@ import { highlighted } from './highlight.mjs';
 import { escaped, GENERAL_PREVIEW, htmlPage, summary, upFrom } from './html.mjs';
 import { editorUrl, figuresHead, liveFigure, runUrl } from './live-figures.mjs';
 import { writeLlmsIndex } from './llms-index.mjs';
-import { MOVED, withFormerAnchors } from './moved-urls.mjs';
 import { NOTICES_FILE } from './notices.mjs';
 import { withReferenceTables } from './reference-tables.mjs';
 import { addThumbnails } from './thumbnails.mjs';
@@ -90,7 +89,7 @@ export async function writeDocs(site, address, prerenderer) {
     const body = `<div class="docs" data-site="${upFrom(path)}" data-url="${escaped(url)}">
 <main class="text${source === STEPS ? ' steps' : ''}">
 <a class="to-pages" href="#pages">All pages of the docs</a>
-${withFormerAnchors(withOutline(html, texts.get(source)), source)}</main>
+${withOutline(html, texts.get(source))}</main>
 ${navigation(pages, path)}
 <script type="module" src="${relative(path, SCRIPT)}"></script>
 </div>`;
@@ -108,34 +107,7 @@ ${navigation(pages, path)}
   );
   await bundleScript(site, 'www/start/manual.ts', { entryFileNames: SCRIPT });
   await bundleScript(site, 'www/shell/offline-button.ts', { entryFileNames: 'docs/offline.js' });
-  writeRedirects(site, address);
   return written;
-}
-
-/** A static host cannot redirect. A refresh would lose the anchor, so it is only for readers without scripts. */
-function writeRedirects(site, address) {
-  const script = 'docs/moved.js';
-  writeFileSync(
-    `${site}/${script}`,
-    `const link = document.querySelector('main a');
-if (location.hash) link.hash = location.hash;
-location.replace(link.href);
-`,
-  );
-  for (const [path, target] of Object.entries(MOVED)) {
-    const page = {
-      title: `Moved: ${basename(path, '.html')} · Docs`,
-      description: 'This page is now part of another page of the docs.',
-      path,
-      canonical: `${dirname(path)}/${target}`,
-      ...GENERAL_PREVIEW,
-      head: `<script type="module" src="${relative(path, script)}"></script>
-    <noscript><meta http-equiv="refresh" content="0; url=${target}" /></noscript>`,
-      body: `<main class="text"><h1>This page has moved</h1><p><a href="${target}">Go to its new place</a></p></main>`,
-      current: 'docs',
-    };
-    writeFileSync(`${site}/${path}`, htmlPage(page, address?.homepage));
-  }
 }
 
 /** The pages of the sidebar, and all others in `docs/`. */

@@ -5,7 +5,6 @@ import { Marked } from 'marked';
 import { articleText } from './article-text.mjs';
 import { escaped, GENERAL_PREVIEW, htmlPage, upFrom } from './html.mjs';
 import { FIGURE_STYLES, figuresHead, liveFigure } from './live-figures.mjs';
-import { withFormerAnchors } from './moved-urls.mjs';
 
 export const EDITIONS = [
   {
@@ -87,7 +86,7 @@ async function articleHtml(page, contentsTitle, prerenderer) {
     });
   const sections = tokens.filter((token) => token.type === 'heading' && token.depth === 2);
   tokens.splice(tokens.indexOf(sections[0]), 0, { type: 'html', text: contents(contentsTitle, sections) });
-  return withFormerAnchors(marked.parser(tokens), page.source);
+  return marked.parser(tokens);
 }
 
 function contents(title, sections) {

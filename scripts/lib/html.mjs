@@ -1,10 +1,9 @@
 // The parts that all pages around the playground share.
 
+import { escapeHtml as escaped } from '../../www/scenario/escape-html.ts';
 import { bar } from './bar.mjs';
 
-/** Text as HTML. */
-export const escaped = (text) =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+export { escaped };
 
 const ICON = `<link rel="icon" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E%3Cg fill='%231f5fbf'%3E%3Ccircle cx='16' cy='6' r='5'/%3E%3Ccircle cx='6' cy='23' r='4'/%3E%3Ccircle cx='26' cy='23' r='4'/%3E%3C/g%3E%3C/svg%3E" />`;
 
@@ -63,11 +62,11 @@ const canonicalLink = (path, address) =>
 /**
  * A page below `start/` or `docs/`.
  *
- * @param {{ title: string, description: string, path: string, picture: string, pictureAlt: string, body: string, current?: string, head?: string, lang?: string, canonical?: string }} page `current` is its name in the bar. A page that only forwards has its target's path as `canonical`.
+ * @param {{ title: string, description: string, path: string, picture: string, pictureAlt: string, body: string, current?: string, head?: string, lang?: string }} page `current` is its name in the bar.
  * @param {string | undefined} address of the website
  */
 export function htmlPage(
-  { title, description, path, picture, pictureAlt, body, current, head = '', lang = 'en', canonical = path },
+  { title, description, path, picture, pictureAlt, body, current, head = '', lang = 'en' },
   address,
 ) {
   const up = upFrom(path);
@@ -79,7 +78,7 @@ export function htmlPage(
     <meta name="description" content="${escaped(description)}" />
     <meta name="color-scheme" content="light dark" />
     <title>${escaped(title)} · Raft Playground</title>
-    ${canonicalLink(canonical, address)}
+    ${canonicalLink(path, address)}
     ${ICON}
     <link rel="stylesheet" href="${up}start/start.css" />
     ${head}

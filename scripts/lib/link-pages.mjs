@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { marked } from 'marked';
 import { lessons, scenarioGroups } from './catalog.mjs';
-import { escaped, GENERAL_PREVIEW, htmlPage, summary, upFrom } from './html.mjs';
+import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { HEIGHT, openEngine, pngOf, runToDraw, svgOf, WIDTH } from './run-picture.mjs';
 
 /** The pages of the playground that are neither a lesson nor a scenario. docs/gallery/links has their pictures. */
@@ -57,10 +57,7 @@ export async function writeLinkPages(site, address) {
   for (const part of PARTS) write(partPage(part));
   for (const { entries } of scenarioGroups())
     for (const { name, title } of entries) {
-      if (name.startsWith('broken/')) {
-        write(forwardingPage(name, title));
-        continue;
-      }
+      if (name.startsWith('broken/')) continue; // the rule's answer is its page
       const text = readFileSync(`scenarios/${name}.raft`, 'utf8');
       await draw(name, title, text);
       write(scenarioPage(name, title, text));
@@ -83,22 +80,6 @@ function partPage({ name, title, text }) {
   );
   const pictureAlt = `A screenshot of the page “${title}”.`;
   return { title, description: text, path: `start/${name}.html`, picture, pictureAlt, body };
-}
-
-/** A rule's answer has replaced the page of its broken scenario. A static host cannot redirect. */
-function forwardingPage(name, title) {
-  const path = `start/scenarios/${name}.html`;
-  const canonical = `${name.replace('broken/', 'questions/')}.html`;
-  const target = upFrom(path) + canonical;
-  return {
-    title,
-    description: 'Why Raft needs this rule, and what goes wrong without it.',
-    path,
-    canonical,
-    ...GENERAL_PREVIEW,
-    head: `<meta http-equiv="refresh" content="0; url=${target}" />`,
-    body: `<main class="text"><h1>This page has moved</h1><p><a href="${target}">Go to its new place</a></p></main>`,
-  };
 }
 
 function scenarioPage(name, title, scenario) {

@@ -13,7 +13,6 @@ const FOLDER = '.locks';
 const LOCKS = {
   queue: 'is next to use www/pkg',
   output: 'uses another build of the page',
-  releases: 'builds the earlier releases',
   'debug-tests': 'runs the Rust tests',
   'optimised-tests': 'runs the optimised Rust tests',
   vitest: 'runs the unit tests',

@@ -45,7 +45,7 @@ export const urlReader = (site, list) => async (path) => {
     if (response.status === 404) return null;
     // Some hosts answer a missing file with their home page. In place of the list, that is reported as a wrong address.
     const isPage = response.headers.get('Content-Type')?.startsWith('text/html');
-    if (response.ok) return isPage && path !== list && !path.endsWith('.html') ? null : content;
+    if (response.ok) return isPage && path !== list ? null : content;
     throw new Error(`status ${response.status}`);
   } catch (error) {
     // To go on would delete files that open pages need.

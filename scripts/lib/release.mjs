@@ -4,13 +4,12 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { machine, type } from 'node:os';
-import { usingBuild } from './build.mjs';
+import { buildAll, usingBuild } from './build.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { cargoTarget } from './cargo-target.mjs';
 import { NOTICES_FILE, noticesText, programNotices } from './notices.mjs';
 import { installPackages } from './packages.mjs';
 import { gitHubAddress } from './project-address.mjs';
-import { releases } from './releases.mjs';
 import { ask, run, Stop, say } from './shell.mjs';
 
 /** The files of a release are written here. */
@@ -67,12 +66,12 @@ export const notesOf = (version, changelog) =>
     .trim();
 
 /**
- * Packs the website with the earlier releases, and the npm package.
+ * Packs the website and the npm package.
  *
  * @param {Release} release
  */
 async function website({ version }) {
-  await releases();
+  await buildAll(PUBLISHED);
   await archive(`${PACKAGE}-website`, '.', ['dist']);
   await must('npm', ['pack', './dist/embed', '--pack-destination', FILES]);
   writeChecksum(`${PACKAGE}-${version}.tgz`);

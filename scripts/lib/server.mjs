@@ -1,9 +1,7 @@
 // A static file server that only this machine can reach.
 
 import { spawn } from 'node:child_process';
-import { createReadStream, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, resolve, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { notFoundPage } from './html.mjs';
 import { Stop, which } from './shell.mjs';
@@ -11,20 +9,7 @@ import { Stop, which } from './shell.mjs';
 const HOST = '127.0.0.1';
 const FIRST_PORT = 4173;
 
-const TYPES = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.mjs': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.txt': 'text/plain; charset=utf-8',
-  '.md': 'text/markdown; charset=utf-8',
-  '.json': 'application/json',
-  '.svg': 'image/svg+xml',
-  '.gif': 'image/gif',
-  '.png': 'image/png',
-  '.bin': 'application/octet-stream',
-  '.wasm': 'application/wasm', // with another type browsers do not compile it during the download
-};
+const HTML = { 'Content-Type': 'text/html; charset=utf-8' };
 
 /**
  * Serves a folder and prints the address.
@@ -37,11 +22,18 @@ const TYPES = {
  * @returns {Promise<{ address: string, close: () => void }>}
  */
 export async function serve(folder, port, headers = {}, builtBy = () => undefined) {
+  const { default: send } = await import('send'); // `npm start` imports this file before it installs the packages
   const server = createServer(async (request, response) => {
-    const step = builtBy(request.url.replace(/\?.*/, ''));
+    const path = request.url.replace(/\?.*/, '');
+    const step = builtBy(path);
     if (step !== undefined && !(await waitFor(step, request, response))) return;
     const result = await step;
-    answer(resolve(typeof result === 'string' ? result : folder), headers, request, response);
+    const more = typeof headers === 'function' ? headers(request.url) : headers;
+    // A build can replace a file at any time, so browsers must not keep it.
+    send(request, path, { root: typeof result === 'string' ? result : folder, etag: false, lastModified: false })
+      .on('headers', () => response.setHeaders(new Headers({ 'Cache-Control': 'no-cache', ...more })))
+      .on('error', () => (response.headersSent ? response.destroy() : response.writeHead(404, HTML).end(notFoundPage())))
+      .pipe(response);
   });
   const address = await (port === undefined ? listenNear(server, FIRST_PORT) : listenAt(server, port));
   console.log(`\nRaft Playground is at ${address} (Ctrl-C to stop)`);
@@ -78,36 +70,10 @@ async function waitFor(step, request, response) {
     () => 'failed',
   );
   const state = await (waits ? outcome : Promise.race([outcome, setImmediate('building')]));
-  if (state === 'building') response.writeHead(202, { 'Content-Type': TYPES['.html'] }).end(NOT_READY);
+  if (state === 'building') response.writeHead(202, HTML).end(NOT_READY);
   if (state === 'failed')
-    response.writeHead(500, { 'Content-Type': TYPES['.txt'] }).end('The build failed: see the terminal.');
+    response.writeHead(500, { 'Content-Type': 'text/plain' }).end('The build failed: see the terminal.');
   return state === 'built';
-}
-
-function answer(folder, headers, request, response) {
-  const file = locate(folder, request.url);
-  if (!file) {
-    response.writeHead(404, { 'Content-Type': TYPES['.html'] }).end(notFoundPage());
-    return;
-  }
-  const type = TYPES[extname(file)] ?? 'application/octet-stream';
-  const more = typeof headers === 'function' ? headers(request.url) : headers;
-  response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-cache', ...more });
-  // A build can delete the file at any time.
-  createReadStream(file)
-    .on('error', () => response.destroy())
-    .pipe(response);
-}
-
-function locate(folder, url) {
-  try {
-    const { pathname } = new URL(url, `http://${HOST}`);
-    const path = join(folder, decodeURIComponent(pathname));
-    const file = pathname.endsWith('/') ? join(path, 'index.html') : path;
-    return file.startsWith(folder + sep) && statSync(file).isFile() ? file : undefined;
-  } catch {
-    return undefined; // no such file, or an invalid address
-  }
 }
 
 async function listenAt(server, wish) {

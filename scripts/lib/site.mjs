@@ -7,7 +7,6 @@ import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { canonicalUrl, notFoundPage } from './html.mjs';
 import { writeLinkPages } from './link-pages.mjs';
-import { onlyForwards } from './moved-urls.mjs';
 import { projectAddress } from './project-address.mjs';
 import { writeSearch } from './search-index.mjs';
 
@@ -34,7 +33,7 @@ export async function writeSite(site, address = projectAddress(), prerenderer = 
 function writeSitemap(site, homepage) {
   const pages = ['start', 'docs'].flatMap((folder) =>
     readdirSync(`${site}/${folder}`, { recursive: true })
-      .filter((name) => name.endsWith('.html') && !onlyForwards(`${folder}/${name}`))
+      .filter((name) => name.endsWith('.html'))
       .sort()
       .map((name) => `${folder}/${name}`),
   );
@@ -44,7 +43,7 @@ function writeSitemap(site, homepage) {
     `${site}/sitemap.xml`,
     `<?xml version="1.0" encoding="UTF-8"?>\n<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${addresses.join('\n')}\n</urlset>\n`,
   );
-  // Crawlers read this file only at the root of a host. It must allow the earlier releases, or they would not see their `noindex`.
+  // Crawlers read this file only at the root of a host.
   if (new URL(homepage).pathname === '/')
     writeFileSync(`${site}/robots.txt`, `User-agent: *\nAllow: /\nSitemap: ${homepage}sitemap.xml\n`);
 }

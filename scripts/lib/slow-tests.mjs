@@ -9,7 +9,6 @@ import { sameAsNative } from './determinism.mjs';
 import { fuzzFor } from './fuzz.mjs';
 import { installGenerators } from './generators.mjs';
 import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
-import { releases } from './releases.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, run, Stop, say, secondsSince } from './shell.mjs';
 import {
@@ -65,11 +64,6 @@ const PARTS = {
   hosting: () =>
     usingBuild(PUBLISHED, async () => {
       await buildAll(PUBLISHED);
-      return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
-    }),
-  website: () =>
-    usingBuild(PUBLISHED, async () => {
-      await releases();
       return [await chromiumTests('website', { SITE: PUBLISHED.folder })];
     }),
 };

@@ -60,11 +60,11 @@ function countRustTests(output) {
   return { passed: count('ok'), failed: failures.length, skipped: count('ignored'), failures };
 }
 
-/** `raft-core` compiles without the standard library. */
+/** The core compiles without the standard library. */
 export async function withoutStd() {
   await requireTarget(BARE);
   say('The core without the standard library');
-  const check = ['check', '--package', 'raft-core', '--no-default-features', '--locked', '--target', BARE];
+  const check = ['check', '--package', 'raft-playground-core', '--no-default-features', '--locked', '--target', BARE];
   return one(await stage('The core without the standard library', () => run('cargo', check)));
 }
 

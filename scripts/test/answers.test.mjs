@@ -113,12 +113,6 @@ test('a follow-up question has an anchor, keywords and links', () => {
   expect(notesHtml(answer)).toMatch(/id="isnt-1-2".*1 &lt; 2.*href="terms.html#why"/s);
 });
 
-test('a reworded follow-up question keeps its former anchor', () => {
-  const answer = answers.find(({ slug }) => slug === 'indexes');
-  const html = answerHtml(answer, undefined, [], { headerHtml: () => '' });
-  expect(html).toMatch(/-stands-still"><\/a><section [^>]*-is-stuck"/);
-});
-
 test.each([
   ['## Why\n\nSo.', 'mine.md, at "## Why": expected a question mark'],
   ['## Why?\n<!-- keywords: so -->', 'and an answer'],

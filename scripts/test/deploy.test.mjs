@@ -1,18 +1,13 @@
 // What a deploy keeps of the website that it replaces. www/test/website/deploy.spec.ts opens such a website in a browser.
 
-import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { KEPT_BUILDS, prepareDeploy } from '../lib/deploy.mjs';
 import { projectAddress } from '../lib/project-address.mjs';
-import { writeReleaseCopy } from '../lib/release-copy.mjs';
-import { buildOrDownload } from '../lib/releases.mjs';
 import { serve } from '../lib/server.mjs';
-import { Stop } from '../lib/shell.mjs';
 
 let root;
 const at = (path) => join(root, path);
@@ -127,57 +122,13 @@ test('a host that fails stops the deploy', async () => {
   }
 });
 
-const COPY = 'host/raft/releases/0.1.0';
-
-/** Publishes a release. Returns a function that gets it again, although it no longer builds. */
-async function publishRelease() {
-  build('old', 1);
-  writeFileSync(at('old/index.html'), '<title>Old</title><link rel="canonical" href="/" />');
-  writeFileSync(at('old/.stamp'), '');
-  writeReleaseCopy(at('old'), at(COPY), 'abc');
-  rmSync(at(`${COPY}/.stamp`)); // as GitHub Pages does
-  const { address, close } = await serve(at('host'), '0');
-  onTestFinished(close);
-  const fail = () => Promise.reject(new Stop('It does not build.'));
-  return () => buildOrDownload({ name: '0.1.0', commit: 'abc' }, at('again'), `${address}raft/`, fail);
-}
-
-test('a release that no longer builds comes from the website, and stays out of search engines', async () => {
-  const getRelease = await publishRelease();
-  await getRelease();
-  writeReleaseCopy(at('again'), at('next'), 'abc');
-  expect(readFileSync(at('next/index.html'), 'utf8')).toBe(
-    '<meta name="robots" content="noindex" /><title>Old</title>',
+test('a website that outgrows its host is not left ready to upload', async () => {
+  build('dist', 1);
+  writeFileSync(at('dist/assets/large.js'), Buffer.alloc(1_500_000));
+  await expect(prepareDeploy(at('dist'), at('host/raft'), at('next'), 1)).rejects.toThrow(
+    'would have 2 MB, and GitHub Pages takes at most 1 MB',
   );
-  for (const file of ['index.html', 'release-files.json', 'embed/assets/part-1.js'])
-    expect(readFileSync(at(`next/${file}`))).toEqual(readFileSync(at(`${COPY}/${file}`)));
-});
-
-test.each([
-  [{ commit: 'abc', files: ['index.html', 'gone.js'] }, 'lacks gone.js'],
-  [{ commit: 'abc', files: ['index.html', '../index.html'] }, 'no valid'],
-  [{ commit: 'other', files: ['index.html'] }, 'no valid'],
-  [null, 'no valid'],
-])('the published copy %j of a release is refused', async (list, reason) => {
-  const getRelease = await publishRelease();
-  writeFileSync(at(`${COPY}/release-files.json`), JSON.stringify(list));
-  await expect(getRelease()).rejects.toThrow(reason);
-});
-
-test('a release that does not build is left out with a warning, unless the website may have it', async () => {
-  mkdirSync(at('clone'));
-  cpSync('scripts', at('clone/scripts'), { recursive: true }); // without the history, no release builds
-  cpSync('package.json', at('clone/package.json'));
-  const { address, close } = await serve(at('host'), '0');
-  onTestFinished(close);
-  const buildEarlier = () =>
-    promisify(execFile)(process.execPath, ['scripts/run.mjs', 'earlier-release', '0.1.0'], {
-      cwd: at('clone'),
-      env: { ...process.env, WEBSITE_URL: `${address}raft/` },
-    });
-  expect((await buildEarlier()).stderr).toContain('Release 0.1.0 is left out');
-  close();
-  await expect(buildEarlier()).rejects.toThrow('could not be downloaded');
+  expect(readdirSync(root)).not.toContain('next');
 });
 
 test.each([

@@ -26,9 +26,9 @@ test.each([
 
 // `npm run test:slow -- builds` runs this. The draft's page is never published, and has no notices.
 test.runIf(SITE === PUBLISHED.folder)('the website has a notice for each library of the page', () => {
-  // Vite and marked only build the website.
-  const { vite: _vite, marked: _marked, ...libraries } = JSON.parse(read('www/package.json')).devDependencies;
-  const names = [...Object.keys(libraries), ...ELEMENT, ...PROGRAMS, 'workbox-precaching'];
+  const tools = ['vite', 'marked', 'send']; // they only build and serve the website
+  const packages = Object.keys(JSON.parse(read('www/package.json')).devDependencies);
+  const names = [...packages.filter((name) => !tools.includes(name)), ...ELEMENT, ...PROGRAMS, 'workbox-precaching'];
   expect(missing(read(`${SITE}/${NOTICES_FILE}`), names)).toEqual([]);
 });
 

@@ -15,7 +15,6 @@ import { readAnswers } from '../lib/answers.mjs';
 import { CONTENTS } from '../lib/docs-contents.mjs';
 import { highlighted } from '../lib/highlight.mjs';
 import { escaped, GENERAL_PREVIEW, summary, withPreview } from '../lib/html.mjs';
-import { onlyForwards, withFormerAnchors } from '../lib/moved-urls.mjs';
 import { loadDrawer, writeQuestions } from '../lib/question-pages.mjs';
 import { writeSite } from '../lib/site.mjs';
 
@@ -73,8 +72,8 @@ function pagesOf(site) {
 }
 
 const addressesIn = (html) =>
-  [...html.matchAll(/<[^>]*?\s(?:href|src|srcset|data-moved)="[^>]*>/g)].flatMap(([tag]) =>
-    [...tag.matchAll(/\s(?:href|src|srcset|data-moved)="([^"]*)"/g)].map(([, address]) =>
+  [...html.matchAll(/<[^>]*?\s(?:href|src|srcset)="[^>]*>/g)].flatMap(([tag]) =>
+    [...tag.matchAll(/\s(?:href|src|srcset)="([^"]*)"/g)].map(([, address]) =>
       address.replaceAll('&amp;', '&'),
     ),
   );
@@ -251,10 +250,6 @@ test('the manual links to today’s anchors, because GitHub has no others', () =
   expect(dead).toEqual([]);
 });
 
-test('the build fails if a former anchor loses its heading', () => {
-  expect(() => withFormerAnchors('<h2 id="other">', 'docs/SCENE.md')).toThrow('has no #fields');
-});
-
 test('the docs begin with the page, not with a command to install it', () => {
   const first = readFileSync(join(sites.elsewhere, 'docs/index.html'), 'utf8');
   expect(first).toContain('<h1>Start here</h1>');
@@ -267,17 +262,6 @@ test('the sidebar lists every page of the manual', () => {
   const listed = Object.values(CONTENTS).flatMap(Object.keys);
   const files = readdirSync('docs', { recursive: true }).filter((name) => /^(?!decisions).*\.md$/.test(name));
   expect(files.filter((name) => !listed.includes(`docs/${name}`))).toEqual([]);
-});
-
-test('each published page of the manual still has its anchors', () => {
-  const lines = readFileSync('scripts/test/published-anchors.txt', 'utf8').match(/^[^#\n].*/gm);
-  const urls = lines.flatMap((line) => {
-    const [page, ...ids] = line.split(' ');
-    return [page, ...ids.map((id) => `${page}#${id}`)];
-  });
-  expect(urls).toContain('scenario.html#details-of-steps');
-  const dead = urls.filter((url) => problem(sites.published, 'docs/index.html', url));
-  expect(dead, 'Add them to scripts/lib/moved-urls.mjs').toEqual([]);
 });
 
 test('each released answer still has its page', () => {
@@ -367,7 +351,6 @@ test('search engines find all pages of a website whose address is known', () => 
   const sitemap = readFileSync(join(sites.published, 'sitemap.xml'), 'utf8');
   const listed = [...sitemap.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
   const pages = pagesOf(sites.published)
-    .filter(({ path }) => !onlyForwards(path))
     .map(({ path }) => ADDRESS.homepage + path.replace(/(?<=\/)index\.html$/, ''));
   expect(listed.sort()).toEqual([ADDRESS.homepage, ...pages].sort());
   const canonical = pagesOf(sites.published).map(({ html }) => /"canonical" href="(.*?)"/.exec(html)?.[1]);

@@ -1,6 +1,6 @@
 // A job must not pass without doing its work.
 
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -31,14 +31,6 @@ test('an upload without files fails', () => {
 
 test('the output of a command is assigned first, because the shell ignores its failure within an argument', () => {
   for (const { name, text } of JOBS) expect(text, name).not.toMatch(/(?<!^ +\w+=)\$\(/m);
-});
-
-test('a job that publishes the earlier releases gets them from one job each', () => {
-  expectOfJobs(/(test:slow --|release) website/, 'pattern: earlier-*');
-  const listed = JSON.parse(execFileSync(process.execPath, ['scripts/run.mjs', 'earlier-release', '--list']));
-  const commits = Object.values(JSON.parse(readFileSync('scripts/releases.json', 'utf8'))).flat();
-  expect(listed.map(({ commit }) => commit)).toEqual(commits);
-  expect(new Set(listed.map(({ inputs }) => inputs)).size).toBe(commits.length);
 });
 
 test.each([

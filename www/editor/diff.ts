@@ -1,5 +1,7 @@
 // Compares texts by lines, and merges the changes that two texts make to a third.
 
+import { diffArrays } from 'diff';
+
 /** A change: `lines` replace the lines from index `from` up to, but not including, index `to`. */
 export interface Hunk {
   readonly from: number;
@@ -7,47 +9,23 @@ export interface Hunk {
   readonly lines: readonly string[];
 }
 
-/** The maximum number of pairs of lines to compare. Longer texts count as changed completely, from the first to the last difference. */
-const MOST_PAIRS = 4_000_000;
+/** Texts that differ in more lines count as changed completely, because comparing them would take seconds. */
+const MOST_CHANGES = 2000;
 
 /** The smallest changes, in order, that turn the lines `before` into the lines `after`. */
 export function diffLines(before: readonly string[], after: readonly string[]): Hunk[] {
-  let start = 0;
-  while (start < before.length && start < after.length && before[start] === after[start]) start += 1;
-  let [beforeEnd, afterEnd] = [before.length, after.length];
-  while (beforeEnd > start && afterEnd > start && before[beforeEnd - 1] === after[afterEnd - 1]) {
-    beforeEnd -= 1;
-    afterEnd -= 1;
+  const changes = diffArrays([...before], [...after], { maxEditLength: MOST_CHANGES });
+  if (!changes) return [{ from: 0, to: before.length, lines: after }];
+  const hunks: Hunk[] = [];
+  let at = 0;
+  for (const { added, removed, count, value } of changes) {
+    const from = at;
+    if (!added) at += count;
+    if (!added && !removed) continue;
+    const begun = hunks.at(-1)?.to === from ? hunks.pop() : undefined;
+    hunks.push({ from: begun?.from ?? from, to: at, lines: added ? value : (begun?.lines ?? []) });
   }
-  const [oldLines, newLines] = [before.slice(start, beforeEnd), after.slice(start, afterEnd)];
-  const found: Hunk[] = [];
-  let [from, to] = [0, 0];
-  for (const [i, j] of [
-    ...longestCommonSubsequence(oldLines, newLines),
-    [oldLines.length, newLines.length] as const,
-  ]) {
-    if (i > from || j > to) found.push({ from: start + from, to: start + i, lines: newLines.slice(to, j) });
-    [from, to] = [i + 1, j + 1];
-  }
-  return found;
-}
-
-/** The longest sequence of equal lines, as pairs of their indices. */
-function longestCommonSubsequence(a: readonly string[], b: readonly string[]): [number, number][] {
-  const width = b.length + 1;
-  if (a.length * width > MOST_PAIRS) return [];
-  /** The length of the longest sequence that begins at a pair of indices. */
-  const longest = new Uint16Array((a.length + 1) * width);
-  const at = (i: number, j: number): number => longest[i * width + j] ?? 0;
-  for (let i = a.length - 1; i >= 0; i -= 1)
-    for (let j = b.length - 1; j >= 0; j -= 1)
-      longest[i * width + j] = a[i] === b[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-  const pairs: [number, number][] = [];
-  for (let i = 0, j = 0; i < a.length && j < b.length; )
-    if (a[i] === b[j]) pairs.push([i++, j++]);
-    else if (at(i + 1, j) >= at(i, j + 1)) i += 1;
-    else j += 1;
-  return pairs;
+  return hunks;
 }
 
 /** Applies the changes from `base` to `theirs` to `mine`. If both changed the same lines, those of `mine` are kept. */

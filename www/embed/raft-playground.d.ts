@@ -32,14 +32,6 @@ export interface RaftViolation {
 
 export type RaftCommandResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
-/**
- * A promise of the result that also passes for `Promise<void>`, its type before 0.5.0. `Expected` is inferred as `void` where the caller
- * needs that. The second half alone would make the result `never` after `if (result)`.
- */
-export type RaftCommandPromise<Expected> = Promise<RaftCommandResult & Expected> &
-  // biome-ignore lint/suspicious/noConfusingVoidType: with `undefined`, the intersection would be empty
-  Promise<RaftCommandResult & void>;
-
 /** The attributes of the element. */
 // biome-ignore format: the manifest reads one attribute from each line
 export interface RaftPlaygroundAttributes {
@@ -283,7 +275,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** Goes to a figure's previous stop. Resolves to false if there is none. */
   previous(): Promise<boolean>;
   /** Gives a command at the playhead, such as `crash S1`. If it is wrong, the playground and the result say why. */
-  command<Expected = unknown>(line: string): RaftCommandPromise<Expected>;
+  command(line: string): Promise<RaftCommandResult>;
 }
 
 declare global {

@@ -86,7 +86,14 @@ const FUNCTIONS = {
   linkOf,
   freshSeed,
   version,
-  decodeFile,
+  /** The text of a file. Throws an error that names the file and says why it cannot be read. */
+  decodeFile(bytes: ArrayBuffer, name: string): string {
+    try {
+      return decodeFile(new Uint8Array(bytes));
+    } catch (error) {
+      throw new Error(`“${name}” cannot be opened: ${(error as Error).message}.`);
+    }
+  },
   formatScenario,
 };
 

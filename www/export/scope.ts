@@ -1,15 +1,13 @@
 // An SVG that is inlined in a page shares its classes and ids with that page, and with every other SVG there. So each name is a hash of what
 // it stands for: two files use the same name only for the same thing, and a picture always gives the same file.
 
+import { hashOf } from '../scenario/hash.ts';
+
 /** Stands for the name of the document until that is known. No XML text can contain this character. */
 export const SCOPE = '\0';
 
-/** A name for a class or an id, from the 32-bit FNV-1a hash of `content`. */
-export function hashedName(content: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < content.length; i += 1) hash = Math.imul(hash ^ content.charCodeAt(i), 0x01000193);
-  return `r${(hash >>> 0).toString(36).padStart(7, '0')}`;
-}
+/** A name for a class or an id. */
+export const hashedName = (content: string): string => `r${hashOf(content).toString(36).padStart(7, '0')}`;
 
 /** What an SVG would inherit from the text around it, with the values that it has as a file. */
 const INHERITED =

@@ -1,5 +1,6 @@
 // Turns a diagram of the page into an SVG document of its own, without the parts that only serve input.
 
+import { escapeHtml } from '../scenario/escape-html.ts';
 import { beginsRightToLeft } from '../diagrams/text-direction.ts';
 
 /** What an export reads of an element. Elements of a page have it, and those that `headless/` makes without a page. */
@@ -111,10 +112,4 @@ function attributes(
 // document unreadable.
 const INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
-export const escapeXml = (text: string): string =>
-  text
-    .replace(INVALID_CHARACTERS, '\uFFFD')
-    .replace(/&/g, '&amp;')
-    .replace(/</g, '&lt;')
-    .replace(/>/g, '&gt;')
-    .replace(/"/g, '&quot;');
+export const escapeXml = (text: string): string => escapeHtml(text.replace(INVALID_CHARACTERS, '\uFFFD'));

@@ -20,11 +20,7 @@ export async function copyField(field: HTMLInputElement | HTMLTextAreaElement): 
   if (await copyText(field.value)) return COPIED;
   field.focus();
   field.select();
-  return document.execCommand('copy')
-    ? COPIED
-    : translatable(
-        'The browser does not allow the page to copy. The text is selected: press Ctrl+C, or ⌘C on a Mac.',
-      );
+  return translatable('The browser does not allow the page to copy. The text is selected: press Ctrl+C, or ⌘C on a Mac.');
 }
 
 /** How long a button says that the link was copied. */

@@ -7,9 +7,7 @@
 export async function copyText(text: string | Promise<Blob>): Promise<boolean> {
   try {
     if (typeof text === 'string') await navigator.clipboard.writeText(text);
-    else if ('ClipboardItem' in globalThis)
-      await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text })]);
-    else await navigator.clipboard.writeText(await (await text).text());
+    else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text })]);
     return true;
   } catch {
     return false;

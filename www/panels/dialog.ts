@@ -30,7 +30,6 @@ export function dialog(
       <div class="titled"><h2>${title}</h2>
         <button type="button" class="tool small" aria-label=${t('Close')} title=${t('Close (Esc)')} @click=${close}>${icons.close}</button></div>
       <div class="sheet-body" tabindex="0">${body}</div>
-      <span class="visually-hidden"></span>
     </dialog>`;
   // Another title is another dialog. Unlike `keyed`, `repeat` tells the directive of the old one that it is gone.
   return html`${repeat([title], (key) => key, draw)}`;
@@ -56,8 +55,6 @@ class Dialog extends Popup<Options> {
     if (this.#isListening) return;
     this.#isListening = true;
     closeOnEscapeAndBackdrop(element, close);
-    // A reader who tabs through an article must get past a dialog that they have not opened.
-    if (this.tookFocus) trapFocus(element);
   }
 
   /** `showModal` can only block the whole document. */
@@ -91,19 +88,5 @@ function closeOnEscapeAndBackdrop(element: HTMLElement, close: () => void): void
   });
   element.addEventListener('click', ({ target }) => {
     if (beganOutside && target === element) close();
-  });
-}
-
-/** Makes Tab wrap around. The empty element at the end saves us from working out which control is the last. */
-function trapFocus(element: HTMLElement): void {
-  const first = element.querySelector('button') as HTMLElement;
-  const end = element.lastElementChild as HTMLElement;
-  const isAtStart = (target: EventTarget | null) => target === first || target === element;
-  end.tabIndex = 0;
-  end.addEventListener('focus', ({ relatedTarget }) => {
-    if (!isAtStart(relatedTarget)) first.focus();
-  });
-  element.addEventListener('keydown', ({ key, shiftKey, target }) => {
-    if (key === 'Tab' && shiftKey && isAtStart(target)) end.focus(); // the browser then moves back from there
   });
 }

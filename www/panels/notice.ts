@@ -6,13 +6,11 @@ import type { Problem } from '../state/problems.ts';
 import { t } from '../translations/t.ts';
 
 export function problemButtons(problem: Problem, dispatch: Dispatch): TemplateResult {
-  const original = problem.type === 'runDiffers' ? problem.originalRun : undefined;
   const button = (label: string, action: Action) =>
     html`<button type="button" class="link" @click=${() => dispatch(action)}>${label}</button>`;
   if (problem.type === 'timeWillRun')
     return html`${button(t('Let time run'), { type: 'timeReleased' })} ${button(t('Cancel'), { type: 'problemDismissed' })}`;
-  return html`${original ? html`<a class="link" href=${original}>${t('Open the original run')}</a>` : nothing}
-    ${problem.type === 'endingNotFound' ? button(t('Ask the logs'), ASK_THE_LOGS) : nothing}
+  return html`${problem.type === 'endingNotFound' ? button(t('Ask the logs'), ASK_THE_LOGS) : nothing}
     ${button(t('Close'), { type: 'problemDismissed' })}`;
 }
 

@@ -17,39 +17,37 @@ export async function openPasted(given: File | string, dispatch: Dispatch): Prom
 
 /** Gives dropped or pasted logs to *Ask the logs*. */
 export async function askPasted(given: File | string, dispatch: Dispatch): Promise<void> {
-  const text = typeof given === 'string' ? given : await textOf(given);
-  if (typeof text === 'string') dispatch({ type: 'askCommanded', command: { type: 'textEdited', text } });
-  else dispatch(refusal('This file has no logs. Drop a short text file, such as a CSV file.'));
+  const found = typeof given === 'string' ? { text: given } : await textOf(given);
+  if ('text' in found) dispatch({ type: 'askCommanded', command: { type: 'textEdited', text: found.text } });
+  else dispatch(refusal(found.reason));
 }
 
-/** `null` if the file is too large, and `undefined` if it is no text. */
-async function textOf(file: File): Promise<string | null | undefined> {
+type Content = { readonly text: string } | { readonly reason: string };
+
+async function textOf(file: File): Promise<Content> {
+  const reason = `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and the limit is 64 KiB.`;
   // In UTF-16, a text has twice as many bytes.
-  if (file.size > 2 * LONGEST_TEXT) return null;
-  const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(1));
-  const text = (await engine()).decodeFile(new Uint8Array(bytes));
-  return text !== undefined && text.length > LONGEST_TEXT ? null : text;
+  if (file.size > 2 * LONGEST_TEXT) return { reason };
+  try {
+    const text = (await engine()).decodeFile(await file.arrayBuffer(), file.name);
+    return text.length > LONGEST_TEXT ? { reason } : { text };
+  } catch (error) {
+    return { reason: (error as Error).message };
+  }
 }
 
 /** Far more than any exported picture has. */
 const LARGEST_SVG = 10_000_000;
 
 /** The text of a scenario file, or the one that an exported SVG carries. */
-export async function scenarioIn(file: File): Promise<{ text: string } | { reason: string }> {
+export async function scenarioIn(file: File): Promise<Content> {
   if (file.type === 'image/svg+xml' || /\.svg$/i.test(file.name)) return scenarioInSvg(file);
   if (file.type.startsWith('image/'))
     return { reason: `“${file.name}” contains no scenario. Of the exported pictures, only an SVG does.` };
-  const text = await textOf(file);
-  if (typeof text === 'string') return { text };
-  return {
-    reason:
-      text === null
-        ? `“${file.name}” is too large: it is ${Math.ceil(file.size / 1024)} KiB, and a scenario can be at most 64 KiB.`
-        : `“${file.name}” is not a text file. A scenario is plain text that begins with “raft 1”.`,
-  };
+  return textOf(file);
 }
 
-async function scenarioInSvg(file: File): Promise<{ text: string } | { reason: string }> {
+async function scenarioInSvg(file: File): Promise<Content> {
   if (file.size > LARGEST_SVG) return { reason: `“${file.name}” is too large to be an exported figure.` };
   const text = textIn(await file.text().catch(() => ''));
   if (text === null)

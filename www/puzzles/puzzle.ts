@@ -1,5 +1,6 @@
 // Reads a puzzle: a scenario that ends at `move-by-move`, and the scene's fields for its task, goal, allowed moves and solution.
 
+import { hashOf } from '../scenario/hash.ts';
 import { editScenario, isRefusal, parseScenario } from '../engine/engine.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { allServers } from '../engine/scenario.ts';
@@ -101,10 +102,8 @@ function parseRule(text: string): Rule {
   return rule[0];
 }
 
-/** FNV-1a. The code reveals an edit, but is no signature. */
+/** The code reveals an edit, but is no signature. */
 function shortCode(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  const digits = (hash >>> 0).toString(16).toUpperCase().padStart(8, '0');
+  const digits = hashOf(text).toString(16).toUpperCase().padStart(8, '0');
   return `${digits.slice(0, 4)}-${digits.slice(4)}`;
 }

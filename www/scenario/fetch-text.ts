@@ -34,8 +34,7 @@ export async function fetchText(address: string): Promise<string> {
       `The scenario at ${address} could not be loaded${response ? `: status ${response.status}` : ''}.`,
     );
   }
-  const text = (await engine()).decodeFile(new Uint8Array(await response.arrayBuffer()));
-  if (text === undefined) throw new Error(`The file at ${address} is not a text file.`);
+  const text = (await engine()).decodeFile(await response.arrayBuffer(), address);
   if (text.length > LONGEST) throw new Error(`The text at ${address} is too long for a scenario.`);
   return text;
 }

@@ -212,7 +212,7 @@ export async function isRunOf(
 export async function fingerprintOf(
   engine: Pick<Engine, 'open'>,
   text: string,
-  endUs = parseScenario(text).endUs, // `engine` may be that of an earlier release
+  endUs = parseScenario(text).endUs,
 ): Promise<string | null> {
   const run = engine.open(text);
   try {

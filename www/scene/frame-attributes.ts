@@ -1,7 +1,6 @@
 // Turns the URL of an iframe into the attributes of its element.
 
 import { FLAG } from './formats.ts';
-import { SHARED_WITH_CONTROLS } from './request.ts';
 import { ALL_FIELDS } from './scene.ts';
 
 /** The attributes that the URL of an iframe stands for. */
@@ -15,6 +14,5 @@ export function frameAttributes(query: URLSearchParams, fragment: string): Map<s
     if (value !== null && !(format === FLAG && FLAG.read(value) === false)) attributes.set(name, value);
   }
   if (fragment !== '') attributes.set('link', fragment);
-  if (!query.has('controls') && SHARED_WITH_CONTROLS.test(fragment)) attributes.set('controls', 'all');
   return attributes;
 }

@@ -79,6 +79,3 @@ export function expectedScene(request: SceneRequest, isEmbedded: boolean): Scene
     notes[name] = unescaped(value);
   return withDefaults(requestedScene(request, isEmbedded, fieldsIn(new URLSearchParams(query), notes)));
 }
-
-/** Release 0.2.0 shared a stage with all its controls, and named the view in the link too. Such frames keep their look. */
-export const SHARED_WITH_CONTROLS = /\/by=0\.2\.0\/(.*\/)?view=stage\b/;

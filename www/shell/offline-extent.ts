@@ -44,7 +44,6 @@ const keptExtent = async (): Promise<Extent> => (await readRecord('extent')) ?? 
 export async function carryOver(): Promise<void> {
   const names = new Set((await storedKeys()).map((key) => withoutHash(fileAt(key))));
   const used = FILES.website.filter((file) => names.has(withoutHash(file)));
-  if ((await readRecord('extent')) === undefined) await writeRecord('extent', inferredExtent(used));
   const extent = await keptExtent();
   const state = await download([...FILES[extent], ...used]);
   if (state !== 'complete' || (extent !== 'visited' && !(await hasStage())))
@@ -53,14 +52,6 @@ export async function carryOver(): Promise<void> {
 
 /** `assets/editor-Bx3_k9aQ.js` becomes `assets/editor.js`. */
 const withoutHash = (file: string): string => file.replace(/-[\w-]{8}(\.\w+)*\.(js|css|wasm|bin)$/, '.$2');
-
-/** Releases up to 0.10.0 recorded no extent. They stored the stage, and then everything unless the browser asked to save data. */
-function inferredExtent(stored: readonly string[]): Extent {
-  if (stored.length === 0) return 'visited';
-  const isManualPage = (file: string) => file.startsWith(`${SITE}docs/`) && file.endsWith('.html');
-  const share = stored.filter(isManualPage).length / FILES.website.filter(isManualPage).length;
-  return share > 0.5 ? 'website' : 'stage';
-}
 
 export async function handle(request: OfflineRequest): Promise<OfflineStatus> {
   const work = request.type === 'STORE' ? storeBatch(request.extent, request.visited) : keepOnlyStage();

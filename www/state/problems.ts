@@ -23,13 +23,8 @@ export type Problem =
   /** `names` are those of the removed variations that had one. */
   | { readonly type: 'tooManyVariations'; readonly names: readonly string[] }
   | { readonly type: 'fieldsDamaged'; readonly fields: readonly Field<unknown>[] }
-  /** The link's fingerprint differs. `originalRun` is the URL of the release that made the link, if this site keeps it. */
-  | {
-      readonly type: 'runDiffers';
-      readonly theirs: string;
-      readonly ours: string;
-      readonly originalRun?: string;
-    }
+  /** The link's fingerprint differs. `theirs` and `ours` are the releases. */
+  | { readonly type: 'runDiffers'; readonly theirs: string; readonly ours: string }
   /** A question: these moves were made in the middle of another one, which could also end as one of `shorter`. */
   | { readonly type: 'moveUnfinished'; readonly moves: readonly Move[]; readonly shorter: readonly Move[] }
   | { readonly type: keyof typeof NOTICES };

@@ -24,7 +24,7 @@ export const ENGINE: Engine = {
   compareReads: (text) => wasm.ReadModes.open(text),
   freshSeed: wasm.freshSeed,
   version: wasm.version,
-  decodeFile: wasm.decodeFile,
+  decodeFile: (bytes) => wasm.decodeFile(new Uint8Array(bytes)),
   formatScenario: wasm.formatScenario,
 };
 

@@ -4,9 +4,7 @@
 import { readFileSync } from 'node:fs';
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
-const RELEASES = Object.keys(JSON.parse(readFileSync('scripts/releases.json', 'utf8')));
-/** The current version joins the list only after its release, which must not change the sample. */
-const EARLIER_RELEASES = RELEASES.filter((release) => release !== version).length;
+const MINOR_VERSION = Number(version.split('.')[1]);
 
 /** Every `n`th of these cases, counted from `first` and around the end, so that `first` does not change how many there are. */
 export function everyNth<T>(all: readonly T[], n: number, first: number): T[] {
@@ -16,11 +14,11 @@ export function everyNth<T>(all: readonly T[], n: number, first: number): T[] {
 
 /** Every `n`th of these cases, or all with SWEEP. */
 export const sample = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : everyNth(all, n, EARLIER_RELEASES);
+  process.env.SWEEP ? [...all] : everyNth(all, n, MINOR_VERSION);
 
 /** One of these cases, another one for each `n`, or all with SWEEP. */
 export const inTurn = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : everyNth(all, all.length, EARLIER_RELEASES + n);
+  process.env.SWEEP ? [...all] : everyNth(all, all.length, MINOR_VERSION + n);
 
 export type Pick = <T>(all: readonly T[]) => T;
 

@@ -114,7 +114,7 @@ fn read_all(files: &Files) -> Result<(Vec<Named>, usize), String> {
 /// The blocks of a Markdown file that a page would draw. Prints why it skips the others.
 /// Any other source stays as it is, and so does a list of steps that is a scenario itself.
 fn blocks_of(source: Source) -> Result<Vec<Source>, String> {
-    let Some(file) = decode(&source.bytes).filter(|_| source.is_markdown()) else {
+    let Some(file) = decode(&source.bytes).ok().filter(|_| source.is_markdown()) else {
         return Ok(vec![source]);
     };
     if source.bytes.len() as u64 >= input::MAX_BYTES {

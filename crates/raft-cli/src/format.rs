@@ -6,8 +6,7 @@ use crate::out::{out, outln};
 use crate::output;
 use crate::picture::Figure;
 use raft_retell::{PlayedRun, retell};
-use raft_scenario::{Outline, Scenario, is_undecoded};
-use std::path::Path;
+use raft_scenario::{Outline, Scenario};
 use std::process::ExitCode;
 
 /// Rewrite scenarios in canonical form
@@ -92,12 +91,6 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
         .map_err(|first| mistakes::errors(&text, first, |error| format!("{}: {error}", source.name)))?;
     // The canonical spelling can hide the mistake, as it does for `servers US East, EU West`.
     mistakes::warn_of(&source.name, &Outline::of(&text).warnings);
-    if text.contains(is_undecoded) {
-        return Err(format!(
-            "{}: the encoding is unknown, so formatting would damage the comments. Save the file as UTF-8",
-            source.name
-        ));
-    }
     if text.contains("\r\n") {
         formatted = formatted.replace('\n', "\r\n");
     }
@@ -107,22 +100,10 @@ fn format(source: &Source, checks: bool) -> Result<bool, String> {
         _ if checks => {}
         None => out!("{formatted}"),
         Some(path) if differs => {
-            replace(path, &source.bytes, &formatted)?;
+            output::write(path, &formatted)?;
             outln!("{}", source.name);
         }
         Some(_) => {}
     }
     Ok(differs)
-}
-
-/// Replaces the content of a file. If that fails halfway, the file keeps its old content.
-fn replace(path: &Path, old: &[u8], new: &str) -> Result<(), String> {
-    // UTF-16 has zeros. Any other encoding is a guess, and a wrong one would damage the comments.
-    if std::str::from_utf8(old).is_err() && !old.contains(&0) {
-        return Err(format!(
-            "{}: this file is not in UTF-8, so it was left unchanged; `raft format - < FILE` reads it as Windows-1252",
-            path.display()
-        ));
-    }
-    output::write(path, new)
 }

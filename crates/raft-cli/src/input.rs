@@ -220,7 +220,7 @@ impl Source {
     /// The text of the scenario. A link is decoded.
     pub(crate) fn text(&self) -> Result<(String, Option<Permalink>), String> {
         let in_place = |error: &dyn std::fmt::Display| format!("{}: {error}", self.name);
-        let text = decode(&self.bytes).ok_or_else(|| in_place(&"this is not a text file"))?;
+        let text = decode(&self.bytes).map_err(|error| in_place(&error))?;
         let Some(link) = Permalink::read(&text).map_err(|e| in_place(&e))? else {
             if self.is_post(&text) {
                 return Err(in_place(

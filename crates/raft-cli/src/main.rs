@@ -76,7 +76,6 @@ Exit status:
 enum Command {
     Run(run::Arguments),
     Check(check::Arguments),
-    #[command(alias = "fmt")]
     Format(format::Arguments),
     Reads(reads::Arguments),
     Picture(picture::Arguments),

@@ -2,7 +2,6 @@
 
 mod alt;
 mod blocks;
-mod encoding;
 mod fences;
 mod flags;
 mod image;
@@ -19,7 +18,7 @@ use crate::{link, output};
 use blocks::{Block, line_number};
 use image::{Edit, NewImage};
 use pictures::{PictureFiles, Shown};
-use raft_scenario::{ParseError, Scenario, decode, is_undecoded};
+use raft_scenario::{ParseError, Scenario, decode, utf8};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -89,7 +88,9 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         post.display().to_string()
     };
     let bytes = read(post, is_piped).map_err(|error| format!("{name}: {error}"))?;
-    let file = decode(&bytes).ok_or_else(|| format!("{name}: this is not a text file"))?;
+    // A post is written back, so UTF-16 is refused too.
+    let saved = utf8(&bytes).map_err(|error| format!("{name}: {error}"))?;
+    let file = decode(&bytes).map_err(|error| format!("{name}: {error}"))?;
     let output = output.as_deref().unwrap_or(Path::new("-"));
     let is_stream = output::is_stdout(output) || output.exists() && !output.is_file();
     if is_piped && is_stream {
@@ -106,14 +107,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         pictures: files_of(if is_stream { post } else { output }),
     };
     let Drawn { edits, pictures } = source.draw(is_stream || output::is_same_file(post, output))?;
-    let text = edited(&file, edits);
-    let content = if is_stream && std::str::from_utf8(&bytes).is_err() && !file.contains(is_undecoded) {
-        text.into_bytes() // terminals and pipes expect UTF-8
-    } else {
-        encoding::encode_like(&bytes, &file, &text).ok_or_else(|| {
-            format!("{name}: its encoding cannot be kept, so nothing was written: save it as UTF-8")
-        })?
-    };
+    let content = saved_like(saved, edited(&file, edits));
     // Nothing is written if there is an error in any scenario.
     if let Some(directory) = directory
         && !pictures.is_empty()
@@ -125,6 +119,17 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
     }
     output::write(output, content)?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Restores what decoding has taken from a post: its byte order mark, and the line ends of a file that has only `\r`.
+fn saved_like(saved: &str, mut text: String) -> String {
+    if saved.contains('\r') && !saved.contains('\n') {
+        text = text.replace('\n', "\r");
+    }
+    if saved.starts_with('\u{feff}') {
+        text.insert(0, '\u{feff}');
+    }
+    text
 }
 
 fn read(post: &Path, is_piped: bool) -> std::io::Result<Vec<u8>> {

@@ -13,7 +13,7 @@ use raft_own::host::Refusal;
 use raft_own::js;
 use raft_own::pipe::Piped;
 use raft_own::process::TIMEOUT;
-use raft_scenario::{Program, Scenario, decode, limits};
+use raft_scenario::{Program, Scenario, Undecodable, decode, limits};
 use raft_trace::{StepRule, WorldTime};
 pub(crate) use report::errors;
 use std::fs::File;
@@ -304,5 +304,8 @@ fn read(file: &str) -> Result<String, String> {
             limits::PROGRAM
         ));
     }
-    decode(&bytes).ok_or_else(|| format!("{file}: this is not a text file. {OTHER_LANGUAGE}"))
+    decode(&bytes).map_err(|error| match error {
+        Undecodable::Binary => format!("{file}: {error}. {OTHER_LANGUAGE}"),
+        Undecodable::NotUtf8(_) => format!("{file}: {error}"),
+    })
 }

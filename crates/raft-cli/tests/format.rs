@@ -81,7 +81,7 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
         (
             "b.raft",
             b"raft 1 # Gr\xf6\xdfe\n@ 1s end\n",
-            "this file is not in UTF-8",
+            "line 1 has another encoding: save it as UTF-8",
         ),
         ("c.raft", b"\x89PNG\0\n", "this is not a text file"),
         (
@@ -92,7 +92,7 @@ fn a_file_that_cannot_be_formatted_stays_as_it_is() {
         (
             "f.raft",
             b"raft 1 # \xe5\xb4\xbb\xfa\n@ 1s end\n",
-            "the encoding is unknown",
+            "line 1 has another encoding",
         ),
     ];
     for (name, text, _) in texts {
@@ -125,13 +125,11 @@ fn every_encoding_gives_the_same_run() {
     };
     let expected = run(CANONICAL.as_bytes());
     assert_eq!(expected.0, Some(0));
-    let latin: Vec<u8> = CANONICAL
-        .chars()
-        .map(|c| u8::try_from(c).unwrap_or(b'"'))
-        .collect();
-    assert_eq!(run(&latin), expected);
     assert_eq!(run(CANONICAL.replace('\n', "\r").as_bytes()), expected);
-    let wide: Vec<u8> = CANONICAL.encode_utf16().flat_map(u16::to_be_bytes).collect();
+    let wide: Vec<u8> = format!("\u{feff}{CANONICAL}")
+        .encode_utf16()
+        .flat_map(u16::to_be_bytes)
+        .collect();
     assert_eq!(run(&wide), expected);
 }
 

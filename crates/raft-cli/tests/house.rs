@@ -15,15 +15,23 @@ const LONG: &str = "This file is long because ";
 /// `ts-rs` is optional everywhere. Only the tests that generate the page's types use it.
 const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     ("raft-playground-core", &["serde", "ts-rs"]),
-    ("raft-core", &["raft-playground-core"]),
-    ("two-phase", &["raft-core", "serde", "ts-rs"]),
-    ("raft-trace", &["raft-core", "two-phase", "serde", "ts-rs"]),
-    ("raft-import", &["raft-core", "raft-trace", "serde", "serde_json"]),
+    ("two-phase", &["raft-playground-core", "serde", "ts-rs"]),
+    (
+        "raft-trace",
+        &["raft-playground-core", "two-phase", "serde", "ts-rs"],
+    ),
+    (
+        "raft-import",
+        &["raft-playground-core", "raft-trace", "serde", "serde_json"],
+    ),
     ("raft-import-wasm", &["raft-import", "serde_json", "wasm-bindgen"]),
-    ("raft-scenario", &["raft-core", "raft-trace"]),
+    (
+        "raft-scenario",
+        &["raft-playground-core", "raft-trace", "percent-encoding", "strsim"],
+    ),
     (
         "raft-outlook",
-        &["raft-core", "raft-trace", "raft-scenario", "serde"],
+        &["raft-playground-core", "raft-trace", "raft-scenario", "serde"],
     ),
     (
         "raft-outlook-wasm",
@@ -32,7 +40,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-sim",
         &[
-            "raft-core",
+            "raft-playground-core",
             "two-phase",
             "raft-trace",
             "raft-scenario",
@@ -43,7 +51,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-session",
         &[
-            "raft-core",
+            "raft-playground-core",
             "two-phase",
             "raft-trace",
             "raft-scenario",
@@ -56,18 +64,18 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-program",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "rquickjs",
             "wasm-bindgen",
         ],
     ),
-    ("raft-explore", &["raft-core", "raft-trace"]),
+    ("raft-explore", &["raft-playground-core", "raft-trace"]),
     (
         "raft-lab",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-sim",
@@ -78,7 +86,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-retell",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-sim",
@@ -88,7 +96,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-hunt",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-sim",
@@ -100,7 +108,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-own",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-import",
@@ -118,7 +126,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-wasm",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-session",
@@ -135,7 +143,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-worker-wasm",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-hunt",
             "raft-lab",
             "raft-own",
@@ -150,7 +158,7 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
     (
         "raft-cli",
         &[
-            "raft-core",
+            "raft-playground-core",
             "raft-trace",
             "raft-scenario",
             "raft-sim",
@@ -180,7 +188,6 @@ const MAY_DEPEND_ON: &[(&str, &[&str])] = &[
 /// The lower level. All other crates are tools.
 const PLAYGROUND: &[&str] = &[
     "raft-playground-core",
-    "raft-core",
     "two-phase",
     "raft-trace",
     "raft-scenario",

@@ -201,20 +201,13 @@ fn only_pictures_that_raft_has_drawn_are_replaced() {
 }
 
 #[test]
-fn a_post_keeps_its_encoding() {
+fn a_post_keeps_its_byte_order_mark_and_its_line_ends() {
     let folder = Folder::new("keeps-encoding");
     let source = format!("Grüße aus Zürich\n\n{}", block("Zürich"));
     let result = process(&folder, &source, "");
-    let encodings: [fn(&str) -> Vec<u8>; 4] = [
+    let encodings: [fn(&str) -> Vec<u8>; 2] = [
         |text| format!("\u{feff}{text}").into(),
         |text| text.replace('\n', "\r").into(),
-        |text| text.chars().map(|c| c as u8).collect(),
-        |text| {
-            format!("\u{feff}{text}")
-                .encode_utf16()
-                .flat_map(u16::to_be_bytes)
-                .collect()
-        },
     ];
     for encode in encodings {
         write(folder.file("post.md"), encode(&source)).unwrap();
@@ -224,17 +217,23 @@ fn a_post_keeps_its_encoding() {
 }
 
 #[test]
-fn a_post_in_an_unknown_encoding_keeps_its_bytes() {
+fn a_post_that_is_not_utf_8_stays_untouched() {
     let folder = Folder::new("gbk");
-    let in_gbk = |text: &str| [b"\xd6\xd0\xce\xc4 text and more words\n\n", text.as_bytes()].concat();
-    let result = in_gbk(&process(&folder, &block("T"), ""));
-    write(folder.file("post.md"), in_gbk(&block("T"))).unwrap();
-    assert_eq!(
-        raft(&folder.0, &["markdown", "post.md", "--home", ""]).stdout,
-        result
-    );
-    folder.markdown(&["post.md", "-o", "post.md", "--home", ""]);
-    assert_eq!(read(folder.file("post.md")).unwrap(), result);
+    let in_gbk = [b"text\n\xd6\xd0\xce\xc4\n\n", block("T").as_bytes()].concat();
+    let marked = format!("\u{feff}{}", block("T"));
+    let in_utf_16 = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for (post, reason) in [
+        (in_gbk, "line 2 has another encoding: save it as UTF-8"),
+        (in_utf_16, "not a text file in UTF-8"),
+    ] {
+        write(folder.file("post.md"), &post).unwrap();
+        let output = raft(&folder.0, &["markdown", "post.md", "-o", "post.md", "--home", ""]);
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains(reason),
+            "{output:?}"
+        );
+        assert_eq!(read(folder.file("post.md")).unwrap(), post);
+    }
 }
 
 #[test]

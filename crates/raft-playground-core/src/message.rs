@@ -129,13 +129,6 @@ impl Body {
             | Body::ReadIndex { .. } => false,
         }
     }
-
-    /// Renamed to [`Body::is_reply`].
-    #[deprecated(note = "use `is_reply`")]
-    #[must_use]
-    pub fn is_answer(&self) -> bool {
-        self.is_reply()
-    }
 }
 
 /// A hint for the leader after a refusal (§5.3, "the term of the conflicting entry"). It is the follower's last entry that may match the

@@ -241,13 +241,6 @@ impl Rules {
         self.off & rule.bit() == 0
     }
 
-    /// Renamed to [`Rules::enforces`].
-    #[deprecated(note = "use `enforces`")]
-    #[must_use]
-    pub const fn hold(self, rule: Rule) -> bool {
-        self.enforces(rule)
-    }
-
     /// The rules that are switched off.
     pub fn off(self) -> impl Iterator<Item = Rule> {
         Rule::ALL

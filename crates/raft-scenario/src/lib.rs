@@ -61,7 +61,7 @@ pub use annotation::{AnnotationTarget, ShownAnnotations};
 pub use begin::Begin;
 pub use cases::CaseList;
 pub use command::{CaptionSubject, Command, Keys, Load, LoadKind, Pace, Timed};
-pub use decode::{decode, is_undecoded};
+pub use decode::{Undecodable, decode, utf8};
 pub use error::{Correction, ParseError};
 pub use expect::{Actual, Ending, Expect, Expected, ExpectedOfLogs, Fact};
 pub use experiment::{Experiment, Measure, Varied};

@@ -14,6 +14,7 @@ mod tidy;
 use crate::protocol::PROGRAM;
 use crate::text::plain::printable;
 use crate::{ParseError, Scenario};
+use percent_encoding::percent_decode_str;
 
 /// Characters with an escape of their own. In addition, `->` becomes `.t`.
 const SIGNS: &[(char, u8)] = &[
@@ -319,19 +320,7 @@ fn protect_notes(fragment: &str) -> String {
 
 /// Decodes percent escapes.
 fn decode(fragment: &str) -> Result<String, ParseError> {
-    let mut bytes = Vec::with_capacity(fragment.len());
-    let mut rest = fragment.as_bytes();
-    while let Some((&byte, behind)) = rest.split_first() {
-        rest = behind;
-        match (byte, behind) {
-            (b'%', [high, low, behind @ ..]) if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => {
-                bytes.push(digit(*high) << 4 | digit(*low));
-                rest = behind;
-            }
-            _ => bytes.push(byte),
-        }
-    }
-    String::from_utf8(bytes).map_err(|wrong| {
+    String::from_utf8(percent_decode_str(fragment).collect()).map_err(|wrong| {
         let (good, bad) = wrong.as_bytes().split_at(wrong.utf8_error().valid_up_to());
         let good = String::from_utf8_lossy(good);
         error(
@@ -341,13 +330,6 @@ fn decode(fragment: &str) -> Result<String, ParseError> {
             "valid UTF-8 after the percent signs",
         )
     })
-}
-
-fn digit(hex: u8) -> u8 {
-    match hex {
-        b'0'..=b'9' => hex - b'0',
-        _ => (hex | 0x20) - b'a' + 10,
-    }
 }
 
 /// The error at byte `at` of a text.

@@ -61,18 +61,19 @@ pub(crate) fn synonym<'w>(word: &str, known: &[&'w str]) -> Option<&'w str> {
     known.iter().copied().find(is_meant)
 }
 
-/// The known word that differs from `word` in the fewest letters. They may differ in at most a third of the letters and
-/// at most two.
+/// The known word that differs from `word` in the fewest letters, ignoring case. They may differ in at most a third of the
+/// letters and at most two. A swap of neighbours counts as one.
 #[must_use]
 pub fn nearest<'w>(word: &str, known: &[&'w str]) -> Option<&'w str> {
-    let typed: Vec<char> = word.chars().collect();
-    let most = (typed.len() / 3).clamp(1, 2);
+    let typed = word.to_ascii_lowercase();
+    let length = typed.chars().count();
+    let most = (length / 3).clamp(1, 2);
     known
         .iter()
         .copied()
         .filter(|name| !is_opposite(word, name))
-        .filter(|name| name.chars().count().abs_diff(typed.len()) <= most)
-        .map(|name| (distance(&typed, &name.chars().collect::<Vec<_>>()), name))
+        .filter(|name| name.chars().count().abs_diff(length) <= most)
+        .map(|name| (strsim::osa_distance(&typed, &name.to_ascii_lowercase()), name))
         .filter(|&(distance, name)| distance <= most && distance < name.chars().count())
         .min_by_key(|&(distance, _)| distance)
         .map(|(_, name)| name)
@@ -84,27 +85,6 @@ fn is_opposite(word: &str, name: &str) -> bool {
         word.to_ascii_lowercase().strip_suffix(name),
         Some("un" | "de" | "no")
     )
-}
-
-/// How many letters must be added, removed, changed or swapped with their neighbor to turn one word into the other.
-/// Ignores case.
-fn distance(a: &[char], b: &[char]) -> usize {
-    // rows[i][j] is the distance between the first i letters of `a` and the first j letters of `b`.
-    let mut rows = vec![vec![0; b.len() + 1]; a.len() + 1];
-    let same = |i: usize, j: usize| a[i].eq_ignore_ascii_case(&b[j]);
-    for i in 0..=a.len() {
-        for j in 0..=b.len() {
-            rows[i][j] = if i == 0 || j == 0 {
-                i + j
-            } else {
-                let changed = rows[i - 1][j - 1] + usize::from(!same(i - 1, j - 1));
-                let swapped = i > 1 && j > 1 && same(i - 1, j - 2) && same(i - 2, j - 1);
-                let swap = if swapped { rows[i - 2][j - 2] + 1 } else { changed };
-                changed.min(swap).min(rows[i - 1][j] + 1).min(rows[i][j - 1] + 1)
-            };
-        }
-    }
-    rows[a.len()][b.len()]
 }
 
 #[cfg(test)]

@@ -35,7 +35,6 @@ mod two_phase;
 mod types;
 #[cfg(feature = "ts")]
 pub mod typescript;
-mod utf16;
 mod violation;
 mod words;
 
@@ -65,6 +64,5 @@ pub use two_phase::{BallotState, PreparedState, TwoPhaseState, change_of, transa
 pub use types::{
     ClientId, Endpoint, EnvelopeId, MessageId, OpId, Outcome, Protocol, Seq, Text, TimerState, WorldTime,
 };
-pub use utf16::Utf16;
 pub use violation::{Evidence, TwoPhaseEvidence, Violation};
 pub use words::{OperationWords, WordedOperation, WordedPayload};

@@ -67,10 +67,10 @@ pub fn link_of(text: &str) -> Result<String, JsValue> {
     Ok(parse_scenario(text)?.fragment())
 }
 
-/// The text of a file in any of the usual encodings. `undefined` if the file is not a text.
+/// The text of a file. Throws an error that says why the file cannot be read.
 #[wasm_bindgen(js_name = decodeFile)]
-pub fn decode_file(bytes: &[u8]) -> Option<String> {
-    raft_scenario::decode(bytes)
+pub fn decode_file(bytes: &[u8]) -> Result<String, JsError> {
+    raft_scenario::decode(bytes).map_err(|error| JsError::new(&error.to_string()))
 }
 
 /// The scenario in its canonical spelling, with its comments and in its order. Throws a `ParseErrorFrame`.

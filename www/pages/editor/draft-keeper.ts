@@ -16,8 +16,6 @@ import type { TextChange, TextPane } from './text-pane.ts';
 const ENTRY_PAUSE_MS = 400;
 
 const undoHistory = new Stored('raft-playground.editor-history', 'tab');
-/** Release 0.7.0 stored only CodeMirror's state. */
-const legacyUndoHistory = new Stored('raft-playground.editor-undo', 'tab');
 
 interface StoredHistory {
   readonly state: unknown;
@@ -180,7 +178,7 @@ export class DraftKeeper {
 
   #restoreUndoHistory(draft: OpenDraft): void {
     const stored = undoHistory.readJson() as Partial<StoredHistory> | null;
-    const isRestored = this.#pane.open(draft.text, stored?.state ?? legacyUndoHistory.readJson());
+    const isRestored = this.#pane.open(draft.text, stored?.state);
     this.#depth = this.#pane.undoDepth;
     const { drafts = [], owners = [] } = stored ?? {};
     const left = drafts[owners[this.#depth] ?? -1];

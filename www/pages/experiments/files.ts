@@ -1,5 +1,6 @@
 // The files that the reader can save: the chart as a picture, the table for a spreadsheet, and every run as a line.
 
+import { csvFormatRows } from 'd3-dsv';
 import { svg } from 'lit-html';
 import type { Chart } from '../../diagrams/chart/chart.ts';
 import { countEnded, type Distribution, mean, NEVER, quantile } from '../../diagrams/chart/distribution.ts';
@@ -78,15 +79,15 @@ export function csv(plan: Results['plan'], dataOf: (index: number) => Distributi
     const ended = countEnded(data);
     const figures = [0, ...SHARES].map((share) => quantile(data, share));
     const largest = data.values[ended - 1] ?? NEVER;
-    return [...values, length, length - ended, ...figures, largest, mean(data)].map(field).join(',');
+    return [...values, length, length - ended, ...figures, largest, mean(data)].map(field);
   });
-  return [[...plan.varied, ...names].map(field).join(','), ...lines, ''].join('\n');
+  return `${csvFormatRows([[...plan.varied, ...names], ...lines])}\n`;
 }
 
 /** A field of a CSV file. A value that does not exist is empty. */
 function field(value: string | number): string {
   if (typeof value === 'number') return Number.isFinite(value) ? String(Number(value.toFixed(3))) : '';
-  return /[",\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
+  return value;
 }
 
 /** One line for each run, as `raft sweep --json` writes it. `raft sweep --merge` reads these lines too. */

@@ -1,5 +1,6 @@
 // Values that somebody else has measured and published, to compare with ours.
 
+import { csvParseRows } from 'd3-dsv';
 import figure16 from '../../../scenarios/experiments/figure-16.csv?raw';
 import wideArea from '../../../scenarios/experiments/wide-area.csv?raw';
 import type { Published } from '../../diagrams/chart/types.ts';
@@ -46,10 +47,7 @@ export const isSameCluster = (a: string, b: string): boolean => clusterOf(a) ===
 /** The published values for the cases of an experiment. `csv` has a column `election_timeout` and one for each percentile, in ms. */
 export function publishedFor({ varied, cases, measure }: Plan, csv: string): readonly Published[] {
   if (measure !== 'leaderless' || varied.join() !== 'election-timeout') return [];
-  const [head = [], ...rows] = csv
-    .split('\n')
-    .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => line.split(','));
+  const [head = [], ...rows] = csvParseRows(csv.replace(/^(#.*)?\n/gm, ''));
   const timeouts = head.indexOf('election_timeout');
   return cases.flatMap(([timeout = ''], index) => {
     const row = rows.find((one) => withoutRepetition(one[timeouts] ?? '') === withoutRepetition(timeout));

@@ -4,7 +4,7 @@ import type { LessonProgress, LessonResults, LessonScore } from '../../lessons/p
 import { notStored, Stored } from '../../shell/storage.ts';
 
 const stored = new Stored('raft-playground.lesson-results');
-// These two are only read. Some earlier releases overwrite them with what their own tab knows.
+// Releases up to 0.4.0 wrote these two. They are only read.
 const legacyCompleted = new Stored('raft-playground.lessons-done');
 const legacyScores = new Stored('raft-playground.lessons-scores');
 

@@ -165,7 +165,7 @@ export class LinkOpener {
       if (opens && text !== undefined && isWritten && !opening.hasOwnWarnings)
         void helpers.warnAuthor?.(text, attributes);
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
-        this.#compare(found, url).catch(() => {}); // the run of a lesson may be no scenario
+        this.#compare(found).catch(() => {}); // the run of a lesson may be no scenario
     });
   }
 
@@ -359,21 +359,16 @@ export class LinkOpener {
     return true;
   }
 
-  /** Compares the run's fingerprint with the link's. If they differ, says so and offers the build in which they do not. */
-  async #compare({ text, notes = {} }: Found, url: UrlParts): Promise<void> {
-    const { is = '', by = FIRST_RELEASE, scenario } = notes;
+  /** Compares the run's fingerprint with the link's. If they differ, says so. */
+  async #compare({ text, notes = {} }: Found): Promise<void> {
+    const { is = '', by = FIRST_RELEASE } = notes;
     const { engine, text: shown } = this.#run;
     const { apply } = this.#store;
     if (!/^[\da-f]{4,16}$/.test(is)) return;
     const differs =
       text === undefined ? by !== engine.version() : (await isRunOf(engine, text, is)) === false;
     if (!differs || this.#run.text !== shown) return;
-    const notice: Problem = { type: 'runDiffers', theirs: by, ours: engine.version() };
-    apply(problem(notice));
-    // Only its own release knows the text of a short link.
-    const original = await helpers.originalRun?.(by, joinUrl('', url), scenario ? undefined : text, is);
-    if (original && this.#store.state.problem === notice)
-      apply(problem({ ...notice, originalRun: original }));
+    apply(problem({ type: 'runDiffers', theirs: by, ours: engine.version() }));
   }
 }
 

@@ -11,13 +11,6 @@ export const helpers: {
   openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
   /** Goes to the page *Editor* with what the playground shows. It calls `leave` first. */
   openEditor?: (shown: PageProps, leave: () => Promise<void>) => Promise<void>;
-  /** The URL of a link in the earlier release that made it, if this website keeps that release. */
-  originalRun?: (
-    release: string,
-    link: string,
-    text: string | undefined,
-    is: string,
-  ) => Promise<string | undefined>;
   /** Reports that the page shows the stage, the workbench or a lesson, which are then stored for offline use. */
   stageShown?: () => void;
   /** Tells the author of an embed which lines of its text do not do what they say. */

@@ -1,4 +1,4 @@
-// Reads the programs that earlier releases keep in localStorage. Those releases are still published, so the key is never changed.
+// Reads the programs that earlier releases kept in localStorage. The key is only read.
 
 import { Stored } from '../../shell/storage.ts';
 import { contentId, isVersion, type NewRecord } from './program-records.ts';

@@ -18,8 +18,7 @@ export async function linkedRun(engine: Engine, hash: string): Promise<string | 
 export async function readProgram(engine: Engine, file: File): Promise<string> {
   if (file.size > 2 * LONGEST_TEXT)
     throw new Error(`“${file.name}” is too large for a program: it is ${Math.ceil(file.size / 1024)} KiB.`);
-  const text = engine.decodeFile(new Uint8Array(await file.arrayBuffer()));
-  if (text === undefined) throw new Error(`“${file.name}” is not a text file.`);
+  const text = engine.decodeFile(await file.arrayBuffer(), file.name);
   const lines = text.replace(/\r\n?/g, '\n');
   return programOf(lines) ?? lines;
 }

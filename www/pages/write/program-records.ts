@@ -1,6 +1,7 @@
 // The stored records of programs. IndexedDB is asynchronous, and a closing tab does not wait for it. So each write first goes to a
 // journal in localStorage, which the next tab replays. No record is ever deleted.
 
+import { hashOf } from '../../scenario/hash.ts';
 import { transact } from '../../shell/database.ts';
 import { failureOf, type StorageFailure, Stored, storedWithPrefix } from '../../shell/storage.ts';
 import type { Version } from './state.ts';
@@ -162,9 +163,5 @@ function isRecord(value: unknown): value is ProgramRecord {
   return isVersion(value) && typeof id === 'string' && Number.isFinite(order) && Number.isFinite(worked);
 }
 
-/** The id of a record whose text never changes: its length and FNV-1a hash. Tabs that store the same text share one record. */
-export function contentId(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return `text-${text.length}-${hash >>> 0}`;
-}
+/** The id of a record whose text never changes: its length and hash. Tabs that store the same text share one record. */
+export const contentId = (text: string): string => `text-${text.length}-${hashOf(text)}`;

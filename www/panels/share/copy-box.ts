@@ -180,7 +180,7 @@ function hints(
 export function localWarning(format: ShareFormat): TemplateResult {
   if (format === 'block')
     return html`<p class="share-warning">${tParts('Others cannot load this script, because the playground is running on your computer. Run #, copy # to your host, and load the script from there.', code('npm run build'), code('dist/'))}</p>`;
-  return html`<p class="share-warning">${tParts('Others cannot open this URL, because the playground is running on your computer. Share an image or a file instead, or publish the playground: run #, deploy it as the manual’s “Publish a release” describes, and share from there.', code('npm run releases'))}</p>`;
+  return html`<p class="share-warning">${tParts('Others cannot open this URL, because the playground is running on your computer. Share an image or a file instead, or publish the playground: run #, deploy it as the manual’s “Publish a release” describes, and share from there.', code('npm run build'))}</p>`;
 }
 
 function lengthWarning({ length }: string, { title, text, hasOthers }: Snippet): TemplateResult {

@@ -1,5 +1,6 @@
 // The texts with which something is shared: a link, a Markdown link, a code block, a live picture, an iframe or a tag.
 
+import { escapeHtml } from '../../scenario/escape-html.ts';
 import { expectedScene } from '../../scene/request.ts';
 import { type StatedScene, writeScene } from '../../scene/scene.ts';
 import { isDefaultFigure } from '../../scene/screen.ts';
@@ -158,12 +159,7 @@ const SPECIAL =
 const escaped = (text: string): string =>
   text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(SPECIAL, entity);
 
-const quoted = (text: string): string =>
-  text
-    .replace(/&/g, '&amp;')
-    .replace(/</g, '&lt;')
-    .replace(/"/g, '&quot;')
-    .replace(/[{}>\n]/g, entity);
+const quoted = (text: string): string => escapeHtml(text).replace(/[{}\n]/g, entity);
 
 const entity = (character: string): string => `&#${character.charCodeAt(0)};`;
 

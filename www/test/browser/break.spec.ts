@@ -59,11 +59,6 @@ freshTest('a rule opens with the story of its answer, and without a search', asy
   await expect(page.locator('.cm-content')).toContainText('off up-to-date-vote');
 });
 
-test('the released page of a broken scenario forwards to the answer', async ({ page }) => {
-  await page.goto('./start/scenarios/broken/up-to-date-vote.html', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/\/questions\/up-to-date-vote\.html$/);
-});
-
 test('a search can be stopped', async ({ page }) => {
   await page.goto('./?break=keep-what-follows&shortest'); // takes seconds
   await page.getByRole('button', { name: 'Stop' }).click();

@@ -6,31 +6,25 @@ import { expect, test } from './page.ts';
 
 const hasFocus = (popup: Locator) => popup.evaluate((element) => element.matches(':focus-within'));
 
-/** Goes once around the dialog in each direction. */
-async function expectTrap(page: Page): Promise<void> {
+/** Goes through the dialog and past its end in each direction. The focus must not reach what the dialog covers. */
+async function expectCovered(page: Page, covered: Locator): Promise<void> {
   const dialog = page.getByRole('dialog');
-  const close = dialog.getByRole('button', { name: 'Close', exact: true });
   await expect.poll(() => hasFocus(dialog)).toBe(true);
-  await close.focus();
   for (const key of ['Tab', 'Shift+Tab']) {
-    let stops = 0;
-    do {
-      await page.keyboard.press(key);
-      expect(await hasFocus(dialog)).toBe(true);
-      stops += 1;
-    } while (!(await hasFocus(close)));
-    expect(stops).toBeGreaterThan(1);
+    await dialog.getByRole('button', { name: 'Close', exact: true }).focus();
+    for (let stops = 0; stops < 40 && (await hasFocus(dialog)); stops += 1) await page.keyboard.press(key);
+    expect((await hasFocus(covered)) && !(await hasFocus(dialog))).toBe(false);
   }
 }
 
 for (const url of ['./', '?break', '?logs=112/11/13'])
-  test(`the dialog of ${url} traps the focus and restores it`, async ({ page }) => {
+  test(`the dialog of ${url} takes the focus and restores it`, async ({ page }) => {
     await page.goto(url);
     await expect(page.getByRole('main')).toBeVisible(); // a view may take the focus when it appears
     const [share, dialog] = [page.locator('.site-share'), page.getByRole('dialog')];
     for (const close of [() => page.keyboard.press('Escape'), () => page.mouse.click(5, 400)]) {
       await share.click();
-      await expectTrap(page);
+      await expectCovered(page, page.locator('body'));
       await dialog.click({ position: { x: 4, y: 60 } }); // its padding
       await expect(page.locator('dialog:modal')).toBeVisible();
       await close();
@@ -70,7 +64,7 @@ test.describe('within another page', () => {
     }, attributes);
   }
 
-  test('a dialog that opens by itself neither takes nor traps the focus', async ({ page }) => {
+  test('a dialog that opens by itself does not take the focus', async ({ page }) => {
     await embed(page, 'lesson=""');
     await expect(page.getByRole('dialog')).toBeVisible();
     await expect(page.locator('#before')).toBeFocused();
@@ -80,13 +74,13 @@ test.describe('within another page', () => {
     await expect(page.locator('#before')).toBeFocused();
   });
 
-  test('a dialog that the reader opens traps the focus, but covers only the element', async ({ page }) => {
+  test('a dialog that the reader opens takes the focus, but covers only the element', async ({ page }) => {
     await embed(page, 'view="stage" controls="all"');
     await page.getByRole('button', { name: /^S1, / }).click();
     const card = page.getByRole('region', { name: 'Inspector' });
     await expect(card).toBeFocused();
     await page.keyboard.press('?');
-    await expectTrap(page);
+    await expectCovered(page, page.locator('raft-playground'));
     await page.locator('#after').click();
     await expect(page.locator('#after')).toBeFocused();
     await page.locator('.veil').click({ position: { x: 20, y: 200 } });

@@ -43,7 +43,7 @@ class SharedTab {
     await context.setOffline(false);
     await context.clearPermissions();
     await page.emulateMedia({ ...STILL, forcedColors: 'none', media: 'screen' });
-    await page.goto('releases/versions.txt'); // it has the origin of the page, and no script
+    await page.goto('start/start.css'); // it has the origin of the page, and no script
     await page.mouse.move(-1, -1);
     await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
     const session = await context.newCDPSession(page);

@@ -130,26 +130,13 @@ test('errors in a link are reported with their position, beside the current run 
   await expect(server(page, /^S\d, /)).toHaveCount(4);
 });
 
-test('a link whose run differs today leads to the build that gives its fingerprint', async ({ page }) => {
-  const fingerprints = { '0.2.0': 'ffffffff', '0.2.0-bd70c6d': '01234567' };
-  await page.route('**/releases/versions.txt', (route) =>
-    route.fulfill({ body: Object.keys(fingerprints).join('\n') }),
-  );
-  for (const [build, fingerprint] of Object.entries(fingerprints)) {
-    const run = `{ text: () => text, playTo: (us) => us, fingerprint: () => '${fingerprint}', free() {} }`;
-    const body = `export default async () => {}; export const Session = { open: (text) => (${run}) };`;
-    await page.route(`**/releases/${build}/engine/raft_wasm.js`, (route) =>
-      route.fulfill({ body, contentType: 'text/javascript' }),
-    );
-  }
+test('a link whose run differs today names the release that made it', async ({ page }) => {
   await page.goto('./#raft%201;servers%203;@1s%20end');
   await expect(server(page, /^S\d, /)).toHaveCount(3);
   const link = '#raft+1/by=0.2.0/is=01234567/servers+4/1s+end';
   await page.goto(`./${link}`);
   await expect(page.getByRole('alert')).toContainText('This link was made with release 0.2.0.');
   await expect(server(page, /^S\d, /)).toHaveCount(4);
-  const original = page.getByRole('link', { name: 'Open the original run' });
-  await expect(original).toHaveAttribute('href', new URL(`releases/0.2.0-bd70c6d/${link}`, page.url()).href);
 });
 
 test('the URL is updated after a panel’s code loads late', async ({ page }) => {

@@ -61,8 +61,6 @@ test('the manual and its search show the URL of their own copy', async ({ page }
   try {
     await page.goto(`${site}docs/embedding.html?from=chat#recipes`);
     await expect(page.getByRole('main')).toContainText(`src="${site}embed/`);
-    await page.goto(`${site}docs/layers.html#names`);
-    await expect(page).toHaveURL(`${site}docs/embedding.html#names`);
     await page.goto(`${site}docs/cli.html`);
     await expect(page.getByRole('main')).toContainText(`--home ${site}`);
     await expect(page.getByRole('main')).not.toContainText('your.host');

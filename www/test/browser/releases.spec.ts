@@ -202,13 +202,13 @@ test('a new release updates the stage and the visited pages, and stores nothing 
   expectProblems(page);
 });
 
-test('a complete copy from 0.10.0 survives an interrupted update, and is then updated', async ({ page }) => {
+test('a complete copy survives an interrupted update, and is then updated', async ({ page }) => {
   await visit(page);
-  // A page without scripts. Release 0.10.0 recorded no extent, and lacked some of today's files.
+  // A page without scripts. The stored release lacks some of the next one's files.
   await page.goto(`${server.address}start/start.css`);
   await page.evaluate(async () => {
     const cache = await caches.open((await caches.keys())[0] ?? '');
-    for (const { url } of await cache.keys()) if (/offline-records|narrow/.test(url)) await cache.delete(url);
+    for (const { url } of await cache.keys()) if (/narrow/.test(url)) await cache.delete(url);
   });
   publish(2);
   const { port } = new URL(server.address);
@@ -229,34 +229,6 @@ test('a complete copy from 0.10.0 survives an interrupted update, and is then up
   await page.goto(server.address);
   await siteIsStored(page);
   expectProblems(page);
-});
-
-test('a visitor with the service worker from before Workbox gets the new release @slow', async ({
-  page,
-  context,
-}) => {
-  cpSync('www/test/browser/old-service-worker.js', join(folder, 'sw.js'));
-  writeFileSync(
-    join(folder, 'index.html'),
-    '<!doctype html><title>Old</title><link rel="icon" href="data:,">',
-  );
-  await page.goto(server.address);
-  await page.evaluate(() => navigator.serviceWorker.register('./sw.js'));
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  expect(await page.evaluate(() => caches.keys())).toEqual(['raft-playground-12345678']);
-  await page.close();
-  publish(2);
-  const back = await context.newPage();
-  await back.goto(server.address);
-  await ready(back);
-  expect(await releases(back)).toEqual([2]);
-  await expect
-    .poll(() => back.evaluate(async () => (await caches.keys()).map((name) => name.split('-')[0])))
-    .toEqual(['workbox']);
-  await stageIsStored(back);
-  await expect.poll(() => keptReleases(back)).toEqual(['2']);
-  await reloadOffline(back);
-  expect(await releases(back)).toEqual([2]);
 });
 
 test.describe('without a service worker', () => {

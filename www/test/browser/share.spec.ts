@@ -110,9 +110,6 @@ for (const how of inTurn(['refused', 'missing'], 0))
       await page.addInitScript((refused) => {
         const writeText = () => Promise.reject(new DOMException('no', 'NotAllowedError'));
         Object.defineProperty(navigator, 'clipboard', { value: refused ? { writeText } : undefined });
-        Object.assign(window, { may: true });
-        const execCommand = document.execCommand.bind(document);
-        document.execCommand = (name) => (window as never as { may: boolean }).may && execCommand(name);
       }, how === 'refused');
       await open(page);
       await page.getByRole('button', { name: 'Share' }).click();
@@ -121,8 +118,7 @@ for (const how of inTurn(['refused', 'missing'], 0))
       const says = (words: string | RegExp) =>
         expect(dialog.getByRole('status').filter({ hasText: words })).toBeVisible();
       await dialog.getByRole('button', { name: 'Copy link' }).click();
-      await says('Copied'); // with the older browser command
-      await page.evaluate(() => Object.assign(window, { may: false }));
+      await says(/is selected: press Ctrl\+C/);
       await openShareOptions(page);
       await dialog.getByRole('button', { name: 'Copy Markdown' }).click();
       await says(/is selected: press Ctrl\+C/);
@@ -180,6 +176,6 @@ test('files that are not scenarios are refused with a reason, and other texts ar
   await give(page, 'drop', { name: 'big.raft', bytes: new Array(70_000).fill(97) });
   await expect(page.getByRole('alert')).toContainText('“big.raft” is too large');
   await give(page, 'drop', { name: 'cat.png', bytes: [0x89, 0x50, 0x4e, 0x47, 0, 1, 2] });
-  await expect(page.getByRole('alert')).toContainText('“cat.png” is not a text file');
+  await expect(page.getByRole('alert')).toContainText('“cat.png” cannot be opened: this is not a text file');
   await expect(server(page, /^S\d, /)).toHaveCount(5);
 });

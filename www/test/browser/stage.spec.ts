@@ -253,15 +253,6 @@ for (const colorScheme of ['light', 'dark'] as const)
     expect.soft(await accessibilityProblems(page), 'with a menu').toEqual([]);
   });
 
-test('a frame that release 0.2.0 shared keeps the controls of the stage, and has no page around it', async ({
-  page,
-}) => {
-  await page.goto('./?embed&view=stage#raft+1/by=0.2.0/servers+3/view=stage');
-  await expect(story(page)).toBeVisible();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
-  await expect(button(page, 'Split')).toHaveCount(0);
-});
-
 test('a shared stage opens as a stage', async ({ page }) => {
   await visit(page);
   await chooseScenario(page, 'The leader crashes');

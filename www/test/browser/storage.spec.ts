@@ -14,7 +14,7 @@ async function type(page: Page, text: string): Promise<void> {
 
 /** Leaves no room in localStorage and IndexedDB, and then opens `url`. */
 async function openWithFullStore(page: Page, url: string): Promise<void> {
-  await page.goto('releases/versions.txt');
+  await page.goto('start/start.css');
   const session = await page.context().newCDPSession(page);
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(page.url()).origin, quotaSize: 1 });
   await page.evaluate(() => {
@@ -60,7 +60,7 @@ test('migrates, and keeps an edit although the tab closes before IndexedDB has i
   context,
 }) => {
   const items = JSON.parse(readFileSync('www/test/stored/49f97a6.json', 'utf8')).localStorage;
-  await page.goto('releases/versions.txt');
+  await page.goto('start/start.css');
   await page.evaluate((items) => void Object.assign(localStorage, items), items);
   const closing = await context.newPage();
   await closing.goto('./?own');

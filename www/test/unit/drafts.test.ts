@@ -292,14 +292,6 @@ describe('release 0.7.0', () => {
         Object.keys(JSON.parse(stored.localStorage[key])),
       );
   });
-
-  test('its tab keeps the undo history, which changes no draft', async () => {
-    const tab = await EditorTab.open('?editor', stored.editorEntry, stored.sessionStorage);
-    tab.type('!');
-    await tab.reload();
-    for (let n = 0; n < 3; n += 1) tab.pane.undo();
-    expect([tab.pane.text, storedTexts()]).toEqual([OLDER, [NEWER, OLDER]]);
-  });
 });
 
 describe.each([

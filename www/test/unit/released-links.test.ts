@@ -3,7 +3,6 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { helpers } from '../../pages/run/helpers.ts';
 import { resultName, stagePuzzle } from '../../puzzles/standing.ts';
 import { openLink } from '../../scenario/links.ts';
 import { solvedPuzzles } from '../../shell/solved-puzzles.ts';
@@ -326,21 +325,13 @@ describe('a puzzle of release 0.14.0', () => {
   });
 });
 
-/** Opens a link, and returns where *Open the original run* leads. */
-async function offeredUrl(link: string): Promise<string | null | undefined> {
-  helpers.originalRun = async (release, url) => `releases/${release}/${url}`;
-  onTestFinished(() => {
-    delete helpers.originalRun;
-  });
+async function expectMadeWith(link: string, release: string): Promise<void> {
   const page = await drawnPage(link);
-  await vi.waitUntil(page.notice, { timeout: 30_000 });
-  await page.settle();
-  const links = [...page.root.querySelectorAll('a')];
-  return links.find((one) => one.textContent === 'Open the original run')?.getAttribute('href');
+  await expect.poll(page.notice, { timeout: 30_000 }).toContain(`This link was made with release ${release}.`);
 }
 
-test('a link whose refusal of an old term has changed offers release 0.11.0', async () => {
-  expect(await offeredUrl(visit.linkWithOldTerm)).toBe(`releases/0.11.0/${visit.linkWithOldTerm}`);
+test('a link whose refusal of an old term has changed names release 0.11.0', async () => {
+  await expectMadeWith(visit.linkWithOldTerm, '0.11.0');
 });
 
 const OTHER_RUN = '#raft+1/by=0.11.0/is=00000000';
@@ -352,8 +343,8 @@ test.each([
   ['a built-in scenario', `${OTHER_RUN}/scenario=first-value/play=0`],
   ['a figure', `${OTHER_RUN}/servers+3/leader+S1/figure=1`],
   ['Ask the logs', `?logs${OTHER_RUN}/servers+3/leader+S1`],
-])('a link to %s offers its release if the run differs', async (_, link) => {
-  expect(await offeredUrl(link)).toBe(`releases/0.11.0/${link}`);
+])('a link to %s names its release if the run differs', async (_, link) => {
+  await expectMadeWith(link, '0.11.0');
 });
 
 test.each([
@@ -363,7 +354,7 @@ test.each([
   ['variations', '0.13.0', visit13.history.link],
   ['a talk', '0.13.0', visit13.history.presented],
   ['a brief answer', '0.13.0', briefCase.stories[0].link],
-])('a link to %s offers release %s if the run differs', async (_, release, recorded) => {
+])('a link to %s names release %s if the run differs', async (_, release, recorded) => {
   const link = recorded.replace(/is=\w+/, 'is=00000000');
-  expect(await offeredUrl(link)).toBe(`releases/${release}/${link}`);
+  await expectMadeWith(link, release);
 });

@@ -88,7 +88,7 @@ test('a figure that plays its steps is pictured at their end, where its link ope
 test.each([
   ['/raft', '/raft/', '_top'],
   ['/raft-playground.html', '/raft-playground.html', '_top'],
-  ['https://your.host/raft/releases/0.11.0', 'https://your.host/raft/releases/0.11.0/', undefined],
+  ['https://your.host/raft/0.11.0', 'https://your.host/raft/0.11.0/', undefined],
 ])('the home %s is linked as %s, outside the site’s router', async (home, dataRaftHome, target) => {
   const { outer, href } = await drawn(HEAD, { home });
   expect(href.split('#')[0]).toBe(dataRaftHome);

@@ -328,7 +328,7 @@ test('the playground tells traces from scenarios', async () => {
     EXAMPLE,
     JSON.stringify({ Output: EXAMPLE }),
     new File([ETCD], 'a'),
-    new File([Buffer.from(EXAMPLE, 'utf16le')], 'b'),
+    new File([Buffer.from(`\ufeff${EXAMPLE}`, 'utf16le')], 'b'),
   ];
   for (const trace of traces) expect(await isTrace(trace)).toBe(true);
   for (const other of ['hello', 'raft 1 # {"term": 1}', 'raft 1\nprogram\nconst m = {"term": 1};'])

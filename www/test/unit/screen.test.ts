@@ -108,7 +108,6 @@ test.each([
   ['?embed', 'workbench toolbar playback'],
   ['?embed&loop=0', 'workbench toolbar playback'],
   ['?embed&view=stage&scenario=leader-crash', 'figure+figure article default playback'],
-  ['?embed&view=stage#raft+1/by=0.2.0/servers+3/view=stage', 'stage toolbar playback'],
   ['?embed&view=stage#raft+1/by=0.3.0/servers+3/view=stage', 'figure+figure article default playback'],
   [`?embed&narration=own${RUN}`, 'figure+figure article playback'],
   [`?embed&theme=light${RUN}/figure=1`, 'figure+figure article playback'],

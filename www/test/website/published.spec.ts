@@ -1,11 +1,10 @@
-// The website below a sub-path, as GitHub Pages serves it. `npm run releases` adds the earlier releases.
+// The website below a sub-path, as GitHub Pages serves it.
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { SITE } from '../../../scripts/lib/builds.mjs';
-import { builds } from '../../../scripts/lib/releases.mjs';
 import { serve } from '../../../scripts/lib/server.mjs';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -47,8 +46,6 @@ test.beforeEach(({ page }) => {
 
 test.afterEach(() => expect(problems, 'errors and missing files').toEqual([]));
 
-const hasRelease = (name: string) => existsSync(`${SITE}/releases/${name}`);
-
 const firstServer = (within: Pick<Page, 'getByRole'>) => within.getByRole('button', { name: /^S1, / });
 
 test('the page, a search in a worker, the front page and the manual open', async ({ page }) => {
@@ -69,74 +66,18 @@ test('a blog on another origin shows the element and a frame', async ({ page }) 
   await expect(firstServer(page.frameLocator('iframe'))).toBeVisible();
 });
 
-test('the manual’s script URLs, current and pinned, draw its first figure on another origin', async ({
-  page,
-}) => {
+test('the manual’s script URL draws its first figure on another origin', async ({ page }) => {
   await page.goto(`${site}docs/embedding.html`);
-  await expect(page.getByRole('main')).toContainText(`${site}releases/`);
+  const url = `${site}embed/markdown.js`;
+  await expect(page.getByRole('main')).toContainText(url);
   const manual = (await page.getByRole('main').textContent()) ?? '';
-  const urls = new Set(manual.match(/https?:\S+\/embed\/markdown\.js/g));
-  expect([...urls].map((url) => url.replace(site, ''))).toEqual([
-    'embed/markdown.js',
-    expect.stringMatching(/^releases\/[\d.]+\/embed\/markdown\.js$/),
-  ]);
-
   const figure = /```raft\n(.*?)```/s.exec(manual)?.[1];
-  for (const url of urls) {
-    const pinned = /releases\/([\d.]+)/.exec(url)?.[1];
-    test.skip(pinned !== undefined && !hasRelease(pinned), 'the pinned release is not built');
-    writeFileSync(
-      join(folder, 'post.html'),
-      `<!doctype html><title>Post</title><link rel="icon" href="data:,"><script type="module" src="${url}"></script>
-      <pre><code class="language-raft">${figure}</code></pre>`,
-    );
-    await page.goto(new URL(`post.html?${url}`, blog).href);
-    await page.getByRole('button', { name: /Next/ }).click();
-    await expect(page.locator('raft-playground')).toContainText('A wins term 1');
-  }
-});
-
-/** What follows the `#` of the link that the page shares. It ends with the fingerprint of the page's own run. */
-async function sharedLink(page: Page): Promise<string> {
-  await expect(firstServer(page)).toBeVisible();
-  await page.keyboard.press('s');
-  const field = page.getByRole('textbox', { name: /to copy/i });
-  await expect(field).toHaveValue(/#raft.*\/is=/);
-  const { hash } = new URL(await field.inputValue());
-  await page.keyboard.press('Escape');
-  return hash;
-}
-
-const fingerprintIn = (link: string) => /\/is=\w+/.exec(link)?.[0];
-
-/** A scenario of this version whose run differs today, if there is one. 0.1.0 opens none of a subfolder by its name. */
-function changedSince(version: string): string | undefined {
-  const lines = (file: string) =>
-    readFileSync(`crates/raft-session/tests/released/${version}/${file}`, 'utf8').split('\n');
-  const today = lines('today.txt');
-  const changed = lines('fingerprints.txt').find(
-    (line) => /^scenarios\/[^/]+$/.test(line) && !today.includes(line),
+  writeFileSync(
+    join(folder, 'post.html'),
+    `<!doctype html><title>Post</title><link rel="icon" href="data:,"><script type="module" src="${url}"></script>
+    <pre><code class="language-raft">${figure}</code></pre>`,
   );
-  return changed?.split(' ')[0]?.replace('scenarios/', '');
-}
-
-/** The page offers the newest build that reproduces a run. So an older build needs a scenario that the newer ones run differently. */
-const ONLY_IN_BUILD: Record<string, string> = { '0.2.0-bd70c6d': 'read-index' };
-
-for (const { name } of builds(JSON.parse(readFileSync('scripts/releases.json', 'utf8')))) {
-  const changed = ONLY_IN_BUILD[name] ?? changedSince(name);
-  test(`a link of ${name} ${changed ? 'leads to the release that made it' : 'opens its run'}`, async ({
-    page,
-  }) => {
-    test.skip(!hasRelease(name), 'this release is not built');
-    await page.goto(`${site}releases/${name}/?scenario=${changed ?? 'leader-crash'}`);
-    const link = await sharedLink(page);
-    await page.goto(site + link);
-    if (changed) {
-      await page.getByRole('link', { name: 'Open the original run' }).click();
-      await expect(page).toHaveURL((url) => url.href.startsWith(`${site}releases/${name}/#`));
-    }
-    expect(fingerprintIn(await sharedLink(page))).toBe(fingerprintIn(link));
-    await expect(page.getByRole('alert')).toHaveCount(0);
-  });
-}
+  await page.goto(new URL('post.html', blog).href);
+  await page.getByRole('button', { name: /Next/ }).click();
+  await expect(page.locator('raft-playground')).toContainText('A wins term 1');
+});

@@ -46,7 +46,6 @@ export const CONTROLS_LABELS = {
   'Step forward': '前进一个事件',
   Auto: '自动',
   'Speed (+ and −): how fast simulated time passes': '速度（+ 和 −）：模拟时间流逝的快慢',
-  'Open the original run': '打开原来的运行',
   'Replay what happened': '重放刚才的过程',
   Help: '帮助',
   'Properties of Raft': 'Raft 的性质',

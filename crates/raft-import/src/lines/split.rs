@@ -1,6 +1,5 @@
 //! Cuts bytes into lines, however the file was saved.
 
-use raft_trace::Utf16;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -46,8 +45,8 @@ impl fmt::Display for TooLarge {
 
 impl std::error::Error for TooLarge {}
 
-/// Cuts a stream of bytes into lines. It reads UTF-8 and UTF-16, which Windows PowerShell writes, with or without a byte order
-/// mark, and the line ends of all systems. Other bytes are replaced: they can only stand in commands.
+/// Cuts a stream of bytes into lines. It reads UTF-8, UTF-16 with a byte order mark as Windows PowerShell writes
+/// it, and the line ends of all systems. Other bytes are replaced: they can only stand in commands.
 #[derive(Debug, Default)]
 pub struct Lines {
     form: Option<Form>,
@@ -62,40 +61,50 @@ pub struct Lines {
 /// How the bytes spell a line end.
 #[derive(Clone, Copy, Debug)]
 struct Form {
-    /// `None` for UTF-8.
-    wide: Option<Utf16>,
+    encoding: Encoding,
     end: u8,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Encoding {
+    Utf8,
+    Utf16Le,
+    Utf16Be,
 }
 
 impl Form {
     /// Recognises the form by the first bytes.
     fn of(bytes: &[u8]) -> Form {
-        let wide = Utf16::of(bytes);
+        let encoding = match bytes {
+            [0xff, 0xfe, ..] => Encoding::Utf16Le,
+            [0xfe, 0xff, ..] => Encoding::Utf16Be,
+            _ => Encoding::Utf8,
+        };
         let old_mac = bytes.contains(&b'\r') && !bytes.contains(&b'\n');
         let end = if old_mac { b'\r' } else { b'\n' };
-        Form { wide, end }
+        Form { encoding, end }
     }
 
     /// The position after the first line end at or after `from`.
     fn end_after(self, bytes: &[u8], from: usize) -> Option<usize> {
-        let Some(wide) = self.wide else {
-            let end = bytes.get(from..)?.iter().position(|byte| *byte == self.end)?;
-            return Some(from + end + 1);
+        let rest = bytes.get(from..)?;
+        let end = match self.encoding {
+            Encoding::Utf8 => return Some(from + rest.iter().position(|byte| *byte == self.end)? + 1),
+            Encoding::Utf16Le => [self.end, 0],
+            Encoding::Utf16Be => [0, self.end],
         };
-        let end = wide
-            .units(bytes.get(from..)?)
-            .position(|unit| unit == u16::from(self.end))?;
-        Some(from + 2 * end + 2)
+        Some(from + 2 * rest.as_chunks().0.iter().position(|unit| *unit == end)? + 2)
     }
 
     fn decode(self, line: &[u8]) -> Cow<'_, str> {
-        let Some(wide) = self.wide else {
+        match self.encoding {
             // The check alone is much faster.
-            return str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::Borrowed);
-        };
-        wide.decode(line)
-            .map(|unit| unit.unwrap_or(char::REPLACEMENT_CHARACTER))
-            .collect()
+            Encoding::Utf8 => {
+                str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::Borrowed)
+            }
+            Encoding::Utf16Le => String::from_utf16le_lossy(line).into(),
+            Encoding::Utf16Be => String::from_utf16be_lossy(line).into(),
+        }
     }
 }
 
@@ -162,9 +171,8 @@ mod tests {
     fn lines_are_the_same_however_they_were_saved() {
         let text = "one {\"a\":\"ü\"}\n\nthree\nfour";
         let expected: Vec<&str> = text.split('\n').collect();
-        let wide = |text: &str, mark: bool, big: bool| -> Vec<u8> {
-            let mark = mark.then_some(0xfeff);
-            let units = mark.into_iter().chain(text.encode_utf16());
+        let wide = |text: &str, big: bool| -> Vec<u8> {
+            let units = [0xfeff].into_iter().chain(text.encode_utf16());
             let bytes = |unit: u16| {
                 if big {
                     unit.to_be_bytes()
@@ -179,10 +187,8 @@ mod tests {
             text.as_bytes().to_vec(),
             windows.as_bytes().to_vec(),
             format!("\u{feff}{text}").into_bytes(),
-            wide(text, true, false),
-            wide(&windows, true, true),
-            wide(text, false, false),
-            wide(text, false, true),
+            wide(text, false),
+            wide(&windows, true),
         ];
         for bytes in saved {
             for size in [2, 3, 7, 1000] {

@@ -5,9 +5,9 @@ use super::line::is_statement;
 use crate::cases::CaseBody;
 use crate::text::choice::{Examples, choice, long_choice};
 use crate::text::cursor::{Cursor, Token};
-use crate::text::plain::{Plain, UTF8, fits, in_original};
+use crate::text::plain::{Plain, fits, in_original};
 use crate::text::values::{self, Participants, is_leader, starts_with_endpoint};
-use crate::{CaseList, ParseError, Scenario, Scope, Setting, ShownAnnotations, is_undecoded, limits};
+use crate::{CaseList, ParseError, Scenario, Scope, Setting, ShownAnnotations, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{ClientId, Protocol, WorldTime};
 use std::ops::RangeInclusive;
@@ -355,9 +355,6 @@ impl<'a> Parser<'a> {
 
 /// Checks a text that will be shown to readers: its length, and that it has no control characters.
 pub(crate) fn limited(token: Token<'_>, text: &str, most: usize) -> Result<String, ParseError> {
-    if text.contains(is_undecoded) {
-        return Err(token.unexpected(UTF8));
-    }
     if text.is_empty() || !fits(text, most) || text.chars().any(char::is_control) {
         return Err(token.unexpected(format!("1 to {most} characters without control characters")));
     }

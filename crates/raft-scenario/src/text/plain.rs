@@ -2,7 +2,7 @@
 //! by similar characters, and put marks of their own around a text.
 
 use super::markup::{Numbering, after_list_marker, emphasis};
-use crate::{ParseError, is_undecoded};
+use crate::ParseError;
 use std::ops::Range;
 
 /// Characters of the language, each with those that people and programs write instead.
@@ -312,10 +312,6 @@ fn is_title(text: &str) -> bool {
     word.is_some_and(|(word, behind)| word.eq_ignore_ascii_case("title") && !behind.starts_with(is_letter))
 }
 
-/// What is expected in place of undecoded bytes.
-pub(crate) const UTF8: &str =
-    "UTF-8, but the file has another encoding, such as GBK or Shift JIS. Save it as UTF-8";
-
 /// Quotes what was found as it stands in the original text, so that it can be replaced there.
 pub(crate) fn in_original(text: &str, mut error: ParseError) -> ParseError {
     let line = text.split('\n').nth(error.line as usize - 1).unwrap_or_default();
@@ -328,17 +324,10 @@ pub(crate) fn in_original(text: &str, mut error: ParseError) -> ParseError {
     if let Some(quoted) = error.nearest.as_mut().filter(|nearest| nearest.starts_with('"')) {
         *quoted = format!("\"{}\"", error.found);
     }
-    if line.chars().take_while(|c| *c != '#').any(is_undecoded) {
-        (error.expected, error.nearest) = (UTF8.into(), None);
-    }
     error
 }
 
-/// Replaces control characters and undecoded bytes, so that an error message can quote the text.
+/// Replaces control characters, so that an error message can quote the text.
 pub(crate) fn printable(c: char) -> char {
-    if c.is_control() || is_undecoded(c) {
-        '\u{fffd}'
-    } else {
-        c
-    }
+    if c.is_control() { '\u{fffd}' } else { c }
 }
