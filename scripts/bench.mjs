@@ -21,11 +21,22 @@ const EDITS = 50;
 
 /** Each flag, such as `--steps`, measures only that part. docs/BENCHMARKS.md describes the parts. */
 const PARTS = ['programs', 'reads', 'steps', 'history', 'analysis', 'replays', 'puzzle'];
-const { values: chosen } = parseArgs({ options: Object.fromEntries(PARTS.map((name) => [name, { type: 'boolean' }])) });
+const { values: chosen } = parseArgs({
+  options: Object.fromEntries(PARTS.map((name) => [name, { type: 'boolean' }])),
+});
 const isAll = Object.keys(chosen).length === 0;
 const hasNative = isAll || chosen.programs;
 
-const bench = ['run', '--release', '--quiet', '-p', 'raft-cli', '--', 'bench', ...(chosen.programs ? ['--programs'] : [])];
+const bench = [
+  'run',
+  '--release',
+  '--quiet',
+  '-p',
+  'raft-cli',
+  '--',
+  'bench',
+  ...(chosen.programs ? ['--programs'] : []),
+];
 const native = !hasNative
   ? ''
   : execFileSync('cargo', bench, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
@@ -259,19 +270,20 @@ function remember(scenario, how) {
  * each place, and the worst place.
  */
 function edits(session) {
-  const give = () => session.command('crash S1');
-  const steps = { command: give, undo: () => session.undo(), 'same command again': give };
+  const text = session.text();
+  const give = (edited) => edited.command('crash S1');
+  const steps = { command: give, undo: (edited) => edited.changeTo(text), 'same command again': give };
   const worst = {};
   for (let n = 1; n <= EDITS; n += 1) {
     const best = {};
     for (let round = 0; round < 3; round += 1) {
       session.seek(place(n));
+      const edited = session.reopen(text);
       for (const [name, step] of Object.entries(steps)) {
-        const ms = milliseconds(() => drawn(session, step));
+        const ms = milliseconds(() => drawn(edited, () => step(edited)));
         best[name] = Math.min(best[name] ?? ms, ms);
       }
-      session.switchBranch(0);
-      for (const { id } of session.branches()) if (id > 0) session.removeBranch(id);
+      edited.free();
     }
     for (const [name, ms] of Object.entries(best)) worst[name] = Math.max(worst[name] ?? 0, ms);
   }
@@ -306,7 +318,6 @@ function drawn(session, change) {
   session.timelineLanes(0, atUs, false);
   session.lanes(atUs - 1e6, atUs + 1e6);
   session.arrows(atUs - 1e6, atUs + 1e6);
-  session.branches();
 }
 
 /** Milliseconds for a jump and a frame. */

@@ -1,7 +1,7 @@
 // Entry point of the playground's own page. Shows the page that the address names.
 //
 // `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, `?logs=112/11/13` a question about logs, and `?edit` the
-// workbench with its text. `?embed` is for frames.
+// stage with its text. `?embed` is for frames.
 // shell/address.ts has the parameters of the other pages.
 
 import { modules } from './engine/compiled.ts';

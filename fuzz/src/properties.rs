@@ -108,7 +108,7 @@ fn reads_back(scenario: &Scenario) {
 }
 
 /// A session survives all actions, and its scenario describes the result. The text is a scenario, a line `---`, and then one action per
-/// line: `seek 1200`, `play 5000` (µs), `back`, `forward`, `start`, `end`, `switch 1`, or a command.
+/// line: `seek 1200`, `play 5000` (µs), `back`, `forward`, `start`, `end`, or a command.
 pub(crate) fn steer(text: &str) {
     let (scenario, actions) = text.split_once(DIVIDER).unwrap_or((text, ""));
     let Ok(mut session) = Session::parse(scenario) else {
@@ -133,7 +133,6 @@ fn act(session: &mut Session, action: &str, moments: &mut u32) {
         "forward" => drop(session.step_forward()),
         "start" => session.to_start(),
         "end" if argument.is_empty() => session.to_end(),
-        "switch" => session.switch(number as u32),
         "frame" => drop(session.frame(raft_core::Index(number), 20)),
         "lanes" => drop(session.lanes(WorldTime(number), session.known_until())),
         _ => drop(session.command(action)),
@@ -147,7 +146,7 @@ fn play(session: &mut Session, at: WorldTime, moments: &mut u32) {
     }
 }
 
-/// Running the scenario of the current branch gives the same result.
+/// Running the session's scenario gives the same result.
 fn replays(session: &mut Session) {
     let text = session.scenario().to_string();
     let mut parsed = Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));

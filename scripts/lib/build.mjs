@@ -1,7 +1,7 @@
 // @ts-check
 // Builds the website from the sources. Each step runs only if its inputs changed.
 
-import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, rmSync } from 'node:fs';
 import { DRAFT, PUBLISHED } from './builds.mjs';
 import { buildStep, digest, isBuiltFrom } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';

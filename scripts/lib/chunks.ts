@@ -38,7 +38,7 @@ const PLAYABLE_BUTTONS = 'pages/play/figure/playable-buttons.ts';
 const SLIDER = 'pages/play/figure/slider.ts';
 const READOUTS = 'state/figure/readouts.ts';
 const FIGURE = [...PLAIN_FIGURE, LAYERS, ...PICTURES, BUTTONS, READOUTS];
-/** What fewer figures need. Most of it belongs to the workbench and the stage's panels too. */
+/** What fewer figures need. Most of it belongs to the drawer and the stage's panels too. */
 const DIAGRAMS = ['pictures/on-demand/compare.ts', 'pictures/on-demand/space-time.ts'];
 const EXTRAS = [SLIDER, ...DIAGRAMS];
 const STORY = 'panels/figure/story.ts';
@@ -59,14 +59,13 @@ const PANELS = [
   'pages/play/play-controller.ts',
   'panels/stage/five-reads.ts',
   'panels/stage/timeouts.ts',
-  'panels/workbench/workbench.ts',
   'panels/drawer/drawer.ts',
 ];
 
 /** Whether one of these files in `www/` needs the module, through static imports. */
 type IsUsedBy = (...files: string[]) => boolean;
 
-/** A first visit loads one script, which compresses better than many. The stage and the workbench never wait for `figure`. */
+/** A first visit loads one script, which compresses better than many. The stage never waits for `figure`. */
 export const pageChunks = (): Rolldown.CodeSplittingOptions =>
   chunks({
     first: (isUsedBy) => isUsedBy('../index.html', ENGINE, 'pages/play/places.ts', ...STAGE),

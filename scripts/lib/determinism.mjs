@@ -83,7 +83,7 @@ function differs({ Run, Session }, known) {
 /** Plays a session in slices with jumps back, starts a branch, and returns to the first one. Returns the first difference, or `undefined`. */
 function wandered(session, known) {
   const now = () => session.fingerprint();
-  for (let at = 0; at < known.ends_us; ) {
+  for (let at = 0; at < known.ends_us;) {
     at = Math.min(at + 1 + ((known.seed * 15_485_863 + at) % 1_500_000), known.ends_us);
     while (session.playTo(at, 1) < at) {}
     session.seek(at / 3);
@@ -93,12 +93,13 @@ function wandered(session, known) {
   }
   if (now() !== known.fingerprint)
     return `after playing and seeking: ${now()} instead of ${known.fingerprint}`;
+  const text = session.text();
   session.seek(known.branch_us);
   session.command(known.command);
   session.seek(known.branch_until_us);
   if (now() !== known.branch) return `the branch: ${now()} instead of ${known.branch}`;
-  session.switchBranch(0);
-  session.toEnd();
+  session.changeTo(text);
+  session.seek(known.ends_us);
   if (now() !== known.fingerprint) return `after the branch: ${now()} instead of ${known.fingerprint}`;
   return undefined;
 }

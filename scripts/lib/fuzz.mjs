@@ -10,7 +10,7 @@ const SHARES = { steer: 0.4, parse: 0.15, link: 0.15, trace: 0.2, answers: 0.1 }
 
 /** Useful inputs that the grammar does not list: line ends, typical values, percent-encoded characters. */
 const MORE_WORDS = ['\n', '\n---\n', 'raft 1', '@1ms ', 'S1', 'S9', 'C1', '150ms..300ms', '1us', '24', '%20'];
-const ACTIONS = ['seek ', 'play ', 'back', 'forward', 'start', 'end', 'switch ', 'frame ', 'lanes '];
+const ACTIONS = ['seek ', 'play ', 'back', 'forward', 'start', 'end', 'frame ', 'lanes '];
 
 /** Runs `npm run fuzz -- MINUTES`. Without a number it takes an hour. */
 export async function fuzz() {

@@ -110,6 +110,7 @@ export const LONG_UNIT_TESTS = [
     'captions-of-steps',
     'cards',
     'challenges',
+    'detail-flows',
     'direct-actions',
     'disabled-rules',
     'drafts',
@@ -199,7 +200,6 @@ export const LONG_UNIT_TESTS = [
     'what-if-page',
     'why',
     'worded-results',
-    'workbench-flows',
     'your-run',
   ].map((name) => `www/test/unit/${name}.test.ts`),
 ];

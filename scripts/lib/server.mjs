@@ -30,9 +30,15 @@ export async function serve(folder, port, headers = {}, builtBy = () => undefine
     const result = await step;
     const more = typeof headers === 'function' ? headers(request.url) : headers;
     // A build can replace a file at any time, so browsers must not keep it.
-    send(request, path, { root: typeof result === 'string' ? result : folder, etag: false, lastModified: false })
+    send(request, path, {
+      root: typeof result === 'string' ? result : folder,
+      etag: false,
+      lastModified: false,
+    })
       .on('headers', () => response.setHeaders(new Headers({ 'Cache-Control': 'no-cache', ...more })))
-      .on('error', () => (response.headersSent ? response.destroy() : response.writeHead(404, HTML).end(notFoundPage())))
+      .on('error', () =>
+        response.headersSent ? response.destroy() : response.writeHead(404, HTML).end(notFoundPage()),
+      )
       .pipe(response);
   });
   const address = await (port === undefined ? listenNear(server, FIRST_PORT) : listenAt(server, port));

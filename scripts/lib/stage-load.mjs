@@ -46,7 +46,7 @@ export async function measureStageLoad(browser, address, options) {
 }
 
 /**
- * Compares the stage and its space-time diagram with the workbench of an older build. Links without `view` open both.
+ * Compares the stage and its space-time diagram with those of another build.
  * @param {import('@playwright/test').Browser} browser @param {string} address @param {LoadOptions} options
  */
 export async function measureDrawerLoad(browser, address, options) {

@@ -64,7 +64,15 @@ function countRustTests(output) {
 export async function withoutStd() {
   await requireTarget(BARE);
   say('The core without the standard library');
-  const check = ['check', '--package', 'raft-playground-core', '--no-default-features', '--locked', '--target', BARE];
+  const check = [
+    'check',
+    '--package',
+    'raft-playground-core',
+    '--no-default-features',
+    '--locked',
+    '--target',
+    BARE,
+  ];
   return one(await stage('The core without the standard library', () => run('cargo', check)));
 }
 

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
 import { RULES_WITHOUT_CHALLENGE } from '../../www/pages/break/solution.ts';
 import { linksOfAnswers } from '../lib/answer-links.mjs';
-import { answerHtml } from '../lib/answer-page.mjs';
 import { notesHtml } from '../lib/answer-prose.mjs';
 import { parseAnswer, readAnswers } from '../lib/answers.mjs';
 import { indexHtml } from '../lib/question-index.mjs';

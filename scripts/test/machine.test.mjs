@@ -7,9 +7,7 @@ test.each(['26.0.0', '26.15.1', '27.0.0'])('Node %s works', (version) => {
 });
 
 test.each(['20.19.0', '24.16.0', '25.9.0'])('Node %s is refused', (version) => {
-  expect(() => requireNode(version)).toThrow(
-    `Node ${version} is not supported: install Node 26 or newer.`,
-  );
+  expect(() => requireNode(version)).toThrow(`Node ${version} is not supported: install Node 26 or newer.`);
 });
 
 test('the package asks for the same version of Node', () => {

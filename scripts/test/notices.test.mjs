@@ -28,7 +28,12 @@ test.each([
 test.runIf(SITE === PUBLISHED.folder)('the website has a notice for each library of the page', () => {
   const tools = ['vite', 'marked', 'send']; // they only build and serve the website
   const packages = Object.keys(JSON.parse(read('www/package.json')).devDependencies);
-  const names = [...packages.filter((name) => !tools.includes(name)), ...ELEMENT, ...PROGRAMS, 'workbox-precaching'];
+  const names = [
+    ...packages.filter((name) => !tools.includes(name)),
+    ...ELEMENT,
+    ...PROGRAMS,
+    'workbox-precaching',
+  ];
   expect(missing(read(`${SITE}/${NOTICES_FILE}`), names)).toEqual([]);
 });
 

@@ -350,8 +350,9 @@ test('every page has the bar', () => {
 test('search engines find all pages of a website whose address is known', () => {
   const sitemap = readFileSync(join(sites.published, 'sitemap.xml'), 'utf8');
   const listed = [...sitemap.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, address]) => address);
-  const pages = pagesOf(sites.published)
-    .map(({ path }) => ADDRESS.homepage + path.replace(/(?<=\/)index\.html$/, ''));
+  const pages = pagesOf(sites.published).map(
+    ({ path }) => ADDRESS.homepage + path.replace(/(?<=\/)index\.html$/, ''),
+  );
   expect(listed.sort()).toEqual([ADDRESS.homepage, ...pages].sort());
   const canonical = pagesOf(sites.published).map(({ html }) => /"canonical" href="(.*?)"/.exec(html)?.[1]);
   expect(new Set(canonical)).toEqual(new Set(pages));

@@ -121,7 +121,7 @@ export interface ClusterUi extends Styled {
 /** The part of `Ui` that these functions read. */
 export interface Styled {
   readonly appearance?: Appearance | undefined;
-  /** The scenario's names for its servers, on the stage and in the workbench. */
+  /** The scenario's names for its servers. */
   readonly names?: Appearance['names'] | undefined;
   /** The stage's labels in another language. An appearance would also give it the layout of a figure. */
   readonly translations?: Appearance['labels'] | undefined;

@@ -23,10 +23,8 @@ export interface Arrow {
 /** The number of values per row. */
 export const ROW_LENGTH = 10;
 /** The column with the time at which the message arrives or is lost. */
-export const END_COLUMN = 7;
-/**
- * The column with the fate of the message. In the rows of `Session.flights` it has the time at which the message was held.
- */
+const END_COLUMN = 7;
+/** The column with the fate of the message. */
 export const FATE_COLUMN = 8;
 /** The fate of a message that has not arrived yet. */
 export const FLYING_FATE = 0;

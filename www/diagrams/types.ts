@@ -68,8 +68,6 @@ export interface Ui {
   readonly atUs: number;
   /** While the stage plays, this collects the parts that move until the next render. */
   readonly motion?: Motion | undefined;
-  /** During playback, the messages in flight at the playhead, as `Session.flights` returns them. Otherwise null. */
-  readonly flights: Float64Array | null;
   /**
    * While the reader chooses the servers of a partition: those chosen so far. Otherwise null. A click on a server still
    * dispatches `serverSelected`.
@@ -132,7 +130,6 @@ export interface Ui {
 /** The part of `Ui` for a diagram outside the stage, in which the user has chosen nothing. */
 export const UNTOUCHED = {
   selection: null,
-  flights: null,
   partitionChoice: null,
   site: null,
   gesture: null,

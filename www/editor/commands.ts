@@ -1,4 +1,4 @@
-// The CodeMirror commands that the workbench and the page *Editor* share.
+// The CodeMirror commands that *Script* and the page *Editor* share.
 
 import type { ChangeSpec, EditorState, StateEffect, Text } from '@codemirror/state';
 import type { EditorView, KeyBinding } from '@codemirror/view';

@@ -1,4 +1,4 @@
-// The results of steps, as the workbench and the page *Editor* show them at the ends of their lines.
+// The results of steps, as *Script* and the page *Editor* show them at the ends of their lines.
 
 import { playedStatements } from '../engine/outline.ts';
 import type { Outline, Scenario, StepResultFrame, ToldStepFrame } from '../generated/engine.ts';

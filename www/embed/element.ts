@@ -103,7 +103,7 @@ export class EmbeddedPlayground extends RaftPlayground {
   #prerenderedSize: number | undefined;
   readonly #footer = document.createElement('div');
   readonly #sent = new Set<string>();
-  #reported = { run: {}, text: '', branch: 0, playing: false, atUs: -1, seq: 0 };
+  #reported = { run: {}, opened: {}, text: '', branch: 0, traceBranch: 0, playing: false, atUs: -1, seq: 0 };
 
   constructor() {
     super();
@@ -357,14 +357,16 @@ export class EmbeddedPlayground extends RaftPlayground {
     if (this.#beforePrintUs !== null) return; // printing sends no events
     const { frame, text, trace } = viewModel;
     const { playing } = state.scene;
-    const { atUs, seq, branch, violations } = frame;
+    const { atUs, seq, branch: traceBranch, violations } = frame;
+    const branch = state.history.present.current.id;
+    const { opened } = state.written;
     this.#poster.hidden = true;
     this.#isPastEnd = atUs > (frame.scenarioEndUs ?? Infinity);
     const previous = this.#reported;
     if (previous.text === '') toggleSheet(this, unseen, false);
     this.#caption.hidden = false;
     const isOtherText = previous.text !== text || previous.branch !== branch;
-    this.#reported = { run, text, branch, playing, atUs, seq };
+    this.#reported = { run, opened, text, branch, traceBranch, playing, atUs, seq };
     if (lookOf(state.scene) !== this.#look) this.#chooseLook();
     if (isOtherText) this.#fit();
     this.#footer.classList.toggle('covered', false);
@@ -376,10 +378,10 @@ export class EmbeddedPlayground extends RaftPlayground {
       void this.#setLinks();
     if (isOtherText || previous.playing !== playing || (!playing && previous.atUs !== atUs))
       this.#send('raft-change', { scenario: text, atUs, playing, branch });
-    // A change of the text can cause new events at once. A new scenario starts a new run. A command in the past starts
-    // a branch, whose past events have already been sent.
-    if (previous.run !== run) this.#sent.clear();
-    const isContinuation = previous.run === run && previous.branch === branch;
+    // A change of the text can cause new events at once. A new scenario starts a new run. After a command in the past, *Undo*
+    // or a switch to another variation, the shared past has already been sent.
+    if (previous.opened !== opened) this.#sent.clear();
+    const isContinuation = previous.run === run && previous.traceBranch === traceBranch;
     const from = isContinuation ? previous.seq : 0;
     if (seq <= from) return; // the playhead moved back
     const sendOnce = (type: string, detail: object) => {
@@ -415,7 +417,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     // The playground may be another release than this script, so it gets the whole text.
     const run = link.run && { text: link.run.text };
     const whole = this.#links.remix.uncompressed(run ?? { text: this.#reported.text });
-    // A single view opens as part of the workbench. The playground has its own speed, and plays a run that has not begun.
+    // A single view opens as part of the stage. The playground has its own speed, and plays a run that has not begun.
     const { view, speed: _, playing: __, ...shown } = link.scene;
     const stage = view === 'stage' ? { view, ...shown } : shown;
     const hasAuthor = isFigure(scene) || (scene.mode.type === 'play' && hasFigureFields(scene));

@@ -46,11 +46,11 @@ export interface RaftPlaygroundAttributes {
   /** The address of the playground to which the element links. */
   home?: string;
   // Generated from the table of the scene.
-  /** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+  /** Shows the stage, or one part of it. `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
   view?: 'workbench' | 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'stage';
   /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
   show?: string;
-  /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, and `explore` the five main controls. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+  /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, `explore` the five main controls, and `all` everything that the playground's own stage has. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
   controls?: 'all' | 'explore' | 'time' | 'play' | 'steps' | 'none';
   /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
   theme?: 'light' | 'dark' | 'page';
@@ -82,17 +82,17 @@ export interface RaftPlaygroundAttributes {
   at?: string;
   /** Plays while visible, unless the user prefers reduced motion. */
   playing?: boolean | '';
-  /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
+  /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The default is `1/10`, and with `view=stage` a pace at which its captions can be read. */
   speed?: string;
   /** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
   since?: string;
   /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
   select?: string;
-  /** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
+  /** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
   flow?: boolean | '';
-  /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+  /** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
   analysis?: 'auto' | 'all' | 'none';
-  /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+  /** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
   drawer?: 'none' | 'timers' | 'space-time' | 'events' | 'logs' | 'reads' | 'checks' | 'script';
   /** An alias of `drawer=timers`. */
   lanes?: boolean | '';
@@ -112,15 +112,15 @@ export interface RaftPlaygroundAttributes {
   dismissed?: string;
   /** The open dialog. */
   dialog?: 'help' | 'verdict' | 'branches' | 'export' | 'lessons' | 'scenarios' | 'why';
-  /** Opens the scenario editor of the workbench, or *Script* in the drawer. */
+  /** An alias of `drawer=script`. With a single view, it means `view=scenario`. */
   edit?: boolean | '';
-  /** The selected tab, in a panel of the workbench that holds several views. */
+  /** Opens `events`, `reads` or `scenario` in the drawer, or `controls` as *More…*. */
   tab?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario' | 'inspector';
-  /** The view that the workbench shows on a phone. */
+  /** Like `tab`, and also opens `logs` or `space-time` in the drawer. */
   pane?: 'cluster' | 'logs' | 'space-time' | 'events' | 'reads' | 'controls' | 'scenario';
-  /** The panel beside a single view. */
+  /** `controls` opens *More…*, also beside a single view. The card of a selection opens by itself. */
   dock?: 'none' | 'controls' | 'inspector';
-  /** The open group of *More…*, or of an embed's controls. */
+  /** The open group of *More…*. */
   group?: 'faults' | 'clients' | 'network' | 'timing' | 'log' | 'reads' | 'disk' | 'clocks' | 'members' | 'rules' | 'start';
   /** The level of detail of the event list. */
   detail?: 'story' | 'messages' | 'everything';
@@ -192,7 +192,7 @@ export interface RaftPlaygroundAttributes {
   claim?: string;
   /** Whether the reader has seen the hint or the solution, or made a wrong claim. */
   helped?: boolean | '';
-  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+  /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
   panel?: 'timeouts' | 'reads' | 'more';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
   read?: string;
@@ -236,15 +236,17 @@ export interface RaftPlaygroundAttributes {
   pastend?: boolean | '';
   /** Selects the evidence for the violation at the event with this number. */
   evidence?: string;
-  /** The run’s other variations, as their differences from the scenario. An embed ignores them. */
+  /** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
   others?: string;
+  /** In *Present*, which variation the talk begins with, and which ones were made during it. */
+  talk?: string;
   /** The name of the current variation. */
   branch?: string;
   /** The compared variation, as its difference from the scenario. */
   versus?: string;
-  /** The time and the command at which the current variation of an embed began. */
+  /** The time and the command at which the current variation began. With `versusfork`, it says which of the two came first. */
   fork?: string;
-  /** The time and the command at which the compared variation of an embed began. */
+  /** The time and the command at which the compared variation began. */
   versusfork?: string;
   /** The name of the compared variation. */
   versusname?: string;

@@ -7,10 +7,6 @@ import type { Scenario } from '../generated/engine.ts';
 /** The canonical text with all cases, playing the one at this position. */
 export const withCase = (text: string, position: number): string => editScenario(text, { case: position });
 
-/** {@link withCase} for each case. Empty for a text without cases. */
-export const caseTexts = (text: string): string[] =>
-  parseScenario(text).cases?.labels.map((_, position) => withCase(text, position)) ?? [];
-
 /** The scenario of each case, or the only one of a text without cases. */
 export function scenariosOf(text: string): Scenario[] {
   const scenario = parseScenario(text);

@@ -24,7 +24,7 @@ type SentEvent = TraceEvent & { readonly event: Extract<Event, { type: 'Sent' }>
 
 /** Follows causes back to the event that sent a message. The network may have duplicated the message, and its copies, in between. */
 export function sendingOf(cause: number | null, lookup: EventLookup): SentEvent | null {
-  for (let seq = cause; seq !== null; ) {
+  for (let seq = cause; seq !== null;) {
     const earlier = lookup.event(seq);
     if (earlier?.event.type === 'Sent') return earlier as SentEvent;
     const isSameMessage = earlier?.event.type === 'Delivered' || earlier?.event.type === 'Duplicated';

@@ -47,7 +47,7 @@ export interface SessionView extends Pick<Session, ViewMethod> {
 // biome-ignore format: a list of names
 type ViewMethod =
   | 'free' | 'tryRead' | 'branchWith' | 'seek' | 'lookAhead' | 'stepBack' | 'isOver' | 'seq' | 'atUs'
-  | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'flights' | 'arrows' | 'lanes' | 'violationMarks'
+  | 'scenario' | 'text' | 'fingerprint' | 'frame' | 'arrows' | 'lanes' | 'violationMarks'
   | 'events' | 'messages' | 'eventCount' | 'operation' | 'invocation' | 'committed' | 'changedSetting'
   | 'violationContext' | 'roleAt' | 'logAt' | 'sidesAt' | 'majoritiesAt' | 'canElectAt' | 'copiesAt'
   | 'wasCommittedAt' | 'whyCommittedAt' | 'whyUncommitted' | 'timelineLanes' | 'writeFates' | 'analysis'
@@ -126,5 +126,3 @@ export function programOf(text: string): string | null {
     throw thrown;
   }
 }
-
-export type { Fork as BranchOrigin } from '../pkg/raft_wasm.js';

@@ -1,4 +1,4 @@
-// The words for the engine's reasons to refuse a vote or entries: in full for the workbench, and briefly for the stage.
+// The words for the engine's reasons to refuse a vote or entries: in full for the list of events, and briefly for the stage.
 
 import type { Refusal } from '../generated/engine.ts';
 import type { Phrase } from '../translations/phrase.ts';

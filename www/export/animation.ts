@@ -116,7 +116,7 @@ export class Animation {
 
   constructor(script: AnimationScript, ui: Ui, renderer: PictureRenderer) {
     this.#script = script;
-    this.#ui = { ...ui, flights: null, glides: false, size: { ...ui.size, cluster: script.size } };
+    this.#ui = { ...ui, glides: false, size: { ...ui.size, cluster: script.size } };
     this.#renderer = renderer;
     this.#height = script.size.height;
   }

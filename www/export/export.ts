@@ -104,13 +104,10 @@ function appearanceIn(session: Session, { figure }: State): Appearance | undefin
   return names.size > 0 ? appearanceOf({ names: Object.fromEntries(names) }) : undefined;
 }
 
-/** With `view=workbench`, a file has the legend and the details of `raft picture`. Only an embed's workbench draws these. */
-const withDetails = (state: State): State =>
-  state.scene.view === 'workbench' ? { ...state, isEmbedded: true } : state;
-
 function drawingOf(source: ExportedView, { session, state }: ExportContext) {
   const exported: State = {
-    ...withDetails(state),
+    ...state,
+    isFile: true,
     size: { ...state.size, ...sizesOf(state.size, stateWithMessages(session)) },
     scene: { ...state.scene, playing: false },
     gesture: null,
@@ -160,7 +157,7 @@ async function data(source: Source, fileStem: string, session: Session): Promise
   const parts: string[] = [];
   for (let seq = 0; seq < limit; seq += BATCH_SIZE) {
     if (session.branch() !== branch)
-      return 'Nothing was saved, because another variation was selected during the export.';
+      return 'Nothing was saved, because the run was changed during the export.';
     const events = session.events(seq, Math.min(BATCH_SIZE, limit - seq));
     if (isTrace) parts.push(events.map((event) => `${JSON.stringify(event)}\n`).join(''));
     else for (const event of events) history.observe(event);
@@ -221,7 +218,8 @@ async function drawAnimation(
   const pauseIfDue = timeSlices();
   const builder = new ViewModelBuilder(session);
   const exported: State = {
-    ...withDetails(state),
+    ...state,
+    isFile: true,
     scene: { ...state.scene, selection: null, playing: false },
     gesture: null,
     partitionChoice: null,

@@ -158,7 +158,7 @@ export function momentSvg(
 ): Promise<string> {
   return withRenderer(text, stated, request, async (figure, renderer) => {
     const own = figure.momentAt(atUs);
-    const ui = { ...own.ui, atUs, highlight, overwritten, motion: undefined, flights: null };
+    const ui = { ...own.ui, atUs, highlight, overwritten, motion: undefined };
     const moment = { frame, ui, narration: narration ?? own.narration, violation };
     return figureSvg(renderer, figure, moment, request.width);
   });

@@ -1,8 +1,8 @@
-// Draws a view of the workbench for a file, and describes it, for Export and `raft picture --view`. figure.ts does that for the pictures of `show`.
+// Draws a detailed view for a file, and describes it, for Export and `raft picture --view`. figure.ts does that for the pictures of `show`.
 
 import { svg, type TemplateResult } from 'lit-html';
 import { isHidden, nameOf, type Styled, translated } from '../diagrams/appearance.ts';
-import { clusterWithFlights } from '../diagrams/cluster/moving-messages.ts';
+import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import { drawnCount } from '../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../diagrams/logs/layout.ts';
 import { logsDiagram } from '../diagrams/logs/logs.ts';
@@ -48,7 +48,7 @@ const ignoreInput = () => {};
 
 /** These are not the pictures of pictures/table.ts: there, `logs`, `reads` and `terms` name other diagrams. */
 export const EXPORTED_VIEWS: Readonly<Record<ExportedView, ViewDefinition>> = {
-  cluster: { title: 'Cluster', draw: ({ frame, ui }) => clusterWithFlights(frame, ui, ignoreInput) },
+  cluster: { title: 'Cluster', draw: ({ frame, ui }) => clusterDiagram(frame, ui, ignoreInput) },
   'space-time': {
     title: 'Space-time diagram',
     range: ({ window }) => `${time(window.fromUs)} to ${time(window.toUs)}`,
@@ -63,7 +63,7 @@ export const EXPORTED_VIEWS: Readonly<Record<ExportedView, ViewDefinition>> = {
   terms: { title: 'Terms of the whole run', draw: drawTerms },
 };
 
-/** The workbench's timeline, with the whole known run in its window. */
+/** The timeline, with the whole known run in its window. */
 function drawTerms({ frame, ui, session }: PictureData): TemplateResult {
   const { width, height } = ui.size.timeline;
   const endUs = Math.max(frame.endUs, 1000);

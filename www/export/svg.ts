@@ -1,7 +1,7 @@
 // Turns a diagram of the page into an SVG document of its own, without the parts that only serve input.
 
-import { escapeHtml } from '../scenario/escape-html.ts';
 import { beginsRightToLeft } from '../diagrams/text-direction.ts';
+import { escapeHtml } from '../scenario/escape-html.ts';
 
 /** What an export reads of an element. Elements of a page have it, and those that `headless/` makes without a page. */
 export interface SvgElement {

@@ -130,7 +130,6 @@ function told(frame: Frame, playheadUi: Ui, caption: Caption): { ui: Ui; sentenc
     atUs: frame.atUs,
     logFrom: playheadUi.logFollows ? firstIndexAtEnd(frame, playheadUi.logCount) : playheadUi.logFrom,
     motion: undefined,
-    flights: null,
     highlight: NO_HIGHLIGHT,
   };
   const sentence = sentenceOf({ frame, ui, narration: null, violation: null }, caption);

@@ -134,29 +134,12 @@ id: ReadId,
 /** The index. `None` if the server does not lead, or lost its leadership before it could confirm it. */
 index: Index | null, };
 
-/** Another branch, compared with the current one. */
+/** Another variation, compared with the current one. */
 export type BranchComparison = {
-/** The other branch at the time of the playhead, or at the end of its history if that is earlier. */
+/** The other variation at the time of the playhead, or at the end of its history if that is earlier. */
 frame: Frame,
 /** For each server whose logs differ, the first difference. */
 logs: Array<LogDifference>, };
-
-/** A branch of the session: the first run, or one that a command in the past started. */
-export type BranchFrame = {
-/** The id. The first branch has 0. */
-id: number,
-/** The branch that it left; `null` for the first, or if the session does not have that branch. */
-parent: number | null,
-/** The time at which it left that branch. */
-forkUs: number,
-/** The time until which its history is known. */
-endUs: number,
-/** The command that started it, as in a scenario: `crash S1`. */
-command: string | null,
-/** Whether it started because the user took this command back. */
-isUndo: boolean,
-/** Whether it is the current branch. */
-current: boolean, };
 
 /** What a caption is about. */
 export type CaptionSubjects = {
@@ -580,7 +563,7 @@ said: string | null,
 saidHolds: boolean | null,
 /** What this caption is about, if it says so: `say "…" about S2`. */
 saidAbout?: CaptionSubjects,
-/** The id of the current branch. */
+/** A number that changes whenever known events are replaced. */
 branch: number,
 /** The number of known events of this branch. A diagram of the known history stays valid while this and `branch` are the same. */
 version: number, };

@@ -67,7 +67,6 @@ var pictures = (function(exports) {
 			text: () => ask("text"),
 			fingerprint: () => ask("fingerprint"),
 			frame: (logFrom, logCount) => ask("frame", logFrom, logCount),
-			flights: () => new Float64Array(ask("flights")),
 			arrows: (fromUs, toUs) => new Float64Array(ask("arrows", fromUs, toUs)),
 			lanes: (...args) => ask("lanes", ...args),
 			timelineLanes: (fromUs, toUs, withTimers) => ask("timelineLanes", fromUs, toUs, Number(withTimers)),
@@ -592,7 +591,7 @@ var pictures = (function(exports) {
 			};
 		}
 	}
-	var MAX_LISTED, IDENTIFIER, TEXT, oneLine, QUESTION, COMMENT, FLAG, COUNT, POSITION, TIME, AT_END, MOMENT$1, RANGE_SIGN, withRangeDots, CLIP, TIME_RANGE, SPEED, PICTURES$1, LONGEST_LINK, SELECTION, CELL$1, READ, BRANCH_ORIGIN;
+	var MAX_LISTED, IDENTIFIER, TEXT, oneLine, QUESTION, COMMENT, FLAG, COUNT, POSITION, TIME, AT_END, MOMENT$1, RANGE_SIGN, withRangeDots, CLIP, TIME_RANGE, SPEED, PICTURES$1, LONGEST_LINK, SELECTION, CELL$1, READ;
 	var init_formats = __esmMin((() => {
 		init_geometry();
 		init_show();
@@ -780,22 +779,6 @@ var pictures = (function(exports) {
 				server,
 				key
 			].filter(Boolean).join(".")
-		};
-		/** How a branch began: `300ms.child.crash S1`. */
-		BRANCH_ORIGIN = {
-			expected: "a time and a command",
-			hasFreeText: true,
-			read(text) {
-				const [, time = "", child, undo, command = ""] = /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
-				const forkUs = TIME.read(time);
-				return forkUs === void 0 ? void 0 : {
-					forkUs,
-					command,
-					isChild: Boolean(child),
-					isUndo: Boolean(undo)
-				};
-			},
-			write: ({ forkUs, command, isChild, isUndo }) => `${TIME.write(forkUs)}.${isChild ? "child." : ""}${isUndo ? "undo." : ""}${command}`
 		};
 	}));
 	// www/scene/figure-formats.ts
@@ -993,7 +976,7 @@ var pictures = (function(exports) {
 		init_control_groups();
 		init_figure_formats();
 		init_formats();
-		/** The views that the workbench shows side by side. Each of them can be shown alone. */
+		/** The parts of the stage that can be shown alone. */
 		PANES = [
 			"cluster",
 			"logs",
@@ -1041,11 +1024,11 @@ var pictures = (function(exports) {
 		FIELDS$1 = {
 			/** In every mode */
 			common: {
-				/** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+				/** Shows the stage, or one part of it. `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
 				view: field("view", oneOf(VIEWS$1), "workbench"),
 				/** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
 				pictures: optional("show", PICTURES$1),
-				/** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, and `explore` the five main controls. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+				/** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, `explore` the five main controls, and `all` everything that the playground's own stage has. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
 				controls: field("controls", oneOf([
 					"all",
 					"explore",
@@ -1088,21 +1071,21 @@ var pictures = (function(exports) {
 				atUs: field("at", MOMENT$1, 0),
 				/** Plays while visible, unless the user prefers reduced motion. */
 				playing: field("playing", FLAG, false, { inFragment: "play" }),
-				/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
+				/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The default is `1/10`, and with `view=stage` a pace at which its captions can be read. */
 				speed: optional("speed", SPEED),
 				/** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
 				sinceUs: optional("since", TIME),
 				/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
 				selection: optional("select", SELECTION),
-				/** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
+				/** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
 				hasFlow: optional("flow", FLAG),
-				/** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+				/** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
 				analysis: field("analysis", oneOf([
 					"auto",
 					"all",
 					"none"
 				]), "auto"),
-				/** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+				/** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
 				drawer: field("drawer", oneOf(DRAWERS), "none"),
 				/** An alias of `drawer=timers`. */
 				hasLanes: field("lanes", FLAG, false),
@@ -1133,19 +1116,19 @@ var pictures = (function(exports) {
 					"scenarios",
 					"why"
 				])),
-				/** Opens the scenario editor of the workbench, or *Script* in the drawer. */
+				/** An alias of `drawer=script`. With a single view, it means `view=scenario`. */
 				editing: field("edit", FLAG, false, WORKBENCH),
-				/** The selected tab, in a panel of the workbench that holds several views. */
+				/** Opens `events`, `reads` or `scenario` in the drawer, or `controls` as *More…*. */
 				tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
-				/** The view that the workbench shows on a phone. */
+				/** Like `tab`, and also opens `logs` or `space-time` in the drawer. */
 				activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
-				/** The panel beside a single view. */
+				/** `controls` opens *More…*, also beside a single view. The card of a selection opens by itself. */
 				sheet: field("dock", oneOf([
 					"none",
 					"controls",
 					"inspector"
 				]), "none", WORKBENCH),
-				/** The open group of *More…*, or of an embed's controls. */
+				/** The open group of *More…*. */
 				group: optional("group", oneOf(Object.keys(GROUPS$2)), WORKBENCH),
 				/** The level of detail of the event list. */
 				level: field("detail", oneOf([
@@ -1249,7 +1232,7 @@ isOn: optional("figure", FLAG) },
 			},
 			/** In free play, the default mode */
 			play: {
-				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
 				panel: optional("panel", oneOf([
 					"timeouts",
 					"reads",
@@ -1319,16 +1302,18 @@ isOn: optional("figure", FLAG) },
 				isPastEnd: optional("pastend", FLAG),
 				/** Selects the evidence for the violation at the event with this number. */
 				evidenceOf: optional("evidence", COUNT),
-				/** The run’s other variations, as their differences from the scenario. An embed ignores them. */
+				/** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
 				others: optional("others", TEXT),
+				/** In *Present*, which variation the talk begins with, and which ones were made during it. */
+				talk: optional("talk", TEXT),
 				/** The name of the current variation. */
 				branchName: optional("branch", TEXT),
 				/** The compared variation, as its difference from the scenario. */
 				otherBranch: optional("versus", TEXT),
-				/** The time and the command at which the current variation of an embed began. */
-				branchOrigin: optional("fork", BRANCH_ORIGIN),
-				/** The time and the command at which the compared variation of an embed began. */
-				otherBranchOrigin: optional("versusfork", BRANCH_ORIGIN),
+				/** The time and the command at which the current variation began. With `versusfork`, it says which of the two came first. */
+				branchOrigin: optional("fork", TEXT),
+				/** The time and the command at which the compared variation began. */
+				otherBranchOrigin: optional("versusfork", TEXT),
 				/** The name of the compared variation. */
 				otherBranchName: optional("versusname", TEXT),
 				/** The read mode that the user chose to play in *Compare reads*. */
@@ -1376,7 +1361,6 @@ isOn: optional("figure", FLAG) },
 	/** Completes a stated scene. A few defaults depend on other fields. */
 	function withDefaults({ history: _, ...stated }) {
 		const needsStage = stated.mode !== void 0 && stated.mode.type !== "play";
-		const inspects = stated.selection && stated.selection.type !== "event";
 		const scene = {
 			...INITIAL_SCENE,
 			...(needsStage || stated.isPresenting || stated.puzzleName || stated.goal || stated.pictures || hasFigureFields({
@@ -1386,10 +1370,6 @@ isOn: optional("figure", FLAG) },
 			...stated.clip && {
 				atUs: stated.clip.fromUs,
 				window: stated.clip
-			},
-			...inspects && {
-				tab: "inspector",
-				sheet: "inspector"
 			},
 			...stated
 		};
@@ -2241,6 +2221,13 @@ isOn: optional("figure", FLAG) },
 			"A command takes effect once, even if the client sends it several times."
 		]
 	];
+	// www/scenario/hash.ts
+	/** The 32-bit FNV-1a hash of a text's UTF-16 units. Stored IDs depend on it. */
+	function hashOf(text) {
+		let hash = 0x811c9dc5;
+		for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 16777619);
+		return hash >>> 0;
+	}
 	// www/puzzles/allowed.ts
 	init_refusal();
 	init_server_names();
@@ -3168,8 +3155,6 @@ isOn: optional("figure", FLAG) },
 		return ["run", valueText$1("time", TIMEOUTS_TO_RUN * longestUs)];
 	}
 	// www/scenario/possible-actions.ts
-	init_quorum();
-	var isOutsideCluster = (server, frame) => server.removed || membership(server, frame) === "not a member";
 	function possibleActions(server, frame) {
 		const { id, up, paused, role, term, lastApplied } = server;
 		const { voters } = currentConfiguration(frame);
@@ -3199,11 +3184,24 @@ isOn: optional("figure", FLAG) },
 			remove: isRaft && !isOutside && voters.some((voter) => voter !== id)
 		};
 	}
+	var isOutsideCluster;
+	var init_possible_actions = __esmMin((() => {
+		init_quorum();
+		isOutsideCluster = (server, frame) => server.removed || membership(server, frame) === "not a member";
+	}));
 	// www/scenario/chooser.ts
 	/** The servers for which an action is possible, or all, without those in `except`. */
 	function candidatesFor(frame, action, ...except) {
 		return frame.servers.filter((server) => !except.includes(server.id) && (action === "any" || possibleActions(server, frame)[action])).map(({ id }) => id);
 	}
+	var init_chooser = __esmMin((() => {
+		init_possible_actions();
+	})), 
+	// www/moves/typed/menu.ts
+	isQuestion;
+	var init_menu = __esmMin((() => {
+		isQuestion = (pick) => "question" in pick;
+	}));
 	// www/explain/explanation.ts
 	/** Ends a `switch` over all types of a value. The compiler reports every type that the `switch` forgets, so this never runs. */
 	function undescribed(value) {
@@ -3254,6 +3252,7 @@ isOn: optional("figure", FLAG) },
 		plainCommand = (command) => command.replace(/^C\d+\.\d+(\+\d+)? /, "");
 	}));
 	// www/explain/suggested-operations.ts
+	init_menu();
 	init_operation();
 	/** A key, by default the one that the clients use, and a number that nobody has written there. */
 	function suggestWrite({ clients, servers }, wanted) {
@@ -3395,41 +3394,38 @@ isOn: optional("figure", FLAG) },
 	// www/puzzles/offers.ts
 	init_quorum();
 	init_kinds();
-	var made = (...move) => ({
-		type: "move",
-		move
-	});
-	function one$1(question, candidates, next, subject) {
+	init_chooser();
+	var made = (...move) => move;
+	function one$1(question, candidates, follow, subject) {
 		if (candidates.length === 0) return null;
 		return {
-			type: "one",
 			question,
 			candidates,
-			next,
+			follow,
 			...subject && { subject }
 		};
 	}
 	/** Skips a question that has one answer, if another question follows. */
 	function withoutSoleAnswer(pick) {
-		if (pick?.type !== "one" || pick.candidates.length > 1) return pick;
-		const next = pick.next(pick.candidates[0] ?? "");
-		return next.type === "move" ? pick : next;
+		if (!pick || !isQuestion(pick) || pick.candidates.length > 1) return pick;
+		const next = pick.follow?.(pick.candidates[0] ?? "");
+		return next && isQuestion(next) ? next : pick;
 	}
 	var peersOf = (frame, id) => reachedBy(frame, id).filter((other) => other !== id);
 	/** Asks which servers take part in a move of `id`. `none` is the move without any, if there is one. */
 	function withPeers(frame, id, question, { all, some, none, note }) {
 		const candidates = peersOf(frame, id);
-		if (candidates.length === 0) return made(...all);
+		if (candidates.length === 0) return all;
 		function movesFor(chosen) {
 			if (chosen.length === 0) return none ? [none] : [];
 			return [chosen.length === candidates.length ? all : [...some, serverSet(chosen)]];
 		}
 		return {
-			type: "several",
 			question,
 			subject: id,
 			candidates,
 			movesFor,
+			offersAll: true,
 			...note && { note }
 		};
 	}
@@ -3438,11 +3434,10 @@ isOn: optional("figure", FLAG) },
 	}
 	function ofLink(first, second, kind) {
 		return ({ frame, only }) => one$1(first, only(candidatesFor(frame, "any")), (from) => ({
-			type: "one",
 			question: second,
 			subject: from,
 			candidates: candidatesFor(frame, "any", from),
-			next: (to) => made(kind, from, to)
+			follow: (to) => made(kind, from, to)
 		}));
 	}
 	var elect = ({ frame, only }) => one$1("Which server runs for leader?", only(candidatesFor(frame, "elect")), (id) => withPeers(frame, id, "Which servers does # ask for a vote?", {
@@ -3484,9 +3479,9 @@ isOn: optional("figure", FLAG) },
 		const candidates = only(candidatesFor(frame, "isolate"));
 		if (candidates.length < 2) return one$1("Which server is cut off from the others?", candidates, (id) => made("split", id));
 		return {
-			type: "several",
 			question: "Which servers are on one side?",
 			candidates,
+			offersAll: true,
 			movesFor: (chosen) => chosen.length > 0 && chosen.length < frame.servers.length ? [["split", serverSet(chosen)]] : []
 		};
 	};
@@ -3495,11 +3490,10 @@ isOn: optional("figure", FLAG) },
 		const [first] = links;
 		if (first && links.length === 1) return made("release", first.from, first.to);
 		return one$1("Whose delayed messages arrive?", [...new Set(links.map(({ from }) => from))], (from) => ({
-			type: "one",
 			question: "Which server gets the messages of #?",
 			subject: from,
 			candidates: links.filter((link) => link.from === from).map(({ to }) => to),
-			next: (to) => made("release", from, to)
+			follow: (to) => made("release", from, to)
 		}));
 	};
 	var transfer = ({ frame, only }) => {
@@ -3529,7 +3523,7 @@ isOn: optional("figure", FLAG) },
 		remove: ["Remove a server…", ofOneServer("Which server is removed?", "remove", "remove")],
 		transfer: ["Hand over…", transfer],
 		snapshot: ["Take a snapshot…", ofOneServer("Which server takes a snapshot?", "snapshot", "snapshot")],
-		wait: ["Let time pass", ({ frame }) => made(...letItRun(frame.settings, frame.servers.length))]
+		wait: ["Let time pass", ({ frame }) => letItRun(frame.settings, frame.servers.length)]
 	};
 	/** In the order of `allow`. `used` has the kind of each move so far. */
 	function puzzleOffers(allowed, { frame, scenario }, used) {
@@ -3555,11 +3549,11 @@ isOn: optional("figure", FLAG) },
 	/** Every move that a pick can lead to. */
 	function movesOf$1(pick) {
 		if (pick === null) return [];
-		if (pick.type === "move") return [pick.move];
-		if (pick.type === "one") return pick.candidates.flatMap((id) => movesOf$1(pick.next(id)));
+		if (!isQuestion(pick)) return [pick];
+		if (pick.follow) return pick.candidates.flatMap((id) => movesOf$1(pick.follow?.(id) ?? null));
 		let sets = [[]];
 		for (const id of pick.candidates) sets = sets.flatMap((set) => [set, [...set, id]]);
-		return sets.flatMap((set) => pick.movesFor(set));
+		return sets.flatMap((set) => pick.movesFor?.(set) ?? []);
 	}
 	// www/puzzles/played-steps.ts
 	init_quorum();
@@ -3701,11 +3695,9 @@ isOn: optional("figure", FLAG) },
 		if (!rule) throw new Refusal(`Expected a rule such as up-to-date-vote, found “${text}”.`);
 		return rule[0];
 	}
-	/** FNV-1a. The code reveals an edit, but is no signature. */
+	/** The code reveals an edit, but is no signature. */
 	function shortCode(text) {
-		let hash = 0x811c9dc5;
-		for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 16777619);
-		const digits = (hash >>> 0).toString(16).toUpperCase().padStart(8, "0");
+		const digits = hashOf(text).toString(16).toUpperCase().padStart(8, "0");
 		return `${digits.slice(0, 4)}-${digits.slice(4)}`;
 	}
 	// www/puzzles/catalog.ts
@@ -5822,7 +5814,6 @@ isOn: optional("figure", FLAG) },
 		/** The part of `Ui` for a diagram outside the stage, in which the user has chosen nothing. */
 		UNTOUCHED = {
 			selection: null,
-			flights: null,
 			partitionChoice: null,
 			site: null,
 			gesture: null,
@@ -6013,7 +6004,7 @@ isOn: optional("figure", FLAG) },
 			hasLegend
 		};
 	}
-	var DETAILS_FONT, MIN_COLUMN_WIDTH, MIN_STACKED_WIDTH, columnsOf, logColumns, workbenchColumns, lastIndexOf, firstIndexAtEnd, minLogsHeight;
+	var DETAILS_FONT, MIN_COLUMN_WIDTH, MIN_STACKED_WIDTH, columnsOf, logColumns, detailedColumns, lastIndexOf, firstIndexAtEnd, minLogsHeight;
 	var init_layout = __esmMin((() => {
 		init_geometry();
 		init_grid();
@@ -6028,8 +6019,8 @@ isOn: optional("figure", FLAG) },
 		MIN_STACKED_WIDTH = 58;
 		columnsOf = (width, column) => Math.max(3, Math.floor((width - 58 - DETAILS_FONT.widerHead - 6) / column));
 		logColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
-		/** How many columns the workbench shows. High rows allow more of them. */
-		workbenchColumns = ({ width, height }, servers) => columnsOf(width, rowsIn(height, servers).cellHeight >= 24 ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
+		/** How many columns the drawer shows. High rows allow more of them. */
+		detailedColumns = ({ width, height }, servers) => columnsOf(width, rowsIn(height, servers).cellHeight >= 24 ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
 		/** The last index of the longest log. */
 		lastIndexOf = ({ servers }) => Math.max(0, ...servers.map((s) => s.lastIndex));
 		/** The first index to show so that the end of the logs is visible, followed by one empty column. */
@@ -6429,7 +6420,7 @@ isOn: optional("figure", FLAG) },
     </g>`;
 		});
 	}
-	/** The places without an entry, as one path. They show how far the workbench's logs have scrolled. */
+	/** The places without an entry, as one path. They show how far the drawer's logs have scrolled. */
 	function emptyPlaces({ snapshot }, cells, grid) {
 		const r = 4;
 		const [width, side] = [round$1(grid.cell.width - 8), round$1(grid.cell.height - 8)];
@@ -6487,14 +6478,9 @@ isOn: optional("figure", FLAG) },
 		init_rows$1();
 		ENTRIES = {
 			draw(s, view) {
-				const { grid, ui } = view;
+				const { grid } = view;
 				const shown = s.log.filter(({ index }) => isInView(index, grid));
-				const cells = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui) ? columns(grid).map((_, i) => shown[i]) : shown;
-				const keyOf = (cell, i) => ui.flights || !cell ? i : cell.index % (grid.count + 1);
-				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${c$1(cells, keyOf, (cell) => b`<g aria-hidden=${cell ? A$1 : true} transform=${translate(cell ? cellAt(cell.index, grid) : {
-					x: -999,
-					y: 0
-				})}>${cell ? entry$1(cell, s, view) : E$1}</g>`)}`;
+				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${c$1(shown, ({ index }) => index % (grid.count + 1), (cell) => b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, s, view)}</g>`)}`;
 			},
 			legend: ({ protocol }) => [{
 				mark: sample("committed"),
@@ -7777,46 +7763,6 @@ isOn: optional("figure", FLAG) },
 	* A `guard` around it must list `ui.motion`.
 	*/
 	var moving = e$1(Moving);
-	// www/diagrams/message-rows.ts
-	init_settings$1();
-	/** The fates of a message that was lost on its way, and on arrival. */
-	var LOST_FATES = [2, 3];
-	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
-	var [REFUSED, COPY, HEARTBEAT] = [
-		100,
-		200,
-		400
-	];
-	/**
-	* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
-	* hidden; below `any`, all messages.
-	*/
-	var MIN_ARROW_WIDTH = {
-		routine: 4,
-		any: 1
-	};
-	var arrowAt = (rows, row) => {
-		const value = (column) => rows[row * 10 + column];
-		const kind = value(4);
-		return {
-			seq: value(0),
-			id: value(1),
-			from: value(2),
-			to: value(3),
-			kind: kind % REFUSED,
-			refused: kind % COPY >= REFUSED,
-			copy: kind % HEARTBEAT >= COPY,
-			isHeartbeat: kind >= HEARTBEAT,
-			term: value(5),
-			sentUs: value(6),
-			endUs: value(7),
-			fate: value(8),
-			entries: value(9)
-		};
-	};
-	var arrowCount = (rows) => Math.floor(rows.length / 10);
-	/** Whether messages are wide enough to be visible in a window of time. */
-	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
 	// www/diagrams/cluster/message-shapes.ts
 	init_lit_html();
 	init_engine();
@@ -8012,7 +7958,7 @@ isOn: optional("figure", FLAG) },
 	var PARTS$1 = "tail,glyph answer,glyph,glyph answer,sign,sign no,sign on-solid,held-mark".split(",");
 	/** An empty path for each part. */
 	var noParts = () => PARTS$1.map(() => "");
-	/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. `fate` is as in `Session.flights`. */
+	/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. */
 	var addParts = (parts, m, shape, x, y) => {
 		const at = `M${x} ${y}`;
 		if (m.copy) parts[1] += at + COPY_OFFSET + shape.body;
@@ -8123,7 +8069,7 @@ isOn: optional("figure", FLAG) },
 		if (placed.isWaiting || ui.isEnlarged && !description.includes(words)) description += `, ${words || "waiting"}`;
 		return b`<g class=${classes("message", messageColour(m), m.heldUs !== null && "held", isSelected && "selected")} role="button" tabindex="0"
       aria-label=${description} transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
-    <path class="tail" d=${tail$1(tailLength, m.kind === "Heartbeat" ? 2 : 3.2)} transform="rotate(${round$1(at.turn)})" />
+    <path class="tail" d=${tail(tailLength, m.kind === "Heartbeat" ? 2 : 3.2)} transform="rotate(${round$1(at.turn)})" />
     <circle class="hit" r=${HIT_RADIUS} />
     ${words === "" ? b`<circle class="focus" r="12" />${glyph(m)}` : labelled(placed)}
     <title>${description}</title>
@@ -8164,14 +8110,14 @@ isOn: optional("figure", FLAG) },
 		return b`<g class=${classes("message lost", messageColour(m), isSelected && "selected")} role="button" tabindex="-1"
       aria-label=${t$3("# to #, lost", nameOf$1(ui, m.from), nameOf$1(ui, m.to))} opacity=${round$1(opacity)}
       transform="translate(${round$1(at.x)} ${round$1(at.y)})" @click=${select} @keydown=${select}>
-    ${path.endsAtShore ? b`<path class="trail" d=${trail()} transform="translate(${round$1(-at.x)} ${round$1(-at.y)})" />` : b`<path class="tail" d=${tail$1(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round$1(at.turn)})" />`}
+    ${path.endsAtShore ? b`<path class="trail" d=${trail()} transform="translate(${round$1(-at.x)} ${round$1(-at.y)})" />` : b`<path class="tail" d=${tail(freeLength(at, at.turn + 180, 20, texts), 2.5)} transform="rotate(${round$1(at.turn)})" />`}
     <circle class="hit" r=${HIT_RADIUS} />
     <circle class="focus" r="12" />
     <path class="lost-mark" d="M-5 -5L5 5M5 -5L-5 5" />
   </g>`;
 	};
 	/** A tail that gets thinner towards the sender. */
-	var tail$1 = (length, halfWidth) => `M0 ${-halfWidth}L${round$1(-length)} 0L0 ${halfWidth}Z`;
+	var tail = (length, halfWidth) => `M0 ${-halfWidth}L${round$1(-length)} 0L0 ${halfWidth}Z`;
 	/** The shape of a message with its sign and marks. */
 	var glyph = (m) => {
 		const parts = noParts();
@@ -8216,10 +8162,10 @@ isOn: optional("figure", FLAG) },
     <text class="caption cut-text" x=${x} y=${y}>${hint}</text>`;
 	}
 	/** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
-	var activeMarks = ({ messages, settings }, flights) => [messages.some(({ heldUs }) => heldUs !== null) || (flights?.some((value, i) => i % 10 === 8 && value >= 0) ?? false), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
+	var activeMarks = ({ messages, settings }) => [messages.some(({ heldUs }) => heldUs !== null), messages.some(({ copy }) => copy) || settingValue(settings, "duplicate") > 0];
 	var legend$1 = (frame, ui, x, y) => {
 		const newest = newestTerm(frame);
-		const all = legendOf$1(frame.protocol, ...activeMarks(frame, ui.flights)).map(({ shape, text }) => ({
+		const all = legendOf$1(frame.protocol, ...activeMarks(frame)).map(({ shape, text }) => ({
 			shape,
 			text: translated(ui, text)
 		}));
@@ -9933,13 +9879,13 @@ isOn: optional("figure", FLAG) },
 	/** How many labels of the layers lack room. */
 	var crowdedLabels = (whole, ui) => letteringOf(sceneOf(whole, ui, () => {})).layers.reduce((sum, { flaws = 0 }) => sum + flaws, 0);
 	/** `backdrop` lies on the islands, behind everything else. */
-	var clusterDiagram = (whole, ui, dispatch, backdrop, flights = null) => {
+	var clusterDiagram = (whole, ui, dispatch, backdrop) => {
 		const scene = sceneOf(whole, ui, dispatch);
 		const { frame, layout } = scene;
 		const lettering = once(() => letteringOf(scene));
 		const taken = once(() => [...lettering().boxes, ...lettering().layers.flatMap(({ shafts = [] }) => shafts)]);
 		const trafficAt = (atUs) => placeMessages(scene, taken(), atUs);
-		const positionsAt = (atUs) => () => flights ? flights.positions(layout, atUs) : trafficAt(atUs).messages;
+		const positionsAt = (atUs) => () => trafficAt(atUs).messages;
 		const listeners = pointerListeners(scene);
 		const { width, height } = ui.size.cluster;
 		const inputs = [
@@ -9952,18 +9898,16 @@ isOn: optional("figure", FLAG) },
 			ui.gesture,
 			ui.highlight,
 			ui.spotlight,
-			ui.motion,
-			flights === null
+			ui.motion
 		];
 		return b`<svg class=${classes("picture cluster", ui.isEnlarged && "enlarged", ui.partitionChoice && "choosing-sides", ui.gesture && (ui.gesture.type === "loop" ? "gesturing" : "dragging"))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label=${t$3("Cluster")} @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.cancel} @touchmove=${listeners.hold}
-      .positions=${moving(ui, (atUs) => recordPositions(flights || ui.motion ? positionsAt(atUs) : null))}
+      .positions=${moving(ui, (atUs) => recordPositions(ui.motion ? positionsAt(atUs) : null))}
       @click=${{
 			handleEvent: listeners.click,
 			capture: true
 		}} .glides=${glide$1(ui.glides ? ui.spotlight?.quorums ? layout.arrangement : arrangementOf$1(zonesOf(whole)) : null, ui.gesture?.type === "line")} >
     ${i$2(inputs, () => belowMessages(scene, lettering(), backdrop))}
-    ${flights ? flights.draw(layout) : A$1}
     ${i$2(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
     ${i$2(inputs, () => aboveMessages(scene))}
   </svg>`;
@@ -10022,7 +9966,7 @@ isOn: optional("figure", FLAG) },
 		const { frame, layout, ui, dispatch } = scene;
 		return b`${c$1(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
     ${violationMarks(frame, layout, ui, messages)}
-    ${c$1(ui.flights ? [] : messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
+    ${c$1(messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
 	}
 	function aboveMessages(scene) {
 		const { frame, layout, ui, dispatch } = scene;
@@ -11341,6 +11285,48 @@ isOn: optional("figure", FLAG) },
 	}
 	var ofScenarios = memo();
 	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario)));
+	// www/diagrams/message-rows.ts
+	init_settings$1();
+	/** The column with the time at which the message arrives or is lost. */
+	var END_COLUMN = 7;
+	/** The fates of a message that was lost on its way, and on arrival. */
+	var LOST_FATES = [2, 3];
+	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
+	var [REFUSED, COPY, HEARTBEAT] = [
+		100,
+		200,
+		400
+	];
+	/**
+	* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
+	* hidden; below `any`, all messages.
+	*/
+	var MIN_ARROW_WIDTH = {
+		routine: 4,
+		any: 1
+	};
+	var arrowAt = (rows, row) => {
+		const value = (column) => rows[row * 10 + column];
+		const kind = value(4);
+		return {
+			seq: value(0),
+			id: value(1),
+			from: value(2),
+			to: value(3),
+			kind: kind % REFUSED,
+			refused: kind % COPY >= REFUSED,
+			copy: kind % HEARTBEAT >= COPY,
+			isHeartbeat: kind >= HEARTBEAT,
+			term: value(5),
+			sentUs: value(6),
+			endUs: value(END_COLUMN),
+			fate: value(8),
+			entries: value(9)
+		};
+	};
+	var arrowCount = (rows) => Math.floor(rows.length / 10);
+	/** Whether messages are wide enough to be visible in a window of time. */
+	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
 	// www/diagrams/space-time/layout.ts
 	init_geometry();
 	init_keep_clear();
@@ -14898,9 +14884,8 @@ isOn: optional("figure", FLAG) },
 		isChange = (event) => event.type === "Committed" || event.type === "Returned" || event.type === "Noted" && event.note.type === "Became" || event.type === "Written" && event.write.append !== null;
 	}));
 	// www/scene/screen.ts
-	function layoutOf$1({ mode, view, controls }, isWholePage = false) {
+	function layoutOf$1({ mode, controls }) {
 		if (mode.type === "logs") return "question";
-		if (view !== "stage" && !(isWholePage && view === "workbench")) return "workbench";
 		if (mode.type !== "play") return mode.type;
 		return controls === "play" && mode.question === null ? "figure" : "stage";
 	}
@@ -15523,14 +15508,14 @@ isOn: optional("figure", FLAG) },
 			looks.add(JSON.stringify([
 				captionKey(stop),
 				notes,
-				lookOf$5(frame, scene),
+				lookOf$4(frame, scene),
 				showsTime && stop.atUs
 			]));
 		}
 		return looks.size === 1;
 	}
 	/** What a picture at rest shows of a frame. Timers and the ids of events may differ. */
-	function lookOf$5({ servers, clients, groups, cuts, saidHolds }, { pictures }) {
+	function lookOf$4({ servers, clients, groups, cuts, saidHolds }, { pictures }) {
 		return [
 			servers.map((one) => [
 				[
@@ -16582,18 +16567,17 @@ isOn: optional("figure", FLAG) },
 		}
 		return commands;
 	}
-	/** A name for a class or an id, from the 32-bit FNV-1a hash of `content`. */
-	function hashedName(content) {
-		let hash = 0x811c9dc5;
-		for (let i = 0; i < content.length; i += 1) hash = Math.imul(hash ^ content.charCodeAt(i), 16777619);
-		return `r${(hash >>> 0).toString(36).padStart(7, "0")}`;
-	}
+	/** A name for a class or an id. */
+	var hashedName = (content) => `r${hashOf(content).toString(36).padStart(7, "0")}`;
 	/** Undoes a page's inherited styles, and rules such as `path { stroke: blue }`. The document's classes must follow, so that they win. */
 	var RESET = `.\0{direction:ltr;writing-mode:horizontal-tb;font-style:normal;font-variant:normal;font-weight:400;font-stretch:normal;letter-spacing:normal;word-spacing:normal;text-transform:none;text-shadow:none;fill:#000000;stroke:none;stroke-width:1px}.\0 *{direction:inherit;font:inherit;fill:inherit;stroke:inherit}`;
 	/** What precedes an id, or a reference to one. An author's text cannot match, because its quotes are escaped. */
 	var BEFORE_ID = / id="| href="#|="url\(#/g;
 	/** Makes the ids of a document its own. */
 	var scoped = (document) => document.replace(BEFORE_ID, `$&\0-`).replaceAll("\0", hashedName(document));
+	// www/scenario/escape-html.ts
+	/** A text as the content of an HTML or XML element, or of an attribute in double quotes. */
+	var escapeHtml = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll("\"", "&quot;");
 	// www/export/svg.ts
 	init_text_direction();
 	/** The classes of invisible elements that only serve the pointer and the keyboard. */
@@ -16673,7 +16657,7 @@ isOn: optional("figure", FLAG) },
 		return all;
 	}
 	var INVALID_CHARACTERS = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
-	var escapeXml = (text) => text.replace(INVALID_CHARACTERS, "�").replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/>/g, "&gt;").replace(/"/g, "&quot;");
+	var escapeXml = (text) => escapeHtml(text.replace(INVALID_CHARACTERS, "�"));
 	// www/export/renderer.ts
 	init_lit_html();
 	init_text_size();
@@ -17318,6 +17302,7 @@ ${[...lines, ...below].join("\n")}
 	})), init_fresh_run = __esmMin((() => {}));
 	var init_state = __esmMin((() => {
 		init_scenario();
+		init_menu();
 		init_scene();
 		init_screen();
 		init_history();
@@ -18608,7 +18593,6 @@ ${[...lines, ...below].join("\n")}
 			atUs: frame.atUs,
 			logFrom: playheadUi.logFollows ? firstIndexAtEnd(frame, playheadUi.logCount) : playheadUi.logFrom,
 			motion: void 0,
-			flights: null,
 			highlight: NO_HIGHLIGHT
 		};
 		const sentence = sentenceOf$1({
@@ -19470,120 +19454,6 @@ ${[...lines, ...below].join("\n")}
 		const scaled = b`<g transform="scale(${scale.toFixed(4)})">${template}</g>`;
 		return renderer.picture(b`<svg class="picture" width=${width} height=${height}>${scaled}</svg>`, texts);
 	}
-	// www/diagrams/summary-rows.ts
-	init_large_clusters();
-	/**
-	* The rows of messages that are drawn, with the places of those that are drawn. Of the messages between servers, only
-	* those of the servers that are drawn themselves remain.
-	*/
-	var summarizeRows = (rows, frame, summary) => {
-		if (frame === summary) return rows;
-		const { own, any } = placesOf(frame, summary);
-		const kept = new Float64Array(rows.length);
-		let length = 0;
-		for (let i = 0; i < rows.length; i += 10) {
-			const [from, to] = [rows[i + 2], rows[i + 3]];
-			const places = Math.max(from, to) >= frame.servers.length ? any : own;
-			const [a, b] = [places[from] ?? -1, places[to] ?? -1];
-			if (a < 0 || b < 0) continue;
-			kept.set(rows.subarray(i, i + 10), length);
-			kept[length + 2] = a;
-			kept[length + 3] = b;
-			length += 10;
-		}
-		return kept.subarray(0, length);
-	};
-	// www/diagrams/cluster/moving-messages.ts
-	init_lit_html();
-	init_engine();
-	init_geometry();
-	init_large_clusters();
-	init_selectable();
-	init_types();
-	init_message_paths();
-	/** The cluster of the workbench, which has `ui.flights` while it plays. */
-	function clusterWithFlights(frame, ui, dispatch) {
-		if (!ui.flights) return clusterDiagram(frame, ui, dispatch);
-		const flights = summarizeRows(ui.flights, frame, summarizeBySide(frame, ui));
-		return clusterDiagram(frame, ui, dispatch, void 0, {
-			draw: (layout) => movingMessages(flights, layout, ui.atUs),
-			positions: (layout, atUs) => flightPositions(flights, layout, atUs)
-		});
-	}
-	/** Draws `flights`, as `Session.flights` returns them. */
-	var movingMessages = (flights, layout, atUs) => {
-		const byColour = /* @__PURE__ */ new Map();
-		forEachMessage(flights, layout, atUs, (flight, x, y, turn, covered) => {
-			const { term, kind, refused, entries } = flight;
-			const look = lookOf$4(term, kind, Math.min(entries, 100), refused ? 1 : 0);
-			const parts = byColour.get(look.colour) ?? noParts();
-			byColour.set(look.colour, parts);
-			const tailLength = Math.round(Math.min(covered, look.tailLength));
-			parts[0] += `M${x} ${y}${tail(Math.round(turn), tailLength, look.halfWidth)}`;
-			addParts(parts, flight, look.glyph, x, y);
-		});
-		return b`<g aria-hidden="true">${sortedByLook(byColour).map(([colour, parts]) => b`<g class="message moving ${colour}">${drawParts(parts)}</g>`)}</g>`;
-	};
-	function flightPositions(flights, layout, atUs) {
-		const positions = [];
-		forEachMessage(flights, layout, atUs, (message, x, y) => positions.push({
-			message,
-			at: {
-				x,
-				y
-			}
-		}));
-		return positions;
-	}
-	/** Calls `visit` for each message with its position, its direction in degrees and the distance covered. */
-	var forEachMessage = (flights, layout, atUs, visit) => {
-		for (let i = 0; i < arrowCount(flights); i += 1) {
-			const flight = arrowAt(flights, i);
-			const path = messagePath(layout, flight.from, flight.to);
-			if (!path) continue;
-			const { sentUs, endUs, fate } = flight;
-			const at = pointOnPath(path, progressOf({
-				sentUs,
-				arrivesUs: endUs,
-				heldUs: fate < 0 ? null : fate
-			}, atUs));
-			const [x, y] = [round$1(at.x), round$1(at.y)];
-			visit(flight, x, y, at.turn, Math.hypot(x - path.start.x, y - path.start.y));
-		}
-	};
-	/** How a message looks. `halfWidth` is half the width of its tail, in tenths of a pixel. */
-	var lookOf$4 = memoize((term, kindNumber, entries, refused) => {
-		const kind = KINDS[kindNumber];
-		return {
-			glyph: glyphOf({
-				kind,
-				entries,
-				success: refused === 0
-			}),
-			colour: messageColour({
-				kind,
-				term
-			}),
-			...kind === "Heartbeat" ? {
-				tailLength: 16,
-				halfWidth: 20
-			} : {
-				tailLength: 26,
-				halfWidth: 32
-			}
-		};
-	});
-	/** A tail that gets thinner towards the sender. */
-	var tail = memoize((degrees, tailLength, halfWidth) => {
-		const [x, y] = [Math.cos(degrees * Math.PI / 180), Math.sin(degrees * Math.PI / 180)];
-		const [bx, by, sx, sy] = [
-			x * tailLength,
-			y * tailLength,
-			x * halfWidth / 10,
-			y * halfWidth / 10
-		];
-		return `m${round$1(sy)} ${round$1(-sx)}l${round$1(-bx - sy)} ${round$1(-by + sx)}l${round$1(bx - sy)} ${round$1(by + sx)}z`;
-	});
 	// www/diagrams/logs/details.ts
 	init_lit_html();
 	init_geometry();
@@ -20229,7 +20099,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		const wide = bars.filter((bar) => !isNarrow(bar));
 		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
-    ${c$1(wide, ({ op }, i) => ui.flights ? i : op.op, (bar) => drawBar(bar, ui, dispatch))}`;
+    ${c$1(wide, ({ op }) => op.op, (bar) => drawBar(bar, ui, dispatch))}`;
 	};
 	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
 	/** `rings` are the places of the circles around the events of a violation. */
@@ -20966,20 +20836,7 @@ ${[...lines, ...below].join("\n")}
 	/** A comment is not shortened to less than this. */
 	var LEAST_COMMENT_WIDTH = 90;
 	var isMajor = ({ mark }) => MAJOR.includes(mark.kind);
-	/** The choices of the previous drawing, by event. `null` if there was no room. */
-	var previous = {
-		scale: "",
-		choices: /* @__PURE__ */ new Map()
-	};
-	/**
-	* While the run plays, a label keeps its place for as long as that is free. So labels do not jump as messages arrive, and the search runs
-	* only for new events.
-	*/
-	function placeLabels$1(signs, around, isPlaying) {
-		const { scale, pitch } = around.layout;
-		const key = `${scale.toUs - scale.fromUs} ${scale.right} ${pitch}`;
-		const known = isPlaying && previous.scale === key ? previous.choices : null;
-		const choices = /* @__PURE__ */ new Map();
+	function placeLabels$1(signs, around) {
 		const solids = [...around.solids];
 		const room = {
 			...around,
@@ -20987,12 +20844,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		const labels = [];
 		for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
-			const name = `${sign.mark.seq} ${sign.mark.text}`;
-			let choice = known?.get(name);
-			const former = choice && boxOf(sign, choice, room.layout);
-			if (former && !isFree(former, room)) choice = former.x < scale.left ? null : void 0;
-			if (choice === void 0) choice = bestChoice(sign, room);
-			if (choice || sign.x < scale.right - textWidth(sign.mark.text, 12)) choices.set(name, choice);
+			const choice = bestChoice(sign, room);
 			if (!choice) continue;
 			const box = boxOf(sign, choice, room.layout);
 			labels.push({
@@ -21007,10 +20859,6 @@ ${[...lines, ...below].join("\n")}
 				width: box.width + 8
 			});
 		}
-		previous = {
-			scale: key,
-			choices
-		};
 		return labels;
 	}
 	function boxOf(sign, { text, isLeft, isBelow }, layout) {
@@ -21221,12 +21069,11 @@ ${[...lines, ...below].join("\n")}
 			...edges,
 			...[...bands, ...writes].map(({ box }) => box)
 		];
-		const isPlaying = ui.flights !== null;
-		const labels = placeLabels$1(needingLabels(signs.filter(({ mark }) => mark.atUs <= toldUs), inBands, isPlaying), {
+		const labels = placeLabels$1(needingLabels(signs.filter(({ mark }) => mark.atUs <= toldUs), inBands), {
 			layout,
 			arrows,
 			solids
-		}, isPlaying);
+		});
 		const ofBars = bars.flatMap(({ label }) => label ?? []);
 		/** Lines that are drawn before the bars pass behind them, so they need no gap there. */
 		const texts = [...fixed, ...[...labels, ...ofBars.filter((one) => one.isBeside)].map(({ box }) => box)];
@@ -21247,7 +21094,7 @@ ${[...lines, ...below].join("\n")}
 			allTexts: [...texts, ...ofBars.map(({ box }) => box)]
 		};
 	}
-	function needingLabels(signs, inBands, isPlaying) {
+	function needingLabels(signs, inBands) {
 		const configurations = /* @__PURE__ */ new Set();
 		return signs.filter(({ mark, lane }) => {
 			if (mark.kind === "configuration") {
@@ -21255,7 +21102,7 @@ ${[...lines, ...below].join("\n")}
 				configurations.add(mark.text);
 			}
 			if (!BEGIN_BANDS.includes(mark.kind)) return mark.text !== "";
-			return !isPlaying && !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
+			return !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
 		});
 	}
 	/** The hint stands among the notes on the cluster, as far right as their signs allow. */
@@ -21341,7 +21188,7 @@ ${[...lines, ...below].join("\n")}
       <title>${mark.text}</title>
     </g>`;
 		};
-		return b`${c$1(plan.signs, ({ mark }, i) => ui.flights ? i : mark.seq, draw)}`;
+		return b`${c$1(plan.signs, ({ mark }) => mark.seq, draw)}`;
 	};
 	// www/diagrams/space-time/styled.ts
 	init_operation();
@@ -21395,6 +21242,29 @@ ${[...lines, ...below].join("\n")}
 		const short = operationText(ui, operation);
 		return writtenValue(operation) === null ? short : labelOf$1(ui, "put #", short);
 	}
+	// www/diagrams/summary-rows.ts
+	init_large_clusters();
+	/**
+	* The rows of messages that are drawn, with the places of those that are drawn. Of the messages between servers, only
+	* those of the servers that are drawn themselves remain.
+	*/
+	var summarizeRows = (rows, frame, summary) => {
+		if (frame === summary) return rows;
+		const { own, any } = placesOf(frame, summary);
+		const kept = new Float64Array(rows.length);
+		let length = 0;
+		for (let i = 0; i < rows.length; i += 10) {
+			const [from, to] = [rows[i + 2], rows[i + 3]];
+			const places = Math.max(from, to) >= frame.servers.length ? any : own;
+			const [a, b] = [places[from] ?? -1, places[to] ?? -1];
+			if (a < 0 || b < 0) continue;
+			kept.set(rows.subarray(i, i + 10), length);
+			kept[length + 2] = a;
+			kept[length + 3] = b;
+			length += 10;
+		}
+		return kept.subarray(0, length);
+	};
 	// www/diagrams/space-time/summary.ts
 	init_engine();
 	init_large_clusters();
@@ -21486,8 +21356,7 @@ ${[...lines, ...below].join("\n")}
 			height,
 			frame.endUs,
 			frame.clients.length,
-			toldUs,
-			ui.flights === null
+			toldUs
 		];
 		const plan = plans(summary.lanes, inputs, () => {
 			const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));
@@ -23035,7 +22904,7 @@ ${[...lines, ...below].join("\n")}
 	var EXPORTED_VIEWS = {
 		cluster: {
 			title: "Cluster",
-			draw: ({ frame, ui }) => clusterWithFlights(frame, ui, ignoreInput)
+			draw: ({ frame, ui }) => clusterDiagram(frame, ui, ignoreInput)
 		},
 		"space-time": {
 			title: "Space-time diagram",
@@ -23056,7 +22925,7 @@ ${[...lines, ...below].join("\n")}
 			draw: drawTerms
 		}
 	};
-	/** The workbench's timeline, with the whole known run in its window. */
+	/** The timeline, with the whole known run in its window. */
 	function drawTerms({ frame, ui, session }) {
 		const { width, height } = ui.size.timeline;
 		const endUs = Math.max(frame.endUs, 1e3);
@@ -28288,14 +28157,13 @@ ${[...lines, ...below].join("\n")}
 		styles: findings_default,
 		paint: paint$7,
 		onStage({ viewModel: { ui, query } }) {
-			const lines = linesOf$1(query((session) => isPlaying(ui) ? session.analysisWhilePlaying() : session.analysis()), ui);
+			const lines = linesOf$1(query((session) => ui.motion ? session.analysisWhilePlaying() : session.analysis()), ui);
 			return fittedArea("Analysis", ui, (width) => analysisDiagram(lines, {
 				width,
 				isSteady: true
 			}));
 		}
 	};
-	var isPlaying = ({ motion, flights }) => motion !== void 0 || flights !== null;
 	var knownLines = memo();
 	function paint$7(session, scene, request) {
 		const scenario = session.scenario();
@@ -28307,7 +28175,7 @@ ${[...lines, ...below].join("\n")}
 			leastWidth: 300,
 			describesItself: true,
 			draw(ui, width, frame) {
-				const playsOn = isPlaying(ui) && frame.seq === session.seq();
+				const playsOn = ui.motion !== void 0 && frame.seq === session.seq();
 				const lines = knownLines(request, [frame.seq, playsOn || frame.atUs], () => linesOf$1(playsOn ? session.analysisWhilePlaying() : analysisAt(session, frame), request));
 				const noteOf = ({ note }) => note;
 				if (!(ui.isStill ?? !hasControls(scene))) return analysisDiagram(lines, {
@@ -31829,6 +31697,37 @@ ${[...lines, ...below].join("\n")}
 		if (items.length <= most) return listOf$1(items);
 		return listOf$1([...items.slice(0, most - 1), phrase$1("# more", items.length - most + 1)]);
 	}
+	// www/moves/list/step-heading.ts
+	init_kinds();
+	/** Stands for a value in the line of a move. */
+	var SLOT = /_(\d)_/g;
+	/** The move that writes this step. Those with a preparation do more than their line says. */
+	function moveOfStep(step) {
+		for (const [kind, { values, line, preparation }] of Object.entries(MOVES)) {
+			if (preparation) continue;
+			const pattern = line(...values.map((_, i) => `_${i}_`)).replace(SLOT, (_, i) => `(?<v${i}>${values[i] === "servers" ? "[S\\d ]+" : "\\S+"})`);
+			const found = new RegExp(`^${pattern}$`).exec(step);
+			const words = values.map((_, i) => found?.groups?.[`v${i}`]?.replaceAll(" ", ".") ?? "");
+			const move = found && readMove([kind, ...words]);
+			if (move) return move;
+		}
+		return null;
+	}
+	/** An author can leave it to the leader, whom every move names. */
+	var BY_LEADER = [
+		[/^(?:C\d )?put (\S+) to nobody$/, "write #, which reaches no follower"],
+		[/^(?:C\d )?put (\S+) to ([S\d ]+)$/, "write #, which reaches only #"],
+		[/^replicate$/, "the leader replicates its log"],
+		[/^replicate to ([S\d ]+)$/, "the leader replicates its log only to #"],
+		[/^replicate to ([S\d ]+) through (\d+)$/, "the leader sends # its log up to entry #"]
+	];
+	function leadersStep(step) {
+		for (const [pattern, label] of BY_LEADER) {
+			const [, ...values] = pattern.exec(step) ?? [];
+			if (pattern.test(step)) return phrase$1(label, ...values.map((value) => listOf$2(value.split(" "))));
+		}
+		return null;
+	}
 	// www/moves/list/heading.ts
 	init_engine$1();
 	init_settings$1();
@@ -31859,7 +31758,11 @@ ${[...lines, ...below].join("\n")}
 		if (typed.caption) return captionClause(typed.caption);
 		const move = statedMove(typed);
 		if (move) return typedHeading(move, situation);
-		return joined("#; #", typed.steps.map(({ text }) => printed$1(text)));
+		return joined("#; #", typed.steps.map(({ text }) => stepHeading(text.replace(/^try /, ""), situation)));
+	}
+	function stepHeading(step, situation) {
+		const move = moveOfStep(step) ?? moveOfStep(`C1 ${step}`);
+		return move ? typedHeading(move, situation) : leadersStep(step) ?? printed$1(step);
 	}
 	/** A move that is also possible while time runs has the same name as there. */
 	function typedHeading(move, situation) {
@@ -36988,7 +36891,7 @@ ${[...lines, ...below].join("\n")}
 	// www/pictures/styles.ts
 	var PICTURE_STYLES = [...Object.values(PICTURES).map(({ styles }) => styles), chart_default];
 	// www/style/cluster.css?inline
-	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk:is(.stalls, .slow) .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .message.moving {\n  pointer-events: none;\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
+	var cluster_default = "svg.cluster {\n  --island: var(--quiet);\n  touch-action: pan-y;\n}\n\nsvg.cluster .minority {\n  --island: light-dark(#fbeedd, #2e2418);\n}\n\nsvg.cluster.choosing-sides {\n  touch-action: none;\n}\n\nsvg.cluster .ground {\n  fill: #0000;\n  cursor: crosshair;\n}\n\nsvg.cluster.gesturing {\n  cursor: crosshair;\n}\n\nsvg.cluster :is(.server, .client) .body {\n  cursor: grab;\n}\n\nsvg.cluster.dragging, svg.cluster.dragging :is(.server, .client) .body {\n  cursor: grabbing;\n}\n\nsvg.cluster .gesture {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 2px;\n  stroke-dasharray: 5 4;\n  pointer-events: none;\n}\n\nsvg.cluster .gesture.effective {\n  stroke: var(--cut);\n}\n\nsvg.cluster .hint-ground {\n  fill: var(--card);\n  stroke: var(--cut);\n  pointer-events: none;\n}\n\nsvg.cluster .island {\n  pointer-events: none;\n}\n\nsvg.cluster .island .land {\n  fill: var(--island);\n  stroke: var(--line-strong);\n  stroke-width: .7px;\n}\n\nsvg.cluster .island.distant .land {\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .island.target .land {\n  stroke: var(--accent);\n  stroke-width: 2px;\n}\n\nsvg.cluster .island text {\n  fill: var(--ink-soft);\n  text-anchor: middle;\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .island.minority text {\n  fill: var(--warn);\n}\n\nsvg.cluster .bridge {\n  fill: var(--ink-faint);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  opacity: .6;\n  pointer-events: none;\n}\n\nsvg.cluster .link .hit {\n  stroke: #0000;\n  stroke-width: 14px;\n}\n\nsvg.cluster .link .wire {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1.2px;\n  pointer-events: none;\n}\n\nsvg.cluster .link .glow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 8px;\n  opacity: .3;\n}\n\nsvg.cluster .link.led .wire {\n  stroke: var(--term-line);\n  opacity: .35;\n}\n\nsvg.cluster .link.idle .wire {\n  stroke: none;\n}\n\nsvg.cluster .link:hover .wire, svg.cluster .link.selected .wire, svg.cluster .link:focus-visible .wire {\n  stroke: var(--accent);\n  stroke-width: 2px;\n  opacity: 1;\n}\n\nsvg.cluster .heal .body {\n  fill: var(--card);\n  stroke: var(--cut);\n}\n\nsvg.cluster .heal:hover .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .heal text {\n  fill: var(--cut);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.cluster .cut-mark {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 2px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n  pointer-events: none;\n}\n\nsvg.cluster .cut-mark .remains {\n  stroke-dasharray: 1 5;\n}\n\nsvg.cluster .link.cut .wire, svg.cluster .link.down .wire {\n  stroke-dasharray: 1 7;\n}\n\nsvg.cluster .server text {\n  text-anchor: middle;\n}\n\nsvg.cluster .server .body {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .server:hover .body {\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .name {\n  font-weight: 700;\n}\n\nsvg.cluster .server :is(.in-term, .stored) {\n  fill: var(--term-text);\n}\n\nsvg.cluster .server .role {\n  fill: var(--ink-soft);\n  font-size: 12px;\n}\n\nsvg.cluster .server.compact .role {\n  font-size: 11px;\n  font-weight: 400;\n}\n\nsvg.cluster .server .detail {\n  fill: var(--term-text);\n  font-size: 11px;\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) .body, svg.cluster .server .crown {\n  fill: var(--term);\n}\n\nsvg.cluster .server:is(.leader, .coordinator):not(.paused) :is(.name, .in-term, .stored) {\n  fill: var(--on-term);\n}\n\nsvg.cluster .server.leader .role {\n  fill: var(--term-text);\n  font-weight: 700;\n}\n\nsvg.cluster .server.candidate .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server .timer-track {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server .timer {\n  fill: none;\n  stroke: light-dark(#96938a, #72757c);\n  stroke-width: 2.5px;\n}\n\nsvg.cluster .server .timer.soon {\n  stroke: var(--warn);\n}\n\nsvg.cluster .server .timer-hit {\n  fill: none;\n  stroke: #0000;\n  stroke-width: 16px;\n  cursor: grab;\n}\n\nsvg.cluster .server .timer-grip {\n  stroke: var(--ink-faint);\n  stroke-width: 9px;\n  stroke-linecap: round;\n  pointer-events: none;\n  display: none;\n}\n\nsvg.cluster .server:is(:hover, :focus-visible, .selected) .timer-grip, svg.cluster .server .timer-grip.held {\n  display: inline;\n}\n\nsvg.cluster .server .term-dot {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .term-number {\n  fill: var(--on-term);\n  font-size: 9px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .term-number.large {\n  font-size: 11px;\n}\n\nsvg.cluster .server .sign {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.4px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .server .vote {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server .vote.given {\n  fill: var(--term);\n}\n\nsvg.cluster .server .pile {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed .pile {\n  fill: var(--quiet);\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .server .votes {\n  fill: none;\n  stroke: var(--line);\n  stroke-width: 3px;\n}\n\nsvg.cluster .server .votes.given {\n  stroke: var(--term-line);\n}\n\nsvg.cluster .server .lock {\n  fill: var(--term);\n  stroke: var(--term-line);\n  stroke-width: .8px;\n  stroke-linejoin: round;\n  fill-rule: evenodd;\n}\n\nsvg.cluster .server.blocked .body {\n  stroke-dasharray: 5 4;\n}\n\nsvg.cluster .server.blocked .role {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.cluster .server .border {\n  fill: none;\n  stroke: var(--line-strong);\n  stroke-width: 1px;\n}\n\nsvg.cluster .server.non-voter .body {\n  stroke-width: 1.2px;\n}\n\nsvg.cluster .server.paused .body {\n  fill: var(--quiet);\n}\n\nsvg.cluster .server.paused :is(.timer, .timer.soon) {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.crashed .body {\n  fill: var(--line);\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .server.unpowered .body {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .server.crashed :is(.name, .in-term, .stored) {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .server.crashed :is(.role, .bolt) {\n  fill: var(--bad);\n  font-weight: 600;\n}\n\nsvg.cluster .server.retired .role {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.cluster .server .lease text {\n  fill: var(--term-text);\n  text-anchor: end;\n  font-size: 11px;\n}\n\nsvg.cluster .server .lease.over text {\n  fill: var(--ink-soft);\n}\n\nsvg.cluster .lease .track {\n  fill: var(--line-strong);\n  opacity: .55;\n}\n\nsvg.cluster .lease .left {\n  fill: var(--term);\n}\n\nsvg.cluster .server :is(.value, .long-name) {\n  font-size: 12px;\n  font-weight: 700;\n}\n\nsvg.cluster .server .latest {\n  font-size: 11px;\n  font-weight: 600;\n}\n\nsvg.cluster .server .value.old {\n  fill: var(--bad);\n}\n\nsvg.cluster .disk .drum {\n  fill: var(--ink-faint);\n  stroke: var(--card);\n  stroke-width: 3px;\n  paint-order: stroke;\n}\n\nsvg.cluster .disk .lid {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 1px;\n}\n\nsvg.cluster .disk.cached .drum {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.3px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster .disk.cached .lid {\n  stroke: var(--ink-faint);\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .drum {\n  fill: var(--warn-soft);\n  stroke: var(--cut);\n  stroke-width: 1.4px;\n  stroke-dasharray: none;\n}\n\nsvg.cluster .disk:is(.lies, .full, .blocks, .stalls, .slow, .torn) .lid {\n  stroke: var(--cut);\n}\n\nsvg.cluster .disk:is(.stalls, .slow) .sign:not(.count) {\n  stroke-width: 2.4px;\n}\n\nsvg.cluster .disk .tag {\n  fill: var(--card);\n  stroke: var(--ink-faint);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2.5 1.5;\n}\n\nsvg.cluster :is(.wrong-clock, .power) .face {\n  fill: var(--card);\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n}\n\nsvg.cluster .power .face {\n  stroke: var(--ink-soft);\n}\n\nsvg.cluster .power .sign {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client {\n  --state: var(--ink-soft);\n}\n\nsvg.cluster .client.ok {\n  --state: var(--good);\n}\n\nsvg.cluster .client.stale {\n  --state: var(--bad);\n}\n\nsvg.cluster .client:is(.unknown, .unserved), svg.cluster .client.waiting.minority {\n  --state: var(--warn);\n}\n\nsvg.cluster .client .body {\n  fill: var(--card);\n  stroke: var(--state);\n}\n\nsvg.cluster .client.idle:not(.marked) .body {\n  stroke: var(--line-strong);\n}\n\nsvg.cluster .client.stale .body {\n  fill: var(--bad);\n}\n\nsvg.cluster .client.unserved .body {\n  fill: var(--warn-soft);\n}\n\nsvg.cluster .client:hover .body {\n  stroke-width: 2px;\n}\n\nsvg.cluster .client text {\n  text-anchor: middle;\n  font-size: 11px;\n}\n\nsvg.cluster .client .name {\n  font-weight: 700;\n}\n\nsvg.cluster .client .operation {\n  fill: var(--state);\n}\n\nsvg.cluster .client.stale :is(.name, .operation) {\n  fill: var(--card);\n}\n\nsvg.cluster :is(.server.highlighted, .client.marked) > .focus {\n  fill: var(--term);\n  fill-opacity: .22;\n}\n\nsvg.cluster :is(.server.crashed.highlighted, .client.marked) > .focus {\n  fill: var(--ink-faint);\n}\n\nsvg.cluster .message .tail {\n  fill: var(--term);\n  opacity: .4;\n}\n\nsvg.cluster .message .trail {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.5px;\n  stroke-dasharray: 1.5 4;\n  opacity: .5;\n  pointer-events: none;\n}\n\nsvg.cluster .message.of-client {\n  --term: var(--ink-soft);\n  --term-line: var(--term);\n  --on-term: var(--card);\n}\n\nsvg.cluster .glyph {\n  fill: var(--term);\n  stroke: var(--card);\n  stroke-width: 1.5px;\n  paint-order: stroke;\n}\n\nsvg.cluster .glyph.answer {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.cluster .message .sign {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.6px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\nsvg.cluster .message .sign.on-solid {\n  stroke: var(--on-term);\n}\n\nsvg.cluster .message .sign.no {\n  stroke: var(--bad);\n}\n\nsvg.cluster .in-violation .outline, svg.cluster .in-violation.outline {\n  fill: none;\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n  stroke-dasharray: 7 3;\n}\n\nsvg.cluster .in-violation .badge {\n  fill: var(--bad);\n}\n\nsvg.cluster .in-violation .sign {\n  fill: none;\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n";
 	// www/style/figure-lettering.css?inline
 	var figure_lettering_default = ".lettering text, .readouts text {\n  unicode-bidi: plaintext;\n}\n\n.lettering .case-heading {\n  fill: var(--ink);\n  font-size: 15px;\n  font-weight: 650;\n}\n\n.lettering .disabled-rules {\n  fill: var(--warn);\n  font-size: 14px;\n  font-weight: 600;\n}\n\n.lettering .still-caption {\n  fill: var(--ink);\n  font-size: 15px;\n}\n\n.lettering .case-bar {\n  fill: var(--line-strong);\n}\n\n.lettering .is-safe {\n  fill: var(--good);\n}\n\n.lettering .is-violated {\n  fill: var(--bad);\n}\n\n.lettering .still-disc {\n  fill: var(--line);\n}\n\n.lettering .still-mark {\n  fill: var(--ink);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.readouts .readout-value {\n  fill: var(--ink);\n  text-anchor: end;\n  font-size: 28px;\n  font-weight: 700;\n}\n\n.readouts .readout-label {\n  fill: var(--ink-soft);\n  font-size: 15px;\n}\n\n.lettering text.middle, .readouts text.middle {\n  text-anchor: middle;\n}\n\n.picture .change-edge {\n  fill: none;\n  stroke: light-dark(#d4a92a, #b39838);\n  stroke-width: 2px;\n}\n\n.picture .change-plate {\n  fill: light-dark(#fff8dc, #332e1a);\n}\n\n.picture .change-plate.is-slim {\n  fill: light-dark(#ffdf6b, #8a7424);\n}\n";
 	// www/style/logs.css?inline
@@ -42260,6 +42163,7 @@ ${[...lines, ...below].join("\n")}
 		Cluster: "集群",
 		"One server": "单个节点",
 		Undo: "撤销",
+		Redo: "重做",
 		Close: "关闭",
 		Share: "分享",
 		Edit: "编辑",
@@ -42976,6 +42880,11 @@ ${[...lines, ...below].join("\n")}
 		"make # normal": "还原 #",
 		"restore the default timeouts": "恢复默认超时",
 		"#’s next reply to #": "# 发给 # 的下一条回复",
+		"write #, which reaches no follower": "写入 #，不发给任何 Follower",
+		"write #, which reaches only #": "写入 #，只发给 #",
+		"the leader replicates its log": "Leader 复制日志",
+		"the leader replicates its log only to #": "Leader 只向 # 复制日志",
+		"the leader sends # its log up to entry #": "Leader 向 # 复制日志，直到条目 #",
 		"run like #": "采用 # 的设置",
 		"the leader, #": "Leader #",
 		"the old leader, #": "旧 Leader #",
@@ -43991,7 +43900,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** Asks the engine for what `state/view-model.ts` asks for. */
 	function dataOf(session, window, size, { selection = null, logFrom = null }) {
-		const logCount = workbenchColumns(size.logs, drawnCount(session.frame(0, 1)));
+		const logCount = detailedColumns(size.logs, drawnCount(session.frame(0, 1)));
 		const frame = session.frame(logFrom ?? 0, logCount + 1);
 		const hasArrows = areArrowsVisible(window, size["space-time"].width, frame.settings);
 		const violation = violationAt(frame);
@@ -44369,9 +44278,9 @@ ${[...lines, ...below].join("\n")}
 		return fields;
 	}
 	// www/style/arrangement.css?inline
-	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.work-progress {\n  z-index: 1;\n  width: 100%;\n  height: 8px;\n  accent-color: var(--accent);\n  flex: none;\n  margin-bottom: -8px;\n  display: block;\n  position: relative;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > :is(.tool, .badge) {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
+	var arrangement_default = ":host {\n  all: initial;\n  visibility: inherit;\n  height: 580px;\n  font: var(--size) / 1.4 var(--font);\n  font-variant-numeric: tabular-nums;\n  color: var(--ink);\n  background: var(--page);\n  -webkit-text-size-adjust: 100%;\n  -moz-text-size-adjust: 100%;\n  text-size-adjust: 100%;\n  display: block;\n  container-type: inline-size;\n}\n\n:host([hidden]) {\n  display: none;\n}\n\n*, :before, :after {\n  box-sizing: border-box;\n}\n\nh1, h2, h3, p, ul, ol, dl, dd, pre {\n  margin: 0;\n  padding: 0;\n}\n\nul, ol {\n  list-style: none;\n}\n\n.root, .page {\n  height: 100%;\n}\n\n.work-progress {\n  z-index: 1;\n  width: 100%;\n  height: 8px;\n  accent-color: var(--accent);\n  flex: none;\n  margin-bottom: -8px;\n  display: block;\n  position: relative;\n}\n\n.root:focus-visible {\n  outline: none;\n}\n\n.page {\n  flex-direction: column;\n  display: flex;\n  position: relative;\n  overflow: hidden;\n}\n\n.page.centred {\n  justify-content: center;\n  align-items: center;\n  padding: 16px;\n}\n\n.bar {\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 8px;\n  min-width: 0;\n  padding: 8px 14px;\n  display: flex;\n}\n\n@container (width >= 1700px) {\n  .bar {\n    gap: 12px;\n  }\n}\n\n.bar h1 {\n  letter-spacing: -.01em;\n  flex: none;\n  font-size: 15px;\n  font-weight: 700;\n}\n\n.spring {\n  flex: 1 1 0;\n}\n\n.narrow > .bar {\n  border-bottom: 1px solid var(--line);\n  gap: 3px;\n}\n\n.narrow .bar {\n  padding: 8px 12px;\n}\n\n.narrow > .bar > .tool {\n  width: auto;\n  min-width: min(34px, 9.4cqw);\n  padding: 0 5px;\n}\n\n.card {\n  background: var(--card);\n  border: 1px solid var(--line);\n  border-radius: var(--radius);\n  min-width: 0;\n  min-height: 0;\n  box-shadow: var(--shade);\n  flex-direction: column;\n  display: flex;\n  position: relative;\n}\n\nh2 {\n  color: var(--ink-soft);\n  font-size: 13px;\n  font-weight: 650;\n}\n\n.drawing {\n  flex: 1 1 0;\n  min-width: 0;\n  min-height: 0;\n  margin: 0 10px 8px;\n  position: relative;\n  overflow: hidden;\n}\n\n.drawing > svg {\n  position: absolute;\n  inset: 0;\n}\n\n.medium .bar {\n  padding: 6px 12px;\n}\n\n.medium .drawing, .narrow .drawing {\n  margin: 0 6px 6px;\n}\n\n.trouble {\n  gap: 12px;\n  max-width: 560px;\n  padding: 20px 24px;\n}\n\n.trouble h2 {\n  color: var(--ink);\n  font-size: 18px;\n}\n\n.trouble pre {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  max-height: 160px;\n  padding: 8px 10px;\n  overflow: auto;\n}\n\n.trouble .button {\n  align-self: flex-start;\n}\n\n.visually-hidden {\n  clip-path: inset(50%);\n  white-space: nowrap;\n  width: 1px;\n  height: 1px;\n  margin: -1px;\n  position: absolute;\n  overflow: hidden;\n}\n\n:focus-visible {\n  outline: 2px solid var(--accent);\n  outline-offset: 2px;\n}\n\n@media (prefers-reduced-motion: no-preference) {\n  .button, .tool, .tabs button {\n    transition: background-color .12s;\n  }\n}\n\nh3 {\n  font-size: var(--size-small);\n  color: var(--ink-soft);\n}\n\n.pad {\n  padding: 6px 14px 12px;\n}\n";
 	// www/style/controls.css?inline
-	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .badge, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--main);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--main) 88%, var(--ink-faint));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
+	var controls_default = "button, input, select, textarea {\n  font: inherit;\n  color: inherit;\n}\n\n@supports (background: -webkit-named-image(i)) {\n  select {\n    appearance: none;\n    background-image: conic-gradient(from -45deg at bottom, currentColor 25%, transparent 0) !important;\n    background-position: right 8px center !important;\n    background-repeat: no-repeat !important;\n    background-size: 10px 5px !important;\n    padding-right: 22px !important;\n  }\n}\n\nbutton {\n  cursor: pointer;\n}\n\nbutton:disabled {\n  cursor: default;\n}\n\n.mono {\n  font-family: var(--mono);\n  font-size: .93em;\n}\n\n.soft {\n  color: var(--ink-soft);\n}\n\n.icon {\n  fill: currentColor;\n  width: 16px;\n  height: 16px;\n  display: block;\n}\n\n.icon .stroke {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.8px;\n  stroke-linecap: round;\n  stroke-linejoin: round;\n}\n\n.button, .tool {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  color: var(--ink);\n  border: 0;\n  flex: none;\n}\n\n.button:hover:not(:disabled), .tool:hover:not([aria-disabled=\"true\"]) {\n  background: var(--quiet-hover);\n}\n\n.button:disabled, .tool[aria-disabled=\"true\"] {\n  color: var(--ink-faint);\n  opacity: .55;\n}\n\n.button {\n  min-height: 30px;\n  padding: 3px 12px;\n}\n\na.button {\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.button.danger:not(:disabled) {\n  color: var(--warn);\n}\n\n.button.danger:hover:not(:disabled) {\n  background: var(--warn-soft);\n}\n\n.tool {\n  justify-content: center;\n  align-items: center;\n  gap: 5px;\n  min-width: 34px;\n  height: 34px;\n  padding: 0 8px;\n  font-weight: 600;\n  display: inline-flex;\n}\n\n.tool.small {\n  min-width: 28px;\n  height: 28px;\n  color: var(--ink-soft);\n  background: none;\n  padding: 0 5px;\n}\n\n.narrow .tool {\n  min-width: min(40px, 10.4cqw);\n  height: 40px;\n}\n\n.narrow .tool.small {\n  min-width: 34px;\n  height: 34px;\n}\n\n.link {\n  color: var(--accent);\n  text-align: left;\n  text-decoration: underline;\n  -webkit-text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-decoration-color: color-mix(in srgb, currentcolor 40%, transparent);\n  text-underline-offset: 2px;\n  background: none;\n  border: 0;\n  padding: 0;\n}\n\n.link:hover {\n  text-decoration-color: currentColor;\n}\n\n.picker, .speed-list, .field {\n  border: 1px solid var(--line-strong);\n  border-radius: var(--radius-small);\n  background: var(--card);\n  min-width: 0;\n  min-height: 30px;\n  padding: 3px 8px;\n}\n\n.picker {\n  background: var(--quiet);\n  text-overflow: ellipsis;\n  border-color: #0000;\n  flex: 0 360px;\n  width: 100%;\n  min-width: 60px;\n  height: 34px;\n}\n\n.narrow .picker {\n  height: 40px;\n}\n\n.speed-list {\n  background: var(--quiet);\n  border-color: #0000;\n  flex: none;\n  height: 34px;\n}\n\n.narrow .speed-list {\n  height: 40px;\n  padding: 3px 4px;\n}\n\n.medium > .bar {\n  gap: 4px;\n}\n\n.medium > .bar > .speed-list {\n  width: 78px;\n  padding: 3px 4px;\n}\n\n.medium > .bar .tool {\n  min-width: 32px;\n  padding: 0 6px;\n}\n\ninput[type=\"range\"] {\n  accent-color: var(--accent);\n  min-width: 0;\n}\n\n@media (forced-colors: active) {\n  .button, .tool, .switch, .chip {\n    border: 1px solid;\n  }\n\n  button:is([aria-pressed=\"true\"], [aria-selected=\"true\"], [aria-checked=\"true\"], [aria-current]) {\n    forced-color-adjust: none;\n  }\n\n  .switch:before {\n    background: buttontext;\n  }\n}\n\n.button.small {\n  min-height: 26px;\n  font-size: var(--size-small);\n  padding: 2px 9px;\n}\n\n.button.primary {\n  background: var(--main);\n  color: var(--on-accent);\n}\n\n.button.primary:hover:not(:disabled) {\n  background: color-mix(in srgb, var(--main) 88%, var(--ink-faint));\n}\n\n.tool[aria-pressed=\"true\"] {\n  background: var(--accent-soft);\n  color: var(--accent);\n}\n\nkbd {\n  border: 1px solid var(--line-strong);\n  min-width: 24px;\n  font: inherit;\n  font-size: var(--size-small);\n  text-align: center;\n  border-bottom-width: 2px;\n  border-radius: 5px;\n  padding: 1px 6px;\n  display: inline-block;\n}\n\n.aside {\n  font-size: var(--size-small);\n}\n\n.titled {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  display: flex;\n}\n";
 	// www/style/events.css?inline
 	var events_default = ".events {\n  contain: strict;\n  flex: 1 1 0;\n  min-height: 0;\n  margin-top: 6px;\n  padding: 0 6px 8px;\n}\n\n.events.playing {\n  flex-direction: column;\n  justify-content: flex-end;\n  display: flex;\n  overflow: hidden;\n}\n\n.event > button, .branch, .stale-read {\n  border-radius: var(--radius-small);\n  text-align: left;\n  overflow-wrap: anywhere;\n  background: none;\n  border: 0;\n  padding: 4px 8px;\n}\n\n.event > button:hover, .branch:hover, .stale-read:hover {\n  background: var(--quiet);\n}\n\n.event > button, .stale-read, .because li {\n  grid-template-columns: 74px minmax(0, 1fr);\n  gap: 8px;\n  width: 100%;\n  display: grid;\n}\n\n:is(.event, .because, .stale-read) .when {\n  color: var(--ink-faint);\n  font-size: var(--size-small);\n  text-align: right;\n  line-height: 19px;\n}\n\n.why, .event .why {\n  color: var(--ink-soft);\n}\n\n.event .why {\n  font-size: var(--size-small);\n  display: block;\n}\n\n.event.current > button {\n  background: var(--accent-soft);\n}\n\n.event.current .when {\n  color: var(--ink-soft);\n}\n\n:is(.blame, .fall b) .icon {\n  vertical-align: -3px;\n  display: inline-block;\n}\n\n.event.future .what {\n  color: var(--ink-soft);\n}\n\n.short .event:not(.current) [aria-pressed=\"false\"] .why, .event.future .why {\n  display: none;\n}\n\n.event.guilty > button {\n  background: var(--bad-soft);\n}\n\n.event .blame {\n  color: var(--bad);\n}\n\n.event > button[aria-pressed=\"true\"] {\n  box-shadow: inset 0 0 0 1.5px var(--accent);\n}\n\n.because {\n  font-size: var(--size-small);\n  padding: 4px 8px 8px;\n}\n\n.because p {\n  margin-left: 82px;\n}\n\n.because li {\n  margin-top: 3px;\n}\n\n.extend {\n  text-align: center;\n  width: 100%;\n  font-size: var(--size-small);\n  padding: 6px;\n  display: block;\n}\n";
 	// www/style/inspector.css?inline
@@ -44379,11 +44288,11 @@ ${[...lines, ...below].join("\n")}
 	// www/style/panels.css?inline
 	var panels_default = ".panel {\n  flex-direction: column;\n  flex: 1 1 0;\n  gap: 10px;\n  min-height: 0;\n  padding: 12px 14px 14px;\n  display: flex;\n}\n\n:is(.field:user-invalid, .field[aria-invalid=\"true\"]) {\n  border-color: var(--bad);\n}\n\n.field-error {\n  color: var(--bad);\n  overflow-wrap: anywhere;\n  grid-column: 1 / -1;\n}\n\n.obstacle {\n  color: var(--ink);\n}\n\n.chip {\n  background: var(--term, var(--quiet));\n  min-width: 30px;\n  color: var(--on-term, var(--ink));\n  text-align: center;\n  border: 0;\n  border-radius: 12px;\n  padding: 2px 8px;\n  font-weight: 650;\n  display: inline-block;\n}\n\n.chip.toggle {\n  background: var(--card);\n  min-width: 38px;\n  min-height: 30px;\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  border-radius: 15px;\n}\n\n.chip.toggle[aria-pressed=\"true\"] {\n  background: var(--accent);\n  color: var(--on-accent);\n}\n\n.chips, .buttons {\n  flex-wrap: wrap;\n  gap: 6px;\n  display: flex;\n}\n\n.segments {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  display: flex;\n}\n\n.segments button {\n  border-radius: var(--radius-small);\n  min-height: 26px;\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  background: none;\n  border: 0;\n  padding: 2px 8px;\n}\n\n:is(.segments, .tools) [aria-pressed=\"true\"] {\n  background: var(--card);\n  box-shadow: inset 0 0 0 1px var(--line-strong);\n  color: var(--ink);\n}\n";
 	// www/style/toolbar.css?inline
-	var toolbar_default = ".tool.absent {\n  visibility: hidden;\n}\n\n.medium > .bar > .views {\n  width: 64px;\n}\n\n.medium.alone > .bar > .views {\n  width: auto;\n}\n\n.page.narrow:not(.stage) > .bar.title-row {\n  flex-wrap: wrap;\n  justify-content: end;\n  height: auto;\n  min-height: 48px;\n}\n\n.page.narrow.low:not(.stage) > .bar.title-row {\n  min-height: 40px;\n}\n\n.page.narrow:not(.stage) > .title-row > :is(.title, .scenario-title) {\n  flex: 99 56px;\n}\n\n.page.narrow.alone > .title-row > :is(.title, .scenario-title) {\n  flex-basis: 140px;\n}\n\n.clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.badge {\n  white-space: nowrap;\n  border: 0;\n  border-radius: 17px;\n  flex: none;\n  justify-content: center;\n  align-items: center;\n  gap: 6px;\n  width: 34px;\n  height: 34px;\n  padding: 0;\n  display: inline-flex;\n}\n\n.badge-words {\n  display: none;\n}\n\n@container (width >= 1440px) {\n  .wide .badge.clients {\n    width: 152px;\n  }\n\n  .wide .clients .badge-words {\n    display: inline;\n  }\n}\n\n@container (width >= 1700px) {\n  .wide .badge {\n    width: 170px;\n  }\n\n  .wide .badge-words {\n    display: inline;\n  }\n}\n\n.badge.good {\n  background: var(--good-soft);\n  color: var(--good);\n}\n\n.narrow .badge {\n  height: 40px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.badge.bad {\n  background: var(--bad-soft);\n  color: var(--bad);\n}\n\n.badge.open {\n  background: var(--warn-soft);\n  color: var(--warn);\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.medium .card-head .speed-list {\n  height: 28px;\n  min-height: 28px;\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n";
+	var toolbar_default = ".clock {\n  width: 11ch;\n  height: 1.4em;\n  font-family: var(--mono);\n  text-align: right;\n  white-space: nowrap;\n  flex: none;\n  position: relative;\n}\n\n.clock > span {\n  contain: strict;\n  position: absolute;\n  inset: 0;\n}\n\n.medium .clock, .narrow .clock {\n  font-size: 12.5px;\n}\n\n.tabs {\n  flex: none;\n  gap: 2px;\n  min-width: 0;\n  display: flex;\n}\n\n.tabs button {\n  min-width: 0;\n  min-height: 28px;\n  color: var(--ink-soft);\n  white-space: nowrap;\n  background: none;\n  border: 0;\n  border-radius: 14px;\n  flex: 0 auto;\n  padding: 3px 9px;\n  font-size: 12.5px;\n}\n\n.narrow .tabs button {\n  border-radius: 18px;\n  flex: auto;\n  min-height: 36px;\n  padding: 3px clamp(1px, 10cqw - 34px, 5px);\n}\n\n.medium .tabs button {\n  padding: 3px 8px;\n}\n\n.tabs button:hover {\n  background: var(--quiet);\n}\n\n.tabs button[aria-selected=\"true\"] {\n  background: var(--ink);\n  color: var(--card);\n}\n\n.row {\n  align-items: center;\n  gap: 6px;\n  display: flex;\n}\n\n.row > .button {\n  justify-content: center;\n  align-items: center;\n  text-decoration: none;\n  display: inline-flex;\n}\n\n.fill > .tabs {\n  padding: 2px 10px 0;\n}\n\n.fill > .tabs button[aria-selected=\"true\"] {\n  background: var(--quiet-hover);\n  color: var(--ink);\n}\n\n.row.wrap {\n  flex-wrap: wrap;\n}\n\n.row.wrap:empty {\n  display: none;\n}\n\n.card-head {\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 8px;\n  min-height: 38px;\n  padding: 6px 14px 0;\n  display: flex;\n}\n\n.drawing:is([data-picture=\"space-time\"], [data-picture=\"logs\"]) {\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.fill {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.scroll {\n  overscroll-behavior: contain;\n  scrollbar-width: thin;\n  scrollbar-color: var(--line-strong) transparent;\n  overflow: hidden auto;\n}\n\n.medium .card-head {\n  min-height: 34px;\n  padding: 4px 10px 0;\n}\n\n.scroll:focus-visible {\n  outline-offset: -2px;\n}\n\n.notice {\n  border-radius: var(--radius-small);\n  background: var(--accent-soft);\n  flex-direction: column;\n  gap: 8px;\n  padding: 10px 12px;\n  display: flex;\n}\n";
 	// www/style/violations.css?inline
 	var violations_default = ".fall {\n  border-left: 3px solid var(--bad);\n  border-radius: var(--radius-small);\n  background: var(--bad-soft);\n  flex-wrap: wrap;\n  flex: 100%;\n  align-items: center;\n  gap: 4px 16px;\n  padding: 5px 6px 5px 12px;\n  display: flex;\n}\n\n.fall p {\n  flex: 340px;\n}\n\n.fall b {\n  color: var(--bad);\n}\n\n.fall .when {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n}\n\n.fall .row {\n  flex-wrap: wrap;\n}\n\n.narrow .fall :is(.when, .check) {\n  display: none;\n}\n\n.narrow .fall {\n  flex: none;\n}\n\n.fall .count {\n  font-size: var(--size-small);\n  white-space: nowrap;\n}\n\n.verdict-properties {\n  flex-direction: column;\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties li {\n  gap: 10px;\n  display: flex;\n}\n\n.verdict-properties .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.verdict-properties li.good > .icon {\n  color: var(--good);\n}\n\n.verdict-properties li.bad :is(.icon, .verdict-word) {\n  color: var(--bad);\n}\n\n.check {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.troubles li {\n  flex-direction: column;\n  gap: 6px;\n}\n\n.troubles .row {\n  flex-wrap: wrap;\n  gap: 4px 12px;\n}\n\n:is(.troubles, .remedies) code {\n  display: inline-block;\n}\n\n.remedies {\n  flex-direction: column;\n  gap: 12px;\n  display: flex;\n}\n\n.remedies li {\n  flex-wrap: wrap;\n  justify-content: space-between;\n  align-items: center;\n  gap: 4px 12px;\n  display: flex;\n}\n\n.remedies span {\n  flex: 100%;\n}\n";
 	// www/pages/judge/recording.css?inline
-	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.stage-controls {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 32px;\n  margin: 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording.narrow {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.message-label {\n  pointer-events: none;\n}\n\n.message-label rect {\n  fill: var(--card);\n  opacity: .9;\n}\n\n.message-label circle {\n  fill: var(--term);\n}\n\n.message-label text {\n  font: 10px var(--mono);\n  text-anchor: middle;\n  fill: var(--term-text);\n}\n\n.message-label.chosen :is(circle, text) {\n  fill: var(--accent);\n  font-weight: 700;\n}\n";
+	var recording_default = ":host {\n  inset: var(--bar-height, 0) 0 0;\n  scrollbar-color: var(--line-strong) transparent;\n  height: auto;\n  position: fixed;\n  overflow: hidden;\n}\n\n.page > .bar {\n  border-bottom: 1px solid var(--line);\n}\n\n.brand {\n  color: inherit;\n  flex: none;\n  margin-right: 6px;\n  font-size: 15px;\n  font-weight: 700;\n  text-decoration: none;\n}\n\n.recording h1 {\n  text-overflow: ellipsis;\n  white-space: nowrap;\n  flex: 0 auto;\n  overflow: hidden;\n}\n\n.recording.narrow .wide-only {\n  display: none;\n}\n\n.recording.narrow > .bar {\n  gap: 6px;\n}\n\n.recording.narrow .button {\n  min-height: 38px;\n}\n\n.quoted {\n  border-radius: var(--radius-small);\n  background: var(--quiet);\n  font: var(--size-small) / 1.45 var(--mono);\n  overflow-wrap: anywhere;\n  white-space: pre-wrap;\n  word-break: break-all;\n  flex: none;\n  padding: 6px 8px;\n  display: block;\n}\n\n.time {\n  border-bottom: 1px solid var(--line);\n  background: var(--card);\n  flex: none;\n  align-items: center;\n  gap: 6px 10px;\n  padding: 6px 14px;\n  display: flex;\n}\n\n.stage-controls {\n  flex: none;\n  gap: 4px;\n  display: flex;\n}\n\n.recording .time .drawing {\n  height: 32px;\n  margin: 0;\n}\n\n.position {\n  text-align: center;\n  white-space: nowrap;\n  min-width: 10ch;\n}\n\n.continue {\n  width: 11.5em;\n  min-height: 34px;\n  padding-inline: 0;\n}\n\n.narrow .time {\n  padding: 6px 8px calc(8px + env(safe-area-inset-bottom));\n  border-top: 1px solid var(--line);\n}\n\n@container (width <= 600px) {\n  .time {\n    grid-template-columns: auto 1fr auto;\n    display: grid;\n  }\n\n  .time > .drawing {\n    grid-area: 1 / 1 / 2 / 3;\n  }\n\n  .position {\n    grid-area: 1 / 3;\n  }\n\n  .continue {\n    grid-area: 2 / 2 / 3 / 4;\n    justify-self: end;\n  }\n}\n\n.recording > main {\n  gap: var(--gap);\n  padding: var(--gap);\n  flex-direction: column;\n  flex: 1 1 0;\n  display: flex;\n  overflow: hidden auto;\n}\n\n.recording {\n  --gap: 8px;\n}\n\n.recording .fall {\n  flex: none;\n  padding: 8px 8px 8px 12px;\n}\n\n.fall.holds {\n  border-color: var(--good);\n  background: var(--good-soft);\n}\n\n.fall.holds b {\n  color: var(--good);\n}\n\n.fall.open {\n  border-color: var(--warn);\n  background: var(--warn-soft);\n}\n\n.fall.open b {\n  color: var(--warn);\n}\n\n.recording .fall p {\n  overflow-wrap: anywhere;\n  min-width: 0;\n}\n\n.recording .fall .question {\n  flex: 100%;\n}\n\n.question .button {\n  min-width: 44px;\n}\n\n.quoted.output {\n  word-break: normal;\n  tab-size: 2;\n  margin: 0;\n}\n\n.fall b .link {\n  color: inherit;\n}\n\n.all-views {\n  gap: var(--gap);\n  flex: 1 0 460px;\n  grid-template: minmax(0, 6fr) minmax(0, 5fr) / minmax(0, 4fr) minmax(0, 5fr) clamp(310px, 27%, 460px);\n  display: grid;\n}\n\n.of-space-time {\n  grid-area: 2 / 1 / 3 / 3;\n}\n\n.stack {\n  gap: var(--gap);\n  flex-direction: column;\n  flex: 1 0 300px;\n  grid-area: 1 / 3 / 3;\n  display: flex;\n}\n\n.stack > .card, #view {\n  flex-direction: column;\n  flex: 1 1 0;\n  min-height: 0;\n  display: flex;\n}\n\n.stack > .selection {\n  flex-grow: .8;\n}\n\n.head {\n  flex-wrap: wrap;\n  flex: none;\n  justify-content: space-between;\n  align-items: center;\n  gap: 2px 8px;\n  min-height: 34px;\n  padding: 6px 12px 0;\n  display: flex;\n}\n\n.narrow .head .tabs {\n  flex: 100%;\n}\n\n.panel, .events, .card .drawing {\n  overflow-wrap: anywhere;\n  outline-offset: -2px;\n  scrollbar-width: thin;\n  overflow: hidden auto;\n}\n\n.recording .on-disk {\n  display: none;\n}\n\n.key {\n  align-items: center;\n  gap: 5px;\n  display: inline-flex;\n}\n\n.key path {\n  fill: none;\n  stroke: currentColor;\n  stroke-width: 1.4px;\n}\n\n.events {\n  overflow-anchor: none;\n  position: relative;\n}\n\n.event > button {\n  grid-template-columns: minmax(30px, auto) minmax(0, 1fr);\n}\n\n.line-details {\n  font-size: var(--size-small);\n  gap: 6px;\n  padding: 6px 8px 10px 46px;\n  display: grid;\n}\n\n.line-details .link {\n  min-height: 24px;\n}\n\n.wrong {\n  color: var(--bad);\n  font-weight: 600;\n}\n\n.comparison {\n  gap: var(--gap);\n  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));\n  display: grid;\n}\n\n.comparison > .card {\n  grid-row: span 3;\n  grid-template: subgrid / minmax(0, 1fr);\n  gap: 8px;\n  padding: 12px 14px;\n  display: grid;\n}\n\n@container (width < 824px) {\n  .comparison > .card:last-child {\n    order: -1;\n  }\n}\n\n.recording .comparison .drawing {\n  height: 260px;\n  margin: 0;\n}\n\n.recording .comparison.few .drawing {\n  height: 190px;\n}\n\n.told {\n  flex-direction: column;\n  gap: 6px;\n  display: flex;\n}\n\n.told h2 {\n  color: var(--ink);\n  font-size: var(--size-large);\n}\n\n.told li {\n  line-height: 24px;\n}\n\n.outcome {\n  color: var(--bad);\n  gap: 6px;\n  margin-top: auto;\n  font-weight: 650;\n  display: flex;\n}\n\n.outcome.good {\n  color: var(--good);\n}\n\n.outcome .icon {\n  flex: none;\n  margin-top: 2px;\n}\n\n.message-label {\n  pointer-events: none;\n}\n\n.message-label rect {\n  fill: var(--card);\n  opacity: .9;\n}\n\n.message-label circle {\n  fill: var(--term);\n}\n\n.message-label text {\n  font: 10px var(--mono);\n  text-anchor: middle;\n  fill: var(--term-text);\n}\n\n.message-label.chosen :is(circle, text) {\n  fill: var(--accent);\n  font-weight: 700;\n}\n";
 	// www/pages/judge/styles.ts
 	/** These styles, and more. */
 	function recordingSheet(more = "") {
@@ -44442,8 +44351,7 @@ ${[...lines, ...below].join("\n")}
 	async function copyText(text) {
 		try {
 			if (typeof text === "string") await navigator.clipboard.writeText(text);
-			else if ("ClipboardItem" in globalThis) await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
-			else await navigator.clipboard.writeText(await (await text).text());
+			else await navigator.clipboard.write([new ClipboardItem({ "text/plain": text })]);
 			return true;
 		} catch {
 			return false;

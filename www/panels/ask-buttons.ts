@@ -1,7 +1,6 @@
 // The buttons that lead to *Ask the logs*, and back to it from a run that plays one of its answers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { screenOf } from '../scene/screen.ts';
 import { ASK_THE_LOGS, backToQuestion } from '../state/actions.ts';
 import { playsAnswer, type State } from '../state/state.ts';
 import type { PageProps } from './card.ts';
@@ -9,8 +8,7 @@ import { isRoomy } from './stage/parts.ts';
 
 type Props = Omit<PageProps, 'viewModel'>;
 
-const isCramped = (state: State): boolean =>
-  state.page.width < (playsAnswer(state) || screenOf(state).look === 'simple' ? 480 : 375);
+const isCramped = (state: State): boolean => state.page.width < 480;
 
 /** A page that has set a question offers no other. */
 export const askButton = ({ state, dispatch }: Props): TemplateResult | typeof nothing =>

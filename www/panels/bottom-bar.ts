@@ -1,11 +1,11 @@
-// The bar below the stage and the workbench: the timeline, and below it the playback controls and the five main controls.
+// The bar below the stage: the timeline, and below it the playback controls and the five main controls.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type Styled, withNames } from '../diagrams/appearance.ts';
 import { diagramArea } from '../diagrams/area.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Frame } from '../generated/engine.ts';
-import { drawerOf, hasMore, screenOf } from '../scene/screen.ts';
+import { drawerOf, hasMore, screenOf, singleViewOf } from '../scene/screen.ts';
 import { hasGrid, showsBoard } from '../state/flow.ts';
 import { holdsStill, isSmall } from '../state/page-shape.ts';
 import { stagePanelOf } from '../state/state.ts';
@@ -25,15 +25,10 @@ interface BarParts {
   readonly playback: Content;
   readonly controls: Content;
   readonly hasTimeline: boolean;
-  /** It stands at the end of the timeline. */
-  readonly clock?: Content;
 }
 
 /** The main controls come first, for the Tab key. The timeline's area is always there, so that it is measured when it appears. */
-export function bottomBar(
-  props: PageProps,
-  { playback, controls, hasTimeline, clock }: BarParts,
-): TemplateResult {
+export function bottomBar(props: PageProps, { playback, controls, hasTimeline }: BarParts): TemplateResult {
   const rows = rowsBelow(props);
   const draw = () => {
     if (!hasTimeline) return html``;
@@ -41,7 +36,7 @@ export function bottomBar(
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
   return html`<div class="stage-footer">${controls}${playback}
-    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${clock}${hasTimeline && !(hasGrid(props.viewModel, props.state) && isSmall(props.state.page)) ? drawerButton(props) : nothing}</div>
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${hasTimeline && !(hasGrid(props.viewModel, props.state) && isSmall(props.state.page)) ? drawerButton(props) : nothing}</div>
   </div>`;
 }
 
@@ -57,17 +52,16 @@ export const laneCount = ({ servers, protocol }: Frame): number =>
 /** Whether the stage needs the lanes without being asked. */
 function needsLanes({ viewModel, state }: PageProps): boolean {
   const { page, scene } = state;
-  const { layout, hasMainControls } = screenOf(state);
+  const { hasMainControls } = screenOf(state);
   // An open drawer has taken their room.
   if (drawerOf(state) !== 'none') return false;
   const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
-  if (layout === 'workbench' || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
+  if (singleViewOf(state) || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
   return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || hasGrid(viewModel, state)));
 }
 
 function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {
-  const { look, isWholePage } = screenOf(state);
-  let text: TimelineText = look === 'simple' && isWholePage ? 'large' : 'small';
+  let text: TimelineText = screenOf(state).isFull ? 'large' : 'small';
   if (showsBoard(viewModel, state)) text = 'medium';
   return timelineRows(state.page, hasLanes ? laneCount(viewModel.frame) : 0, text);
 }
@@ -114,7 +108,7 @@ export function mainControls(
   return html`<div class="main-controls" role="group" aria-label=${t('Main controls')}>${Object.entries(mainActions(viewModel.frame)).map(control)}${more}</div>`;
 }
 
-/** The last button of the bar, whether time runs or waits. Embeds have none. */
+/** The last button of the bar, whether time runs or waits. */
 export function moreButton(
   { state, dispatch }: PageProps,
   look: string,

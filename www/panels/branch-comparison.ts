@@ -1,7 +1,7 @@
 // Compares two branches at the same time: one sentence, both clusters, and a table of the differences.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { clusterWithFlights } from '../diagrams/cluster/moving-messages.ts';
+import { clusterDiagram } from '../diagrams/cluster/cluster.ts';
 import type { Ui } from '../diagrams/types.ts';
 import { list, time } from '../explain/format.ts';
 import { operationResult } from '../explain/operation-result.ts';
@@ -11,8 +11,9 @@ import type { BranchComparison, Frame, LogCell, LogDifference, ServerFrame } fro
 import type { State } from '../state/state.ts';
 import { isCatchingUp, type ViewModel } from '../state/view-model.ts';
 import type { PageProps } from './card.ts';
+import { clock } from './clock.ts';
 import { eventSteps, playback } from './playback.ts';
-import { clock, linearizabilityText } from './workbench/header.ts';
+import { linearizabilityText } from './violations.ts';
 
 /** The comparison that the reader has chosen in the dialog *Variations*. */
 export function branchComparison(
@@ -53,7 +54,7 @@ function smallCluster(frame: Frame, caption: string, { ui }: ViewModel, { page }
     partitionChoice: null,
     gesture: null,
   };
-  return html`<figure><figcaption>${caption}</figcaption><div inert>${clusterWithFlights({ ...frame, clients: [] }, still, () => {})}</div></figure>`;
+  return html`<figure><figcaption>${caption}</figcaption><div inert>${clusterDiagram({ ...frame, clients: [] }, still, () => {})}</div></figure>`;
 }
 
 /** The state machine of the server that has applied the most entries. */

@@ -5,11 +5,10 @@ import { round } from '../diagrams/geometry.ts';
 import { classes } from '../diagrams/selectable.ts';
 import { time } from '../explain/format.ts';
 import { shortened } from '../explain/operation-result.ts';
-import type { BranchFrame } from '../generated/engine.ts';
 import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { MOST_VARIATIONS } from '../state/history/history.ts';
-import { hasVariations, MAX_BRANCH_NAME, type State } from '../state/state.ts';
+import { MAX_BRANCH_NAME, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { branchComparison } from './branch-comparison.ts';
 import type { PageProps } from './card.ts';
@@ -28,7 +27,7 @@ export function branches(viewModel: ViewModel, state: State, dispatch: Dispatch)
   const rows = treeOrder(all);
   return html`<p class="soft">${
     rows.length > 1
-      ? `Each variation is one history of the cluster. ${hasVariations(state) ? LIMIT : 'Variations stay until you delete them.'}`
+      ? `Each variation is one history of the cluster. ${LIMIT}`
       : 'To start a variation, go back to before a move and make another one. The later moves stay as they are.'
   }</p>
     <ol class="tree">${tree(rows, viewModel.frame.atUs)}${rows.map((row) => branchRow(row, state, dispatch))}</ol>
@@ -49,7 +48,9 @@ interface Row<Branch = VariationRow> {
 }
 
 /** The branches, each below its parent, the latest fork first. In this order no lines cross. */
-export function treeOrder<Branch extends BranchFrame>(all: readonly Branch[]): readonly Row<Branch>[] {
+export function treeOrder<Branch extends Pick<VariationRow, 'id' | 'parent' | 'forkUs'>>(
+  all: readonly Branch[],
+): readonly Row<Branch>[] {
   const byId = new Map(all.map((branch) => [branch.id, branch]));
   const before = (id: number | null): Branch | null => (id === null ? null : (byId.get(id) ?? null));
   const parentOf = (branch: Branch): Branch | null => {
@@ -103,7 +104,7 @@ export function axisOf(moments: readonly number[]): (us: number) => number {
 function tree(rows: readonly Row[], atUs: number): TemplateResult {
   const place = axisOf(rows.flatMap(({ branch }) => [branch.forkUs, branch.endUs]));
   const x = (us: number) => round(6 + (WIDTH - 12) * place(us));
-  const y = (branch: BranchFrame) => rows.findIndex((row) => row.branch === branch) * 2 + 1;
+  const y = (branch: VariationRow) => rows.findIndex((row) => row.branch === branch) * 2 + 1;
   const line = ({ branch, parent }: Row) => {
     const from = parent === null ? `M${x(0)} ${y(branch)}` : `M${x(branch.forkUs)} ${y(parent)}V${y(branch)}`;
     return svg`<path class=${classes('line', branch.current && 'current')} d="${from}H${x(branch.endUs)}" />

@@ -1,4 +1,4 @@
-// The buttons that choose among the cases of a text: above the stage, the workbench and the editor's picture.
+// The buttons that choose among the cases of a text: above the stage and the editor's picture.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { dirOf } from '../diagrams/text-direction.ts';

@@ -20,7 +20,9 @@ export async function copyField(field: HTMLInputElement | HTMLTextAreaElement): 
   if (await copyText(field.value)) return COPIED;
   field.focus();
   field.select();
-  return translatable('The browser does not allow the page to copy. The text is selected: press Ctrl+C, or ⌘C on a Mac.');
+  return translatable(
+    'The browser does not allow the page to copy. The text is selected: press Ctrl+C, or ⌘C on a Mac.',
+  );
 }
 
 /** How long a button says that the link was copied. */

@@ -14,7 +14,7 @@ export function eventCauses(
   dispatch: Dispatch,
 ): TemplateResult | typeof nothing {
   const chain: TraceEvent[] = [];
-  for (let seq = event.cause; seq !== null && chain.length < 5; ) {
+  for (let seq = event.cause; seq !== null && chain.length < 5;) {
     const earlier = trace.event(seq);
     if (earlier === null) break;
     chain.push(earlier);

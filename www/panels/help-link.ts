@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { hasMajority, leaderOf, reachedBy } from '../explain/quorum.ts';
 import { badTiming } from '../explain/timing.ts';
 import type { Frame } from '../generated/engine.ts';
-import { screenOf } from '../scene/screen.ts';
 import type { Dispatch } from '../state/actions.ts';
 import type { State } from '../state/state.ts';
 import { t } from '../translations/t.ts';
@@ -20,7 +19,7 @@ export const helpLink = (
   isCalm = !state.scene.playing,
 ): TemplateResult | typeof nothing =>
   state.home !== '' && state.scene.openLine !== 'cluster' && isCalm && hasTrouble(frame)
-    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: screenOf(state).layout === 'workbench' ? 'verdict' : 'why' })}>${t('Why, and what helps')}</button>`
+    ? html` <button type="button" class="link" @click=${() => dispatch({ type: 'overlayToggled', overlay: 'why' })}>${t('Why, and what helps')}</button>`
     : nothing;
 
 /** Whether no leader can last, or nobody leads although somebody did. With a leader: whether it reaches no majority, a server that it reaches asks for votes, or a client waits long, or again after it got no result. */

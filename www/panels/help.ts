@@ -10,8 +10,8 @@ import { t } from '../translations/t.ts';
 /** Each row has the label of a key, its effect, and the `KeyboardEvent.key` values that have this effect. */
 export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...keys: string[]])[] = [
   ['Space', 'Play or pause', ' ', 'k'],
-  ['→', 'The next stop, also with Page Down. In a workbench: the next event', 'ArrowRight'],
-  ['←', 'The previous stop, also with Page Up. In a workbench: the previous event', 'ArrowLeft'],
+  ['→', 'The next stop, also with Page Down. At a fixed speed: the next event', 'ArrowRight'],
+  ['←', 'The previous stop, also with Page Up. At a fixed speed: the previous event', 'ArrowLeft'],
   ['.', 'The next event. In Present: blank the screen', '.'],
   [',', 'The previous event', ','],
   ['↓', 'On the stage: the next move', 'ArrowDown'],
@@ -55,7 +55,7 @@ export const SHORTCUTS: readonly (readonly [label: string, effect: string, ...ke
     'w',
   ],
   ['Shift W', 'Show the previous evidence', 'W'],
-  ['V', 'Open or close the drawer. In a workbench: show only the next view', 'v'],
+  ['V', 'Open or close the drawer', 'v'],
   ['B', 'Variations: name, compare, delete. In Present: blank the screen', 'b'],
   ['X', 'Save pictures and data', 'x'],
   [

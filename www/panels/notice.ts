@@ -1,4 +1,4 @@
-// What the stage and the workbench tell the reader beside the run: a problem, or the offer to play how a link's moment came about.
+// What the stage tells the reader beside the run: a problem, or the offer to play how a link's moment came about.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type Action, ASK_THE_LOGS, type Dispatch } from '../state/actions.ts';

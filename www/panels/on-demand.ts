@@ -10,7 +10,7 @@ import { FLOW } from './flow/load.ts';
 import { placeholder } from './placeholder.ts';
 import { MOVE_BAR } from './stage/load-move-bar.ts';
 
-/** A part that needs the styles of the workbench. */
+/** A part that needs the styles of later-sheets.ts. */
 export function styled<Part>(fetch: () => Promise<Part>): Lazy<Part> {
   return new Lazy(async () => {
     const [part] = await Promise.all([fetch(), import('../style/later-sheets.ts')]);

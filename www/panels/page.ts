@@ -1,6 +1,6 @@
-// The page: the stage or the workbench, and what is shown while loading and after errors.
+// The page: the layout of the screen, and what is shown while loading and after errors.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { ENGINE } from '../engine/engine.ts';
 import { Lazy } from '../engine/lazy.ts';
 import { screenOf } from '../scene/screen.ts';
@@ -9,14 +9,13 @@ import { whenLanguageLoads } from '../state/language.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { t } from '../translations/t.ts';
-import { styled, withPart } from './on-demand.ts';
+import { styled } from './on-demand.ts';
 import { placeholder } from './placeholder.ts';
 import { withServerNames } from './renamed.ts';
 
 export const LAYOUTS = {
   // Most embeds are figures, and never need it. The page has it in its first script (scripts/lib/chunks.ts).
   stage: new Lazy(() => import('./stage/stage.ts')),
-  workbench: styled(() => import('./workbench/workbench.ts')),
   lesson: styled(() => import('./lessons/lessons.ts')),
   question: new Lazy(() => import('./ask/view.ts')),
   figure: new Lazy(() => import('./figure/live.ts')),
@@ -27,9 +26,10 @@ const waitingFor = (part: Lazy<unknown>): TemplateResult =>
 
 export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
   const props = { viewModel, state, dispatch };
-  const { stage, workbench, lesson, question, figure } = LAYOUTS;
+  const { stage, lesson, question, figure } = LAYOUTS;
   switch (screenOf(state).layout) {
     case 'stage':
+    case 'file':
       return (
         withServerNames(stage.request()?.stage(viewModel, state, dispatch), viewModel.ui) ?? waitingFor(stage)
       );
@@ -40,12 +40,6 @@ export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): Te
     case 'question': {
       const view = question.request();
       return view && state.asking ? view.askView(props, state.asking) : waitingFor(question);
-    }
-    case 'workbench': {
-      const isInLesson = state.scene.mode.type === 'lesson';
-      const line = isInLesson ? withPart(lesson, ({ lessonLine }) => lessonLine(props)) : nothing;
-      const drawn = workbench.request()?.workbench(viewModel, state, dispatch, line);
-      return withServerNames(drawn, viewModel.ui) ?? waitingFor(workbench);
     }
   }
 }

@@ -1,4 +1,4 @@
-// The playback controls of stories, free play, lessons, figures, the workbench and traces. They have the same order, look and names everywhere.
+// The playback controls of stories, free play, lessons, figures and traces. They have the same order, look and names everywhere.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { screenOf } from '../scene/screen.ts';
@@ -72,15 +72,18 @@ const stepButton = (
 
 /** Only the stage can choose the speed itself, because it knows the story. That ends a fixed pace. */
 export function speedList({ state, dispatch }: PageProps): TemplateResult {
-  const { layout, pace } = screenOf(state);
+  const { pace } = screenOf(state);
+  const { view, controls } = state.scene;
   const speed = state.scene.speed ?? (pace === 'fixed' ? DEFAULT_SPEED : null);
   const choose = (event: Event) => {
     const { value } = event.target as HTMLSelectElement;
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
+  // Automatic speed means `view=stage`, which has less of an embed without all controls.
+  const offersAuto = view === 'stage' || (view === 'workbench' && controls === 'all');
   const automatic = state.layout === 'wide' || state.isEmbedded ? t('Auto speed') : t('Auto');
   return html`<select class="speed-list stage-speed" aria-label=${t('Speed')} title=${t('Speed (+ and −): how fast simulated time passes')} @change=${choose}>
-    ${layout !== 'workbench' ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
+    ${offersAuto ? html`<option value="" .selected=${speed === null}>${automatic}</option>` : nothing}
     ${SPEEDS.map((_, at) => html`<option value=${at} .selected=${at === speed}>${speedLabel(at)}</option>`)}
   </select>`;
 }

@@ -1,4 +1,4 @@
-// The line above the stage and the workbench that names the rules which are off.
+// The line above the stage that names the rules which are off.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { translated } from '../diagrams/appearance.ts';

@@ -1,4 +1,4 @@
-// The timeline as the time slider of the stage, the workbench and a trace. It keeps its window and its lanes between renders, and handles
+// The timeline as the time slider of the stage and a trace. It keeps its window and its lanes between renders, and handles
 // the pointer and the keys.
 
 import { html, noChange, type TemplateResult } from 'lit-html';
@@ -175,7 +175,7 @@ class Timeline extends Directive {
     const { fromUs, toUs } = this.#layout.axis.main;
     const { atUs } = this.#props.playhead;
     const [small, large] = [(toUs - fromUs) / 100, (toUs - fromUs) / 2];
-    // In the workbench, End keeps its meaning: it also simulates more of the run. On the stage, the page keys belong to a presenter's remote.
+    // On the stage, the page keys belong to a presenter's remote.
     const targets: Record<string, number | undefined> = {
       ArrowLeft: atUs - small,
       ArrowDown: atUs - small,

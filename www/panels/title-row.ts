@@ -1,33 +1,25 @@
-// The row above the stage and above the workbench: the title of the scenario on the left, and the tools on the right.
+// The row above the stage: the title of the scenario on the left, and the tools on the right.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { publicTitle } from '../scenario/public-title.ts';
 import type { Overlay } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
 import { isSolving, type State } from '../state/state.ts';
 import { t, tIfLabel } from '../translations/t.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
-import { icons, lines } from './icons.ts';
+import { icons } from './icons.ts';
 import { PARTS } from './on-demand.ts';
 import { shareButton } from './share-button.ts';
 
 type Content = TemplateResult | typeof nothing;
 
-const STAGE = lines('M3 13.5h10', [8, 3, 2], [3.5, 8.5, 2], [12.5, 8.5, 2]);
-const WORKBENCH = lines('M2 2.5h12v11H2zM8 2.5v7M2 9.5h12');
-
 export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
   if (props.state.isQuestionSet) return plainTitleRow(props, title, tools);
-  return plainTitleRow(
-    props,
-    title,
-    html`${tools}${withoutBar(props)}${screenOf(props.state).isWholePage ? nothing : viewSwitch(props)}`,
-  );
+  return plainTitleRow(props, title, html`${tools}${withoutBar(props)}`);
 }
 
-/** The row without an embed's switch between the stage and the workbench. */
+/** The row without the buttons of {@link withoutBar}. */
 export function plainTitleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
   const { isEmbedded } = props.state;
   return html`<div class="bar title-row" role=${isEmbedded ? nothing : 'region'} aria-label=${isEmbedded ? nothing : t('Tools')}>
@@ -81,17 +73,4 @@ function withoutBar(props: PageProps): Content {
   return html`<button type="button" class="tool" aria-label=${t('Lessons')} title=${t('Lessons (L)')} aria-haspopup="dialog"
       @click=${() => dispatch(SHOW_LESSONS)}>${icons.lessons}</button>
     ${shareButton(props)}`;
-}
-
-function viewSwitch({ state, dispatch }: PageProps): TemplateResult {
-  const option = (view: 'stage' | 'workbench', icon: TemplateResult, label: string, hint: string) => {
-    const choose = () => {
-      if (view === 'stage') dispatch({ type: 'selectionCleared' }); // its menu would cover the cluster
-      dispatch({ type: 'viewChosen', view });
-    };
-    return html`<button type="button" aria-label=${label} title="${label}: ${hint}" aria-pressed=${(screenOf(state).look === 'simple') === (view === 'stage')}
-      @click=${choose}>${icon}<span>${label}</span></button>`;
-  };
-  return html`<div class="view-switch" role="group" aria-label=${t('View')}>
-    ${option('stage', STAGE, t('Stage'), t('the cluster, with narration'))}${option('workbench', WORKBENCH, t('Workbench'), t('all views and controls'))}</div>`;
 }

@@ -1,10 +1,9 @@
-// The buttons *Undo* and *Redo* of the stage and the workbench.
+// The buttons *Undo* and *Redo*.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { Lazy } from '../engine/lazy.ts';
-import { screenOf } from '../scene/screen.ts';
 import type { Change } from '../state/history/history.ts';
-import { hasVariations, type State } from '../state/state.ts';
+import type { State } from '../state/state.ts';
 import { t } from '../translations/t.ts';
 import type { PageProps } from './card.ts';
 import { icons } from './icons.ts';
@@ -12,12 +11,12 @@ import { icons } from './icons.ts';
 /** The names of moves need the whole table of the language, and nothing can be undone at first. */
 export const CHANGE_NAME = new Lazy(() => import('./change-name.ts'));
 
-export const canRedo = (state: State): boolean => hasVariations(state) && state.history.redo.length > 0;
+export const canRedo = (state: State): boolean => state.history.redo.length > 0;
 
-/** The workbench quotes the scenario's lines. A visitor of the stage has never seen those. */
+/** A move's label is a line of the scenario, which the visitor has never seen. */
 function nameOf(change: Change, { viewModel, state }: PageProps): string {
   const isMove = change.kind === 'command' || change.kind === 'preview';
-  if (!isMove || screenOf(state).look === 'detailed') return t(change.label);
+  if (!isMove) return t(change.label);
   return CHANGE_NAME.request()?.changeName(change, state.history, viewModel) ?? t('your last move');
 }
 
@@ -30,9 +29,8 @@ export function undoButton(props: PageProps): TemplateResult {
 }
 
 /** The button stays when there is nothing left to redo, so that it keeps the focus and its neighbours do not move. */
-function redoButton(props: PageProps): TemplateResult | typeof nothing {
+function redoButton(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
-  if (!hasVariations(state)) return nothing;
   const step = state.history.redo.at(-1);
   const label = step ? t('Redo #', nameOf(step.change, props)) : t('Nothing to redo');
   return html`<button type="button" class="tool redo" data-repeats="redo" aria-label=${label} title="${label} (Shift+Z)" aria-disabled=${!step}

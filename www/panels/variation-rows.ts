@@ -1,17 +1,26 @@
-// The rows of the dialog *Variations*: the variations of the page's history, or the branches of an embed's session.
+// The rows of the dialog *Variations*.
 
 import { vocabularyOf } from '../diagrams/appearance.ts';
-import type { BranchFrame } from '../generated/engine.ts';
 import { movesOf } from '../moves/run-moves.ts';
 import { clusterOf, sharedMoves } from '../moves/shared-moves.ts';
 import { partingOf } from '../state/history/alternatives.ts';
 import { type Variation, variationsOf } from '../state/history/history.ts';
 import { scenarioOf } from '../state/history/scenarios.ts';
-import { hasVariations, type State } from '../state/state.ts';
+import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { plainText, rendered } from '../translations/phrase.ts';
 
-export interface VariationRow extends BranchFrame {
+export interface VariationRow {
+  readonly id: number;
+  /** The variation that it has left, and when. */
+  readonly parent: number | null;
+  readonly forkUs: number;
+  /** How far it has been watched. */
+  readonly endUs: number;
+  /** The move with which it begins, or with `isUndo` the first one that it lacks. */
+  readonly command: string | null;
+  readonly isUndo: boolean;
+  readonly current: boolean;
   /** The name that the reader has given it. */
   readonly name: string | null;
   /** Whether `command` says how its start differs, and names no move. */
@@ -21,14 +30,6 @@ export interface VariationRow extends BranchFrame {
 }
 
 export function variationRows(viewModel: ViewModel, state: State): VariationRow[] {
-  if (!hasVariations(state))
-    return viewModel.branches.map((branch) => ({
-      ...branch,
-      name: state.branches.names[branch.id] ?? null,
-      canDelete: branch.parent !== null,
-      canCompare: !branch.current,
-    }));
-
   const { present } = state.history;
   const all = variationsOf(present).sort((a, b) => a.id - b.id);
   return all.map((variation, i) => {

@@ -11,7 +11,6 @@ import { stepEvidence } from '../state/evidence.ts';
 import type { State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { icons } from './icons.ts';
-import { linearizabilityText } from './workbench/header.ts';
 
 export function violationNote(
   { violation, trace, frame }: ViewModel,
@@ -88,3 +87,15 @@ const CLIENT_HISTORY_TEXTS: Readonly<Record<Frame['linearizable']['verdict'], st
   unknown:
     'Too many writes got no reply, or too many deletions could explain what was read. So the playground cannot decide whether the results are possible with a single copy of the data.',
 };
+
+/** The number of checked properties. They are listed in explain/properties.ts. */
+export const PROPERTY_COUNTS = { raft: 15, twoPhaseCommit: 3 };
+
+export function propertiesText({ violations, protocol }: Frame): string {
+  const n = new Set(violations.map(({ property }) => property)).size;
+  if (n === 0) return `${PROPERTY_COUNTS[protocol]} properties hold`;
+  return `${n} ${n > 1 ? 'properties' : 'property'} violated`;
+}
+
+export const linearizabilityText = (verdict: Frame['linearizable']['verdict']): string =>
+  ({ yes: 'Linearizable', no: 'Not linearizable', unknown: 'Linearizability unknown' })[verdict];

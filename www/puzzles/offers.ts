@@ -5,28 +5,13 @@ import { leaderOf, reachedBy } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import { letItRun } from '../moves/typed/append.ts';
 import { type Move, type MoveKind, serverSet } from '../moves/typed/kinds.ts';
+import { isQuestion, type ServerPick } from '../moves/typed/menu.ts';
 import { candidatesFor } from '../scenario/chooser.ts';
 import type { PossibleActions } from '../scenario/possible-actions.ts';
 import type { WhatIfLabel } from '../translations/what-if.ts';
 import { blockedLinks, clientsFor, operandsOf, type Situation } from '../what-if/offers.ts';
 import type { MoveWording } from '../what-if/wording.ts';
 import type { Allowance, AllowedKind } from './allowed.ts';
-
-interface PickQuestion {
-  /** `subject` fills its `#`. */
-  readonly question: WhatIfLabel;
-  readonly subject?: string;
-  /** What the move does, if its name does not tell. */
-  readonly note?: WhatIfLabel;
-  readonly candidates: readonly string[];
-}
-
-/** What is left to decide about a move: nothing, one server, or a set of servers. */
-export type ServerPick =
-  | { readonly type: 'move'; readonly move: Move }
-  | (PickQuestion & { readonly type: 'one'; next(id: string): ServerPick })
-  /** `movesFor` returns one move, or none if the reader has to choose other servers. */
-  | (PickQuestion & { readonly type: 'several'; movesFor(chosen: readonly string[]): Move[] });
 
 export interface PuzzleOffer extends Allowance {
   /** The text of its button. */
@@ -46,23 +31,23 @@ interface Choosing extends PuzzleSituation {
 
 type Picker = (choosing: Choosing) => ServerPick | null;
 
-const made = (...move: Move): ServerPick => ({ type: 'move', move });
+const made = (...move: Move): Move => move;
 
 function one(
   question: WhatIfLabel,
   candidates: readonly string[],
-  next: (id: string) => ServerPick,
+  follow: (id: string) => ServerPick,
   subject?: string,
 ): ServerPick | null {
   if (candidates.length === 0) return null;
-  return { type: 'one', question, candidates, next, ...(subject && { subject }) };
+  return { question, candidates, follow, ...(subject && { subject }) };
 }
 
 /** Skips a question that has one answer, if another question follows. */
 function withoutSoleAnswer(pick: ServerPick | null): ServerPick | null {
-  if (pick?.type !== 'one' || pick.candidates.length > 1) return pick;
-  const next = pick.next(pick.candidates[0] ?? '');
-  return next.type === 'move' ? pick : next;
+  if (!pick || !isQuestion(pick) || pick.candidates.length > 1) return pick;
+  const next = pick.follow?.(pick.candidates[0] ?? '');
+  return next && isQuestion(next) ? next : pick;
 }
 
 export const peersOf = (frame: Frame, id: string): string[] =>
@@ -76,12 +61,12 @@ function withPeers(
   { all, some, none, note }: { all: Move; some: Move; none?: Move; note?: WhatIfLabel },
 ): ServerPick {
   const candidates = peersOf(frame, id);
-  if (candidates.length === 0) return made(...all);
+  if (candidates.length === 0) return all;
   function movesFor(chosen: readonly string[]): Move[] {
     if (chosen.length === 0) return none ? [none] : [];
     return [chosen.length === candidates.length ? all : [...some, serverSet(chosen)]];
   }
-  return { type: 'several', question, subject: id, candidates, movesFor, ...(note && { note }) };
+  return { question, subject: id, candidates, movesFor, offersAll: true, ...(note && { note }) };
 }
 
 function ofOneServer(question: WhatIfLabel, action: keyof PossibleActions, kind: MoveKind): Picker {
@@ -91,11 +76,10 @@ function ofOneServer(question: WhatIfLabel, action: keyof PossibleActions, kind:
 function ofLink(first: WhatIfLabel, second: WhatIfLabel, kind: MoveKind): Picker {
   return ({ frame, only }) =>
     one(first, only(candidatesFor(frame, 'any')), (from) => ({
-      type: 'one',
       question: second,
       subject: from,
       candidates: candidatesFor(frame, 'any', from),
-      next: (to) => made(kind, from, to),
+      follow: (to) => made(kind, from, to),
     }));
 }
 
@@ -148,9 +132,9 @@ const isolate: Picker = ({ frame, only }) => {
   if (candidates.length < 2)
     return one('Which server is cut off from the others?', candidates, (id) => made('split', id));
   return {
-    type: 'several',
     question: 'Which servers are on one side?',
     candidates,
+    offersAll: true,
     movesFor: (chosen) =>
       chosen.length > 0 && chosen.length < frame.servers.length ? [['split', serverSet(chosen)]] : [],
   };
@@ -161,11 +145,10 @@ const deliver: Picker = ({ scenario, only }) => {
   const [first] = links;
   if (first && links.length === 1) return made('release', first.from, first.to);
   return one('Whose delayed messages arrive?', [...new Set(links.map(({ from }) => from))], (from) => ({
-    type: 'one',
     question: 'Which server gets the messages of #?',
     subject: from,
     candidates: links.filter((link) => link.from === from).map(({ to }) => to),
-    next: (to) => made('release', from, to),
+    follow: (to) => made('release', from, to),
   }));
 };
 
@@ -201,7 +184,7 @@ const KINDS: Readonly<Record<AllowedKind, readonly [WhatIfLabel, Picker]>> = {
   remove: ['Remove a server…', ofOneServer('Which server is removed?', 'remove', 'remove')],
   transfer: ['Hand over…', transfer],
   snapshot: ['Take a snapshot…', ofOneServer('Which server takes a snapshot?', 'snapshot', 'snapshot')],
-  wait: ['Let time pass', ({ frame }) => made(...letItRun(frame.settings, frame.servers.length))],
+  wait: ['Let time pass', ({ frame }) => letItRun(frame.settings, frame.servers.length)],
 };
 
 /** In the order of `allow`. `used` has the kind of each move so far. */
@@ -230,9 +213,9 @@ export function serverLimit({ servers }: Allowance, wording: Pick<MoveWording, '
 /** Every move that a pick can lead to. */
 export function movesOf(pick: ServerPick | null): Move[] {
   if (pick === null) return [];
-  if (pick.type === 'move') return [pick.move];
-  if (pick.type === 'one') return pick.candidates.flatMap((id) => movesOf(pick.next(id)));
+  if (!isQuestion(pick)) return [pick];
+  if (pick.follow) return pick.candidates.flatMap((id) => movesOf(pick.follow?.(id) ?? null));
   let sets: string[][] = [[]];
   for (const id of pick.candidates) sets = sets.flatMap((set) => [set, [...set, id]]);
-  return sets.flatMap((set) => pick.movesFor(set));
+  return sets.flatMap((set) => pick.movesFor?.(set) ?? []);
 }

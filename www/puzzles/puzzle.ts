@@ -1,12 +1,12 @@
 // Reads a puzzle: a scenario that ends at `move-by-move`, and the scene's fields for its task, goal, allowed moves and solution.
 
-import { hashOf } from '../scenario/hash.ts';
 import { editScenario, isRefusal, parseScenario } from '../engine/engine.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { allServers } from '../engine/scenario.ts';
 import { serverName } from '../explain/format.ts';
 import type { Rule } from '../generated/engine.ts';
 import { RULES } from '../generated/rules.ts';
+import { hashOf } from '../scenario/hash.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import { NO_PUZZLE, readScene, type Scene } from '../scene/scene.ts';
 import { type Allowance, allowedText, type PuzzleCluster, parseAllowed } from './allowed.ts';

@@ -1,9 +1,12 @@
-// The puzzle on the playground's own stage, and how its run stands at the playhead.
+// The puzzle on the stage or in a figure, and how its run stands at the playhead.
 
 import { memo } from '../diagrams/memo.ts';
-import type { State } from '../state/state.ts';
+import { isFigure } from '../scene/scene.ts';
+import { scenarioOf } from '../state/history/scenarios.ts';
+import { isOwnRun, type State } from '../state/state.ts';
 import { t } from '../translations/t.ts';
-import { type BuiltInPuzzle, builtInPuzzle, readBuiltIn } from './catalog.ts';
+import type { BuiltInPuzzle } from './catalog.ts';
+import { CATALOG } from './catalog-code.ts';
 import { type ClaimVerdict, judgeClaim } from './claims.ts';
 import { type JudgedRun, PuzzleJudge, type PuzzleProgress } from './judge.ts';
 import { type Puzzle, puzzleErrorText, readPuzzle } from './puzzle.ts';
@@ -26,20 +29,24 @@ const known = memo<ReadStagePuzzle>();
 /** A built-in puzzle is judged by its file, and any other by the scenario as it was opened. */
 export function stagePuzzle({ scene, written }: State): ReadStagePuzzle {
   const { puzzleName, task, goal, allow, clue, solve, point, impossible } = scene;
-  const key = [puzzleName, task, goal, allow, clue, solve, point, impossible];
+  const catalog = CATALOG.value;
+  const key = [catalog, puzzleName, task, goal, allow, clue, solve, point, impossible];
   return known(written.opened, key, () => {
-    const builtIn = builtInPuzzle(puzzleName ?? '');
+    const builtIn = catalog?.builtInPuzzle(puzzleName ?? '');
     if (!builtIn && goal === null)
       return { found: null, error: t('There is no puzzle named “#”.', puzzleName?.slice(0, 40) ?? '') };
-    const { puzzle, errors } = builtIn
-      ? { puzzle: readBuiltIn(builtIn), errors: [] }
-      : readPuzzle(scene, written.canonicalAtOpening);
+    const { puzzle, errors } =
+      builtIn && catalog
+        ? { puzzle: catalog.readBuiltIn(builtIn), errors: [] }
+        : readPuzzle(scene, written.canonicalAtOpening);
     const found = puzzle && { puzzle, builtIn, judge: new PuzzleJudge(puzzle) };
     return { found, error: errors.map(puzzleErrorText).join(' ') };
   });
 }
 
 export interface Standing extends StagePuzzle {
+  /** The position with the reader's moves. */
+  readonly text: string;
   /** After the moves that the picture has shown to their end. */
   readonly shown: PuzzleProgress;
   /** After the moves that the next one would follow. */
@@ -53,14 +60,23 @@ export function standingOf(state: State, run: Omit<JudgedRun, 'untilUs'>): Stand
   const { found } = stagePuzzle(state);
   if (!found) return null;
   const { atUs, playing, claim } = state.scene;
+  const verdict = claim === null ? null : judgeClaim(found.puzzle, claim);
+  if (isFigure(state.scene)) {
+    // A figure shows each move at once. Until the first, its run is the author's scenario.
+    const hasMoved = isOwnRun(state.history.undo.at(-1)?.change ?? null);
+    const text = hasMoved ? run.text : found.puzzle.position;
+    const progress = found.judge.progress({ text, scenario: scenarioOf(text) });
+    return { ...found, text, shown: progress, next: progress, claim: verdict };
+  }
   // As in `positionOf`: a click during the animation takes no move back, and one on a paused stage follows the move at the playhead.
   const current = run.scenario.fork?.moves.findLast(({ fromUs }) => fromUs !== null && fromUs <= atUs);
   const nextUs = playing ? Infinity : Math.max(atUs, current?.toUs ?? 0);
   return {
     ...found,
+    text: run.text,
     shown: found.judge.progress({ ...run, untilUs: atUs }),
     next: found.judge.progress({ ...run, untilUs: nextUs }),
-    claim: claim === null ? null : judgeClaim(found.puzzle, claim),
+    claim: verdict,
   };
 }
 

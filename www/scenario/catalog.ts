@@ -7,7 +7,7 @@ import { Lazy } from '../engine/lazy.ts';
 
 /** The scenario that the stage of the playground's own page opens with. explain/opening.ts tells it. */
 export const OPENING = 'two-may-crash';
-/** The scenario that embeds and the workbench open with. */
+/** The scenario that embeds and `view=workbench` open with. */
 export const DEFAULT_SCENARIO = 'first-value';
 
 const loaded = new Map([

@@ -44,7 +44,7 @@ export function readVariations(
 ): { variations: LinkedVariation[]; isWhole: boolean } {
   const { title, lines } = linesOf(base);
   const variations: LinkedVariation[] = [];
-  for (let rest = field; rest !== ''; ) {
+  for (let rest = field; rest !== '';) {
     const [head = '', length = ''] = /^(\d+)_/.exec(rest) ?? [];
     const entry = rest.slice(head.length, head.length + Number(length));
     const [, order, counts = '', name = null, between = ''] =

@@ -134,7 +134,7 @@ function shortRunFingerprint(engine: LinkEngine, text: string): string | null {
   if (program !== null) return null; // one event of a program can take any time
   const run = engine.open(text);
   try {
-    for (let before = -1; before < run.eventCount() && run.eventCount() < SHORT_RUN_EVENTS; ) {
+    for (let before = -1; before < run.eventCount() && run.eventCount() < SHORT_RUN_EVENTS;) {
       before = run.eventCount();
       if (run.playTo(endUs, 1) >= endUs) return run.fingerprint();
     }

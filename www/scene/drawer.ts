@@ -1,8 +1,17 @@
-// Decides which tab of the drawer is open if a link has no field `drawer`, as no link from before the drawer has.
+// Translates the fields that name a pane, a tab or a dock into the drawer and *More…*. No other code reads those fields.
 
-import { type Scene, type StatedScene, withDefaults } from './scene.ts';
+import { INITIAL_SCENE, type Scene, type StatedScene, withDefaults } from './scene.ts';
+import { hasDrawer, hasMore, singleViewOf } from './screen.ts';
 
-/** The tab that has what the link showed in the workbench, in a dialog or in the timeline. */
+export const TRANSLATED = {
+  editing: false,
+  hasLanes: false,
+  tab: INITIAL_SCENE.tab,
+  activeView: INITIAL_SCENE.activeView,
+  sheet: INITIAL_SCENE.sheet,
+};
+
+/** The tab that is open if a link has no field `drawer`. */
 export function impliedDrawer(stated: StatedScene): Scene['drawer'] {
   const { view, editing, overlay, hasLanes, tab, activeView, staleReadsOf, level } = withDefaults(stated);
   if (view !== 'stage' && view !== 'workbench') return 'none';
@@ -16,11 +25,25 @@ export function impliedDrawer(stated: StatedScene): Scene['drawer'] {
   return level !== 'story' || panes.includes('events') ? 'events' : 'space-time';
 }
 
-/** The page's scene, in which `drawer` has replaced those fields. Single views keep them. */
-export function withDrawer(stated: StatedScene): StatedScene {
-  const implied = impliedDrawer(stated);
-  if (implied === 'none') return stated;
-  const { view, overlay } = withDefaults(stated);
-  const replaced = { editing: false, hasLanes: false, overlay: overlay === 'verdict' ? null : overlay };
-  return { drawer: implied, ...stated, ...replaced, view };
+export function withDrawer(stated: StatedScene, isEmbedded: boolean, isNarrow = false): StatedScene {
+  const scene = withDefaults(stated);
+  const hosted = { scene, isEmbedded };
+  let result: StatedScene = { ...stated, ...TRANSLATED };
+  if (scene.editing) result = { ...result, view: singleViewOf(hosted) ? 'scenario' : scene.view };
+
+  const drawer = hasDrawer({ ...hosted, scene: { ...scene, isPresenting: false } })
+    ? impliedDrawer(stated)
+    : 'none';
+  // In a narrow embed, the drawer would squeeze the cluster. So it opens only if a field asks for it.
+  const staysClosed = isEmbedded && isNarrow && drawer === 'space-time' && scene.activeView === 'cluster';
+  if (drawer !== 'none' && !staysClosed) {
+    const overlay = scene.overlay === 'verdict' ? null : scene.overlay;
+    result = { drawer, ...result, view: scene.view, overlay };
+  }
+
+  const { mode, group, tab, activeView, sheet } = scene;
+  const hasControls = group !== null || [tab, activeView, sheet].includes('controls');
+  if (hasControls && hasMore(hosted) && mode.type === 'play')
+    result = { ...result, mode: { ...mode, panel: mode.panel ?? 'more' }, group: group ?? 'faults' };
+  return result;
 }

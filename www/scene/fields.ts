@@ -8,7 +8,6 @@ import { LINE_IDS } from '../explain/analysis/line.ts';
 import { GROUPS, type Group } from '../scenario/control-groups.ts';
 import { BUTTONS, CASES, FOLLOW, HIDE, LABELS, NAMES, SLIDER, someOf } from './figure-formats.ts';
 import {
-  BRANCH_ORIGIN,
   CELL,
   CLIP,
   COMMENT,
@@ -59,7 +58,7 @@ function optional<Value extends {}>(
   return { name, format, initial: null, ...options };
 }
 
-/** The views that the workbench shows side by side. Each of them can be shown alone. */
+/** The parts of the stage that can be shown alone. */
 export const PANES = ['cluster', 'logs', 'space-time', 'events', 'reads', 'controls', 'scenario'] as const;
 export const VIEWS = ['workbench', ...PANES, 'stage'] as const;
 const DRAWERS = ['none', 'timers', 'space-time', 'events', 'logs', 'reads', 'checks', 'script'] as const;
@@ -81,11 +80,11 @@ const EMBED = { only: 'embed' } as const;
 export const FIELDS = {
   /** In every mode */
   common: {
-    /** Shows the stage, the workbench, or one view of the workbench. On the playground's own page, `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+    /** Shows the stage, or one part of it. `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
     view: field('view', oneOf(VIEWS), 'workbench'),
     /** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
     pictures: optional('show', PICTURES),
-    /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, and `explore` the five main controls. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+    /** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, `explore` the five main controls, and `all` everything that the playground's own stage has. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
     controls: field('controls', oneOf(['all', 'explore', 'time', 'play', 'steps', 'none']), 'all', EMBED),
     /** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
     theme: optional('theme', oneOf(['light', 'dark', 'page']), EMBED),
@@ -117,17 +116,17 @@ export const FIELDS = {
     atUs: field('at', MOMENT, 0),
     /** Plays while visible, unless the user prefers reduced motion. */
     playing: field('playing', FLAG, false, { inFragment: 'play' }),
-    /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The workbench defaults to `1/10`, and the stage to a pace at which its captions can be read. */
+    /** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The default is `1/10`, and with `view=stage` a pace at which its captions can be read. */
     speed: optional('speed', SPEED),
     /** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
     sinceUs: optional('since', TIME),
     /** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
     selection: optional('select', SELECTION),
-    /** Opens or closes the message flow on the playground's own stage. By default it is open from a width of 1,200 px. An embed uses `show: flow`. */
+    /** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
     hasFlow: optional('flow', FLAG),
-    /** The analysis on the playground's own stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+    /** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
     analysis: field('analysis', oneOf(['auto', 'all', 'none']), 'auto'),
-    /** The open tab of the drawer below the playground's own stage. With `view=workbench`, the default is `space-time`. */
+    /** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
     drawer: field('drawer', oneOf(DRAWERS), 'none'),
     /** An alias of `drawer=timers`. */
     hasLanes: field('lanes', FLAG, false),
@@ -150,15 +149,15 @@ export const FIELDS = {
       'dialog',
       oneOf(['help', 'verdict', 'branches', 'export', 'lessons', 'scenarios', 'why']),
     ),
-    /** Opens the scenario editor of the workbench, or *Script* in the drawer. */
+    /** An alias of `drawer=script`. With a single view, it means `view=scenario`. */
     editing: field('edit', FLAG, false, WORKBENCH),
-    /** The selected tab, in a panel of the workbench that holds several views. */
+    /** Opens `events`, `reads` or `scenario` in the drawer, or `controls` as *More…*. */
     tab: field('tab', oneOf([...PANES, 'inspector']), 'logs', WORKBENCH),
-    /** The view that the workbench shows on a phone. */
+    /** Like `tab`, and also opens `logs` or `space-time` in the drawer. */
     activeView: field('pane', oneOf(PANES), 'cluster', WORKBENCH),
-    /** The panel beside a single view. */
+    /** `controls` opens *More…*, also beside a single view. The card of a selection opens by itself. */
     sheet: field('dock', oneOf(['none', 'controls', 'inspector']), 'none', WORKBENCH),
-    /** The open group of *More…*, or of an embed's controls. */
+    /** The open group of *More…*. */
     group: optional('group', oneOf(Object.keys(GROUPS) as Group[]), WORKBENCH),
     /** The level of detail of the event list. */
     level: field('detail', oneOf(['story', 'messages', 'everything']), 'story', WORKBENCH),
@@ -246,7 +245,7 @@ export const FIELDS = {
 
   /** In free play, the default mode */
   play: {
-    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the playground's own stage. */
+    /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
     panel: optional('panel', oneOf(['timeouts', 'reads', 'more'])),
     /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
     read: field('read', READ, {}, { inFragment: 'ask' }),
@@ -302,16 +301,18 @@ export const FIELDS = {
     isPastEnd: optional('pastend', FLAG),
     /** Selects the evidence for the violation at the event with this number. */
     evidenceOf: optional('evidence', COUNT),
-    /** The run’s other variations, as their differences from the scenario. An embed ignores them. */
+    /** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
     others: optional('others', TEXT),
+    /** In *Present*, which variation the talk begins with, and which ones were made during it. */
+    talk: optional('talk', TEXT),
     /** The name of the current variation. */
     branchName: optional('branch', TEXT),
     /** The compared variation, as its difference from the scenario. */
     otherBranch: optional('versus', TEXT),
-    /** The time and the command at which the current variation of an embed began. */
-    branchOrigin: optional('fork', BRANCH_ORIGIN),
-    /** The time and the command at which the compared variation of an embed began. */
-    otherBranchOrigin: optional('versusfork', BRANCH_ORIGIN),
+    /** The time and the command at which the current variation began. With `versusfork`, it says which of the two came first. */
+    branchOrigin: optional('fork', TEXT),
+    /** The time and the command at which the compared variation began. */
+    otherBranchOrigin: optional('versusfork', TEXT),
     /** The name of the compared variation. */
     otherBranchName: optional('versusname', TEXT),
     /** The read mode that the user chose to play in *Compare reads*. */

@@ -3,7 +3,6 @@
 import { clampWindow } from '../diagrams/geometry.ts';
 import { type Picture, readFigurePictures } from '../diagrams/show.ts';
 import type { Selection, Ui } from '../diagrams/types.ts';
-import type { BranchOrigin } from '../engine/engine.ts';
 import type { ReadQuestion } from '../explain/read-reasons.ts';
 import type { Cell } from '../generated/outlook.ts';
 import { PICTURE_LIST } from '../generated/picture-words.ts';
@@ -236,20 +235,4 @@ export const READ: Format<Partial<ReadQuestion>> = {
     return { client, ...(server && { server }), ...(key && { key }) };
   },
   write: ({ client = 'C1', server, key }) => [client, server, key].filter(Boolean).join('.'),
-};
-
-/** How a branch began: `300ms.child.crash S1`. */
-export const BRANCH_ORIGIN: Format<BranchOrigin> = {
-  expected: 'a time and a command',
-  hasFreeText: true,
-  read(text) {
-    const [, time = '', child, undo, command = ''] =
-      /^([\d.]+ms)\.(child\.)?(undo\.)?(.+)$/s.exec(text) ?? [];
-    const forkUs = TIME.read(time);
-    return forkUs === undefined
-      ? undefined
-      : { forkUs, command, isChild: Boolean(child), isUndo: Boolean(undo) };
-  },
-  write: ({ forkUs, command, isChild, isUndo }) =>
-    `${TIME.write(forkUs)}.${isChild ? 'child.' : ''}${isUndo ? 'undo.' : ''}${command}`,
 };

@@ -23,6 +23,8 @@ export interface SceneRequest {
   readonly kept?: Partial<Scene>;
   /** Those of the scenario, as far as they are known. */
   readonly names?: ServerNames;
+  /** Whether the playground is as small as a phone. */
+  readonly isNarrow?: boolean;
 }
 
 /** An embedded stage only plays, unless its page asks for more. Other views have their time controls in place of the stage's. */
@@ -40,7 +42,7 @@ export function controlsFor(attributes: SceneText, isEmbedded: boolean): Scene['
  * change the moment, or make an element play.
  */
 export function requestedScene(
-  { attributes = new Map(), kept, names }: SceneRequest,
+  { attributes = new Map(), kept, names, isNarrow }: SceneRequest,
   isEmbedded: boolean,
   inUrl: SceneText,
   inText: SceneText = new Map(),
@@ -68,7 +70,7 @@ export function requestedScene(
       (linked.playing ?? playsByDefault(withDefaults(linked))),
   };
   if (isEmbedded && isFreePlay && hasPuzzle(scene)) return { ...scene, ...PUZZLE_FIGURE };
-  return isEmbedded || controls !== 'all' ? scene : withDrawer(scene);
+  return withDrawer(scene, isEmbedded, isNarrow);
 }
 
 /** The scene as far as it is known before the engine has loaded. Only the engine can read a damaged link. */

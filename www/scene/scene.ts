@@ -32,9 +32,7 @@ export interface StatedScene extends Partial<Scene> {
 
 export type View = Scene['view'];
 export type Pane = (typeof PANES)[number];
-export type Tab = Scene['tab'];
 export type DrawerTab = Exclude<Scene['drawer'], 'none'>;
-export type Sheet = Scene['sheet'];
 export type Overlay = NonNullable<Scene['overlay']>;
 export type StagePanel = NonNullable<ModeOf<'play'>['panel']>;
 
@@ -125,7 +123,6 @@ export function modeFor(scene: Scene): Mode {
 /** Completes a stated scene. A few defaults depend on other fields. */
 export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
   const needsStage = stated.mode !== undefined && stated.mode.type !== 'play';
-  const inspects = stated.selection && stated.selection.type !== 'event';
   const scene: Scene = {
     ...INITIAL_SCENE,
     ...((needsStage ||
@@ -137,7 +134,6 @@ export function withDefaults({ history: _, ...stated }: StatedScene): Scene {
       view: 'stage',
     }),
     ...(stated.clip && { atUs: stated.clip.fromUs, window: stated.clip }),
-    ...(inspects && { tab: 'inspector', sheet: 'inspector' }),
     ...stated,
   };
   const view = scene.editing && scene.view === 'stage' ? 'workbench' : scene.view;
@@ -159,12 +155,11 @@ const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.s
 
 /** What a link must state to restore a scene. `implied` are the values that opening the link gives without being told. */
 export function withoutDefaults(scene: Scene, implied: Partial<Scene>): StatedScene {
-  const { mode, selection, pictures, view } = scene;
+  const { mode, pictures, view } = scene;
   const figure = Object.fromEntries(FIGURE_ROWS.map(([key]) => [key, scene[key as keyof Scene]]));
   const defaults: Record<string, unknown> = {
-    ...withDefaults({ mode, selection, pictures, ...figure }),
+    ...withDefaults({ mode, pictures, ...figure }),
     ...NO_FIGURE,
-    selection: null,
     ...implied,
   };
   const { statedControls: _, ...stated }: Record<string, unknown> = { ...scene };

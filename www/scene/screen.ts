@@ -1,27 +1,34 @@
 // Decides which screen a scene is in its host: the layout, what the user may do, and the code that it needs.
 
-import { hasFigureFields, type Scene, type StatedScene, withDefaults } from './scene.ts';
+import {
+  hasFigureFields,
+  hasPuzzle,
+  type Pane,
+  type Scene,
+  type StatedScene,
+  withDefaults,
+} from './scene.ts';
 
-/** Only embeds and single views have the layout of the workbench. */
-export type ScreenLayout = 'stage' | 'workbench' | 'lesson' | 'question' | 'figure';
-export type ControllerName = 'panels' | 'figure' | 'lesson' | 'logs' | 'puzzle';
+/** `file` is a diagram that is exported with all its details, and without a narrator. */
+export type ScreenLayout = 'stage' | 'lesson' | 'question' | 'figure' | 'file';
+export type ControllerName = 'panels' | 'figure' | 'lesson' | 'logs' | 'puzzle' | 'figurePuzzle';
 
 export interface PageScreen {
   /** Together with `controllers`, this names the code that the first picture needs. */
   readonly layout: ScreenLayout;
   /** Each gets the actions, in this order. Free play needs none until a panel opens. */
   readonly controllers: readonly ControllerName[];
-  /** `simple`: the diagrams are large, and use the story's words. `detailed`: they have the fine print of the workbench. */
-  readonly look: 'simple' | 'detailed';
   /**
    * How time passes. `fixed`: at one speed, to the scenario's end, and also while a card is open. `story`: so that each sentence can be
    * read. `live`: like `story`, but the cluster keeps running, even past the scenario's end.
    */
   readonly pace: 'fixed' | 'story' | 'live';
-  /** `all` adds the title row, and the buttons that lead to other views. */
+  /** `all` adds the title row. */
   readonly bars: 'none' | 'playback' | 'all';
-  /** Whether it is the page itself. Then its text is large enough for a projector. */
+  /** Whether it is the page itself. */
   readonly isWholePage: boolean;
+  /** Whether it looks like the page itself, with large text and the drawer. So does an embed that asks for nothing less. */
+  readonly isFull: boolean;
   /** Whether the run is the user's to change, and not that of a lesson, a question or a figure's author. */
   readonly isFreePlay: boolean;
   /** *Write*, *Crash*, *Split*, *Timeouts* and *Compare reads*. */
@@ -32,14 +39,17 @@ interface HostedScene {
   readonly scene: Scene;
   readonly isEmbedded: boolean;
   readonly prefersStill?: boolean;
+  readonly isFile?: boolean;
 }
 
-export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): PageScreen {
+export function screenOf({ scene, isEmbedded, prefersStill, isFile }: HostedScene): PageScreen {
   const { mode, view, controls } = scene;
   const isFreePlay = mode.type === 'play';
   const isWholePage = !isEmbedded && controls === 'all';
-  const layout = layoutOf(scene, isWholePage);
-  const hasMainControls = isFreePlay && (isWholePage || (view === 'stage' && controls === 'explore'));
+  const layout = isFile && view !== 'stage' ? 'file' : layoutOf(scene);
+  const isPlainStage = isFreePlay && mode.question === null && view === 'stage' && controls === 'all';
+  const isFull = isWholePage || isPlainStage || view === 'workbench';
+  const hasMainControls = isFreePlay && ((isFull && controls === 'all') || controls === 'explore');
   let pace: PageScreen['pace'] = hasMainControls && !isEmbedded && !prefersStill ? 'live' : 'story';
   if (view !== 'stage') pace = 'fixed';
   let bars: PageScreen['bars'] = controls === 'all' && layout !== 'figure' ? 'all' : 'playback';
@@ -47,10 +57,10 @@ export function screenOf({ scene, isEmbedded, prefersStill }: HostedScene): Page
   return {
     layout,
     controllers: controllersOf(scene, layout, isWholePage),
-    look: layout === 'workbench' || (layout === 'question' && view !== 'stage') ? 'detailed' : 'simple',
     pace,
     bars,
     isWholePage,
+    isFull,
     isFreePlay,
     hasMainControls,
   };
@@ -64,16 +74,31 @@ export const isInArticle = (hosted: HostedScene): boolean =>
 export const isDefaultFigure = (hosted: HostedScene): boolean =>
   screenOf(hosted).layout === 'figure' && hosted.scene.mode.type === 'play';
 
-/** Whether the narrator tells the run. Lessons and questions have their own text, and the workbench lists its events. */
+/** Whether the run is the reader's to continue. A lesson or a figure keeps its author's later commands, and its links have no variations. */
+export const isReadersRun = (hosted: HostedScene): boolean =>
+  hosted.scene.mode.type !== 'lesson' && screenOf(hosted).layout !== 'figure';
+
+/** Whether the narrator tells the run. Lessons and questions have their own text. */
 export function isNarrated(hosted: HostedScene): boolean {
   const { layout } = screenOf(hosted);
   return layout === 'stage' || layout === 'figure';
 }
 
-/** Whether the bottom bar ends with *More…*. */
+/** The part of the stage that is shown alone. */
+export const singleViewOf = ({ scene: { view } }: Pick<HostedScene, 'scene'>): Pane | null =>
+  view === 'stage' || view === 'workbench' ? null : view;
+
+/** Whether the stage has all its parts: the moves, the analysis, the cards of events and the drawer. */
+export function isFullStage(hosted: HostedScene): boolean {
+  const { layout, isFull } = screenOf(hosted);
+  return layout === 'stage' && isFull && singleViewOf(hosted) === null;
+}
+
+/** Whether the screen has *More…*. */
 export function hasMore(hosted: HostedScene): boolean {
-  const { layout, isWholePage } = screenOf(hosted);
-  return layout === 'stage' && isWholePage;
+  const { layout, bars, isFull } = screenOf(hosted);
+  if (layout !== 'stage') return false;
+  return singleViewOf(hosted) !== null || (isFull && bars === 'all');
 }
 
 /** Whether the playground's own stage shows a puzzle. */
@@ -81,33 +106,40 @@ export const isPuzzle = (hosted: HostedScene): boolean => screenOf(hosted).contr
 
 /** Only the playground's own stage follows the field `present`. */
 export function isPresenting(hosted: HostedScene): boolean {
-  const { layout, isWholePage } = screenOf(hosted);
-  return hosted.scene.isPresenting && layout === 'stage' && isWholePage;
+  return hosted.scene.isPresenting && isFullStage(hosted) && screenOf(hosted).isWholePage;
 }
 
 /** Whether the arrow keys and their buttons go from event to event, and not from stop to stop. */
 export const stepsByEvent = (hosted: HostedScene): boolean =>
   screenOf(hosted).pace === 'fixed' && !isPresenting(hosted);
 
-/** The playground's own stage has the drawer, also in a lesson. */
+/** The full stage has the drawer, also in a lesson. */
 export function hasDrawer(hosted: HostedScene): boolean {
-  const { layout, isWholePage } = screenOf(hosted);
-  return isWholePage && (layout === 'lesson' || (layout === 'stage' && !hosted.scene.isPresenting));
+  const { layout, isFull } = screenOf(hosted);
+  if (layout === 'lesson') return isFull && singleViewOf(hosted) === null;
+  return isFullStage(hosted) && !isPresenting(hosted);
 }
 
 /** The tab that is open. */
 export const drawerOf = (hosted: HostedScene): Scene['drawer'] =>
   hosted.scene.drawer !== 'none' && hasDrawer(hosted) ? hosted.scene.drawer : 'none';
 
+/** The tab that is on the screen, in the drawer or as a single view. */
+export function shownTabOf(hosted: HostedScene): Scene['drawer'] {
+  const view = singleViewOf(hosted);
+  if (view === null) return drawerOf(hosted);
+  if (view === 'cluster' || view === 'controls') return 'none';
+  return view === 'scenario' ? 'script' : view;
+}
+
 /** Whether a link's `known` is what its sender had watched. Elsewhere on the stage, it includes what the narrator has read ahead. */
 export const showsKnownFuture = (hosted: HostedScene): boolean =>
-  hasDrawer(hosted) &&
+  (hasDrawer(hosted) || singleViewOf(hosted) !== null) &&
   isNarrated(hosted) &&
   (hosted.scene.drawer !== 'none' || screenOf(hosted).pace === 'fixed');
 
-export function layoutOf({ mode, view, controls }: Scene, isWholePage = false): ScreenLayout {
+export function layoutOf({ mode, controls }: Scene): ScreenLayout {
   if (mode.type === 'logs') return 'question';
-  if (view !== 'stage' && !(isWholePage && view === 'workbench')) return 'workbench';
   if (mode.type !== 'play') return mode.type;
   // The answer to a question needs the stage's way back to it.
   return controls === 'play' && mode.question === null ? 'figure' : 'stage';
@@ -122,10 +154,12 @@ export function asFigureOfCases(stated: StatedScene, hasCases: () => boolean): S
 
 function controllersOf(scene: Scene, layout: ScreenLayout, isWholePage: boolean): ControllerName[] {
   const { mode } = scene;
+  if (mode.type === 'figure' && hasPuzzle(scene)) return ['figure', 'figurePuzzle'];
   if (mode.type !== 'play') return [mode.type];
   const controllers: ControllerName[] = mode.panel === null || mode.panel === 'more' ? [] : ['panels'];
   // An author's names, clip and loop apply in every view.
   if (layout === 'figure' || hasFigureFields(scene)) controllers.push('figure');
-  if (layout === 'stage' && isWholePage && (scene.goal || scene.puzzleName)) controllers.push('puzzle');
+  if (layout === 'stage' && isWholePage && singleViewOf({ scene }) === null && hasPuzzle(scene))
+    controllers.push('puzzle');
   return controllers;
 }

@@ -53,7 +53,7 @@ const IGNORED: ReadonlySet<string> = new Set(wordsOf(STOP_WORDS));
 function meaningOf(words: readonly string[]): string[] {
   const all = words.map(stemOf);
   const meaning: string[] = [];
-  for (let at = 0; at < all.length; ) {
+  for (let at = 0; at < all.length;) {
     const replacementOf = (length: number) => REPLACEMENTS.get(all.slice(at, at + length).join(' '));
     let length = Math.min(LONGEST_PHRASES.get(all[at] as string) ?? 1, all.length - at);
     while (length > 1 && !replacementOf(length)) length -= 1;

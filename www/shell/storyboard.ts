@@ -145,7 +145,7 @@ function withWrongStep(
 /** An event and its causes, the latest first. */
 function withCauses(session: Session, seq: number): readonly number[] {
   const found: number[] = [];
-  for (let at: number | null = seq; at !== null && found.length < MOST_CAUSES; ) {
+  for (let at: number | null = seq; at !== null && found.length < MOST_CAUSES;) {
     found.push(at);
     at = session.events(at, 1)[0]?.cause ?? null;
   }

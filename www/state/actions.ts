@@ -13,12 +13,12 @@ import type { RunEdit } from '../moves/edits.ts';
 import type { Move } from '../moves/typed/kinds.ts';
 import type { Group } from '../scenario/control-groups.ts';
 import type { Entered } from '../scenario/entered.ts';
-import type { ModeOf, Overlay, Pane, Scene, Sheet, StagePanel, Tab, View } from '../scene/scene.ts';
+import type { ModeOf, Overlay, Scene, StagePanel, View } from '../scene/scene.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Answered, AskCommand } from './ask/asking.ts';
 import type { ExportRequest } from './export-request.ts';
 import type { FigureAction } from './figure/state.ts';
-import type { Divider, Layout } from './layout.ts';
+import type { Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { PuzzleCommand } from './puzzle.ts';
 import type { ScenarioText } from './scenario-text.ts';
@@ -93,8 +93,10 @@ export type Action =
       readonly atUs: number;
       readonly watchedUs: number;
     }
-  /** The flow has read a slice of a long run, and needs another rendering to go on. */
-  | { readonly type: 'flowRead' }
+  /** A view has done a slice of long work, and needs another rendering to show it or to go on. */
+  | { readonly type: 'sliceDone' }
+  | { readonly type: 'menuOpened'; readonly menu: State['moveMenu'] }
+  | { readonly type: 'whatIfChanged'; readonly changes: Partial<State['whatIf']> }
   | { readonly type: 'roundPointed'; readonly round: State['pointedRound'] }
   | { readonly type: 'insteadChosen'; readonly replacing: State['replacing'] }
   | { readonly type: 'talkChanged'; readonly changes: Partial<State['talk']> }
@@ -173,14 +175,12 @@ export type Action =
       readonly page: Size;
       readonly size: Partial<Record<keyof Ui['size'] | 'flow' | 'drawer', Size>>;
     }
-  /** The reader has moved a divider. `null` restores its default position. */
-  | { readonly type: 'dividerMoved'; readonly divider: Divider | 'drawer'; readonly share: number | null }
+  /** The reader has changed the drawer's share of the height. `null` restores the default. */
+  | { readonly type: 'drawerResized'; readonly share: number | null }
   | { readonly type: 'drawerChosen'; readonly drawer: Scene['drawer'] }
   /** Starts the diagnosis of the run until the playhead. */
   | { readonly type: 'diagnosisRequested' }
   | { readonly type: 'viewChosen'; readonly view: View }
-  | { readonly type: 'activeViewChosen'; readonly view: Pane }
-  | { readonly type: 'sheetToggled'; readonly sheet: Sheet }
   /** Opens a panel of the stage, or closes it if it is open. */
   | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
   | { readonly type: 'timeDragged'; readonly draft: StagePanels['draft'] }
@@ -202,7 +202,6 @@ export type Action =
       readonly returns?: boolean;
     }
   | { readonly type: 'askCommanded'; readonly command: AskCommand }
-  | { readonly type: 'tabChosen'; readonly tab: Tab }
   | { readonly type: 'groupChosen'; readonly group: Group | null }
   /** The reader has changed a field of a form that is not sent yet. */
   | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
@@ -238,8 +237,6 @@ export type Report =
       readonly isSequel?: boolean;
       /** Whether it is another version of the same scenario. Dialogs and fields then stay. */
       readonly keepsScene?: boolean;
-      /** The names of its session's branches. */
-      readonly names?: Readonly<Record<number, string>>;
     }
   /** The edited text means the same as the running scenario, so the run continues. */
   | { readonly type: 'scenarioReworded'; readonly written: ScenarioText }

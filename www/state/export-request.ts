@@ -3,7 +3,7 @@
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
-/** The views of the workbench that can be saved as they are. */
+/** The detailed views that can be saved as they are. */
 export type ExportedView = 'cluster' | 'space-time' | 'logs' | 'reads' | 'terms';
 export type Source = ExportedView | 'trace' | 'history';
 export type Format = 'svg' | 'png' | 'animated' | 'mermaid' | 'copy' | 'jsonl';

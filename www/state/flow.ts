@@ -1,7 +1,7 @@
 // Decides whether the stage shows the message flow, and where.
 
 import type { Scene } from '../scene/scene.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isFullStage } from '../scene/screen.ts';
 import { hasEventColumn, hasMoves, hasRoomForFlow } from './column.ts';
 import { showsOnlyOpening } from './opening.ts';
 import { playsAnswer, type State } from './state.ts';
@@ -11,8 +11,7 @@ export { hasRoomForFlow };
 
 /** Whether the stage is the grid of free play, and not the opening, an answer or the pictures of `show`. */
 export function hasGrid(viewModel: ViewModel, state: State): boolean {
-  const { layout, isWholePage } = screenOf(state);
-  if (layout !== 'stage' || !isWholePage || state.scene.pictures !== null) return false;
+  if (!isFullStage(state) || state.scene.pictures !== null) return false;
   // An answer about logs hides the writes that only serve to create its entries.
   return !playsAnswer(state) && !showsOnlyOpening(viewModel, state);
 }

@@ -1,13 +1,11 @@
 // The layouts of the page and the views in them. All lengths are CSS pixels.
 
 import type { Size } from '../diagrams/types.ts';
-import type { View } from '../scene/scene.ts';
+import type { Pane } from '../scene/scene.ts';
 
-/** `wide`: all views side by side. `medium`: two columns, with some views as tabs. `narrow`: one view at a time. */
 export type Layout = 'wide' | 'medium' | 'narrow';
 
-export const VIEW_NAMES: Record<View, string> = {
-  workbench: 'Workbench',
+export const VIEW_NAMES: Record<Pane, string> = {
   cluster: 'Cluster',
   logs: 'Logs',
   'space-time': 'Space-time',
@@ -15,7 +13,6 @@ export const VIEW_NAMES: Record<View, string> = {
   reads: 'Reads',
   controls: 'Controls',
   scenario: 'Scenario',
-  stage: 'Stage',
 };
 
 /** The height of a stage in an article, with the link below it. embed/in-article.css has it too. */
@@ -29,6 +26,3 @@ export function layoutFor({ width, height }: Size): Layout {
   if (width < 640 || height < 460) return 'narrow';
   return width >= 1100 && height >= 640 ? 'wide' : 'medium';
 }
-
-/** The dividers between two panes, named after the pane that they resize. */
-export type Divider = 'cluster' | 'side' | 'editor' | 'space-time' | 'lower' | 'text' | 'reads';

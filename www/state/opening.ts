@@ -16,15 +16,12 @@ function isInOpening(state: State, run: UndoableRun): boolean {
   return layout === 'stage' && isWholePage && state.scene.atUs < state.written.opened.endUs;
 }
 
-/** Whether the visitor has given a command and undone it. An embed then has another branch. */
-export const hasUndone = ({ branches }: ViewModel, { history }: State): boolean =>
-  history.redo.length > 0 || branches.length > 1;
+/** Whether the visitor has given a command and undone it. */
+export const hasUndone = ({ history }: State): boolean => history.redo.length > 0;
 
 /** Whether the opening has the stage to itself. Once the visitor has taken over, going back removes no control. */
 export const showsOnlyOpening = (viewModel: ViewModel, state: State): boolean =>
-  isInOpening(state, viewModel) &&
-  !hasUndone(viewModel, state) &&
-  viewModel.reachedUs < state.written.opened.endUs;
+  isInOpening(state, viewModel) && !hasUndone(state) && viewModel.reachedUs < state.written.opened.endUs;
 
 /** Whether an action plays or skips to the opening's end. */
 export function endsOpening(action: Action, state: State, run: UndoableRun): boolean {

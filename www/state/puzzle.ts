@@ -1,4 +1,4 @@
-// What the page keeps about the puzzle on its stage. Whatever follows from the run is computed in puzzles/standing.ts.
+// What the page keeps about its puzzle. Whatever follows from the run is computed in puzzles/standing.ts.
 
 export interface PuzzleState {
   readonly title: string;
@@ -13,6 +13,8 @@ export interface PuzzleState {
   readonly wrongRules: readonly string[];
   /** Whether the link came with somebody else's solution, and the visitor has added nothing yet. */
   readonly isReceived: boolean;
+  /** Whether *Now without that rule* has opened it. */
+  readonly isTwin: boolean;
 }
 
 export type PuzzleCommand =

@@ -2,13 +2,15 @@
 
 import { isDefaultFigure, isPresenting, screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
-import { hasDialog, isInspecting, playsAnswer, type State, stagePanelOf } from './state.ts';
+import { hasDialog, playsAnswer, type State, stagePanelOf } from './state.ts';
 
 /** Whether the user is looking at something that is about one moment. */
 function isHeld(state: State): boolean {
   const { pace } = screenOf(state);
   if (pace === 'fixed') return false;
-  return isInspecting(state) || (pace === 'live' && (hasDialog(state) || stagePanelOf(state) === 'reads'));
+  const { selection } = state.scene;
+  const isInspecting = selection !== null && selection.type !== 'event';
+  return isInspecting || (pace === 'live' && (hasDialog(state) || stagePanelOf(state) === 'reads'));
 }
 
 /** Whether playback goes on when there is nothing more to tell. An answer about logs stops at the logs that prove it. */

@@ -1,4 +1,4 @@
-// Decides whether the stage and the workbench call the servers and clients by their author's names.
+// Decides whether the stage calls the servers and clients by their author's names.
 
 import type { Styled } from '../diagrams/appearance.ts';
 import { textWidth } from '../diagrams/text-size.ts';
@@ -27,7 +27,7 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
   const areShort = [...servers.values()].every((name) => textWidth(name) <= textWidth('S10'));
   const names = new Map([...servers, ...clients]);
   // A link with `view=workbench` has always shown long names too.
-  if (layout === 'workbench' || (layout === 'stage' && (pace === 'fixed' || isAnswer) && !areShort)) {
+  if (layout === 'file' || (layout === 'stage' && (pace === 'fixed' || isAnswer) && !areShort)) {
     const appearance =
       state.figure?.plan.appearance ??
       APPEARANCE.request()?.appearanceOf({ names: Object.fromEntries(names) });

@@ -11,8 +11,8 @@ export const ANNOTATOR = new Lazy(() => import('../diagrams/annotations/annotato
 
 /** A figure's pictures have annotators of their own. */
 export function stageAnnotations(state: State, scenario: Scenario): Annotator | undefined {
-  const { look, layout } = screenOf(state);
-  if (look === 'detailed' || layout === 'figure' || !hasCommand(scenario, ({ type }) => type === 'note'))
+  const { layout } = screenOf(state);
+  if (layout === 'file' || layout === 'figure' || !hasCommand(scenario, ({ type }) => type === 'note'))
     return undefined;
   return ANNOTATOR.request()?.stageAnnotator(scenario);
 }

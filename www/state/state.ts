@@ -8,16 +8,17 @@ import type { ViolatingEvent } from '../explain/violations.ts';
 import type { DiagnosisFrame } from '../generated/diagnosis.ts';
 import type { Frame, ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../generated/engine.ts';
 import type { LessonProgress } from '../lessons/progress.ts';
+import { type MoveMenu, SUGGESTED } from '../moves/typed/menu.ts';
 import type { DrawerTab, Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE } from '../scene/scene.ts';
-import { hasMore, isPuzzle, screenOf } from '../scene/screen.ts';
+import { hasMore, isFullStage, isPuzzle, screenOf, singleViewOf } from '../scene/screen.ts';
 import type { SceneLink } from '../scene/url.ts';
 import type { Phrase } from '../translations/phrase.ts';
 import type { Answered } from './ask/asking.ts';
 import type { FigureState } from './figure/state.ts';
 import type { Surroundings } from './figure/surroundings.ts';
 import { type Change, newVariation, type RunHistory } from './history/history.ts';
-import type { Divider, Layout } from './layout.ts';
+import type { Layout } from './layout.ts';
 import type { MoveNotes } from './move-notes.ts';
 import type { Problem } from './problems.ts';
 import type { PuzzleState } from './puzzle.ts';
@@ -41,13 +42,11 @@ export const UNSENT_SETTING = 'set ';
 /** Among the fields: why the reader's last entry gave no command. A control shows that while its text is still wrong in the same way. */
 export const REFUSED = `${UNSENT_SETTING}refused`;
 
-/** The state of the dialog with the branches. */
+/** The state of the dialog with the variations. */
 export interface BranchesState {
-  /** Names that the reader gave. The other branches are named after the command that started them. */
-  readonly names: Readonly<Record<number, string>>;
-  /** The branch that the reader is renaming, or whose removal waits for confirmation. */
+  /** The variation that the reader is renaming, or whose removal waits for confirmation. */
   readonly prompt: { readonly id: number; readonly for: 'name' | 'removal' } | null;
-  /** The branch that is compared with the current one. */
+  /** The variation that is compared with the current one. */
   readonly comparedWith: number | null;
 }
 
@@ -80,23 +79,32 @@ export interface Host {
   readonly isQuestionSet: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
+  /** Whether a diagram is being drawn for a file. */
+  readonly isFile?: boolean;
   /** Whether the playhead is being dragged along the timeline. */
   readonly isScrubbing: boolean;
   /** What an embedded figure knows about the page around it. */
   readonly surroundings?: Surroundings;
   /** Draws the task card of a challenge, which takes the place of the analysis. */
   readonly challengeCard?: (run: { scenario: Scenario; frame: Frame }, isBrief: boolean) => unknown;
+  /** How many of its hints the reader has asked for. */
+  readonly challengeHints?: number;
 }
 
 /** The state of *Present*. */
 export interface Talk {
-  /** The history when the talk began, which holds what is prepared. */
-  readonly began: RunHistory | null;
   /** The moment at which the next move is announced, until the playhead leaves it. */
   readonly announcedUs: number | null;
   readonly isBlank: boolean;
   /** `escaped` means that Escape has just left full screen, so that another one ends the talk. */
   readonly screen: 'full' | 'escaped' | 'window';
+}
+
+/** What a reload may lose of *What if…?*. The reader's moves are in the scene's `variations`. */
+interface WhatIfState {
+  readonly showsOriginal: boolean;
+  /** The `variations` before each press of *Show how*, by those after it. One *Undo* takes back all its moves. */
+  readonly beforeShowHow: ReadonlyMap<string, string>;
 }
 
 export interface State extends Host {
@@ -156,8 +164,8 @@ export interface State extends Host {
   readonly page: Size;
   /** The measured areas of the diagrams, and of the stage's message flow and drawer. */
   readonly size: Ui['size'] & { readonly flow: Size; readonly drawer: Size };
-  /** The dividers that the reader has moved, each with the share of the place that belongs to its first pane. */
-  readonly paneSizes: Readonly<Partial<Record<Divider | 'drawer', number>>>;
+  /** The share of the stage's height that the reader has given the drawer. */
+  readonly drawerShare: number | null;
   /** The tab at which the drawer opens again. */
   readonly lastDrawer: DrawerTab;
   readonly stagePanels: StagePanels;
@@ -173,6 +181,8 @@ export interface State extends Host {
   /** The move that *Instead…* has paused before, until the playhead leaves `atUs`. It counts only while the scenario is `text`. */
   readonly replacing: { readonly heading: Phrase; readonly atUs: number; readonly text: string } | null;
   readonly talk: Talk;
+  readonly moveMenu: MoveMenu;
+  readonly whatIf: WhatIfState;
   /** The line of the analysis that has the pointer or the focus. */
   readonly pointedLine: LineId | null;
   /** Whether the next rendering moves the focus to the analysis. */
@@ -228,7 +238,7 @@ export interface RecentRun {
   readonly opened: Scenario;
 }
 
-/** The longest name of a branch, in characters. */
+/** The longest name of a variation, in characters. */
 export const MAX_BRANCH_NAME = 40;
 
 /** An empty name restores the default one. */
@@ -288,7 +298,7 @@ export const INITIAL_STATE: State = {
   pausedBy: null,
   layout: 'wide',
   page: NO_SIZE,
-  paneSizes: {},
+  drawerShare: null,
   lastDrawer: 'space-time',
   stagePanels: { draft: null, fiveReads: null, report: '' },
   asking: null,
@@ -306,7 +316,9 @@ export const INITIAL_STATE: State = {
   gesture: null,
   pointedRound: null,
   replacing: null,
-  talk: { began: null, announcedUs: null, isBlank: false, screen: 'full' },
+  moveMenu: SUGGESTED,
+  whatIf: { showsOriginal: false, beforeShowHow: new Map() },
+  talk: { announcedUs: null, isBlank: false, screen: 'full' },
   pointedLine: null,
   focusesAnalysis: false,
   fields: {},
@@ -315,7 +327,7 @@ export const INITIAL_STATE: State = {
   puzzle: null,
   extraEvents: { before: 0, after: 0 },
   reads: { table: null, running: false, pointUs: null },
-  branches: { names: {}, prompt: null, comparedWith: null },
+  branches: { prompt: null, comparedWith: null },
   diagnosis: null,
   evidence: null,
   written: NO_TEXT,
@@ -324,14 +336,7 @@ export const INITIAL_STATE: State = {
   beginningNote: null,
 };
 
-/** Whether a move in the past starts a variation. Embeds, figures and lessons have the branches and the undo of their session instead. */
-export const hasVariations = ({ isEmbedded, scene: { mode } }: State): boolean =>
-  !isEmbedded && (mode.type === 'play' || mode.type === 'logs');
-
 export const moveNotesOf = ({ history }: State): MoveNotes => history.present.current.notes;
-
-/** Whether the scenario's text is visible. */
-export const isEditing = ({ scene }: State): boolean => scene.editing || scene.view === 'scenario';
 
 /** Whether the user can add and remove servers: in free play, with the built-in Raft. */
 export const canChangeMembers = (state: State, { protocol, program }: Scenario): boolean =>
@@ -340,7 +345,13 @@ export const canChangeMembers = (state: State, { protocol, program }: Scenario):
 /** Whether the screen has the switch *Move by move*. */
 export function canSwitch(state: State, scenario: Scenario): boolean {
   const { layout, hasMainControls } = screenOf(state);
-  return layout === 'stage' && hasMainControls && !playsAnswer(state) && canChangeMembers(state, scenario);
+  return (
+    layout === 'stage' &&
+    hasMainControls &&
+    !singleViewOf(state) &&
+    !playsAnswer(state) &&
+    canChangeMembers(state, scenario)
+  );
 }
 
 /** The text of the figure that the URL stands for. */
@@ -372,32 +383,19 @@ export const hidesAnswers = (state: State): boolean => !state.puzzle?.isSolved &
 
 export const hasDialog = ({ scene, sharing }: State): boolean => scene.overlay !== null || sharing !== null;
 
-/** Whether the inspector has something to show. Events are explained in the event list instead. */
-export const isInspecting = ({ scene: { selection } }: State): boolean =>
-  selection !== null && selection.type !== 'event';
-
-/** Elsewhere the list of events shows the causes of the selected one. */
-function hasEventCards(state: State): boolean {
-  const { layout, isWholePage } = screenOf(state);
-  return layout === 'stage' && isWholePage;
-}
-
 /** Whether the user can see a selected event, on a card or in a list. */
-export const showsEvents = (state: State): boolean =>
-  hasEventCards(state) || screenOf(state).layout === 'workbench';
+export const showsEvents = (state: State): boolean => isFullStage(state) || singleViewOf(state) !== null;
 
 export function hasCard(state: State): boolean {
   const { selection, messagesOf } = state.scene;
-  if (selection?.type === 'event') return hasEventCards(state);
+  if (selection?.type === 'event') return isFullStage(state); // elsewhere, the list of events shows its causes
   // The panel with the messages of a round or of a client takes the place of the card.
   if (selection?.type === 'round' || selection?.type === 'client') return messagesOf === null;
   return selection !== null;
 }
 
 /** The part of the state that diagrams use. */
-export function uiOf(
-  state: State,
-): Omit<Ui, 'window' | 'atUs' | 'flights' | 'logFrom' | 'logCount' | 'highlight'> {
+export function uiOf(state: State): Omit<Ui, 'window' | 'atUs' | 'logFrom' | 'logCount' | 'highlight'> {
   const { scene, size, partitionChoice, site, gesture, prefersStill } = state;
   return {
     size,
@@ -406,14 +404,14 @@ export function uiOf(
     site,
     gesture,
     logFollows: scene.logFrom === null,
-    isOnStage: screenOf(state).look === 'simple',
+    isOnStage: screenOf(state).layout !== 'file',
     appearance: state.figure?.plan.appearance,
     glides: !prefersStill,
   };
 }
 
 /** Whether an open drawer fills the stage. */
-export const isDrawerFull = ({ paneSizes }: State): boolean => paneSizes.drawer === 1;
+export const isDrawerFull = ({ drawerShare }: State): boolean => drawerShare === 1;
 
 /** Whether a task card takes the place of the analysis. */
 export const hasTask = (state: State): boolean => state.challengeCard !== undefined || isPuzzle(state);

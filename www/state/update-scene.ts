@@ -13,7 +13,7 @@ import {
   NO_PUZZLE,
   type Scene,
 } from '../scene/scene.ts';
-import { hasDrawer, hasMore, isNarrated, screenOf } from '../scene/screen.ts';
+import { hasDrawer, hasMore, isNarrated, screenOf, shownTabOf, singleViewOf } from '../scene/screen.ts';
 import { SPEEDS } from '../scene/speed.ts';
 import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
@@ -70,15 +70,14 @@ export function sceneChanges(state: State, action: Action | Report): Changes {
     ...(CHANGING_RUN.includes(action.type) && { watchedUs: null }),
     ...(ENDING_ANSWER.includes(action.type) && !isFigure(state.scene) && NO_ANSWER),
   };
-  const movesOn =
-    MOVING_ON.includes(action.type) && screenOf(state).look === 'simple' && !isFigure(state.scene);
+  const movesOn = MOVING_ON.includes(action.type) && !isFigure(state.scene);
   return movesOn ? { ...changes, logFrom: null } : changes;
 }
 
 // biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 function ownChanges(state: State, action: Action | Report): Changes {
   const { scene } = state;
-  const { layout, pace, isFreePlay } = screenOf(state);
+  const { pace, isFreePlay } = screenOf(state);
   switch (action.type) {
     case 'sceneChanged':
       return action.changes;
@@ -86,14 +85,13 @@ function ownChanges(state: State, action: Action | Report): Changes {
       // The rest follows when the run has reached its moment.
       return {
         ...action.scene,
-        ...controlsAsMore({ ...state, scene: action.scene }),
         atUs: scene.atUs,
         playing: false,
         selection: null,
         overlay: null,
       };
     case 'recapStarted':
-      return { ...unselected(state), ...inPlay(scene, { panel: null }), playing: true };
+      return { ...UNSELECTED, ...inPlay(scene, { panel: null }), playing: true };
 
     case 'serverSelected':
     case 'clientSelected':
@@ -109,20 +107,20 @@ function ownChanges(state: State, action: Action | Report): Changes {
     }
     case 'flowToggled':
       // A card or a panel would keep the flow's place.
-      return { ...unselected(state), ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };
+      return { ...UNSELECTED, ...inPlay(scene, { panel: null }), hasFlow: action.isOpen };
     case 'lineOpened':
       return { openLine: action.line };
     case 'analysisChosen':
       if (action.extent !== 'all') return { analysis: action.extent };
       // A card, a panel or the tab with the moves leaves room for only one line.
       return {
-        ...unselected(state),
+        ...UNSELECTED,
         ...inPlay(scene, { panel: null }),
         analysis: 'all',
         hasFlow: hasRoomForFlow(state) ? scene.hasFlow : null,
       };
     case 'pastChanged':
-      return { ...unselected(state), playing: !state.prefersStill };
+      return { ...UNSELECTED, playing: !state.prefersStill };
     case 'entrySelected':
       return select(state, { type: 'entry', server: action.server, index: action.index });
     case 'linkSelected':
@@ -138,13 +136,13 @@ function ownChanges(state: State, action: Action | Report): Changes {
       };
     case 'siteChosen':
     case 'selectionCleared':
-      return unselected(state);
+      return UNSELECTED;
     case 'eventsDiscarded':
       return withoutStaleSelection(state, action.fromSeq);
     case 'partitionStarted':
       return { selection: null };
     case 'branchChosen':
-      return scene.isPresenting ? unselected(state) : withoutStaleSelection(state);
+      return scene.isPresenting ? UNSELECTED : withoutStaleSelection(state);
     case 'branchRemoved':
       return withoutStaleSelection(state);
     case 'violationDismissed':
@@ -158,7 +156,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
     case 'stepChosen':
       // In *Present*, a card covers half of the picture, and a remote has no key to close it.
       if (action.inTalk) return uncovered(state);
-      return { ...(scene.isPresenting && unselected(state)), playing: action.playing };
+      return { ...(scene.isPresenting && UNSELECTED), playing: action.playing };
     case 'preparedChosen':
       return uncovered(state);
     case 'talkChanged':
@@ -185,10 +183,10 @@ function ownChanges(state: State, action: Action | Report): Changes {
     }
     case 'moveByMoveToggled':
       // Each move plays at the pace of its story.
-      return layout === 'stage' ? { view: 'stage' } : {};
+      return singleViewOf(state) ? {} : { view: 'stage' };
     case 'speedChanged':
       // Only the pace of `view=stage` adapts to the story.
-      if (action.speed === null) return { speed: null, ...(layout !== 'workbench' && { view: 'stage' }) };
+      if (action.speed === null) return { speed: null, ...(!singleViewOf(state) && { view: 'stage' }) };
       return { speed: Math.min(Math.max(Math.round(action.speed), 0), SPEEDS.length - 1) };
 
     case 'commandGiven': {
@@ -196,7 +194,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       // A server may need several timeouts to reach a term, and its card shows that term.
       const keepsCard = !playing && isFreePlay && action.commands[0]?.type === 'timeout';
       // On the stage, the card of the selection would cover what follows from the command.
-      return { ...(pace !== 'fixed' && !keepsCard && unselected(state)), playing };
+      return { ...(pace !== 'fixed' && !keepsCard && UNSELECTED), playing };
     }
     case 'commandsWritten':
     case 'gestureDone':
@@ -218,28 +216,15 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return action.isDraft ? {} : { ...withEditor(state, true), playing: false };
 
     case 'editorToggled':
-      return scene.view === 'scenario'
-        ? { view: 'workbench', editing: false }
-        : withEditor(state, hasDrawer(state) ? scene.drawer !== 'script' : !scene.editing);
+      return withEditor(state, shownTabOf(state) !== 'script');
     case 'viewChosen':
-      // A single view needs the whole width.
-      return {
-        ...(action.view !== 'stage' && action.view !== 'workbench' && inPlay(scene, { panel: null })),
-        view: action.view,
-        editing: false,
-      };
+      return { view: action.view };
     case 'drawerChosen':
       return withTab(state, action.drawer);
-    case 'activeViewChosen':
-      return { activeView: action.view, editing: false };
-    case 'sheetToggled':
-      return { sheet: scene.sheet === action.sheet ? 'none' : action.sheet };
-    case 'tabChosen':
-      return { tab: action.tab };
     case 'groupChosen':
       // A client's card leads to a group too.
       return {
-        ...(hasMore(state) && { ...inPlay(scene, { panel: 'more' }), ...unselected(state) }),
+        ...(hasMore(state) && { ...inPlay(scene, { panel: 'more' }), ...UNSELECTED }),
         group: action.group,
       };
     case 'levelChosen':
@@ -264,8 +249,8 @@ function ownChanges(state: State, action: Action | Report): Changes {
       // Compare reads is about one moment, so it pauses.
       return {
         ...inPlay(scene, { panel, read: {} }),
-        // A card or the editor would have the panel's place.
-        ...(panel !== null && { ...unselected(state), editing: false }),
+        // A card would have the panel's place.
+        ...(panel !== null && UNSELECTED),
         ...(hasMore(state) && { group: null }),
         messagesOf: null,
         playing: scene.playing && panel !== 'reads',
@@ -294,27 +279,13 @@ function ownChanges(state: State, action: Action | Report): Changes {
 
 /** Pauses, without a card or a panel. */
 const uncovered = (state: State): Changes => ({
-  ...unselected(state),
+  ...UNSELECTED,
   ...inPlay(state.scene, { panel: null }),
   playing: false,
 });
 
 const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
   mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
-
-/** Released links ask for the controls with the fields of the workbench. */
-function controlsAsMore(state: State): Changes {
-  const { scene } = state;
-  const { tab, activeView, sheet, group } = scene;
-  if (!hasMore(state) || (group === null && ![tab, activeView, sheet].includes('controls'))) return {};
-  return {
-    ...inPlay(scene, { panel: stagePanelOf(state) ?? 'more' }),
-    group: group ?? 'faults',
-    ...(tab === 'controls' && { tab: INITIAL_SCENE.tab }),
-    ...(activeView === 'controls' && { activeView: INITIAL_SCENE.activeView }),
-    ...(sheet === 'controls' && { sheet: INITIAL_SCENE.sheet }),
-  };
-}
 
 const withoutFigure = (scene: Scene): Changes => ({
   ...NO_FIGURE,
@@ -328,34 +299,23 @@ function withTab(state: State, drawer: Scene['drawer']): Changes {
     scene.drawer === 'none' ? recentWindow({ ...state, scene: { ...scene, drawer } }, scene.window) : null;
   const window = recent ?? scene.window;
   if (drawer === 'none' || !isSmall(state.page)) return { drawer, window };
-  return { ...unselected(state), ...inPlay(scene, { panel: null }), drawer, window };
+  return { ...UNSELECTED, ...inPlay(scene, { panel: null }), drawer, window };
 }
 
-/** The page has the editor in its drawer. A figure has none, and an embed has it in its workbench. */
+/** The editor is in the drawer, which a figure, a small embedded stage and a single view do not have. */
 function withEditor(state: State, editing: boolean): Changes {
-  const { scene } = state;
-  const view = isFigure(scene) ? 'workbench' : scene.view;
-  const { layout, isWholePage } = screenOf({ ...state, scene: { ...scene, view } });
-  if (layout === 'workbench' || !isWholePage) return { view: view === 'stage' ? 'workbench' : view, editing };
+  const scene = { ...state.scene, isPresenting: false };
+  const view = hasDrawer({ ...state, scene }) ? scene.view : 'workbench';
   return { ...withTab(state, editing ? 'script' : 'none'), view, isPresenting: false };
 }
 
-/** Selects something and opens the inspector. Selecting the same thing again clears the selection. */
+/** Selects something. Selecting the same thing again clears the selection. */
 function select(state: State, selection: Selection, messagesOf: number | null = null): Changes {
-  if (JSON.stringify(state.scene.selection) === JSON.stringify(selection)) return unselected(state);
-  return { selection, messagesOf, tab: 'inspector', sheet: 'inspector' };
+  if (JSON.stringify(state.scene.selection) === JSON.stringify(selection)) return UNSELECTED;
+  return { selection, messagesOf };
 }
 
-function unselected({ scene: { tab, sheet }, layout }: State): Changes {
-  const usualTab = layout === 'wide' ? 'events' : 'logs';
-  return {
-    selection: null,
-    watchedUs: null,
-    messagesOf: null,
-    tab: tab === 'inspector' ? usualTab : tab,
-    sheet: sheet === 'inspector' ? 'none' : sheet,
-  };
-}
+const UNSELECTED: Changes = { selection: null, watchedUs: null, messagesOf: null };
 
 /**
  * Clears a selection that is gone with the events from `fromSeq` on. Servers, clients and links always stay.
@@ -363,9 +323,9 @@ function unselected({ scene: { tab, sheet }, layout }: State): Changes {
  */
 function withoutStaleSelection(state: State, fromSeq = 0): Changes {
   const { selection } = state.scene;
-  if (selection && 'seq' in selection && selection.seq >= fromSeq) return unselected(state);
+  if (selection && 'seq' in selection && selection.seq >= fromSeq) return UNSELECTED;
   if (fromSeq > 0) return {};
-  return selection?.type === 'entry' ? unselected(state) : { messagesOf: null };
+  return selection?.type === 'entry' ? UNSELECTED : { messagesOf: null };
 }
 
 function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean): Changes {
@@ -387,15 +347,14 @@ function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean)
 /** A lesson opens on the stage, unless an embedding page has chosen a view. There, moving on closes menus, because they cover the picture. */
 function afterLessonCommand(state: State, command: LessonCommand): Changes {
   const { view } = state.scene;
-  if (command.type !== 'open') return screenOf(state).layout === 'workbench' ? {} : unselected(state);
+  if (command.type !== 'open') return UNSELECTED;
   return {
-    ...unselected(state),
+    ...UNSELECTED,
     mode: modeOf('lesson', { name: command.name }),
     view: state.isEmbedded && view !== 'workbench' ? view : 'stage',
     ...NO_FIGURE,
     ...NO_PUZZLE,
     overlay: null,
-    editing: false,
     drawer: 'none',
   };
 }

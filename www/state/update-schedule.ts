@@ -8,7 +8,7 @@
 // The stage skips the frames between two events (still-until.ts), so each of its renders must be complete. With the drawer
 // open or at a fixed pace, it renders at most every 5th or 10th frame.
 
-import { hasDrawer, screenOf } from '../scene/screen.ts';
+import { drawerOf, screenOf, shownTabOf } from '../scene/screen.ts';
 import { speedAt } from '../scene/speed.ts';
 import type { State } from './state.ts';
 
@@ -21,40 +21,14 @@ type Task = UpdatedPart | 'event search' | 'event search step';
 /** A task is due in each frame whose number leaves the remainder `offset` when it is divided by `period`. */
 type Schedule = Readonly<Record<Task, readonly [period: number, offset: number]>>;
 
-/** For speeds below 1×. */
-const SLOW: Schedule = {
-  'space-time': [4, 0],
-  cluster: [4, 1],
-  logs: [4, 2],
-  events: [32, 7],
-  inspector: [16, 11],
-  controls: [32, 15],
-  'event search': [32, 27],
-  'event search step': [4, 3],
-};
-
-/** From 1× on. Texts and logs change faster than a reader can follow, and they take longest to update, so they are updated half as often. */
-const FAST: Schedule = {
-  ...SLOW,
-  logs: [8, 2],
-  inspector: [32, 14],
-  events: [32, 22],
-  controls: [32, 30],
-  'event search': [32, 7],
-};
-
-/** From 1× on with more than five servers, whose logs take even longer. */
-const FAST_AND_LARGE: Schedule = { ...FAST, logs: [16, 2] };
-
-/** For speeds at which each update of the space-time diagram shows a different part of the run. */
-const FASTEST: Schedule = { ...FAST_AND_LARGE, 'space-time': [8, 0] };
-
 /** A stage that has a space-time diagram among its pictures skips no frames. It needs the events only for screen readers. */
 const STAGE: Schedule = {
-  ...SLOW,
+  'space-time': [4, 0],
   cluster: [1, 0],
   logs: [1, 0],
+  events: [32, 7],
   inspector: [1, 0],
+  controls: [32, 15],
   'event search': [8, 0],
   'event search step': [1, 0],
 };
@@ -62,29 +36,15 @@ const STAGE: Schedule = {
 /** A stage that shows the events or the space-time diagram in its drawer or its column. It skips frames, so nothing can wait. */
 const COMPLETE: Schedule = { ...STAGE, 'space-time': [1, 0], events: [1, 0], 'event search': [1, 0] };
 
-/** The time between two updates of the space-time diagram: 4 frames at 60 frames per second, in µs. */
-const UPDATE_INTERVAL_US = 66_667;
-
 /** From 1× on, a message arrives within one frame, and nobody can follow the texts. */
 const framesPerRender = ({ scene }: State): number => (speedAt(scene.speed) < 1 ? 5 : 10);
 
-const isThrottled = (state: State): boolean =>
-  hasDrawer(state) && (state.scene.drawer !== 'none' || screenOf(state).pace === 'fixed');
-
-function scheduleFor(state: State, serverCount: number): Schedule {
-  const { speed, window } = state.scene;
-  const simulatedUs = UPDATE_INTERVAL_US * speedAt(speed);
-  if (isThrottled(state)) return COMPLETE;
-  if (screenOf(state).look === 'simple') return STAGE;
-  if (simulatedUs < UPDATE_INTERVAL_US) return SLOW;
-  if (simulatedUs >= window.toUs - window.fromUs) return FASTEST;
-  return serverCount > 5 ? FAST_AND_LARGE : FAST;
-}
+const isThrottled = (state: State): boolean => screenOf(state).pace === 'fixed' || drawerOf(state) !== 'none';
 
 export class UpdateSchedule {
   static #count = 0;
   #frame: number;
-  #schedule = SLOW;
+  #schedule = STAGE;
   #updatesAll = true;
   #updatesAllNext = false;
   #followsAction = true;
@@ -129,7 +89,7 @@ export class UpdateSchedule {
     if (!isThrottled(state)) return !hasChanged;
     this.#skipped += 1;
     // The window of the space-time diagram moves without events.
-    if (this.#skipped >= framesPerRender(state)) return !hasChanged && state.scene.drawer !== 'space-time';
+    if (this.#skipped >= framesPerRender(state)) return !hasChanged && shownTabOf(state) !== 'space-time';
     // The pace of a story changes with its sentences, so these cannot wait.
     return !hasChanged || state.scene.speed !== null || screenOf(state).pace === 'fixed';
   }
@@ -140,10 +100,10 @@ export class UpdateSchedule {
   }
 
   /** Begins the next frame. `force` updates all parts in it. */
-  startFrame(state: State, serverCount: number, force: boolean): void {
+  startFrame(state: State, force: boolean): void {
     this.#frame += 1;
     this.#skipped = 0;
-    this.#schedule = scheduleFor(state, serverCount);
+    this.#schedule = isThrottled(state) ? COMPLETE : STAGE;
     this.#updatesAll = !state.scene.playing || this.#updatesAllNext || force;
     this.#followsAction = this.#updatesAllNext;
     this.#updatesAllNext = false;

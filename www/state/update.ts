@@ -5,15 +5,7 @@ import { modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { withPauses } from './running.ts';
-import {
-  type BranchesState,
-  branchName,
-  type Fields,
-  INITIAL_STATE,
-  type State,
-  type Talk,
-  UNSENT_SETTING,
-} from './state.ts';
+import { type Fields, INITIAL_STATE, type State, type Talk, UNSENT_SETTING } from './state.ts';
 import { sceneChanges } from './update-scene.ts';
 
 /** How many rows "Earlier" and "Later" add to the event list. */
@@ -65,15 +57,22 @@ export function update(state: State, action: Action | Report): State {
   // The editor would take the focus, and with it the key that closes the drawer.
   if (scene.drawer !== 'none' && scene.drawer !== 'script') next.lastDrawer = scene.drawer;
   if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
+  if (leavesPosition(state, next, action)) next.moveMenu = INITIAL_STATE.moveMenu;
   if (scene.isPresenting) next.talk = talkAfter(state, next, action);
   return withPauses(state, next, action);
 }
 
+/** A menu belongs to one position, so *Undo*, a key or the browser's *Back* must not leave its moves open. */
+function leavesPosition({ scene: before }: State, { scene }: State, { type }: Action | Report): boolean {
+  if (type === 'movesMade' || type === 'scenarioOpened' || type === 'playToggled') return true;
+  return scene.variations !== before.variations || (!before.playing && scene.atUs !== before.atUs);
+}
+
 function talkAfter(before: State, { history, scene }: State, action: Action | Report): Talk {
-  if (!before.scene.isPresenting) return { ...INITIAL_STATE.talk, began: history };
+  if (!before.scene.isPresenting) return INITIAL_STATE.talk;
   const { talk } = before;
   const isOtherRun = action.type === 'linkOpened' || (action.type === 'scenarioOpened' && action.written);
-  if (isOtherRun) return { ...talk, began: history, announcedUs: null };
+  if (isOtherRun) return { ...talk, announcedUs: null };
   if (action.type === 'talkChanged') return { ...talk, ...action.changes };
   const screen = talk.screen === 'escaped' && GO_ON.has(action.type) ? 'window' : talk.screen;
   if (action.type === 'stepChosen')
@@ -149,8 +148,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return action.host;
     case 'resized':
       return { layout: action.layout, page: action.page, size: withAreas(state.size, action.size) };
-    case 'dividerMoved':
-      return { paneSizes: withPaneSize(state.paneSizes, action.divider, action.share) };
+    case 'drawerResized':
+      return { drawerShare: action.share };
 
     case 'serverSelected':
     case 'clientSelected':
@@ -161,6 +160,10 @@ function otherChanges(state: State, action: Action | Report): Changes {
       };
     case 'linkSelected':
       return { site: null, fields: { ...fields, from: action.from, to: action.to } };
+    case 'menuOpened':
+      return { moveMenu: action.menu };
+    case 'whatIfChanged':
+      return { whatIf: { ...state.whatIf, ...action.changes } };
     case 'roundPointed':
       return { pointedRound: action.round };
     case 'insteadChosen':
@@ -247,9 +250,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { errors: action.errors, ...(!action.isDraft && { draft: action.text }) };
 
     case 'lessonCommanded':
-      return screenOf(state).layout !== 'workbench' || action.command.type === 'open'
-        ? { site: null, problem: null }
-        : {};
+      return { site: null, problem: null };
     case 'lessonProgressChanged':
       return { lessonProgress: action.progress };
     case 'puzzleChanged':
@@ -290,11 +291,17 @@ function otherChanges(state: State, action: Action | Report): Changes {
 
     case 'branchChosen':
     case 'branchRemoved':
-      return { branches: withoutComparisonTo(branches, action), recap: null };
+      return {
+        branches: {
+          prompt: null,
+          comparedWith: branches.comparedWith === action.id ? null : branches.comparedWith,
+        },
+        recap: null,
+      };
     case 'branchPrompted':
       return { branches: { ...branches, prompt: action.prompt } };
     case 'branchNamed':
-      return { branches: { ...branches, prompt: null, names: renameBranch(branches, action) } };
+      return { branches: { ...branches, prompt: null } };
     case 'branchCompared':
       return { branches: { ...branches, comparedWith: action.id } };
     default:
@@ -309,33 +316,6 @@ function coveredMode({ scene: { mode }, covered }: State): State['covered'] {
   return mode.type === 'logs' ? covered : mode;
 }
 
-/** After the reader has switched to a branch or removed it, that branch can no longer be compared with the current one. */
-function withoutComparisonTo(
-  branches: BranchesState,
-  { type, id }: { type: string; id: number },
-): BranchesState {
-  const names = type === 'branchRemoved' ? renameBranch(branches, { id, name: '' }) : branches.names;
-  return { names, prompt: null, comparedWith: branches.comparedWith === id ? null : branches.comparedWith };
-}
-
-function renameBranch(
-  { names }: BranchesState,
-  { id, name }: { id: number; name: string },
-): BranchesState['names'] {
-  const { [id]: _, ...others } = names;
-  const given = branchName(name);
-  return given === null ? others : { ...others, [id]: given };
-}
-
-function withPaneSize(
-  shares: State['paneSizes'],
-  divider: keyof State['paneSizes'],
-  share: number | null,
-): State['paneSizes'] {
-  const { [divider]: _, ...others } = shares;
-  return share === null ? others : { ...others, [divider]: share };
-}
-
 /** Removes the settings that the reader was editing, because the command has applied them. */
 function withoutUnsentSettings(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !name.startsWith(UNSENT_SETTING)));
@@ -346,7 +326,7 @@ export function toggleName(names: readonly Name[], name: Name): readonly Name[] 
 }
 
 function afterOpening(
-  { preset, written, isDraft, keepsScene, names = {} }: Report & { type: 'scenarioOpened' },
+  { preset, written, isDraft, keepsScene }: Report & { type: 'scenarioOpened' },
   { branches, fields: entered }: State,
 ): Changes {
   const fresh: Changes = {
@@ -358,7 +338,7 @@ function afterOpening(
     replacing: null,
     ...(written && { startUs: 0, figure: null, figureCase: null, finishedCases: [] }),
     ...(written && !isDraft && { questionDraft: null, commentDraft: null }),
-    branches: { ...(keepsScene ? branches : INITIAL_STATE.branches), names },
+    branches: keepsScene ? branches : INITIAL_STATE.branches,
   };
   if (isDraft || keepsScene) return fresh;
   const { partitionChoice, site, targets, evidence, extraEvents, sharing, exportStatus } = INITIAL_STATE;

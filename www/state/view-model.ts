@@ -4,7 +4,7 @@
 // which nothing happens asks for nothing. While time runs, update-schedule.ts says which parts get new data in which frame.
 
 import { drawnCount } from '../diagrams/large-clusters.ts';
-import { firstIndexAtEnd, lastIndexOf, STAGE_COLUMNS, workbenchColumns } from '../diagrams/logs/layout.ts';
+import { detailedColumns, firstIndexAtEnd, lastIndexOf, STAGE_COLUMNS } from '../diagrams/logs/layout.ts';
 import type { LogsLook } from '../diagrams/logs/stage-logs.ts';
 import { areArrowsVisible } from '../diagrams/message-rows.ts';
 import { Motion } from '../diagrams/motion.ts';
@@ -21,7 +21,6 @@ import type { StaleAnswer } from '../explain/stale-answer.ts';
 import { type Highlight, NO_HIGHLIGHT, type ShownViolation, violationAt } from '../explain/violations.ts';
 import type {
   BranchComparison,
-  BranchFrame,
   Command,
   Figures,
   Frame,
@@ -31,7 +30,14 @@ import type {
 } from '../generated/engine.ts';
 import { OPENING } from '../scenario/catalog.ts';
 import { hasOwnNarration, type Scene } from '../scene/scene.ts';
-import { drawerOf, isNarrated, screenOf } from '../scene/screen.ts';
+import {
+  isFullStage,
+  isNarrated,
+  isReadersRun,
+  screenOf,
+  shownTabOf,
+  singleViewOf,
+} from '../scene/screen.ts';
 import type { Analyst, ShownAnalysis } from './analyst.ts';
 import { hasEventColumn } from './column.ts';
 import type { EventList, EventListBuilder } from './event-list.ts';
@@ -45,7 +51,7 @@ import type { OverwrittenEntries } from './overwritten.ts';
 import { runsOn } from './running.ts';
 import { shownNames } from './shown-names.ts';
 import { stageAnnotations } from './stage-annotations.ts';
-import { hasVariations, isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
+import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { STOPS } from './stops/load.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
@@ -67,8 +73,7 @@ export interface ViewModel extends EventList {
   readonly reachedUs: number;
   /** Changes whenever `scenario` does. */
   readonly scenarioRevision: number;
-  readonly branches: readonly BranchFrame[];
-  /** The branch that the reader compares with the current one; `null` if there is none. */
+  /** The variation that the reader compares with the current one; `null` if there is none. */
   readonly branchComparison: BranchComparison | null;
   /** The violation that the page explains. */
   readonly violation: ShownViolation | null;
@@ -83,7 +88,7 @@ export interface ViewModel extends EventList {
   /** The figures of the run up to the playhead. Only computed while the checks are shown. */
   readonly figures: Figures | null;
   readonly undoable: Change | null;
-  /** The commands that undo would remove. Empty if undo would return to another scenario. */
+  /** The commands that were given last. Empty after *Undo* or another change of the run. */
   readonly lastCommands: readonly Command[];
   /** The scenario as it runs. */
   readonly scenario: Scenario;
@@ -122,7 +127,7 @@ interface SpaceTimeSnapshot extends Omit<SpaceTimeData, 'chain'> {
   readonly window: Ui['window'];
 }
 
-type ScenarioParts = Pick<ViewModel, 'scenario' | 'text' | 'lastCommands' | 'branches'>;
+type ScenarioParts = Pick<ViewModel, 'scenario' | 'text' | 'lastCommands'>;
 
 /** Builds the view models of one session. Each cached value is stored with a key; it is fetched again when the key changes. */
 export class ViewModelBuilder {
@@ -164,7 +169,6 @@ export class ViewModelBuilder {
   #analyst: Analyst | undefined;
   #inspector: Inspector | undefined;
   #inspection: Inspection | null = null;
-  #comparison: { key: string; branch: BranchComparison | null } = { key: '', branch: null };
   #scenario: { revision: number; parts: ScenarioParts } | null = null;
 
   constructor(session: Session) {
@@ -189,29 +193,29 @@ export class ViewModelBuilder {
     return true;
   }
 
-  /** The view model of the current moment. */
-  build(state: State, undoable: Change | null): ViewModel {
+  /** The view model of the current moment. `compared` is the session of the variation that the reader compares with this one. */
+  build(state: State, compared: Session | null = null): ViewModel {
+    const undoable = state.history.undo.at(-1)?.change ?? null;
     const { playing, logFrom } = state.scene;
-    this.#schedule.startFrame(state, this.#frame?.servers.length ?? 0, this.#spaceTime === null);
-    const { look, layout } = screenOf(state);
-    const isSimple = look === 'simple';
+    this.#schedule.startFrame(state, this.#spaceTime === null);
+    const { layout } = screenOf(state);
+    const isSimple = layout !== 'file';
     // A frame ends with empty columns, which the stage does not draw.
-    const logCount = isSimple ? STAGE_COLUMNS + 2 : workbenchColumns(state.size.logs, this.#rowCount());
+    const logCount = isSimple ? STAGE_COLUMNS + 2 : detailedColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
-      this.#frame = this.#fetchFrame(state.scene, logCount, isSimple);
+      this.#frame = this.#fetchFrame(state.scene, logCount);
     const frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
-    const branchComparison = this.#compareBranch(state, frame); // before the list of branches, because it may extend a branch
+    const branchComparison = compared && this.session.compare(compared);
     const parts = this.#scenarioParts(state);
     // The playing stage fetches only what it draws.
-    const playsOnStage = playing && isSimple;
-    const drawer = drawerOf(state);
+    const drawer = shownTabOf(state);
     const drawsTime = drawer === 'space-time' || mayShow(hasWindow, state);
-    const unusedSpaceTime = playsOnStage && !drawsTime ? this.#spaceTime : null;
+    const unusedSpaceTime = playing && !drawsTime ? this.#spaceTime : null;
     const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const narration = isNarrated(state) ? this.#narrate(state, frame, parts, undoable) : null;
-    this.#still = playsOnStage
+    this.#still = playing
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;
     const reached = this.#reach(parts.text, Math.max(frame.atUs, watchedUs(state, parts.text)));
@@ -236,8 +240,6 @@ export class ViewModelBuilder {
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,
         motion: this.#still?.motion,
-        // The stage plays slowly and names each message, so it draws the messages of the frame.
-        flights: playing && !isSimple ? this.session.flights() : null,
         // The stage chooses its own columns, so only it knows how far they can scroll.
         logFrom: isSimple ? (logFrom ?? this.#logFrom) : this.#logFrom,
         logCount,
@@ -275,7 +277,7 @@ export class ViewModelBuilder {
     { scenario, text }: ScenarioParts,
     undoable: Change | null,
   ): NarrationView {
-    const { layout, hasMainControls, isWholePage } = screenOf(state);
+    const { layout, hasMainControls } = screenOf(state);
     this.#scriptedNarrator =
       layout === 'figure' && isScripted(scenario) ? state.figure?.plan.narrator : undefined;
     const options = {
@@ -296,7 +298,7 @@ export class ViewModelBuilder {
       isMoveByMove(scenario) && layout === 'stage'
         ? (MOVE_NARRATION.request()?.withMoves(automatic, scenario, frame.atUs) ?? automatic)
         : details.shownNarration(automatic, state, frame, scenario);
-    const isOwnStage = layout === 'stage' && isWholePage;
+    const isOwnStage = isFullStage(state) || singleViewOf(state) !== null;
     const isShared = (state.scene.isRecap || state.scene.sinceUs !== null) && !hasOwnNarration(state.scene);
     if (options.builtIn === OPENING || !(isOwnStage || isShared)) return shown;
     const isResting = !options.playing && !state.isScrubbing;
@@ -312,7 +314,8 @@ export class ViewModelBuilder {
     reachedUs: number,
   ): EventList {
     const details = VIEW_DETAILS.request();
-    const listsEvents = !isNarrated(state) || drawerOf(state) === 'events' || hasEventColumn(scenario, state);
+    const listsEvents =
+      !isNarrated(state) || shownTabOf(state) === 'events' || hasEventColumn(scenario, state);
     if (details === null || !listsEvents) {
       this.#eventList?.reset();
       return NO_EVENTS;
@@ -342,16 +345,12 @@ export class ViewModelBuilder {
     this.#scenario = null;
   }
 
-  #fetchFrame({ logFrom, playing, selection }: Scene, logCount: number, isSimple: boolean): Frame {
-    // While time runs, the diagrams draw messages from `session.flights()`, which is much faster. The frame contains the messages only
-    // if the reader looks at one, or at the evidence of a violation.
-    const withoutMessages =
-      playing && !isSimple && selection?.type !== 'message' && this.#violation.events.length === 0;
-    const frame = this.session.frame(Math.floor(logFrom ?? 0), logCount + 1, withoutMessages);
+  #fetchFrame({ logFrom }: Scene, logCount: number): Frame {
+    const frame = this.session.frame(Math.floor(logFrom ?? 0), logCount + 1);
     const end = firstIndexAtEnd(frame, logCount);
     this.#logFrom = Math.min(logFrom ?? end, end);
-    // The reader may have scrolled beyond the end of these logs, on another branch with longer ones. Then the end is shown.
-    return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1, withoutMessages) : frame;
+    // The reader may have scrolled beyond the end of these logs, in another variation with longer ones. Then the end is shown.
+    return logFrom !== null && logFrom > end ? this.session.frame(0, logCount + 1) : frame;
   }
 
   /** A frame has only the end of long logs. If the sentence is about earlier entries, this one begins with them. */
@@ -385,7 +384,7 @@ export class ViewModelBuilder {
   /** The messages and lanes in the window of the space-time diagram. Includes messages that were sent before the window and arrive in it. */
   #fetchWindow(state: State, { branch, version, settings }: Frame) {
     const { window } = state.scene;
-    const { width } = state.size[drawerOf(state) === 'space-time' ? 'drawer' : 'space-time'];
+    const { width } = state.size[shownTabOf(state) === 'space-time' ? 'drawer' : 'space-time'];
     const { fromUs, toUs } = window;
     const hasArrows = areArrowsVisible(window, width, settings);
     const key = `${branch} ${version} ${fromUs} ${toUs} ${hasArrows}`;
@@ -455,19 +454,7 @@ export class ViewModelBuilder {
     return this.#reached;
   }
 
-  #compareBranch(state: State, { branch, seq, atUs }: Frame): BranchComparison | null {
-    const id = state.scene.overlay === 'branches' ? comparedBranch(state, this.session) : null;
-    if (id === null) return null;
-    const key = `${branch} ${seq} ${atUs} ${id}`;
-    const known = this.#comparison.branch;
-    if (key !== this.#comparison.key || (known !== null && isCatchingUp(known.frame, atUs))) {
-      this.#comparison = { key, branch: this.session.compareBranch(id, 1, 0) };
-      this.#scenario = null;
-    }
-    return this.#comparison.branch;
-  }
-
-  /** The scenario and the branches. Only commands change them, so while time runs they are fetched after an action of the reader. */
+  /** Only commands change the scenario, so while time runs it is fetched after an action of the reader. */
   #scenarioParts({ revision, scene: { playing } }: State): ScenarioParts {
     const mayHaveChanged = !playing || this.#schedule.followsAction;
     if (this.#scenario === null || (this.#scenario.revision !== revision && mayHaveChanged)) {
@@ -476,7 +463,6 @@ export class ViewModelBuilder {
         scenario: session.scenario(),
         text: session.text(),
         lastCommands: session.lastCommands(),
-        branches: session.branches(),
       };
       this.#scenario = { revision, parts };
     }
@@ -487,16 +473,8 @@ export class ViewModelBuilder {
 /** How far the visitor had watched a run before this session showed it, or before they went back in it. */
 function watchedUs(state: State, text: string): number {
   const { current } = state.history.present;
-  const seenUs = hasVariations(state) && current.text === text ? current.seenUs : 0;
+  const seenUs = isReadersRun(state) && current.text === text ? current.seenUs : 0;
   return Math.max(seenUs, state.scene.watchedUs ?? 0);
-}
-
-/** The branch of the session that stands for the compared variation. */
-export function comparedBranch(state: State, session: Session): number | null {
-  const { comparedWith } = state.branches;
-  if (!hasVariations(state)) return comparedWith;
-  const text = state.history.present.others.find(({ id }) => id === comparedWith)?.text;
-  return session.branches().find(({ id }) => session.branchText(id) === text)?.id ?? null;
 }
 
 /** The key of the operation that began last. Without one it is empty, and each server shows any of its values. */
@@ -514,6 +492,6 @@ function withLaterClients(frame: Frame, { script }: Scenario): Frame {
   return { ...frame, clients: Array.from({ length }, (_, i) => frame.clients[i] ?? idle(i)) };
 }
 
-/** Whether a compared branch is still being simulated up to the time `atUs`. */
+/** Whether a compared variation is still being simulated up to the time `atUs`. */
 export const isCatchingUp = (other: Frame, atUs: number): boolean =>
   other.atUs < atUs && !other.ended && !(other.live && other.limit !== null);

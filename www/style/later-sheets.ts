@@ -1,4 +1,4 @@
-// The styles of the workbench, of its panels and of the dialogs. Importing this file fills their sheets.
+// The styles of the drawer, the panels and the dialogs. Importing this file fills their sheets.
 
 import './bar-sheet.ts';
 import branches from './branches.css?inline';
@@ -24,7 +24,6 @@ import stageDetails from './stage-details.css?inline';
 import stagePanels from './stage-panels.css?inline';
 import toolbar from './toolbar.css?inline';
 import violations from './violations.css?inline';
-import workbench from './workbench.css?inline';
 
 const texts: Record<keyof typeof laterSheets, string> = {
   branches,
@@ -46,6 +45,5 @@ const texts: Record<keyof typeof laterSheets, string> = {
   stagePanels: compare + sequence + stagePanels,
   toolbar,
   violations,
-  workbench,
 };
 for (const [name, sheet] of Object.entries(laterSheets)) sheet.replaceSync(texts[name as keyof typeof texts]);

@@ -32,7 +32,6 @@ export const laterSheets = {
   stagePanels: new CSSStyleSheet(),
   toolbar: new CSSStyleSheet(),
   violations: new CSSStyleSheet(),
-  workbench: new CSSStyleSheet(),
 };
 
 /** The styles of *Ask the logs*. The view fills this sheet when it loads. */
@@ -67,7 +66,6 @@ const cache = new Map<string, CSSStyleSheet>();
 /** The page's style sheets. Between rules of the same specificity, the later sheet wins. */
 export const sheets: CSSStyleSheet[] = [
   sheetOf(arrangement),
-  laterSheets.workbench,
   sheetOf(tokens),
   sheetOf(terms),
   sheetOf(controls),

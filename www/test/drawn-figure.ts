@@ -42,7 +42,7 @@ export async function opened(tag: Element) {
       }),
     /** Plays until this time, or until playback stops or starts again. */
     async playTo(ms: number) {
-      for (let before = -1; page.scene().atUs > before; ) {
+      for (let before = -1; page.scene().atUs > before;) {
         before = page.scene().atUs;
         page.dispatch({ type: 'ticked', atUs: ms * 1000, restUs: page.view().narration?.restUs ?? null });
       }

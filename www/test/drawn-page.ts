@@ -59,7 +59,8 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     if (builder?.session !== app.session()) builder = new ViewModelBuilder(app.session());
     for (;;) {
       builder.invalidateAll();
-      const built = builder.build(app.state(), app.effects.run.undoable);
+      app.effects.run.followComparison();
+      const built = builder.build(app.state(), app.effects.run.compared);
       const { narration, branchComparison, frame } = built;
       if (!narration?.isReading && !(branchComparison && isCatchingUp(branchComparison.frame, frame.atUs)))
         return built;
@@ -70,7 +71,7 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
 
   /** Waits for downloads and for work that goes on in slices, and draws. */
   async function settle() {
-    for (let before = null; ; ) {
+    for (let before = null; ;) {
       before = app.state();
       await vi.dynamicImportSettled();
       const { scene, asking, phase, failure } = app.state();

@@ -170,7 +170,6 @@ export const aUi = (width: number, height: number, given: Partial<Ui> = {}): Ui 
     size: { cluster: size, logs: size, 'space-time': size, timeline: size },
     selection: null,
     atUs: 0,
-    flights: null,
     partitionChoice: null,
     site: null,
     gesture: null,
@@ -184,7 +183,7 @@ export const aUi = (width: number, height: number, given: Partial<Ui> = {}): Ui 
   };
 };
 
-/** The messages in flight of a frame, in the format of `Session.flights`. */
+/** The messages in flight of a frame, in the format of `Session.arrows`. */
 export const flightsOf = ({ messages, servers, clients }: Frame): Float64Array => {
   const lanes = [...servers, ...clients].map(({ id }) => id);
   const rows = messages.map((m) => [

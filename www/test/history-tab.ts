@@ -98,7 +98,7 @@ export class HistoryTab extends Tab {
   /** The rows of the list of moves, with their outcomes. */
   list(): string[] {
     const { session, state, effects } = this.shown;
-    const view = new ViewModelBuilder(session()).build(state(), effects.run.undoable);
+    const view = new ViewModelBuilder(session()).build(state(), effects.run.compared);
     const { journal } = wholeFlow(session(), view, this.moves);
     const list = new MoveList(journal, view.scenario, moveNotesOf(state()), {
       start: nameOfStart(view.scenario),

@@ -18,7 +18,7 @@ export function stage(text: string, atUs: number, onStep = () => {}) {
   const view = () => {
     if (builder.session !== page.session()) builder = new ViewModelBuilder(page.session());
     builder.invalidateAll();
-    return builder.build(page.state(), page.effects.run.undoable);
+    return builder.build(page.state(), page.effects.run.compared);
   };
   const sentence = () => {
     const { text, aside } = sentenceOf(view());

@@ -14,7 +14,7 @@ const FIRST_WINDOW_US = 4_000_000;
 /** The lanes of a range of time, from its end backwards, in windows so short that the engine leaves nothing out. */
 export function* lanesBackwards(session: SessionView, fromUs: number, toUs: number): Generator<Lanes> {
   let lengthUs = FIRST_WINDOW_US;
-  for (let endUs = toUs; endUs >= fromUs; ) {
+  for (let endUs = toUs; endUs >= fromUs;) {
     const startUs = Math.max(fromUs, endUs - lengthUs);
     const lanes = session.lanes(startUs, endUs);
     if (lanes.thinned && startUs < endUs) {

@@ -95,6 +95,7 @@ export const WHAT_IF_LABELS = {
   Cluster: '集群',
   'One server': '单个节点',
   Undo: '撤销',
+  Redo: '重做',
   Close: '关闭',
   Share: '分享',
   Edit: '编辑',

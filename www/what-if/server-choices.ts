@@ -4,28 +4,15 @@ import { settingValue } from '../engine/settings.ts';
 import { leaderOf, reachedBy } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import { type Move, serverSet } from '../moves/typed/kinds.ts';
-import { type Chooser, candidatesFor } from '../scenario/chooser.ts';
+import type { ServerQuestion } from '../moves/typed/menu.ts';
+import { candidatesFor } from '../scenario/chooser.ts';
 import { possibleActions } from '../scenario/possible-actions.ts';
 import type { WhatIfLabel } from '../translations/what-if.ts';
 import { blockedLinks, clientsFor, nextServer, operandsOf, SECOND_CLIENT, type Situation } from './offers.ts';
 
-export interface ServerChoice extends Chooser {
-  /** The button that opens it, and the question that it then asks. `subject` fills their `#`. */
+export interface ServerChoice extends ServerQuestion {
+  /** The button that opens it. `subject` fills its `#`. */
   readonly label: WhatIfLabel;
-  readonly question: WhatIfLabel;
-  readonly subject?: string;
-  /** Replaces the usual sentence below the question. */
-  readonly note?: WhatIfLabel;
-  /** The server whose menu has it. */
-  readonly server: string | null;
-  /** How many servers the reader has to choose. The default is `most`, or else 1. */
-  readonly least?: number;
-  /** Empty if the reader has to choose more servers, or others. */
-  movesFor(chosen: readonly string[]): Move[];
-  /** Whether one button makes the move with all candidates. */
-  readonly offersAll?: boolean;
-  /** Set if one click answers the question. The click then makes this move, or leads to this further choice. */
-  follow?(id: string): Move | ServerChoice;
 }
 
 export function serverChoicesFor(situation: Situation): ServerChoice[] {
@@ -36,14 +23,12 @@ export function serverChoicesFor(situation: Situation): ServerChoice[] {
     {
       label: 'Split…',
       question: 'Which servers are on one side?',
-      server: null,
       candidates: all,
       movesFor: (chosen) => splits(frame, chosen),
     },
     {
       label: 'Cut or delay a link…',
       question: 'Between which two servers?',
-      server: null,
       candidates: all,
       most: 2,
       movesFor: ([a, b]) => (a && b ? linkFaults(situation, a, b) : []),
@@ -55,7 +40,6 @@ export function serverChoicesFor(situation: Situation): ServerChoice[] {
     choices.push({
       label: 'Crash several servers…',
       question: 'Which servers crash?',
-      server: null,
       candidates: running,
       movesFor: endingWithSet('crashAll'),
     });
@@ -63,7 +47,6 @@ export function serverChoicesFor(situation: Situation): ServerChoice[] {
     choices.push({
       label: 'Restart several servers…',
       question: 'Which servers restart?',
-      server: null,
       candidates: stopped,
       movesFor: endingWithSet('restartAll'),
     });
@@ -72,7 +55,6 @@ export function serverChoicesFor(situation: Situation): ServerChoice[] {
     choices.push({
       label: 'Time out together…',
       question: 'Which servers time out together?',
-      server: null,
       candidates: electable,
       least: 2,
       movesFor: (chosen) => (chosen.length > 1 ? [['timeoutAll', serverSet(chosen)]] : []),
@@ -86,7 +68,7 @@ export function serverChoicesFor(situation: Situation): ServerChoice[] {
   ];
 }
 
-function endingWithSet(...start: Move): ServerChoice['movesFor'] {
+function endingWithSet(...start: Move): (chosen: readonly string[]) => Move[] {
   return (chosen) => (chosen.length > 0 ? [[...start, serverSet(chosen)]] : []);
 }
 
@@ -180,7 +162,6 @@ function secondReads(situation: Situation): ServerChoice[] {
       label: 'Read as a second client…',
       question: 'Which server does # ask?',
       subject: SECOND_CLIENT,
-      server: null,
       candidates,
       most: 1,
       movesFor: ([id]) => (id ? kinds.map((kind) => [kind, SECOND_CLIENT, key, id]) : []),
@@ -200,7 +181,6 @@ function replacements(frame: Frame): ServerChoice[] {
     {
       label: 'Replace a voter…',
       question: 'Which voter is replaced, by joint consensus?',
-      server: null,
       candidates: voters,
       most: 1,
       movesFor: ([old]) => (old ? kinds.map((kind) => [kind, old, successor, votersAfter(old)]) : []),

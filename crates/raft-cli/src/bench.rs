@@ -186,18 +186,15 @@ fn edits(session: &mut Session, minutes: u64, count: u64) {
     let mut worst = [0_f64; 3];
     for to in places(count, minutes) {
         session.seek(WorldTime(to));
-        let branch = session.branches().len();
-        let give = |session: &mut Session| session.command("crash S1").is_ok();
-        let steps: [&dyn Fn(&mut Session) -> bool; 3] = [&give, &|session| session.undo() == Ok(true), &give];
+        let mut edited = session.clone();
+        let give = |edited: &mut Session| assert!(edited.command("crash S1").is_ok());
+        let undo = |edited: &mut Session| edited.change_to(session.scenario().clone());
+        let steps: [&dyn Fn(&mut Session); 3] = [&give, &undo, &give];
         for (worst, step) in worst.iter_mut().zip(steps) {
             *worst = worst.max(milliseconds(|| {
-                assert!(step(session), "a command in the past is possible");
-                std::hint::black_box(session.frame(Index(1), 20));
+                step(&mut edited);
+                std::hint::black_box(edited.frame(Index(1), 20));
             }));
-        }
-        session.switch(0);
-        for added in session.branches().iter().skip(branch) {
-            session.remove(added.id).expect("it is not the first branch");
         }
     }
     for (what, worst) in ["command in the past", "undo", "the same command again"]

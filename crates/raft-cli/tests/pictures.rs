@@ -240,15 +240,24 @@ fn a_post_can_be_edited_and_drawn_again() {
 }
 
 #[test]
-fn a_post_can_have_any_usual_encoding() {
+fn a_post_that_is_not_in_utf_8_stays_untouched() {
     let folder = Folder::new("encoding");
     let utf_16: Vec<u8> = "\u{feff}Größe\n"
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    for bytes in ["Größe\n".as_bytes(), b"Gr\xf6\xdfe\n", &utf_16] {
+    write(folder.file("post.md"), "Größe\n").expect("a writable folder");
+    assert_eq!(folder.markdown(&["post.md", "--home", ""]), "Größe\n");
+    for bytes in [b"Gr\xf6\xdfe\n".as_slice(), &utf_16] {
         write(folder.file("post.md"), bytes).expect("a writable folder");
-        assert_eq!(folder.markdown(&["post.md", "--home", ""]), "Größe\n");
+        let output = raft(&folder.0, &["markdown", "post.md", "--home", ""]);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(
+            stderr(&output).contains("save it as UTF-8"),
+            "{}",
+            stderr(&output)
+        );
+        assert_eq!(std::fs::read(folder.file("post.md")).expect("the post"), bytes);
     }
 }
 

@@ -60,16 +60,12 @@ impl Cluster {
     }
 
     fn boot(&mut self, server: usize) {
+        // Cargo has no variable for the path of an example. It is in the directory of the profile, somewhere above this test.
         let test = env::current_exe().expect("this test is a file");
-        let program = test
-            .parent()
-            .and_then(|deps| deps.parent())
-            .expect("target/debug/deps/")
-            .join("examples/server");
-        assert!(
-            program.exists(),
-            "{program:?} is missing: cargo build --package raft-playground-core --example server"
-        );
+        let mut places = test.ancestors().map(|folder| folder.join("examples/server"));
+        let program = places
+            .find(|place| place.is_file())
+            .expect("the example is built: cargo build --package raft-playground-core --example server");
         let child = Command::new(program)
             .arg((server + 1).to_string())
             .arg(self.folder_of(server))

@@ -124,8 +124,8 @@ fn a_run_can_be_rewound_and_branched() {
     session.command("crash S1").expect("a command");
     session.to_end();
     assert_ne!(session.fingerprint(), fingerprint);
-    session.switch(0);
-    session.to_end();
+    session.change_to(scenario.clone());
+    session.seek(scenario.ends_at());
     assert_eq!(session.fingerprint(), fingerprint);
 }
 

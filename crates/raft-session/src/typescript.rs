@@ -4,7 +4,7 @@ use crate::analysis::Analysis;
 use crate::session::{EntryInspection, MessageInspection, TriedRead};
 use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
-    BranchComparison, BranchFrame, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
+    BranchComparison, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
 };
 use crate::view::outline::OutlineFrame;
 use crate::view::scenario::{ScenarioFrame, TimedCommand};
@@ -46,7 +46,6 @@ fn the_committed_types_are_up_to_date() {
     types.visit::<Lanes>();
     types.visit::<TimelineLanes>();
     types.visit::<ViolationContext>();
-    types.visit::<BranchFrame>();
     types.visit::<BranchComparison>();
     types.visit::<LinkFrame>();
     types.visit::<ParseErrorFrame>();

@@ -1,5 +1,6 @@
 //! Clients that are added while the cluster runs.
 
+use crate::undo::undo;
 use raft_scenario::Scenario;
 use raft_session::session::Session;
 use raft_trace::{Event, WorldTime};
@@ -29,6 +30,7 @@ fn a_command_adds_a_client_without_changing_the_past() {
     let mut session = Session::parse("raft 1;clients 0").expect("a scenario");
     session.play_to(WorldTime(1_000_000));
     let before = session.fingerprint();
+    let earlier = session.clone();
     session.command("clients 2\nC2 put x=1").expect("commands");
     session.play_to(WorldTime(2_000_000));
     assert!(session.holds("C2 ok"));
@@ -40,7 +42,7 @@ fn a_command_adds_a_client_without_changing_the_past() {
     assert_eq!((replay.fingerprint(), replay.state().clients.len()), (before, 0));
     assert!(replay.command("C2 put x=2").is_err(), "C2 does not exist yet");
 
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &earlier);
     assert_eq!(
         (session.fingerprint(), session.state().clients.len()),
         (before, 0)

@@ -1,5 +1,6 @@
 //! Servers that are added while the cluster runs.
 
+use crate::undo::undo;
 use raft_scenario::Scenario;
 use raft_session::session::Session;
 use raft_session::view::ARROW_FIELDS;
@@ -48,6 +49,7 @@ fn the_trace_has_the_whole_state_of_added_servers() {
 #[test]
 fn a_command_adds_a_server_without_changing_the_past() {
     let mut session = played("@500ms C1 put x=1", 1_000_000);
+    let earlier = session.clone();
     let before = session.fingerprint();
     session
         .command("servers 6\nlearner S6\n+500ms add S6")
@@ -63,7 +65,7 @@ fn a_command_adds_a_server_without_changing_the_past() {
     assert!(replay.command("crash S6").is_err(), "S6 does not exist yet");
     assert!(!replay.holds("term 0 on S6"));
 
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &earlier);
     assert_eq!(
         (session.fingerprint(), session.state().servers.len()),
         (before, 5)

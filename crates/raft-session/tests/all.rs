@@ -37,5 +37,6 @@ mod steering;
 mod steps;
 mod text_diagram;
 mod tried_read;
+mod undo;
 mod warnings;
 mod words;

@@ -1,5 +1,6 @@
 //! `note` puts words into the picture, and leaves the run as it is.
 
+use crate::undo::{last_given, undo};
 use raft_core::Duration;
 use raft_scenario::{Command, Scenario, ShownAnnotations};
 use raft_session::session::Session;
@@ -123,19 +124,20 @@ fn a_readers_command_ends_the_notes_and_undo_brings_them_back() {
                 session.play_to(at + Duration::millis(10));
             }
             session.seek(at);
+            let earlier = session.clone();
             session.command("crash S3").expect("a command");
             let mut shown = ShownAnnotations::default();
             for timed in &session.scenario().script {
                 shown.apply(timed.at, &timed.command);
             }
             assert_eq!(shown.notes, [], "{}", session.scenario());
-            assert_eq!(session.undoable().as_deref(), Some("crash S3"));
+            assert_eq!(last_given(&session), "crash S3");
             let mut again = open(&session.scenario().to_string());
             for one in [&mut session, &mut again] {
                 one.play_to(WorldTime(900_000));
             }
             assert_eq!(session.fingerprint(), again.fingerprint());
-            assert_eq!(session.undo(), Ok(true));
+            undo(&mut session, &earlier);
             assert_eq!(session.scenario(), open(&text).scenario());
         }
     }

@@ -1,5 +1,6 @@
 //! Captions end when a user changes the run, unless they have a condition.
 
+use crate::undo::{last_given, undo};
 use raft_core::Index;
 use raft_scenario::Scenario;
 use raft_session::session::Session;
@@ -34,14 +35,15 @@ fn said(session: &Session) -> (Option<String>, Option<bool>) {
 #[test]
 fn the_captions_end_when_the_user_changes_the_run() {
     let mut session = run_to(CAPTIONS, ms(300));
+    let earlier = session.clone();
     session.command("C1 put x=1").expect("a command");
     assert_eq!(said(&session), (Some(String::new()), None));
     session.play_to(ms(800));
     assert_eq!(said(&session).0.as_deref(), Some(""));
     let again = run_to(&session.scenario().to_string(), ms(800));
     assert_eq!(again.fingerprint(), session.fingerprint());
-    assert_eq!(session.undoable().as_deref(), Some("C1 put x=1"));
-    assert_eq!(session.undo(), Ok(true));
+    assert_eq!(last_given(&session), "C1 put x=1");
+    undo(&mut session, &earlier);
     session.play_to(ms(800));
     assert_eq!(said(&session).0.as_deref(), Some("Later."));
     assert_eq!(session.scenario(), run_to(CAPTIONS, ms(0)).scenario());
@@ -59,11 +61,12 @@ fn a_caption_with_a_condition_stays_and_says_whether_it_holds() {
 #[test]
 fn a_new_initial_setting_ends_all_captions_without_a_condition() {
     let mut session = run_to(CAPTIONS, ms(0));
+    let earlier = session.clone();
     session.command("set latency 20ms").expect("a setting");
     assert_eq!(said(&session).0.as_deref(), Some(""));
     session.play_to(ms(150));
     assert_eq!(said(&session).0.as_deref(), Some("S1 leads."));
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &earlier);
     assert_eq!(session.scenario(), run_to(CAPTIONS, ms(0)).scenario());
 }
 

@@ -1,5 +1,6 @@
 //! The figures of a run, as `raft run` and the page show them.
 
+use crate::undo::undo;
 use raft_scenario::Scenario;
 use raft_session::Run;
 use raft_session::session::Session;
@@ -111,11 +112,12 @@ fn the_figures_at_the_playhead_are_those_of_a_run_until_then() {
             session.seek(WorldTime(ms * 1000));
             compare(&session);
         }
+        let earlier = session.clone();
         session.command("crash S1").unwrap();
         compare(&session);
         session.play_to(WorldTime(4_000_000));
         compare(&session);
-        session.undo().unwrap();
+        undo(&mut session, &earlier);
         session.seek(WorldTime(4_000_000));
         compare(&session);
     }

@@ -1,5 +1,6 @@
 //! Settings that the user gives at time 0 become initial settings.
 
+use crate::undo::undo;
 use raft_core::Index;
 use raft_session::session::Session;
 use raft_trace::WorldTime;
@@ -64,7 +65,6 @@ fn a_later_setting_replaces_an_earlier_one_for_the_same_target() {
     ] {
         give(&mut session, line);
     }
-    assert_eq!(session.branches().len(), 1);
     assert_as_written(
         &mut session,
         "raft 1;seed 3;set latency S1->S2 80ms;set heartbeat 30ms;set latency 40ms;on one-vote;@0ms timeout S1;@300ms C1 put x=1",
@@ -72,41 +72,15 @@ fn a_later_setting_replaces_an_earlier_one_for_the_same_target() {
 }
 
 #[test]
-fn initial_settings_are_undone_one_by_one() {
-    let mut session = opened("raft 1;set heartbeat 40ms;@900ms end");
-    let first = text(&session);
-    give(&mut session, "set heartbeat 20ms");
-    let second = text(&session);
-    assert_eq!(second, text(&opened("raft 1;set heartbeat 20ms")));
-    give(&mut session, "set heartbeat 30ms\nset loss 1%");
-    assert_eq!(
-        session.undoable().as_deref(),
-        Some("set heartbeat 30ms; set loss 1%")
-    );
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(text(&session), second);
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!((text(&session), session.undo()), (first, Ok(false)));
-    assert_eq!(session.branches().len(), 1);
-}
-
-#[test]
-fn undoing_an_initial_setting_after_a_run_starts_a_branch() {
+fn an_initial_setting_can_be_undone_after_a_run() {
     let mut session = opened(PLAIN);
-    let first = text(&session);
+    let earlier = session.clone();
     give(&mut session, "set heartbeat 20ms");
     session.play_to(ms(500));
     give(&mut session, "crash S1");
-    let second = text(&session);
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!((text(&session), session.at()), (first, ms(0)));
+    undo(&mut session, &earlier);
+    assert_eq!((text(&session), session.at()), (text(&earlier), ms(0)));
     assert_as_written(&mut session, PLAIN);
-    let kept: Vec<u32> = session.branches().iter().map(|branch| branch.id).collect();
-    assert!(kept.iter().any(|branch| {
-        session.switch(*branch);
-        text(&session) == second
-    }));
 }
 
 #[test]
@@ -115,16 +89,15 @@ fn a_setting_at_time_0_after_a_run_starts_a_branch() {
     session.play_to(ms(800));
     let (old, fingerprint) = (text(&session), session.fingerprint());
     session.to_start();
-    give(&mut session, "set heartbeat 20ms");
-    give(&mut session, "set loss 2%");
-    assert_eq!(session.branches().len(), 2);
-    assert_eq!(session.branches()[1].command.as_deref(), Some("set loss 2%"));
+    let earlier = session.clone();
+    assert_eq!(session.command("set heartbeat 20ms"), Ok(true));
+    assert_eq!(session.command("set loss 2%"), Ok(false));
     assert_as_written(
         &mut session,
         "raft 1;seed 3;set heartbeat 20ms;set loss 2%;@0ms timeout S1",
     );
     session.seek(ms(0));
-    assert_eq!((session.undo(), session.undo()), (Ok(true), Ok(true)));
+    undo(&mut session, &earlier);
     assert_eq!(text(&session), old);
     session.seek(ms(800));
     assert_eq!(session.fingerprint(), fingerprint);

@@ -1,5 +1,6 @@
 //! Looking ahead: the future is known before the playhead reaches it, and a command replaces what nobody has seen.
 
+use crate::undo::undo;
 use raft_core::Index;
 use raft_session::session::Session;
 use raft_trace::{Seq, WorldTime};
@@ -47,8 +48,7 @@ fn a_look_ahead_ends_with_the_scenario() {
 #[test]
 fn a_command_replaces_a_future_that_nobody_has_seen() {
     let mut session = looking(ms(500), ms(2_000));
-    session.command("crash S3").expect("a command");
-    assert_eq!(session.branches().len(), 1, "no branch appears");
+    assert_eq!(session.command("crash S3"), Ok(false));
     assert_eq!((session.at(), session.known_until()), (ms(500), ms(500)));
     session.play_to(ms(2_000));
     assert!(
@@ -57,7 +57,7 @@ fn a_command_replaces_a_future_that_nobody_has_seen() {
     );
     assert!(session.scenario().to_string().contains("put y=2"));
     assert_eq!(session.fingerprint(), replay(&session, ms(2_000)).fingerprint());
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &looking(ms(500), ms(500)));
     assert_eq!(session.fingerprint(), looking(ms(500), ms(500)).fingerprint());
 }
 
@@ -77,37 +77,14 @@ fn a_command_before_the_furthest_position_starts_a_branch() {
     let mut session = looking(ms(500), ms(2_000));
     session.play_to(ms(1_200));
     session.seek(ms(700));
-    session.command("crash S3").expect("a command");
-    assert_eq!(session.branches().len(), 2);
-    session.switch(0);
-    session.to_end();
-    assert_eq!(session.at(), ms(2_000), "the old branch is complete");
-}
-
-#[test]
-fn branches_of_a_branch_stay_its_branches_when_its_future_is_replaced() {
-    let mut session = looking(ms(1_200), ms(2_000));
-    session.seek(ms(700));
-    session.command("crash S3").expect("a command");
-    session.switch(0);
-    session.seek(ms(1_200));
-    session.command("crash S2").expect("a command");
-    let tree: Vec<_> = session
-        .branches()
-        .into_iter()
-        .map(|branch| (branch.id, branch.parent, branch.current))
-        .collect();
-    assert_eq!(tree, [(1, Some(2), false), (2, None, true)]);
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(session.undo(), Ok(true), "the command on the other branch");
-    assert_eq!(session.at(), ms(700));
+    assert_eq!(session.command("crash S3"), Ok(true));
+    assert!(!session.scenario().to_string().contains("put y=2"));
 }
 
 #[test]
 fn a_setting_at_the_start_replaces_the_run_that_nobody_has_seen() {
     let mut session = looking(ms(0), ms(2_000));
-    session.command("set heartbeat 20ms").expect("a setting");
-    assert_eq!(session.branches().len(), 1);
+    assert_eq!(session.command("set heartbeat 20ms"), Ok(false));
     assert!(session.scenario().to_string().contains("\nset heartbeat 20ms"));
 }
 
@@ -118,8 +95,7 @@ fn a_command_after_a_pause_at_a_violation_starts_no_branch() {
     while session.look_ahead(ms(1_000), 10) {}
     session.play_until_violation(ms(900), Seq(0), u32::MAX);
     assert!(session.stopped_at_violation() && session.at() < ms(900));
-    session.command("crash S3").expect("a command");
-    assert_eq!(session.branches().len(), 1);
+    assert_eq!(session.command("crash S3"), Ok(false));
 }
 
 #[test]
@@ -135,5 +111,5 @@ fn scheduled_commands_give_the_run_of_their_text() {
     session.play_to(WorldTime(2_000_000));
     written.play_to(WorldTime(2_000_000));
     assert_eq!(session.fingerprint(), written.fingerprint());
-    assert_eq!(session.undoable(), None);
+    assert_eq!(session.last_commands().count(), 0);
 }

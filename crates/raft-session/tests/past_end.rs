@@ -1,5 +1,6 @@
 //! A cluster can keep running after the end of its scenario.
 
+use crate::undo::undo;
 use raft_session::session::Session;
 use raft_trace::WorldTime;
 
@@ -28,7 +29,7 @@ fn the_run_continues_as_without_an_end_until_the_playhead_goes_back() {
     let mut session = continued();
     assert_eq!(session.fingerprint(), run_to(ENDLESS, 900).fingerprint());
     assert_eq!(session.scenario(), ended().scenario());
-    assert_eq!((session.branches().len(), session.undoable()), (1, None));
+    assert_eq!(session.last_commands().count(), 0);
     session.seek(WorldTime(700_000));
     assert_eq!(session.fingerprint(), run_to(ENDLESS, 700).fingerprint());
     let moves: [fn(&mut Session); 3] = [
@@ -57,9 +58,8 @@ fn a_command_past_the_end_replays_and_can_be_undone() {
             session.fingerprint(),
             run_to(&session.scenario().to_string(), 2_000).fingerprint()
         );
-        session.switch(session.branches()[0].id);
         session.to_start();
-        assert_eq!(session.undo(), Ok(true));
+        undo(&mut session, &continued());
         assert_eq!(
             (session.at().0, session.scenario()),
             (900_000, ended().scenario())

@@ -1,5 +1,6 @@
 //! Sessions: every position shows what a new run shows there, no matter how the playhead got there.
 
+use crate::undo::{last_given, undo};
 use raft_core::Index;
 use raft_scenario::Scenario;
 use raft_session::session::{CommandError, Session};
@@ -206,11 +207,10 @@ fn time_passes_when_nothing_happens() {
     session.to_end();
     assert_eq!(session.at(), session.known_until());
     session.seek(ms(2_000));
-    session.command("restart S1").expect("a command");
     assert_eq!(
-        session.branches().len(),
-        1,
-        "the command drops no known event, so it needs no branch"
+        session.command("restart S1"),
+        Ok(false),
+        "it drops no known event"
     );
     assert_eq!((session.at(), session.known_until()), (ms(2_000), ms(2_000)));
 }
@@ -218,8 +218,7 @@ fn time_passes_when_nothing_happens() {
 #[test]
 fn a_command_at_the_end_of_the_known_history_extends_the_branch() {
     let mut session = run_to(STORY, ms(500));
-    session.command("crash S5").expect("a command");
-    assert_eq!(session.branches().len(), 1);
+    assert_eq!(session.command("crash S5"), Ok(false));
     assert!(!session.state().servers[4].up);
     session.play_to(ms(700));
     assert!(!session.state().servers[0].up, "the script continues");
@@ -228,49 +227,36 @@ fn a_command_at_the_end_of_the_known_history_extends_the_branch() {
 #[test]
 fn a_command_removes_the_end_of_the_scenario_until_it_is_undone() {
     let mut session = run_to("raft 1\n@100ms timeout S1\n@600ms end\n", ms(500));
+    let earlier = session.clone();
     session.command("crash S5").expect("a command");
     session.command("crash S4").expect("a command");
     assert!(!session.scenario().to_string().contains("end"));
     session.play_to(ms(900));
     assert_eq!(session.at(), ms(900));
-    for _ in 0..2 {
-        assert!(session.undo().expect("room for a branch"));
-    }
+    undo(&mut session, &earlier);
     session.play_to(ms(900));
     assert_eq!(session.at(), ms(600));
 }
 
 #[test]
-fn a_command_in_the_past_starts_a_branch_and_keeps_the_old_one() {
+fn a_command_in_the_past_drops_the_later_commands() {
     let mut session = run_to(STORY, ms(3_000));
-    let old = (session.fingerprint(), session.scenario().to_string());
+    let whole = session.clone();
     session.seek(ms(550));
-    let before = session.fingerprint();
-    session.command("crash S5").expect("a command");
-    assert_eq!(session.branches().len(), 2);
-    assert_eq!(session.branches()[1].command.as_deref(), Some("crash S5"));
+    assert_eq!(session.command("crash S5"), Ok(true));
     session.play_to(ms(5_000));
-    assert!(
-        session.state().servers[0].up,
-        "later commands stay on the old branch"
+    assert!(session.state().servers[0].up);
+    undo(&mut session, &whole);
+    assert_eq!(
+        (session.fingerprint(), session.scenario()),
+        (whole.fingerprint(), whole.scenario())
     );
-    let new = session.fingerprint();
-    session.seek(ms(549));
-    session.switch(0);
-    assert_eq!(session.at(), ms(549));
-    session.to_end();
-    assert_eq!((session.fingerprint(), session.scenario().to_string()), old);
-    session.seek(ms(550));
-    assert_eq!(session.fingerprint(), before);
-    session.switch(1);
-    session.to_end();
-    assert_eq!(session.fingerprint(), new);
-    assert_eq!(session.at(), ms(5_000));
 }
 
 #[test]
 fn the_text_of_every_branch_gives_the_same_run() {
     let mut session = run_to(STORY, ms(200));
+    let mut branches = Vec::new();
     for (step, line) in STEERING.iter().enumerate() {
         let n = step as u64;
         match n % 4 {
@@ -283,12 +269,15 @@ fn the_text_of_every_branch_gives_the_same_run() {
             }
             _ => {} // two commands at once
         }
-        session.command(line).expect(line);
+        let before = session.clone();
+        if session.command(line).expect(line) {
+            branches.push(before);
+        }
     }
     session.play_to(WorldTime(session.at().0 + 1_000_000));
-    assert!(session.branches().len() > 3);
-    for branch in 0..session.branches().len() as u32 {
-        session.switch(branch);
+    branches.push(session);
+    assert!(branches.len() > 3);
+    for (branch, mut session) in branches.into_iter().enumerate() {
         session.to_end();
         let again = run_to(&session.scenario().to_string(), session.at());
         assert_eq!(again.fingerprint(), session.fingerprint(), "branch {branch}");
@@ -327,8 +316,7 @@ fn a_command_after_the_end_starts_a_branch_without_an_end() {
     assert_eq!(session.at(), ms(6_000));
     let again = run_to(&session.scenario().to_string(), ms(6_000));
     assert_eq!(again.fingerprint(), session.fingerprint());
-    session.switch(0);
-    session.to_end();
+    undo(&mut session, &run_to(STORY, ms(3_000)));
     assert_eq!(session.fingerprint(), ended);
 }
 
@@ -376,20 +364,6 @@ fn a_branch_with_too_many_events_stops_with_a_sentence() {
 }
 
 #[test]
-fn a_session_has_at_most_100_branches() {
-    let mut session = run_to(STORY, ms(400));
-    for n in 1..100 {
-        session.seek(ms(399 - n));
-        session.command("C1 put a=b").expect("a command");
-    }
-    assert_eq!(session.branches().len(), 100);
-    session.seek(ms(150));
-    let before = session.scenario().clone();
-    assert!(matches!(session.command("heal"), Err(CommandError::Refused(_))));
-    assert_eq!((session.branches().len(), session.scenario()), (100, &before));
-}
-
-#[test]
 fn a_frame_lists_the_settings_in_force_and_their_values_at_the_start() {
     let text = "raft 1\nset pre-vote on\noff synced-ack\n@100ms on synced-ack\n@200ms off one-vote\n@200ms set pre-vote off\n@1s end";
     let in_force = |at| {
@@ -418,39 +392,24 @@ fn a_frame_lists_the_settings_in_force_and_their_values_at_the_start() {
 }
 
 #[test]
-fn undoing_the_first_command_of_a_branch_returns_to_its_parent() {
-    let mut session = run_to(STORY, ms(2_000));
-    session.seek(ms(700));
-    let before = seen(&session);
-    session.command("crash S5").expect("a command");
-    assert_eq!(session.undoable().as_deref(), Some("crash S5"));
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(seen(&session), before);
-    assert_eq!(frame(&session).branch, 0);
-    assert_eq!(session.branches().len(), 2, "the branch with the command stays");
-    assert_eq!(session.undo(), Ok(false));
-}
-
-#[test]
-fn undoing_a_command_that_extended_a_branch_gives_the_run_without_it() {
-    let mut session = run_to(STORY, ms(1_000));
-    session.command("crash S4").expect("a command");
-    session.play_to(ms(1_100));
-    session.command("crash S5").expect("a command");
-    session.play_to(ms(1_300));
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(session.at(), ms(1_100));
-    assert_eq!(session.undoable().as_deref(), Some("crash S4"));
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(session.at(), ms(1_000));
-    assert_eq!(seen(&session), seen(&run_to(STORY, ms(1_000))));
-    session.play_to(ms(3_000));
-    let fresh = run_to(STORY, ms(3_000));
-    assert_eq!(
-        seen(&session),
-        seen(&fresh),
-        "the commands of the scenario still happen"
-    );
+fn undoing_a_command_gives_the_run_without_it() {
+    for furthest in [700, 2_000] {
+        let mut session = run_to(STORY, ms(furthest));
+        session.seek(ms(700));
+        let earlier = session.clone();
+        session.command("crash S5").expect("a command");
+        session.play_to(ms(1_300));
+        let branch = session.branch();
+        undo(&mut session, &earlier);
+        assert_ne!(
+            session.branch(),
+            branch,
+            "the numbers of events mean other events now"
+        );
+        assert_eq!(seen(&session), seen(&earlier));
+        session.play_to(ms(3_000));
+        assert_eq!(seen(&session), seen(&run_to(STORY, ms(3_000))));
+    }
 }
 
 #[test]
@@ -459,23 +418,19 @@ fn repeating_an_undone_command_gives_the_same_run() {
     session.command("crash S4").expect("a command");
     session.play_to(ms(1_500));
     let first = session.fingerprint();
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &run_to(STORY, ms(1_000)));
     session.command("crash S4").expect("a command");
     session.play_to(ms(1_500));
     assert_eq!(session.fingerprint(), first);
 }
 
 #[test]
-fn commands_given_together_happen_and_are_undone_together() {
+fn commands_given_together_happen_together() {
     let mut session = run_to(STORY, ms(1_000));
-    let before = seen(&session);
     session
         .command("cut S1->S2\ncut S2->S1; crash S5")
         .expect("three commands");
-    assert_eq!(
-        session.undoable().as_deref(),
-        Some("cut S1->S2; cut S2->S1; crash S5")
-    );
+    assert_eq!(last_given(&session), "cut S1->S2; cut S2->S1; crash S5");
     let at = session.at();
     let script = &session.scenario().script;
     assert_eq!(
@@ -483,16 +438,8 @@ fn commands_given_together_happen_and_are_undone_together() {
         4,
         "the commands and the end of the caption: {script:?}"
     );
-    let (frame, branches) = (frame(&session), session.branches().len());
+    let frame = frame(&session);
     assert_eq!((frame.cuts.len(), frame.servers[4].up), (2, false));
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(seen(&session), before);
-    assert_eq!(
-        session.branches().len(),
-        branches + 1,
-        "one undo starts one branch"
-    );
-    assert_eq!(session.undo(), Ok(false));
 
     session.seek(ms(700));
     assert!(
@@ -500,12 +447,7 @@ fn commands_given_together_happen_and_are_undone_together() {
         "one invalid line refuses all lines"
     );
     assert!(session.command("end\nheal").is_err());
-    assert_eq!(session.undoable(), None);
-    session
-        .command("set heartbeat 20ms\nset loss 1%")
-        .expect("two commands in the past");
-    assert_eq!(session.undo(), Ok(true));
-    assert_eq!(session.at(), ms(700));
+    assert_eq!(last_given(&session), "cut S1->S2; cut S2->S1; crash S5");
 }
 
 /// The scenarios that switch a rule off.

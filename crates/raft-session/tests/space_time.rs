@@ -261,7 +261,7 @@ fn commits_have_their_server_and_time() {
 }
 
 #[test]
-fn rows_and_frames_have_the_same_messages_in_flight() {
+fn a_frame_marks_held_messages_and_copies() {
     let mut session = played(STORY, 200);
     for link in ["S1->S2", "S2->S3", "S3->S4", "S4->S5", "S5->S1"] {
         session
@@ -272,31 +272,6 @@ fn rows_and_frames_have_the_same_messages_in_flight() {
     for ms in 201..600 {
         session.play_to(WorldTime(ms * 1_000));
         let frame = session.frame(Index(1), 0);
-        let lane = |name: &str| {
-            let names = frame.servers.iter().map(|s| &s.id);
-            let mut names = names.chain(frame.clients.iter().map(|c| &c.id));
-            names.position(|id| id == name).expect("a lane") as f64
-        };
-        let expected = frame.messages.iter().map(|m| {
-            [
-                f64::from(m.seq.0),
-                f64::from(m.id.0),
-                lane(&m.from),
-                lane(&m.to),
-                f64::from(m.kind as u8)
-                    + if m.success == Some(false) { 100.0 } else { 0.0 }
-                    + if m.copy { 200.0 } else { 0.0 },
-                m.term.map_or(0.0, |term| term.0 as f64),
-                m.sent_us as f64,
-                m.arrives_us as f64,
-                m.held_us.map_or(-1.0, |since| since as f64),
-                f64::from(m.entries),
-            ]
-        });
-        assert_eq!(
-            session.messages_in_flight(),
-            expected.flatten().collect::<Vec<f64>>()
-        );
         held += frame.messages.iter().filter(|m| m.held_us.is_some()).count();
         let copies = session.state().in_flight.iter().filter(|m| m.original.is_some());
         assert!(
@@ -485,4 +460,26 @@ fn a_setting_of_one_disk_or_clock_is_marked_on_the_lane_of_its_server() {
             (MarkKind::Setting, None)
         ]
     );
+}
+
+#[test]
+fn the_arrows_until_a_time_are_those_of_a_run_that_has_got_no_further() {
+    let text = "raft 1;set loss 30%;set duplicate 20%;@0ms timeout S1;@100ms load C1 put every 20ms;@2s end";
+    let (whole, window) = (played(text, 2_000), WorldTime(1_000_000));
+    for ms in (100..1_000).step_by(7) {
+        let seen = whole.arrows_seen(WorldTime(0), window, WorldTime(ms * 1_000));
+        let known = played(text, ms).arrows(WorldTime(0), window);
+        // The engine knows of a loss when the message is sent, but it is drawn halfway.
+        let is_told = |row: &&[f64]| row[8] != 2.0 || row[7] <= (ms * 1_000) as f64;
+        assert_eq!(seen.len(), known.len(), "at {ms} ms");
+        for (seen, known) in seen.chunks(ARROW_FIELDS).zip(known.chunks(ARROW_FIELDS)) {
+            if is_told(&known) {
+                // A run learns only from its arrival that a reply belongs to a heartbeat.
+                assert_eq!(seen[4] % 400.0, known[4] % 400.0, "at {ms} ms");
+                assert_eq!((&seen[..4], &seen[5..]), (&known[..4], &known[5..]), "at {ms} ms");
+            } else {
+                assert!(seen[8] == 0.0 && seen[7] > known[7], "at {ms} ms: {seen:?}");
+            }
+        }
+    }
 }

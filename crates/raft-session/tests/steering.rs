@@ -1,5 +1,6 @@
 //! Random commands in random scenarios: the text of every branch gives the same run again.
 
+use crate::undo::undo;
 use raft_session::session::Session;
 use raft_sim::random_scenario;
 use raft_trace::WorldTime;
@@ -54,7 +55,7 @@ fn random_command(session: &Session, numbers: &mut Numbers) -> String {
 
 /// Moves the playhead in a random way.
 fn random_move(session: &mut Session, numbers: &mut Numbers) {
-    match numbers.below(7) {
+    match numbers.below(6) {
         0 => session.play_to(WorldTime(session.at().0 + numbers.below(300_000))),
         5 => {
             let until = WorldTime(session.known_until().0 + numbers.below(300_000));
@@ -67,11 +68,7 @@ fn random_move(session: &mut Session, numbers: &mut Numbers) {
         3 => (0..numbers.below(20)).for_each(|_| {
             session.step_forward();
         }),
-        4 => session.to_end(),
-        _ => {
-            let branches = session.branches().len() as u64;
-            session.switch(numbers.below(branches) as u32);
-        }
+        _ => session.to_end(),
     }
 }
 
@@ -88,9 +85,21 @@ fn the_text_of_every_branch_gives_the_same_run() {
         let mut numbers = Numbers(seed);
         let mut session = Session::open(random_scenario(seed));
         session.play_to(WorldTime(500_000));
+        let mut branches = Vec::new();
         for _ in 0..25 {
             random_move(&mut session, &mut numbers);
             let line = random_command(&session, &mut numbers);
+            branches.push(session.clone());
+            if numbers.below(7) == 0 {
+                let earlier = numbers.below(branches.len() as u64) as usize;
+                undo(&mut session, &branches[earlier]);
+                assert_eq!(
+                    replay(&session).fingerprint(),
+                    session.fingerprint(),
+                    "seed {seed}"
+                );
+                continue;
+            }
             session
                 .command(&line)
                 .unwrap_or_else(|error| panic!("{line}: {error}"));
@@ -101,8 +110,8 @@ fn the_text_of_every_branch_gives_the_same_run() {
                 session.at()
             );
         }
-        for branch in 0..session.branches().len() as u32 {
-            session.switch(branch);
+        branches.push(session);
+        for (branch, mut session) in branches.into_iter().enumerate() {
             session.to_end();
             let replay = replay(&session);
             assert_eq!(
@@ -134,16 +143,11 @@ fn drawn_times_stay_the_same_when_a_person_steers_the_run() {
         session.play_to(WorldTime(at * 1_000));
         session.command("C1 put x=1").expect("a command");
         session.play_to(WorldTime(3_000_000));
+        let first = session.clone();
         session.seek(WorldTime(at * 500));
         session.command("C1 put y=1").expect("a command");
         session.play_to(WorldTime(3_000_000));
-        for branch in session
-            .branches()
-            .iter()
-            .map(|branch| branch.id)
-            .collect::<Vec<_>>()
-        {
-            session.switch(branch);
+        for mut session in [first, session] {
             session.play_to(WorldTime(3_000_000));
             let mut replayed = Session::parse(&session.scenario().to_string()).expect("a scenario");
             replayed.play_to(WorldTime(3_000_000));

@@ -1,5 +1,6 @@
 //! Copies of a session, commands with a delay, and reads that are tried in a copy.
 
+use crate::undo::undo;
 use raft_session::session::{Session, TriedRead};
 use raft_trace::{Outcome, PacketKind, WorldTime};
 
@@ -30,6 +31,7 @@ fn a_copy_continues_as_a_branch_does_wherever_the_playhead_has_been() {
         let mut session = at(&text, furthest);
         session.seek(WorldTime(now * 1_000));
         let before = (session.scenario().to_string(), session.fingerprint());
+        let earlier = session.clone();
         let mut copy = session.copy().copy();
         let run = |session: &mut Session| {
             session
@@ -41,7 +43,7 @@ fn a_copy_continues_as_a_branch_does_wherever_the_playhead_has_been() {
         let of_copy = run(&mut copy);
         assert_eq!(run(&mut session), of_copy, "at {now} ms");
         assert_eq!(at(&of_copy.0, 4_000).fingerprint(), of_copy.1);
-        assert_eq!(session.undo(), Ok(true));
+        undo(&mut session, &earlier);
         assert_eq!((session.scenario().to_string(), session.fingerprint()), before);
     }
 }
@@ -50,6 +52,7 @@ fn a_copy_continues_as_a_branch_does_wherever_the_playhead_has_been() {
 fn a_delayed_command_takes_its_place_in_the_script_and_is_undone_with_the_others() {
     let text = "raft 1\n@150ms crash S1\n@900ms crash S2";
     let mut session = at(text, 100);
+    let earlier = session.clone();
     session
         .command("set heartbeat 20ms\n+80ms crash S3\ncrash S4")
         .expect("commands");
@@ -62,7 +65,7 @@ fn a_delayed_command_takes_its_place_in_the_script_and_is_undone_with_the_others
     assert_eq!(times, [100, 150, 180, 180, 900]);
     assert_eq!(session.at(), WorldTime(100_000));
     session.play_to(WorldTime(500_000));
-    assert_eq!(session.undo(), Ok(true));
+    undo(&mut session, &earlier);
     assert_eq!(session.scenario().to_string(), at(text, 0).scenario().to_string());
     for wrong in [
         "end\n+1ms heal",

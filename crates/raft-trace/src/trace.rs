@@ -227,18 +227,6 @@ impl Trace {
         self.tail.before + self.tail.bytes.len() as u64
     }
 
-    /// The size of the events that this trace and another one store only once, because they share their past.
-    #[must_use]
-    pub fn shared_bytes(&self, other: &Trace) -> u64 {
-        let is_shared = |chunk: &Arc<Chunk>| {
-            let theirs = other.full.get((chunk.start.seq.0 / CHUNK) as usize);
-            theirs.is_some_and(|theirs| Arc::ptr_eq(chunk, theirs))
-        };
-        // Two traces that differ once have no common chunk after that.
-        let first_own = self.full.get(self.full.partition_point(is_shared));
-        first_own.map_or(self.tail.before, |chunk| chunk.before)
-    }
-
     /// The memory that the trace takes, in bytes, including parts that it shares with clones.
     #[must_use]
     #[inline]

@@ -27,7 +27,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "import type { BranchComparison, BranchFrame, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, LeaderHistory, Outline, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead, WordedOperation } from '../generated/engine.ts';
+const TYPES: &str = "import type { BranchComparison, Command, Scenario, Setting, Value, Figures, Frame, ViolationContext, LinkFrame, Lanes, LeaderHistory, Outline, Procedure, ReadTable, TimelineLanes, TraceEvent, TriedRead, WordedOperation } from '../generated/engine.ts';
 import type { Analysis } from '../generated/analysis.ts';
 import type { DiskLogs, EntryFate, WriteFate } from '../generated/outlook.ts';";
 
@@ -69,8 +69,8 @@ pub fn link_of(text: &str) -> Result<String, JsValue> {
 
 /// The text of a file. Throws an error that says why the file cannot be read.
 #[wasm_bindgen(js_name = decodeFile)]
-pub fn decode_file(bytes: &[u8]) -> Result<String, JsError> {
-    raft_scenario::decode(bytes).map_err(|error| JsError::new(&error.to_string()))
+pub fn decode_file(bytes: &[u8]) -> Result<String, JsValue> {
+    raft_scenario::decode(bytes).map_err(plain_error)
 }
 
 /// The scenario in its canonical spelling, with its comments and in its order. Throws a `ParseErrorFrame`.

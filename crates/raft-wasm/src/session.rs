@@ -2,25 +2,17 @@
 
 use crate::STEPS_PER_CLOCK_CHECK;
 use crate::javascript::{
-    JsObject, frame_to_object, lines, malformed, now, parse_error, plain_error, runnable_scenario, time,
-    to_object,
+    frame_to_object, lines, now, parse_error, plain_error, runnable_scenario, time, to_object,
 };
 use raft_core::{Index, NodeId};
-use raft_scenario::limits;
 use raft_session::FiguresAtPlayhead;
-use raft_session::session::{CommandError, Fork, ForkRefusal};
-use raft_session::view::Object;
+use raft_session::session::{CommandError, ForkRefusal};
 use raft_session::view::scenario::{CommandFrame, ProcedureFrame, ScenarioFrame, SettingFrame};
-use raft_trace::{ClientId, OpId, Seq, WorldTime};
+use raft_trace::{ClientId, OpId, Seq};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = "
-/** How one of two branches started, as in its `BranchFrame`. `isChild`: it descends from the other one. */
-export interface Fork { forkUs: number; command: string; isUndo?: boolean; isChild?: boolean }";
-
-/// A simulated run with its history, its branches and a playhead. All times are whole microseconds of simulated time.
+/// A simulated run with its history and a playhead. All times are whole microseconds of simulated time.
 #[wasm_bindgen]
 pub struct Session(
     pub(crate) raft_session::session::Session,
@@ -104,17 +96,17 @@ impl Session {
     pub fn give(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "readonly Command[]")] commands: JsValue,
-    ) -> Result<(), JsValue> {
+    ) -> Result<bool, JsValue> {
         self.command(&lines(commands, self.0.scenario())?)
     }
 
     /// Like `give`, for commands that somebody has written: one per line, as in a scenario but without a time. A line can begin with a
-    /// delay, such as `+80ms`.
-    pub fn command(&mut self, lines: &str) -> Result<(), JsValue> {
+    /// delay, such as `+80ms`. Returns whether the rest of the script was dropped.
+    pub fn command(&mut self, lines: &str) -> Result<bool, JsValue> {
         self.0.command(lines).map_err(refusal)
     }
 
-    /// Adds commands to the script, at a time that is not simulated yet. `undo` does not know them. Throws like `give`.
+    /// Adds commands to the script, at a time that is not simulated yet. Throws like `give`.
     pub fn schedule(
         &mut self,
         at_us: f64,
@@ -129,7 +121,7 @@ impl Session {
     pub fn branch_with(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "readonly Command[]")] commands: JsValue,
-    ) -> Result<(), JsValue> {
+    ) -> Result<bool, JsValue> {
         let lines = lines(commands, self.0.scenario())?;
         self.0.branch_with(&lines).map_err(refusal)
     }
@@ -170,6 +162,13 @@ impl Session {
         Ok(self.0.reopen(runnable_scenario(text)?).into())
     }
 
+    /// Like `reopen`, but this session goes on with the other text.
+    #[wasm_bindgen(js_name = changeTo)]
+    pub fn change_to(&mut self, text: &str) -> Result<(), JsValue> {
+        self.0.change_to(runnable_scenario(text)?);
+        Ok(())
+    }
+
     /// What becomes of the read with which these commands end, if `branchWith` is given them. The session does not change. Throws as
     /// `give` does.
     #[wasm_bindgen(js_name = tryRead, unchecked_return_type = "TriedRead")]
@@ -181,20 +180,10 @@ impl Session {
         Ok(to_object(&self.0.try_read(&lines).map_err(refusal)?))
     }
 
-    /// Removes the last command of the user. Returns false if there is none. Throws an `Error` if that is not possible at this moment.
-    pub fn undo(&mut self) -> Result<bool, JsValue> {
-        self.0.undo().map_err(plain_error)
-    }
-
-    /// The commands that `undo` would remove.
+    /// The commands that were given last.
     #[wasm_bindgen(js_name = lastCommands, unchecked_return_type = "Command[]")]
     pub fn last_commands(&self) -> JsValue {
         to_object(&self.0.last_commands().map(CommandFrame::from).collect::<Vec<_>>())
-    }
-
-    /// The same commands as text, to show them.
-    pub fn undoable(&self) -> Option<String> {
-        self.0.undoable()
     }
 
     /// The commands that wait for the cluster at the playhead. This repeats part of the run, so do not call it in every frame.
@@ -258,7 +247,7 @@ impl Session {
 
     /// The number of the current branch.
     pub fn branch(&self) -> u32 {
-        self.0.current_id()
+        self.0.branch()
     }
 
     /// Whether a server leads at the playhead.
@@ -318,15 +307,10 @@ impl Session {
     /// The messages in flight at any moment between two times, as rows of ten numbers: number of the event that sent it, message number,
     /// sender's lane, receiver's lane (servers from 0, then clients), kind (position in `MESSAGES`; plus 100 if the reply rejects the
     /// request; plus 200 for a duplicate; plus 400 for a heartbeat), term or 0, times of sending and arrival (µs), fate (0 in flight,
-    /// 1 delivered, 2 lost half way, 3 lost on arrival), number of entries.
-    pub fn arrows(&self, from_us: f64, to_us: f64) -> Vec<f64> {
-        self.0.arrows(time(from_us), time(to_us))
-    }
-
-    /// The messages in flight at the playhead, as the same rows. Instead of the fate they have the time since when a message is held (µs),
-    /// or -1.
-    pub fn flights(&self) -> Vec<f64> {
-        self.0.messages_in_flight()
+    /// 1 delivered, 2 lost half way, 3 lost on arrival), number of entries. With `seen_us`, nothing after that time is known.
+    pub fn arrows(&self, from_us: f64, to_us: f64, seen_us: Option<f64>) -> Vec<f64> {
+        self.0
+            .arrows_seen(time(from_us), time(to_us), time(seen_us.unwrap_or(f64::MAX)))
     }
 
     /// What servers, clients and the scenario's author did between two times.
@@ -370,63 +354,18 @@ impl Session {
         to_object(&self.0.violation_context(Seq(seq)))
     }
 
-    /// All branches, ordered by number.
-    #[wasm_bindgen(unchecked_return_type = "BranchFrame[]")]
-    pub fn branches(&self) -> JsValue {
-        to_object(&self.0.branches())
+    /// The state of another variation at the playhead's time, or at the time that one call can reach.
+    #[wasm_bindgen(unchecked_return_type = "BranchComparison")]
+    pub fn compare(&self, other: &mut Session) -> JsValue {
+        to_object(&self.0.compare(&mut other.0, 10 * STEPS_PER_CLOCK_CHECK))
     }
 
-    /// A branch as scenario text, in canonical form. Throws an `Error` if there is no such branch.
-    #[wasm_bindgen(js_name = branchText)]
-    pub fn branch_text(&self, id: u32) -> Result<String, JsValue> {
-        Ok(self.0.branch_scenario(id).ok_or_else(malformed)?.to_string())
-    }
-
-    /// Restores a second branch beside the only one, and returns its number. `own` and `other` say how the current branch and the added
-    /// one started; `null` stands for the main branch. Throws a `ParseErrorFrame`, or an `Error` if the text has another cluster or seed.
-    #[wasm_bindgen(js_name = addBranch)]
-    pub fn add_branch(
-        &mut self,
-        text: &str,
-        #[wasm_bindgen(unchecked_param_type = "Fork | null")] own: JsValue,
-        #[wasm_bindgen(unchecked_param_type = "Fork | null")] other: JsValue,
-    ) -> Result<u32, JsValue> {
-        let (own, other) = (fork(&JsObject(own)), fork(&JsObject(other)));
-        self.0
-            .add_branch(runnable_scenario(text)?, own, other)
-            .map_err(refusal)
-    }
-
-    /// Switches to another branch. The playhead keeps its time if the branch is known that far.
-    #[wasm_bindgen(js_name = switchBranch)]
-    pub fn switch_branch(&mut self, id: u32) {
-        self.0.switch(id);
-    }
-
-    /// Removes a branch, but not the branches that started from it. Throws an `Error` for the first branch.
-    #[wasm_bindgen(js_name = removeBranch)]
-    pub fn remove_branch(&mut self, id: u32) -> Result<(), JsValue> {
-        self.0.remove(id).map_err(plain_error)
-    }
-
-    /// The state of another branch at the playhead's time, or at the time that one call can reach. Logs are as in `frame`. Returns `null`
-    /// if there is no such branch or it has too many events.
-    #[wasm_bindgen(js_name = compareBranch, unchecked_return_type = "BranchComparison | null")]
-    pub fn compare_branch(&mut self, id: u32, log_from: u32, log_count: u32) -> JsValue {
-        let most_steps = 10 * STEPS_PER_CLOCK_CHECK;
-        to_object(
-            &self
-                .0
-                .compare_branch(id, Index(log_from.into()), log_count, most_steps),
-        )
-    }
-
-    /// The current branch as scenario text, in canonical form.
+    /// The scenario as text, in canonical form.
     pub fn text(&self) -> String {
         self.0.scenario().to_string()
     }
 
-    /// The scenario of the current branch. Returns the same object until the scenario changes.
+    /// The scenario. Returns the same object until the scenario changes.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
     pub fn scenario(&mut self) -> JsValue {
         let text = self.text();
@@ -441,15 +380,6 @@ impl From<raft_session::session::Session> for Session {
     fn from(session: raft_session::session::Session) -> Session {
         Session(session, FiguresAtPlayhead::default(), Default::default())
     }
-}
-
-fn fork(it: &JsObject) -> Option<Fork> {
-    Some(Fork {
-        at: WorldTime(it.time("forkUs")?.0.min(limits::TIME.end().0)),
-        command: it.text("command")?,
-        is_undo: it.get("isUndo").is_true(),
-        is_child: it.get("isChild").is_true(),
-    })
 }
 
 /// Why a command was not carried out, as a `ParseErrorFrame` or an `Error`.

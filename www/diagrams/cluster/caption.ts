@@ -6,7 +6,6 @@ import { isPartitioned } from '../../explain/quorum.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { translated } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
-import { FATE_COLUMN, ROW_LENGTH } from '../message-rows.ts';
 import { textWidth } from '../text-size.ts';
 import { newestTerm, termClass, type Ui } from '../types.ts';
 import type { ClusterLayout } from './layout.ts';
@@ -34,15 +33,14 @@ export function caption(
 }
 
 /** Whether a message is held, and whether there are copies. Copies come and go, so a setting that allows them is enough. */
-const activeMarks = ({ messages, settings }: Frame, flights: Ui['flights']): boolean[] => [
-  messages.some(({ heldUs }) => heldUs !== null) ||
-    (flights?.some((value, i) => i % ROW_LENGTH === FATE_COLUMN && value >= 0) ?? false),
+const activeMarks = ({ messages, settings }: Frame): boolean[] => [
+  messages.some(({ heldUs }) => heldUs !== null),
   messages.some(({ copy }) => copy) || settingValue(settings, 'duplicate') > 0,
 ];
 
 const legend = (frame: Frame, ui: Ui, x: number, y: number): TemplateResult => {
   const newest = newestTerm(frame);
-  const all = legendOf(frame.protocol, ...activeMarks(frame, ui.flights)).map(({ shape, text }) => ({
+  const all = legendOf(frame.protocol, ...activeMarks(frame)).map(({ shape, text }) => ({
     shape,
     text: translated(ui, text),
   }));

@@ -30,13 +30,7 @@ import { links } from './links.ts';
 import { cutMarks, healButton } from './marks.ts';
 import { FADE_US, lostMessage, message } from './message.ts';
 import { pathOf } from './message-paths.ts';
-import {
-  clickMessage,
-  type MessagePosition,
-  pressMessage,
-  recordPositions,
-  releaseMessage,
-} from './message-picking.ts';
+import { clickMessage, pressMessage, recordPositions, releaseMessage } from './message-picking.ts';
 import { placeMessages, type Traffic } from './message-places.ts';
 import { isCut } from './partition-sides.ts';
 import type { Scene } from './scene.ts';
@@ -69,19 +63,12 @@ function sceneOf(whole: Frame, ui: Ui, dispatch: Scene['dispatch']): Scene {
 export const crowdedLabels = (whole: Frame, ui: Ui): number =>
   letteringOf(sceneOf(whole, ui, () => {})).layers.reduce((sum, { flaws = 0 }) => sum + flaws, 0);
 
-/** Draws `ui.flights`, which only the workbench has. */
-interface FlightLayer {
-  draw(layout: ClusterLayout): TemplateResult;
-  positions(layout: ClusterLayout, atUs: number): MessagePosition[];
-}
-
 /** `backdrop` lies on the islands, behind everything else. */
 export const clusterDiagram = (
   whole: Frame,
   ui: Ui,
   dispatch: Dispatch,
   backdrop?: unknown,
-  flights: FlightLayer | null = null,
 ): TemplateResult => {
   const scene = sceneOf(whole, ui, dispatch);
   const { frame, layout } = scene;
@@ -91,11 +78,10 @@ export const clusterDiagram = (
     ...lettering().layers.flatMap(({ shafts = [] }) => shafts),
   ]);
   const trafficAt = (atUs: number) => placeMessages(scene, taken(), atUs);
-  const positionsAt = (atUs: number) => () =>
-    flights ? flights.positions(layout, atUs) : trafficAt(atUs).messages;
+  const positionsAt = (atUs: number) => () => trafficAt(atUs).messages;
   const listeners = pointerListeners(scene);
   const { width, height } = ui.size.cluster;
-  // In the workbench, messages move in every rendering. Everything else changes only with a new frame.
+  // Messages move between renderings. Everything else changes only with a new frame.
   const inputs = [
     frame,
     layout,
@@ -107,14 +93,12 @@ export const clusterDiagram = (
     ui.highlight,
     ui.spotlight,
     ui.motion,
-    flights === null,
   ];
   return svg`<svg class=${classes('picture cluster', ui.isEnlarged && 'enlarged', ui.partitionChoice && 'choosing-sides', ui.gesture && (ui.gesture.type === 'loop' ? 'gesturing' : 'dragging'))} width=${width} height=${height} viewBox="0 0 ${layout.size.width} ${layout.size.height}"
       role="group" aria-label=${t('Cluster')} @pointerdown=${listeners.down} @pointermove=${listeners.move} @pointerup=${listeners.up} @pointercancel=${listeners.cancel} @touchmove=${listeners.hold}
-      .positions=${moving(ui, (atUs) => recordPositions(flights || ui.motion ? positionsAt(atUs) : null))}
+      .positions=${moving(ui, (atUs) => recordPositions(ui.motion ? positionsAt(atUs) : null))}
       @click=${{ handleEvent: listeners.click, capture: true }} .glides=${glide(ui.glides ? (ui.spotlight?.quorums ? layout.arrangement : arrangementOf(zonesOf(whole))) : null, ui.gesture?.type === 'line')} >
     ${guard(inputs, () => belowMessages(scene, lettering(), backdrop))}
-    ${flights ? flights.draw(layout) : nothing}
     ${guard(inputs, () => moving(ui, (atUs) => drawTraffic(scene, trafficAt(atUs), atUs), frame.atUs))}
     ${guard(inputs, () => aboveMessages(scene))}
   </svg>`;
@@ -173,7 +157,7 @@ function drawTraffic(scene: Scene, { messages, texts }: Traffic, atUs: number): 
   )}
     ${violationMarks(frame, layout, ui, messages)}
     ${repeat(
-      ui.flights ? [] : messages,
+      messages,
       (placed) => placed.message.id,
       (placed) => message(placed, ui, dispatch),
     )}`;

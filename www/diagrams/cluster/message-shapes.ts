@@ -73,7 +73,7 @@ const PARTS = 'tail,glyph answer,glyph,glyph answer,sign,sign no,sign on-solid,h
 /** An empty path for each part. */
 export const noParts = (): string[] => PARTS.map(() => '');
 
-/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. `fate` is as in `Session.flights`. */
+/** Adds a message at a place to the paths: its shape, sign and marks, but not its tail. */
 export const addParts = (parts: string[], m: Marks, shape: Glyph, x: number, y: number): void => {
   const at = `M${x} ${y}`;
   if (m.copy) parts[1] += at + COPY_OFFSET + shape.body;

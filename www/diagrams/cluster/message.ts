@@ -1,4 +1,4 @@
-// Draws a message in flight on the stage, or in the paused workbench. Its shape shows the kind, its colour the term, its tail the
+// Draws a message in flight on the stage, or in an exported view. Its shape shows the kind, its colour the term, its tail the
 // direction.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';

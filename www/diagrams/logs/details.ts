@@ -1,4 +1,4 @@
-// The layers that the workbench and the lessons add to the logs. The first visit does not load them.
+// The layers that the drawer and the lessons add to the logs. The first visit does not load them.
 
 import { nothing, svg } from 'lit-html';
 import { clamp, round } from '../geometry.ts';

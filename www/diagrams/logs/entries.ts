@@ -1,6 +1,6 @@
 // The layer that every view of a run has: entries and snapshots.
 
-import { noChange, nothing, svg, type TemplateResult } from 'lit-html';
+import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { isInitialEntry } from '../../explain/operation.ts';
@@ -40,19 +40,13 @@ import { GAP, type LogLayer, type LogsView } from './rows.ts';
 
 export const ENTRIES: LogLayer = {
   draw(s, view) {
-    const { grid, ui } = view;
+    const { grid } = view;
     const shown = s.log.filter(({ index }) => isInView(index, grid));
-    // Each entry keeps its element while it scrolls. During playback elements are bound to columns instead, and a column
-    // without an entry keeps its hidden content, because creating elements is the most expensive step.
-    const isByColumn = grid.scrolls && ui.flights !== null && !isSelectedRow(s, ui);
-    const cells = isByColumn ? columns(grid).map((_, i) => shown[i]) : shown;
-    const keyOf = (cell: LogCell | undefined, i: number): number =>
-      ui.flights || !cell ? i : cell.index % (grid.count + 1);
+    // Each entry keeps its element while it scrolls.
     return svg`${grid.scrolls ? svg`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : nothing}${snapshotBlock(s, view)}${repeat(
-      cells,
-      keyOf,
-      (cell) =>
-        svg`<g aria-hidden=${cell ? nothing : true} transform=${translate(cell ? cellAt(cell.index, grid) : { x: -999, y: 0 })}>${cell ? entry(cell, s, view) : noChange}</g>`,
+      shown,
+      ({ index }) => index % (grid.count + 1),
+      (cell) => svg`<g transform=${translate(cellAt(cell.index, grid))}>${entry(cell, s, view)}</g>`,
     )}`;
   },
   legend: ({ protocol }) => [
@@ -169,7 +163,7 @@ function entry(cell: LogCell, s: ServerFrame, view: LogsView): unknown {
   });
 }
 
-/** The places without an entry, as one path. They show how far the workbench's logs have scrolled. */
+/** The places without an entry, as one path. They show how far the drawer's logs have scrolled. */
 function emptyPlaces({ snapshot }: ServerFrame, cells: readonly LogCell[], grid: LogGrid): string {
   const r = 4;
   const [width, side] = [round(grid.cell.width - 2 * r), round(grid.cell.height - 2 * r)];

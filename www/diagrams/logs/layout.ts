@@ -26,8 +26,8 @@ const columnsOf = (width: number, column: number): number =>
 
 export const logColumns: LogColumns = (width) => columnsOf(width, MIN_COLUMN_WIDTH);
 
-/** How many columns the workbench shows. High rows allow more of them. */
-export const workbenchColumns = ({ width, height }: Size, servers: number): number =>
+/** How many columns the drawer shows. High rows allow more of them. */
+export const detailedColumns = ({ width, height }: Size, servers: number): number =>
   columnsOf(width, rowsIn(height, servers).cellHeight >= STACKED_CELL ? MIN_STACKED_WIDTH : MIN_COLUMN_WIDTH);
 
 /** The rows of the logs that scroll. If space is short, readable rows matter more than the legend. */

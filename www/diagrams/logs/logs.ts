@@ -1,4 +1,4 @@
-// The logs of the workbench, the judge and the exports: a grid that scrolls. Only the visible entries are requested and drawn.
+// The logs of the drawer, the judge and the exports: a grid that scrolls. Only the visible entries are requested and drawn.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';

@@ -1,4 +1,4 @@
-// The overview above the logs of the workbench, and the switch beside it. Both scroll the logs.
+// The overview above the logs of the drawer, and the switch beside it. Both scroll the logs.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';

@@ -1,4 +1,4 @@
-// Lets the user scroll the logs of a stage, by whole columns: with the counters of the entries that are left out, and as in the workbench.
+// Lets the user scroll the logs of a stage, by whole columns: with the counters of the entries that are left out, and as in the drawer.
 
 import { nothing, svg } from 'lit-html';
 import { t } from '../../translations/t.ts';

@@ -41,7 +41,7 @@ export const drawOperations = (bars: readonly Bar[], ui: Ui, dispatch: Dispatch)
   return svg`${sortedByLook(narrow).map(([outcome, d]) => svg`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
     ${repeat(
       wide,
-      ({ op }, i) => (ui.flights ? i : op.op), // during playback, elements are reused by position
+      ({ op }) => op.op,
       (bar) => drawBar(bar, ui, dispatch),
     )}`;
 };

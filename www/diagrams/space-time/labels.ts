@@ -52,36 +52,17 @@ const LEAST_COMMENT_WIDTH = 90;
 
 const isMajor = ({ mark }: PlacedSign): boolean => MAJOR.includes(mark.kind);
 
-/** The choices of the previous drawing, by event. `null` if there was no room. */
-let previous = { scale: '', choices: new Map<string, Choice | null>() };
-
-/**
- * While the run plays, a label keeps its place for as long as that is free. So labels do not jump as messages arrive, and the search runs
- * only for new events.
- */
-export function placeLabels(signs: readonly PlacedSign[], around: Surroundings, isPlaying: boolean) {
-  const { scale, pitch } = around.layout;
-  const key = `${scale.toUs - scale.fromUs} ${scale.right} ${pitch}`;
-  const known = isPlaying && previous.scale === key ? previous.choices : null;
-  const choices = new Map<string, Choice | null>();
+export function placeLabels(signs: readonly PlacedSign[], around: Surroundings): MarkLabel[] {
   const solids = [...around.solids];
   const room = { ...around, solids };
   const labels: MarkLabel[] = [];
   for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
-    const name = `${sign.mark.seq} ${sign.mark.text}`;
-    let choice = known?.get(name);
-    const former = choice && boxOf(sign, choice, room.layout);
-    // A label that leaves the window does not come back on the other side of its sign.
-    if (former && !isFree(former, room)) choice = former.x < scale.left ? null : undefined;
-    if (choice === undefined) choice = bestChoice(sign, room);
-    // An event that enters from the right has more room later.
-    if (choice || sign.x < scale.right - textWidth(sign.mark.text, FONT_SIZE)) choices.set(name, choice);
+    const choice = bestChoice(sign, room);
     if (!choice) continue;
     const box = boxOf(sign, choice, room.layout);
     labels.push({ sign, box, text: choice.text, isLeft: choice.isLeft });
     solids.push({ ...box, x: box.x - 4, width: box.width + 8 });
   }
-  previous = { scale: key, choices };
   return labels;
 }
 

@@ -53,9 +53,8 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   const partitions = partitionsOf(data, layout);
   const edges = partitions.flatMap(({ box }) => sidesOf(box));
   const solids = [...discs, ...fixed, ...commits, ...edges, ...[...bands, ...writes].map(({ box }) => box)];
-  const isPlaying = ui.flights !== null;
   const told = signs.filter(({ mark }) => mark.atUs <= toldUs);
-  const labels = placeLabels(needingLabels(told, inBands, isPlaying), { layout, arrows, solids }, isPlaying);
+  const labels = placeLabels(needingLabels(told, inBands), { layout, arrows, solids });
   const ofBars = bars.flatMap(({ label }) => label ?? []);
   /** Lines that are drawn before the bars pass behind them, so they need no gap there. */
   const texts = [...fixed, ...[...labels, ...ofBars.filter((one) => one.isBeside)].map(({ box }) => box)];
@@ -78,7 +77,7 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   };
 }
 
-function needingLabels(signs: readonly PlacedSign[], inBands: readonly BandLabel[], isPlaying: boolean) {
+function needingLabels(signs: readonly PlacedSign[], inBands: readonly BandLabel[]) {
   const configurations = new Set<string>();
   return signs.filter(({ mark, lane }) => {
     // A configuration is named only where the first server adopts it.
@@ -87,8 +86,7 @@ function needingLabels(signs: readonly PlacedSign[], inBands: readonly BandLabel
       configurations.add(mark.text);
     }
     if (!BEGIN_BANDS.includes(mark.kind)) return mark.text !== '';
-    // While the run plays, a new band is about to be long enough for its text.
-    return !isPlaying && !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
+    return !inBands.some(({ band }) => band.lane === lane && band.span.fromUs === mark.atUs);
   });
 }
 

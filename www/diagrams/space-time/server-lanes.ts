@@ -85,5 +85,5 @@ export const drawMarks = (data: SpaceTimeData, plan: Plan, ui: Ui, dispatch: Dis
       <title>${mark.text}</title>
     </g>`;
   };
-  return svg`${repeat(plan.signs, ({ mark }, i) => (ui.flights ? i : mark.seq), draw)}`;
+  return svg`${repeat(plan.signs, ({ mark }) => mark.seq, draw)}`;
 };

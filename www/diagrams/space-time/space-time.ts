@@ -60,7 +60,6 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     frame.endUs,
     frame.clients.length,
     toldUs,
-    ui.flights === null,
   ];
   const plan = plans(summary.lanes, inputs, () => {
     const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));

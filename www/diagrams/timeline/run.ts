@@ -1,4 +1,4 @@
-// Draws the timeline below the stage and the workbench: who led, who timed out, and for how long nobody led.
+// Draws the timeline below the stage: who led, who timed out, and for how long nobody led.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { lengthText } from '../../explain/format.ts';

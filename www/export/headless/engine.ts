@@ -41,7 +41,6 @@ function sessionWith(id: number): OwnSession {
     text: () => ask('text'),
     fingerprint: () => ask('fingerprint'),
     frame: (logFrom, logCount) => ask('frame', logFrom, logCount),
-    flights: () => new Float64Array(ask('flights')),
     arrows: (fromUs, toUs) => new Float64Array(ask('arrows', fromUs, toUs)),
     lanes: (...args) => ask('lanes', ...args),
     timelineLanes: (fromUs, toUs, withTimers) => ask('timelineLanes', fromUs, toUs, Number(withTimers)),

@@ -3,7 +3,7 @@
 
 import { stageAnnotator } from '../../diagrams/annotations/annotator.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { firstIndexAtEnd, workbenchColumns } from '../../diagrams/logs/layout.ts';
+import { detailedColumns, firstIndexAtEnd } from '../../diagrams/logs/layout.ts';
 import { areArrowsVisible } from '../../diagrams/message-rows.ts';
 import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { type Size, type Ui, UNTOUCHED } from '../../diagrams/types.ts';
@@ -119,7 +119,7 @@ function dataOf(
   size: Ui['size'],
   { selection = null, logFrom = null }: StatedScene,
 ): Omit<PictureData, 'reads'> {
-  const logCount = workbenchColumns(size.logs, drawnCount(session.frame(0, 1)));
+  const logCount = detailedColumns(size.logs, drawnCount(session.frame(0, 1)));
   const frame = session.frame(logFrom ?? 0, logCount + 1);
   const hasArrows = areArrowsVisible(window, size['space-time'].width, frame.settings);
   const violation = violationAt(frame);

@@ -19,6 +19,7 @@ import { clauseOf, type Move, printed } from '../typed/kinds.ts';
 import { commandsFor } from '../typed/to-commands.ts';
 import { VERBS, type Verb } from '../verbs.ts';
 import { joined, type ListLabel, length, listed, named, phrase } from './phrases.ts';
+import { leadersStep, moveOfStep } from './step-heading.ts';
 
 /** The cluster just before a move. */
 export interface Situation {
@@ -58,8 +59,13 @@ export function headingOf({ commands, typed }: RunMove, situation: Situation): P
   if (move) return typedHeading(move, situation);
   return joined(
     '#; #',
-    typed.steps.map(({ text }) => printed(text)),
+    typed.steps.map(({ text }) => stepHeading(text.replace(/^try /, ''), situation)),
   );
+}
+
+function stepHeading(step: string, situation: Situation): Phrase {
+  const move = moveOfStep(step) ?? moveOfStep(`C1 ${step}`);
+  return move ? typedHeading(move, situation) : (leadersStep(step) ?? printed(step));
 }
 
 /** A move that is also possible while time runs has the same name as there. */

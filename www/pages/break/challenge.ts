@@ -36,7 +36,6 @@ class ChallengeStage extends RaftPlayground {
   readonly #history = new PageHistory('break');
   #challenge: Challenge | null = null;
   #preparing: Promise<void> | null = null;
-  #hints = 0;
   /** The reader's run; empty before their first command. */
   #fragment = location.hash.slice(1);
   /** What the URL was last written for. */
@@ -45,6 +44,10 @@ class ChallengeStage extends RaftPlayground {
   constructor() {
     super();
     this.shadowRoot?.adoptedStyleSheets.push(sheetOf(style));
+  }
+
+  get #hints(): number {
+    return this.state.challengeHints ?? 0;
   }
 
   override connectedCallback(): void {
@@ -77,12 +80,9 @@ class ChallengeStage extends RaftPlayground {
     if (!loaded || !solution) return location.replace(`?break=${rule}&plain`);
     const challenge = challengeOf(loaded, rule, solution, parameters.challenge || undefined);
     this.#challenge = challenge;
-    this.#hints = parameters.hints ?? 0;
-    const showHint = () => {
-      this.#hints += 1;
-      this.act({ type: 'sceneChanged', changes: {} });
-    };
+    const showHint = () => this.setHost({ challengeHints: this.#hints + 1 });
     this.setHost({
+      challengeHints: parameters.hints ?? 0,
       challengeCard: (run, isBrief) =>
         drawChallenge(challenge, run, { hints: this.#hints, isBrief, showHint, dispatch: this.act }),
     });

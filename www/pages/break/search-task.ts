@@ -51,7 +51,7 @@ export interface SearchInput {
 export function* searchTask({ module, task }: SearchInput, isOnPage: boolean): Generator<SearchReport> {
   const search = beginSearch(module, task);
   try {
-    for (let done = false; !done; ) {
+    for (let done = false; !done;) {
       const report = search.advance(isOnPage ? SHORT_SLICE : SLICE);
       yield report;
       done = report.done;

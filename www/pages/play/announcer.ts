@@ -51,7 +51,7 @@ export class Announcer {
           details?.stepCaptionAt(trace.scenario(), event.atUs) ?? { text: details?.captionOf(frame) ?? '' },
         ),
       );
-    // The workbench has loaded these words. The stage does without them.
+    // The first picture does without these words.
     else
       import('../../explain/events.ts')
         .then(({ describeEvent }) => this.#say(describeEvent(event, trace).what))

@@ -3,9 +3,8 @@
 import { followPlayhead } from '../../diagrams/geometry.ts';
 import { hasWindow } from '../../diagrams/show.ts';
 import { clusterState } from '../../engine/cluster-state.ts';
-import { type BranchOrigin, parseScenario, type Session } from '../../engine/engine.ts';
+import { parseScenario, type Session } from '../../engine/engine.ts';
 import { isMoveByMove, startUsOf } from '../../engine/scenario.ts';
-import type { BranchFrame } from '../../generated/engine.ts';
 import { PARTS } from '../../panels/on-demand.ts';
 import { impliedDrawer } from '../../scene/drawer.ts';
 import {
@@ -15,10 +14,18 @@ import {
   type StatedScene,
   withoutDefaults,
 } from '../../scene/scene.ts';
-import { drawerOf, hasDrawer, screenOf, showsKnownFuture } from '../../scene/screen.ts';
+import {
+  drawerOf,
+  hasDrawer,
+  isPresenting,
+  isReadersRun,
+  screenOf,
+  showsKnownFuture,
+} from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { keptOthers } from '../../state/history/history.ts';
-import { hasVariations, type State } from '../../state/state.ts';
+import { talkField } from '../../state/history/talk.ts';
+import type { State } from '../../state/state.ts';
 import { recentWindow } from '../../state/time-window.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
@@ -46,7 +53,7 @@ export function currentLink(
     !scene.playing && session.events(frame.seq - 1, 2).every(({ atUs }) => atUs === frame.atUs);
   const { current } = state.history.present;
   const others = keptOthers(state.history.present);
-  const comparison = hasVariations(state) ? comparedVariation(state) : comparedBranch(state, session);
+  const comparison = state.history.present.others.find(({ id }) => id === state.branches.comparedWith);
   const drawsTime =
     screenOf(state).pace === 'fixed' || drawerOf(state) === 'space-time' || scene.pictures?.some(hasWindow);
   const evidenceOf = evidence && revision <= evidence.revision ? evidence.violation.seq : null;
@@ -71,8 +78,6 @@ export function currentLink(
         drawsTime && !scene.clip
           ? (recentWindow(state) ?? followPlayhead(INITIAL_SCENE.window, scene.atUs, false))
           : scene.window,
-      // `drawer` says what these say in the workbench.
-      ...(hasDrawer(state) && { tab: scene.tab, activeView: scene.activeView, sheet: scene.sheet }),
       ...ofMode.implied,
     });
     const canCheck = frame.live && run.session === session && store.state.revision === revision;
@@ -81,10 +86,9 @@ export function currentLink(
       knownUs: needsFuture && hasFuture ? knownUs : null,
       isPastEnd: frame.atUs > (frame.scenarioEndUs ?? Infinity) || null,
       evidenceOf,
-      branchName: hasVariations(state) ? current.name : (state.branches.names[frame.branch] ?? null),
-      otherBranch: comparison && (HISTORY.value?.differenceOf(run.engine, text, comparison.text) ?? null),
-      branchOrigin: comparison?.branchOrigin ?? null,
-      otherBranchOrigin: comparison?.otherBranchOrigin ?? null,
+      talk: isPresenting(state) ? talkField(state.history.present) : null,
+      branchName: current.name,
+      otherBranch: (comparison && HISTORY.value?.differenceOf(run.engine, text, comparison.text)) ?? null,
       otherBranchName: comparison?.name ?? null,
       ...ofMode.history,
     };
@@ -94,7 +98,7 @@ export function currentLink(
     const linked = {
       text: titled,
       builtIn,
-      ...(hasVariations(state) && others.length > 0 && { others: ordered }),
+      ...(isReadersRun(state) && others.length > 0 && { others: ordered }),
     };
     return { run: ofMode.needsRun ? linked : null, scene: withStatedDrawer({ ...stated, history }, state) };
   };
@@ -106,40 +110,6 @@ function withStatedDrawer({ drawer: _, ...stated }: StatedScene, state: State): 
   const { drawer, level } = state.scene;
   const fields = { ...stated, ...(drawer === 'events' && level !== INITIAL_SCENE.level && { level }) };
   return drawer === impliedDrawer(fields) ? fields : { ...fields, drawer };
-}
-
-/** The variation that the visitor compares with the current one. */
-interface Comparison {
-  readonly text: string;
-  readonly name: string | null;
-  /** How the two began, which only the branches of a session remember. */
-  readonly branchOrigin?: BranchOrigin | null;
-  readonly otherBranchOrigin?: BranchOrigin | null;
-}
-
-const comparedVariation = ({ history, branches }: State): Comparison | null =>
-  history.present.others.find(({ id }) => id === branches.comparedWith) ?? null;
-
-function comparedBranch({ branches: { comparedWith, names } }: State, session: Session): Comparison | null {
-  const rows = comparedWith === null ? [] : session.branches();
-  // Deleting the current branch can make the compared one current.
-  const id = rows.find((row) => row.id === comparedWith && !row.current)?.id;
-  if (id === undefined) return null;
-  const [branchOrigin, otherBranchOrigin] = [
-    originOf(rows, session.branch(), id),
-    originOf(rows, id, session.branch()),
-  ];
-  return { text: session.branchText(id), name: names[id] ?? null, branchOrigin, otherBranchOrigin };
-}
-
-function originOf(
-  rows: readonly BranchFrame[],
-  id: number | null,
-  other: number | null,
-): BranchOrigin | null {
-  const row = rows.find((one) => one.id === id);
-  if (!row || row.command === null) return null;
-  return { forkUs: row.forkUs, command: row.command, isUndo: row.isUndo, isChild: row.parent === other };
 }
 
 /** Whether more happens at this very time. Only a copy can tell, if the run has not been simulated further. */

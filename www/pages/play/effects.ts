@@ -20,12 +20,13 @@ import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../../scenario/catal
 import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { hasFork, playsToEnd } from '../../scenario/links.ts';
 import { isGuided } from '../../scene/scene.ts';
-import { isDefaultFigure, screenOf, showsKnownFuture } from '../../scene/screen.ts';
+import { isDefaultFigure, isReadersRun, screenOf, showsKnownFuture } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Action, problem } from '../../state/actions.ts';
+import { withoutTalk } from '../../state/history/talk.ts';
 import { endsOpening } from '../../state/opening.ts';
 import { runsOn } from '../../state/running.ts';
-import { canSwitch, hasVariations, linkedFigure, readersChanges } from '../../state/state.ts';
+import { canSwitch, linkedFigure, readersChanges } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
 import { helpers } from '../run/helpers.ts';
 import { type OpenOptions, Run } from '../run/run.ts';
@@ -88,7 +89,7 @@ export class Effects {
     store.perform = (action) => this.#perform(action);
     store.subscribe(({ type }) => {
       if (type === 'scenarioOpened') this.#waiting = null;
-      const hasOpened = type === 'linkOpened' || type === 'scenarioOpened';
+      const hasOpened = type === 'linkOpened' || (type === 'scenarioOpened' && !this.opener.isBusy);
       if (hasOpened && isMoveByMove(this.run.scenario) && canSwitch(store.state, this.run.scenario))
         MOVE_BY_MOVE.request();
       if (!this.#isSettling) queueMicrotask(() => this.#settle());
@@ -188,7 +189,6 @@ export class Effects {
         // A report can change the screen too, as when the fields of a figure outlast a lesson that does not exist.
         if (this.#modes.isLoading) void this.#modes.load();
       }
-      if (scene.overlay === 'branches' && !this.run.pending) this.run.prepareComparison();
       if ((scene.overlay === 'verdict' || scene.overlay === 'why') && !scene.playing) void this.#diagnose();
     } catch (thrown) {
       this.run.broke(thrown);
@@ -210,7 +210,10 @@ export class Effects {
   #carryOut(action: Action): void {
     const { state } = this.#store;
     const { run } = this;
-    if (HISTORY_ACTIONS.includes(action.type) && this.#useHistory(action)) return;
+    if (HISTORY_ACTIONS.includes(action.type)) {
+      this.#useHistory(action);
+      return;
+    }
     if (action.type === 'commandGiven' && action.replacesLast) run.retractCommand();
     switch (action.type) {
       case 'scrubbed':
@@ -259,6 +262,9 @@ export class Effects {
       case 'readModeChosen':
         this.#openReadMode(action);
         break;
+      case 'sceneChanged':
+        if ('isPresenting' in action.changes) run.recorder.history = withoutTalk(run.recorder.history);
+        break;
       case 'pauseAtViolationToggled':
         run.forgetViolations();
         break;
@@ -280,16 +286,14 @@ export class Effects {
     );
   }
 
-  /** Returns false for an action on the branches of a session. */
-  #useHistory(action: Action): boolean {
+  #useHistory(action: Action): void {
     const { run } = this;
     if (HISTORY.value === null) {
       this.#performAfter(HISTORY, action);
-      return true;
+      return;
     }
-    const isDone = new HISTORY.value.HistoryActions(this.#store, run).carryOut(action);
+    new HISTORY.value.HistoryActions(this.#store, run).carryOut(action);
     run.pending?.then(() => this.#modes.moved()).catch(run.failed);
-    return isDone;
   }
 
   /** A link that opens at the beginning of its replay has the end in `watchedUs`. */
@@ -351,7 +355,7 @@ export class Effects {
   /** Opens the scenario that an action chooses, edits or changes. Returns false for all other actions. */
   #openScenario(action: Action): boolean {
     const { run } = this;
-    const splitsCases = hasVariations(this.#store.state);
+    const splitsCases = isReadersRun(this.#store.state);
     switch (action.type) {
       case 'presetChosen': {
         const text = loadedText(action.name);

@@ -14,7 +14,7 @@ import { puzzleViews } from '../../panels/puzzle/load.ts';
 import { hasReads } from '../../scenario/read-modes.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { ALL_FIELDS, isGuided } from '../../scene/scene.ts';
-import { isInArticle, screenOf } from '../../scene/screen.ts';
+import { isFullStage, isInArticle, screenOf } from '../../scene/screen.ts';
 import { speedAt } from '../../scene/speed.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { Inactivity } from '../../shell/inactivity.ts';
@@ -212,8 +212,9 @@ export class RaftPlayground extends HTMLElement {
       await this.#open({});
       if (opening.url.fragment !== '') this.#places?.follow();
       await loadForFirstPicture(screenOf(this.state)); // a damaged link may open another screen
-      // Starting these requests would delay the first frame.
-      requestAnimationFrame(() => setTimeout(() => loadForFirstClick(this.state)));
+      // Starting these requests would delay the first frame. A whole stage in a post has much to load, and most readers never click it.
+      if (!this.state.isEmbedded || !isFullStage(this.state))
+        requestAnimationFrame(() => setTimeout(() => loadForFirstClick(this.state)));
     } catch (thrown) {
       console.error(thrown);
       this.#store.apply({ type: 'engineBroke', message: String(thrown) });
@@ -422,14 +423,18 @@ export class RaftPlayground extends HTMLElement {
   }
 
   #buildViewModel(): ViewModel | null {
-    const session = this.#effects?.run.session ?? null;
-    if (session === null || (screenOf(this.state).layout === 'figure' && this.state.figure === null)) {
+    const run = this.#effects?.run;
+    const session = run?.session;
+    if (!session || (screenOf(this.state).layout === 'figure' && this.state.figure === null)) {
       this.#builder = null;
       return null;
     }
     if (this.#builder?.session !== session) this.#builder = new ViewModelBuilder(session);
-    if (this.#acted) this.#builder.invalidateAll();
-    return this.#builder.build(this.state, this.#effects?.run.undoable ?? null);
+    if (this.#acted) {
+      this.#builder.invalidateAll();
+      run.followComparison();
+    }
+    return this.#builder.build(this.state, run.compared);
   }
 
   #template(): TemplateResult {

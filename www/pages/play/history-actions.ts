@@ -1,8 +1,7 @@
 // Carries out *Undo*, *Redo* and the actions on variations. Each computes another history, and lets the run show it.
 
-import type { Session } from '../../engine/engine.ts';
 import { isMoveByMove } from '../../engine/scenario.ts';
-import type { Scenario, TraceEvent } from '../../generated/engine.ts';
+import type { Scenario } from '../../generated/engine.ts';
 import { matchingMoment, momentAfter, numberAt } from '../../moves/moments.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { sharedMoves } from '../../moves/shared-moves.ts';
@@ -19,7 +18,7 @@ import {
   withName,
   withoutVariation,
 } from '../../state/history/history.ts';
-import { branchName, hasVariations } from '../../state/state.ts';
+import { branchName } from '../../state/state.ts';
 import { type PreparedPlace, withPrepared } from '../../state/talk/prepared.ts';
 import { translatable } from '../../translations/t.ts';
 import type { Run } from '../run/run.ts';
@@ -36,27 +35,18 @@ export class HistoryActions {
     this.#run = run;
   }
 
-  /** Returns false for all other actions, and for those on the branches of a session. */
-  carryOut(action: Action): boolean {
-    const { session } = this.#run;
-    if (session === null) return false;
-    if (action.type === 'undoRequested') this.#undo(session);
-    else if (!hasVariations(this.#store.state)) return false;
+  carryOut(action: Action): void {
+    if (this.#run.session === null) return;
+    if (action.type === 'undoRequested') this.#undo();
     else if (action.type === 'redoRequested') this.#redo();
     else if (action.type === 'branchChosen') this.#switchTo(action.id, action.keepsTime ?? false);
     else if (action.type === 'preparedChosen') this.#showPrepared(action);
     else if (action.type === 'branchRemoved') this.#delete(action.id);
     else if (action.type === 'branchNamed')
       this.#run.recorder.history = withName(this.#run.recorder.history, action.id, branchName(action.name));
-    else return false;
-    return true;
   }
 
-  #undo(session: Session): void {
-    if (!hasVariations(this.#store.state) && session.undoable() !== undefined) {
-      this.#undoCommand(session);
-      return;
-    }
+  #undo(): void {
     const history = undone(this.#run.recorder.history);
     const change = history?.redo.at(-1)?.change;
     if (history && change) this.#flip(history, change, 'undo');
@@ -66,20 +56,6 @@ export class HistoryActions {
     const history = redone(this.#run.recorder.history);
     const change = history?.undo.at(-1)?.change;
     if (history && change) this.#flip(history, change, 'redo');
-  }
-
-  /** In an embed or a lesson, the session undoes its commands itself, and keeps them as branches. */
-  #undoCommand(session: Session): void {
-    // A selection holds only the number of an event, which can mean another event on another branch.
-    const selectedEvent = (): TraceEvent | undefined => {
-      const { selection } = this.#store.state.scene;
-      return selection && 'seq' in selection ? session.events(selection.seq, 1)[0] : undefined;
-    };
-    const selected = selectedEvent();
-    session.undo();
-    if (selected && JSON.stringify(selectedEvent()) !== JSON.stringify(selected))
-      this.#store.apply({ type: 'eventsDiscarded', fromSeq: selected.seq });
-    this.#run.moved();
   }
 
   /** Shows the version on the other side of a change. Before and after a replay, the playhead is at the same move. */
@@ -100,7 +76,7 @@ export class HistoryActions {
       // The visitor's later moves would otherwise play by themselves. A built-in story goes on.
       const isOwn = change.kind !== 'scenario' && history.present.origin.preset === null;
       const hasLaterMoves = isOwn && numberAt(atUs, to) < movesOf(to).moves.length;
-      const pauses = isMoveByMove(to) || (hasLaterMoves && hasVariations(this.#store.state));
+      const pauses = isMoveByMove(to) || hasLaterMoves;
       if (pauses) this.#store.apply({ type: 'paused' });
       return atUs;
     });
@@ -125,7 +101,7 @@ export class HistoryActions {
   }
 
   #showPrepared({ id, atUs }: PreparedPlace): void {
-    const history = withPrepared(this.#run.recorder.history, this.#store.state.talk, id);
+    const history = withPrepared(this.#run.recorder.history, id);
     this.#run.showHistory(history, () => atUs);
   }
 

@@ -26,14 +26,13 @@ import {
   withDefaults,
   withEndOf,
 } from '../../scene/scene.ts';
-import { asFigureOfCases, showsKnownFuture } from '../../scene/screen.ts';
-import { fieldsIn, joinUrl, type UrlParts } from '../../scene/url.ts';
+import { asFigureOfCases, isReadersRun, showsKnownFuture } from '../../scene/screen.ts';
+import { fieldsIn } from '../../scene/url.ts';
 import { problem } from '../../state/actions.ts';
 import type { RunHistory } from '../../state/history/history.ts';
 import { scenarioOf, textsOf } from '../../state/history/scenarios.ts';
 import { setLanguage, whenLanguageLoads } from '../../state/language.ts';
 import { invalidField, type Problem } from '../../state/problems.ts';
-import { hasVariations } from '../../state/state.ts';
 import { recentWindow } from '../../state/time-window.ts';
 import { helpers } from '../run/helpers.ts';
 import { PATIENCE_MS, type Run } from '../run/run.ts';
@@ -117,12 +116,17 @@ export class LinkOpener {
       const code = FIGURE_TEXT.value;
       const { text, notes = {} } = found;
       const fields = fieldsIn(query, notes);
-      const { isEmbedded } = this.#store.state;
+      const { isEmbedded, layout } = this.#store.state;
       const inText = new Map(code?.textFields(text ?? ''));
       const attributes = new Map([...inText, ...(opening.attributes ?? [])]);
       const names =
         text === undefined ? this.#store.state.written.opened.names : (code?.serverNamesIn(text) ?? []);
-      const stated = requestedScene({ ...opening, names }, isEmbedded, fields, inText);
+      const stated = requestedScene(
+        { ...opening, names, isNarrow: layout === 'narrow' },
+        isEmbedded,
+        fields,
+        inText,
+      );
       const isLink = url.fragment !== '';
       const isLost = text === undefined && found.problem !== undefined;
       const isLesson = stated.mode?.type === 'lesson'; // it opens its run itself
@@ -134,9 +138,10 @@ export class LinkOpener {
       if (!isCurrent()) return;
       const shown = isLost ? DEFAULT_TEXT : text;
       const opens = isResumed || (!keepsRun && this.#openRun(isLesson ? undefined : shown, stated));
-      const { others } = stated.history ?? {};
-      const isOwnPage = hasVariations({ ...this.#store.state, scene: withDefaults(stated) });
-      if (opens && others && isOwnPage && !isResumed && !isLost) await this.#addVariations(others);
+      const { others, talk } = stated.history ?? {};
+      const hasVariations = isReadersRun({ ...this.#store.state, scene: withDefaults(stated) });
+      if (opens && others && hasVariations && !isResumed && !isLost)
+        await this.#addVariations(others, talk ?? '');
       if (!isCurrent()) return;
       if (opens) {
         const own = isEmbedded ? attributes : inText;
@@ -216,7 +221,7 @@ export class LinkOpener {
   #openRun(text: string | undefined, stated: StatedScene): boolean {
     const run = this.#run;
     if (text === undefined && run.session === null) run.open(DEFAULT_TEXT);
-    const splitsCases = hasVariations({ ...this.#store.state, scene: withDefaults(stated) });
+    const splitsCases = isReadersRun({ ...this.#store.state, scene: withDefaults(stated) });
     return text === undefined || run.open(text, { splitsCases });
   }
 
@@ -239,9 +244,9 @@ export class LinkOpener {
     return true;
   }
 
-  async #addVariations(field: string): Promise<void> {
+  async #addVariations(field: string, talk: string): Promise<void> {
     const code = await this.#historyCode();
-    if (code) await this.#run.inSlices(code.addLinkedVariations(field, this.#store, this.#run));
+    if (code) await this.#run.inSlices(code.addLinkedVariations(field, talk, this.#store, this.#run));
   }
 
   async #historyCode(): Promise<typeof HISTORY.value> {
@@ -284,7 +289,7 @@ export class LinkOpener {
     const { mode: _, atUs: __, history: ___, ...rest } = stated;
     const isMissing = scene.selection !== null && !existsIn(run.session, scene.selection);
     if (isMissing) missing.push(FIELDS.common.selection);
-    const { view, tab, sheet } = scene;
+    const { view } = scene;
     const isPartMissing = this.#store.state.problem?.type === 'partNotLoaded';
     const { prefersStill, figure } = this.#store.state;
     const isAtStop = figure?.plan.hasStopButtons && stated.history?.seenUs !== undefined;
@@ -294,8 +299,6 @@ export class LinkOpener {
       changes: {
         ...rest,
         view,
-        tab,
-        sheet,
         playing,
         ...(isMissing && { selection: null }),
         ...(isPartMissing && NO_FIGURE),

@@ -21,6 +21,7 @@ import {
   type Variation,
 } from '../../state/history/history.ts';
 import { readScenarios, scenarioOf } from '../../state/history/scenarios.ts';
+import { roleInTalk } from '../../state/history/talk.ts';
 import { NO_MOVE_NOTES } from '../../state/move-notes.ts';
 import type { ScenarioText } from '../../state/scenario-text.ts';
 import { branchName, UNDO_SWITCHING_ON } from '../../state/state.ts';
@@ -28,7 +29,7 @@ import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
 /** Gives the run the variations of a link's field `others`, in place of those that it has. Damaged ones are left out, with a notice. */
-export function* addLinkedVariations(field: string, store: Store, run: Run): Sliced {
+export function* addLinkedVariations(field: string, talk: string, store: Store, run: Run): Sliced {
   const { variations, isWhole } = readVariations(run.text, field);
   const valid: Variation[] = [];
   const ownId = store.state.history.present.current.id;
@@ -36,12 +37,19 @@ export function* addLinkedVariations(field: string, store: Store, run: Run): Sli
     try {
       yield* readScenarios([text]);
       if (scenarioOf(text).program !== run.scenario.program) continue; // it would need another download
-      valid.push({ ...newVariation(ownId + order, editScenario(text, {})), name: branchName(name ?? '') });
+      valid.push({
+        ...newVariation(ownId + order, editScenario(text, {})),
+        name: branchName(name ?? ''),
+        inTalk: roleInTalk(order, talk),
+      });
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
     }
   }
-  run.recorder.amend((present) => withOthers({ ...present, others: [] }, valid));
+  run.recorder.amend((present) => {
+    const current = { ...present.current, inTalk: roleInTalk(0, talk) };
+    return withOthers({ ...present, current, others: [] }, valid);
+  });
   if (!isWhole || valid.length < Math.min(variations.length, MOST_VARIATIONS))
     store.apply(problem({ type: 'variationsDamaged' }));
 }

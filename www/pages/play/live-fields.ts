@@ -1,5 +1,6 @@
 // The attributes that change an open scene in place. Any other attribute opens the run again.
 
+import { TRANSLATED, withDrawer } from '../../scene/drawer.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
@@ -11,8 +12,10 @@ import {
   readScene,
   type Scene,
   type SceneText,
+  type StatedScene,
   withDefaults,
 } from '../../scene/scene.ts';
+import type { State } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 
 /** The fields of the scene, by the names of their attributes. */
@@ -20,6 +23,24 @@ const LIVE_FIELDS = new Map(
   Object.entries({ ...FIELDS.common, ...FIELDS.figure }).map(([key, { name }]) => [name, key as keyof Scene]),
 );
 for (const name of ['at', 'clip', 'follow', 'chart']) LIVE_FIELDS.delete(name);
+
+/** The fields that choose the drawer's tab or a group of *More…*. */
+const CHOOSE_PART: readonly (keyof Scene)[] = [
+  'view',
+  'editing',
+  'tab',
+  'activeView',
+  'sheet',
+  'group',
+  'hasLanes',
+];
+
+function shownPart(stated: StatedScene, { scene, isEmbedded, layout }: State): Partial<Scene> {
+  const { view, drawer, group, mode } = withDefaults(withDrawer(stated, isEmbedded, layout === 'narrow'));
+  const panel = scene.mode.type === 'play' &&
+    mode.type === 'play' && { mode: { ...scene.mode, panel: mode.panel } };
+  return { ...TRANSLATED, ...(stated.editing && { view }), drawer, group, ...panel };
+}
 
 export const isLiveField = (name: string): boolean => LIVE_FIELDS.has(name);
 
@@ -30,7 +51,6 @@ export function changeField(store: Store, element: Element, name: string, attrib
   const controls = controlsFor(attributes, store.state.isEmbedded);
   const { stated } = readScene(attributes, store.state.written.opened.names);
   const scene = withDefaults(stated);
-  const { view, editing, tab, sheet } = scene;
   const wasFigure = isFigure(store.state.scene);
   // A figure that only its attributes have implied ends with the last of them.
   const endsFigure =
@@ -41,9 +61,9 @@ export function changeField(store: Store, element: Element, name: string, attrib
   const impliesView = isOfFigure && !element.hasAttribute('link');
   const changes = {
     [key]: scene[key],
-    ...((key === 'view' || key === 'editing' || impliesView) && { view, editing }),
+    ...((key === 'view' || key === 'editing' || impliesView) && { view: scene.view }),
     ...(key === 'controls' && { statedControls: stated.controls }),
-    ...(key === 'selection' && { tab, sheet }),
+    ...(CHOOSE_PART.includes(key) && shownPart({ ...stated, controls }, store.state)),
     ...(endsFigure && { mode: modeOf('play') }),
     // The link or the file of a figure may have chosen its controls.
     ...((key === 'controls' || !wasFigure || endsFigure) && { controls }),

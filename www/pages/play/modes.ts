@@ -1,21 +1,37 @@
 // The controllers of the modes. Each loads on first use, and only those of the current screen steer the run.
 
 import { Lazy } from '../../engine/lazy.ts';
+import { PUZZLE_VIEWS } from '../../panels/puzzle/load.ts';
+import { CATALOG } from '../../puzzles/catalog-code.ts';
 import { NO_FIGURE, NO_PUZZLE } from '../../scene/scene.ts';
 import { type ControllerName, screenOf } from '../../scene/screen.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import type { Controller } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
+import { MOVE_BY_MOVE } from './move-guard.ts';
 
 type ControllerClass = new (store: Store, run: Run) => Controller;
+
+const PUZZLE_CONTROLLER = new Lazy<ControllerClass>(
+  async () => (await import('./puzzle/controller.ts')).PuzzleController,
+);
 
 export const CONTROLLERS: Readonly<Record<ControllerName, Lazy<ControllerClass>>> = {
   panels: new Lazy(async () => (await import('./play-controller.ts')).PlayController),
   figure: new Lazy(async () => (await import('./figure/controller.ts')).FigureController),
   lesson: new Lazy(async () => (await import('../lessons/controller.ts')).LessonController),
   logs: new Lazy(async () => (await import('./logs-controller.ts')).loadLogsController()),
-  puzzle: new Lazy(async () => (await import('./puzzle/controller.ts')).loadPuzzleController()),
+  puzzle: new Lazy(async () => {
+    const [Loaded] = await Promise.all([
+      PUZZLE_CONTROLLER.load(),
+      PUZZLE_VIEWS.load(),
+      CATALOG.load(),
+      MOVE_BY_MOVE.load(),
+    ]);
+    return Loaded;
+  }),
+  figurePuzzle: PUZZLE_CONTROLLER,
 };
 
 export class Modes {

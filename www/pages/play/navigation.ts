@@ -7,10 +7,10 @@ import type { Command, TimedCommand } from '../../generated/engine.ts';
 import { movesOf } from '../../moves/run-moves.ts';
 import { OPENING } from '../../scenario/catalog.ts';
 import { loadSettings } from '../../scenario/direct-write.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { isReadersRun, screenOf } from '../../scene/screen.ts';
 import type { Action } from '../../state/actions.ts';
 import { runsOn } from '../../state/running.ts';
-import { hasVariations, type State } from '../../state/state.ts';
+import type { State } from '../../state/state.ts';
 import { requestDirectly } from './direct-request.ts';
 
 /** How much simulated time *Jump to the end* adds if the scenario has no end. */
@@ -51,12 +51,6 @@ export function navigate(session: Session, action: Action, state: State): boolea
     case 'partitionConfirmed':
       give(session, action.commands, state);
       return true;
-    case 'branchChosen':
-      session.switchBranch(action.id);
-      return true;
-    case 'branchRemoved':
-      session.removeBranch(action.id);
-      return true;
     default:
       return false;
   }
@@ -86,7 +80,7 @@ function leavesScript(session: Session, commands: readonly Command[], state: Sta
   if (state.preset === OPENING && session.text() === state.written.canonicalAtOpening) return true;
   const nowUs = session.atUs();
   const setsUp = nowUs === 0 && commands.every(({ type }) => type === 'set');
-  if (!hasVariations(state) || setsUp) return false;
+  if (!isReadersRun(state) || setsUp) return false;
   return session.scenario().script.some(({ atUs, command }) => atUs > nowUs && !isWithoutEffect(command));
 }
 

@@ -5,7 +5,7 @@ import { clusterState } from '../../engine/cluster-state.ts';
 import { isRefusal, parseScenario } from '../../engine/engine.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
-import { isPuzzle, screenOf } from '../../scene/screen.ts';
+import { isPuzzle, isReadersRun, screenOf } from '../../scene/screen.ts';
 import { joinUrl, queryOf, type SceneLink, splitUrl, type UrlParts, urlOf } from '../../scene/url.ts';
 import { query } from '../../shell/address.ts';
 import { PageHistory } from '../../shell/history.ts';
@@ -13,7 +13,7 @@ import { keepAcrossReload } from '../../shell/reload.ts';
 import { type Action, problem, type Report } from '../../state/actions.ts';
 import type { RunHistory } from '../../state/history/history.ts';
 import { isLinkWarning } from '../../state/problems.ts';
-import { hasVariations, isOwnRun, playsAnswer, type RecentRun } from '../../state/state.ts';
+import { isOwnRun, playsAnswer, type RecentRun } from '../../state/state.ts';
 import type { Store } from '../run/store.ts';
 import type { Effects } from './effects.ts';
 import { HISTORY } from './history-code.ts';
@@ -139,7 +139,7 @@ export class Places {
     if (!isKnown && !(run.scenario.fork?.moves.length && state.preset === null)) return;
     const { identity } = run;
     const code = await HISTORY.load().catch(() => null); // offline
-    if (code === null || run.identity !== identity || !hasVariations(this.#store.state)) return;
+    if (code === null || run.identity !== identity || !isReadersRun(this.#store.state)) return;
     try {
       if (isKnown)
         apply({
@@ -261,7 +261,7 @@ export class Places {
     const isOwn = mode.type === 'play' && !isBorrowed && !isPuzzle(state);
     const plays =
       scene.playing || (overlay !== null && screenOf(state).pace === 'live' && pausedBy !== 'user');
-    const history = hasVariations(state) ? this.#effects.run.recorder.history : null;
+    const history = isReadersRun(state) ? this.#effects.run.recorder.history : null;
     return (
       link && { place, notes, link, history, isOwn, hasCommands: isOwnRun(this.#effects.run.undoable), plays }
     );

@@ -100,7 +100,7 @@ export class PlayController implements Controller {
     const { playing } = state.scene;
     if (session === null || stagePanel === null || stagePanel === 'more') return;
     if (stagePanel === 'reads' && this.#isPlaying(session)) return;
-    const subject = `${session.branch()} ${session.undoable()}`;
+    const subject = `${session.branch()} ${this.#store.state.history.undo.length}`;
     const moment = `${session.seq()} ${session.atUs()}`;
     const [shown, realMs] = [this.#shown, performance.now()];
     const isSame = shown?.session === session && shown.subject === subject;

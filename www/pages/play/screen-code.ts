@@ -15,7 +15,15 @@ import { OPENING, preloadScenario } from '../../scenario/catalog.ts';
 import { prefetchText } from '../../scenario/fetch-text.ts';
 import { likelyNames } from '../../scenario/server-names.ts';
 import { expectedScene } from '../../scene/request.ts';
-import { drawerOf, isInArticle, isNarrated, type PageScreen, screenOf } from '../../scene/screen.ts';
+import {
+  drawerOf,
+  isFullStage,
+  isInArticle,
+  isNarrated,
+  type PageScreen,
+  screenOf,
+  singleViewOf,
+} from '../../scene/screen.ts';
 import { hasOtherRuns, looksScripted } from '../../state/figure/scripted.ts';
 import type { State } from '../../state/state.ts';
 import { STOPS } from '../../state/stops/load.ts';
@@ -58,9 +66,9 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
   await Promise.all([
     loadForFirstPicture(screen),
     loadAll(isOpening ? [] : [VIEW_DETAILS, FIGURE_TEXT]),
-    loadAll(screen.layout === 'stage' && screen.isWholePage && !isOpening ? [GRID, PARTS.tools, STOPS] : []),
+    loadAll(isFullStage({ scene, isEmbedded }) && !isOpening ? [GRID, PARTS.tools, STOPS] : []),
     loadAll(screen.isWholePage && !isOpening ? [HISTORY] : []),
-    loadAll(drawerOf({ scene, isEmbedded }) === 'none' ? [] : [DRAWER]),
+    loadAll(drawerOf({ scene, isEmbedded }) === 'none' && !singleViewOf({ scene }) ? [] : [DRAWER]),
     loadAll(scene.isPresenting && !isEmbedded ? [PRESENT] : []),
     loadAll(screen.layout === 'stage' && scene.asked ? [STAGE_ANSWER] : []),
     loadAll(isNarrated({ scene, isEmbedded }) && !isOpening && !isScripted ? [NARRATOR] : []),
@@ -71,14 +79,17 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
 }
 
 export function loadForFirstPicture({ layout, controllers }: PageScreen): Promise<unknown> {
-  const parts: Lazy<unknown>[] = [...controllers.map((name) => CONTROLLERS[name]), LAYOUTS[layout]];
+  const parts: Lazy<unknown>[] = [
+    ...controllers.map((name) => CONTROLLERS[name]),
+    LAYOUTS[layout === 'file' ? 'stage' : layout],
+  ];
   if (layout !== 'figure') parts.push(SHORTCUTS);
   return loadAll(parts);
 }
 
 /** Most first clicks open a card, so the rest must not compete with the cards for a slow network. */
 export async function loadForFirstClick(state: State): Promise<void> {
-  const { layout, isWholePage, hasMainControls } = screenOf(state);
+  const { layout, isFull, hasMainControls } = screenOf(state);
   if (isInArticle(state) || layout === 'question') return;
   await loadAll([
     NARRATOR,
@@ -87,12 +98,12 @@ export async function loadForFirstClick(state: State): Promise<void> {
     GESTURE_EFFECTS,
     EVENT_ACTIONS,
     PARTS.cards,
-    ...(isWholePage ? [GRID, PARTS.tools, STOPS] : []),
+    ...(isFull ? [GRID, PARTS.tools, STOPS] : []),
   ]);
   await loadAll([
     PARTS.yourRun,
     CHANGE_NAME,
-    ...(layout === 'stage' && isWholePage ? [PARTS.flow, PARTS.analysis, PARTS.stopPicture] : []),
+    ...(isFullStage(state) ? [PARTS.flow, PARTS.analysis, PARTS.stopPicture] : []),
     ...(hasMainControls ? [CONTROLLERS.panels, PARTS.timeouts, PARTS.fiveReads] : []),
   ]);
 }
@@ -100,14 +111,7 @@ export async function loadForFirstClick(state: State): Promise<void> {
 /** One part at a time, which leaves the network free for whatever the user asks for meanwhile. */
 export async function loadRestWhenIdle(state: State): Promise<void> {
   await loadForFirstClick(state);
-  const { isEmbedded } = state;
-  for (const part of [
-    LAYOUTS.stage,
-    ...Object.values(PARTS),
-    isEmbedded ? LAYOUTS.workbench : DRAWER,
-    PRESENT,
-    LAYOUTS.lesson,
-  ]) {
+  for (const part of [LAYOUTS.stage, ...Object.values(PARTS), DRAWER, PRESENT, LAYOUTS.lesson]) {
     await whenIdle();
     await loadAll([part]);
   }

@@ -14,8 +14,7 @@ import {
 } from '../../panels/selection-actions.ts';
 import { PRESENT } from '../../panels/stage/present-code.ts';
 import { HEAL } from '../../scenario/commands.ts';
-import { VIEWS } from '../../scene/fields.ts';
-import { hasDrawer, isPresenting, screenOf, stepsByEvent } from '../../scene/screen.ts';
+import { hasDrawer, isFullStage, isPresenting, screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { DEFAULT_SPEED } from '../../scene/speed.ts';
 import {
   type Action,
@@ -29,7 +28,7 @@ import { stepEvidence } from '../../state/evidence.ts';
 import { wayBack } from '../../state/history/history.ts';
 import { isTimeHeld, lessonPhase, optionWithNumber } from '../../state/lesson.ts';
 import { continueNarration, type NarrationView, nextStep, rewindNarration } from '../../state/narration.ts';
-import { canSwitch, hasCard, hasDialog, hasVariations, type State, stagePanelOf } from '../../state/state.ts';
+import { canSwitch, hasCard, hasDialog, type State, stagePanelOf } from '../../state/state.ts';
 import { showWholeRunAction, zoomWindowAction } from '../../state/time-window.ts';
 import { figureKey } from './keys.ts';
 
@@ -101,9 +100,8 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   ']': (state) => zoomWindowAction(state, 0.5),
   '[': (state) => zoomWindowAction(state, 2),
   '0': (_, __, ___, ____, reachedUs) => showWholeRunAction(reachedUs),
-  // On the stage, a write goes to the selected server, as the menu next to it says.
-  a: (state, frame) =>
-    act(operationItems(frame, screenOf(state).layout === 'workbench' ? undefined : selectedServer(state))[0]),
+  // A write goes to the selected server, as the menu next to it says.
+  a: (state, frame) => act(operationItems(frame, selectedServer(state))[0]),
   r: (state, frame) => act(operationItems(frame, selectedServer(state))[1]),
   h: () => ({ type: 'commandGiven', commands: [HEAL] }),
   o: () => ({ type: 'messageStepped', by: 1 }),
@@ -111,7 +109,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   z: 'undoRequested',
   Z: 'redoRequested',
   Backspace: (state) => {
-    const other = hasVariations(state) && !hasDialog(state) ? wayBack(state.history.present) : undefined;
+    const other = hasDialog(state) ? undefined : wayBack(state.history.present);
     return other ? { type: 'branchChosen', id: other.id } : null;
   },
   e: 'editorToggled',
@@ -120,7 +118,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   j: (state) =>
     canSwitch(state, state.written.opened) && !hasDialog(state) ? { type: 'moveByMoveToggled' } : null,
   y: (state) =>
-    screenOf(state).layout === 'stage' && screenOf(state).isWholePage && !hasDialog(state)
+    isFullStage(state) && !hasDialog(state)
       ? {
           type: 'analysisChosen',
           extent: isPresenting(state) && state.scene.analysis === 'all' ? 'auto' : 'all',
@@ -134,14 +132,13 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   W: (_, __, violation) => violation && stepEvidence(violation, -1),
   v: (state) => {
     if (hasDrawer(state)) return toggleDrawer(state);
-    const view = VIEWS[VIEWS.indexOf(state.scene.view) + 1] ?? 'workbench';
-    return isPresenting(state) ? null : { type: 'viewChosen', view };
+    return isPresenting(state) ? null : { type: 'viewChosen', view: 'workbench' };
   },
   b: () => ({ type: 'overlayToggled', overlay: 'branches' }),
   s: ({ sharing }) => ({ type: sharing ? 'overlayClosed' : 'shareRequested' }),
   Escape: (state) => {
     if (hasDialog(state)) return { type: 'overlayClosed' };
-    if (state.problem !== null && screenOf(state).layout !== 'workbench') return { type: 'problemDismissed' };
+    if (state.problem !== null) return { type: 'problemDismissed' };
     const panel = screenOf(state).hasMainControls ? stagePanelOf(state) : null;
     if (
       panel !== null &&
@@ -212,12 +209,7 @@ export function shortcut(
   // The run behind *Share* is what is being shared.
   if (state.sharing !== null && key !== 'Escape' && key !== 's') return null;
   // A presenter's remote sends these keys. In an article or a dialog, they scroll.
-  if (
-    (key === 'PageDown' || key === 'PageUp') &&
-    layout !== 'workbench' &&
-    isWholePage &&
-    !hasDialog(state)
-  ) {
+  if ((key === 'PageDown' || key === 'PageUp') && isWholePage && !hasDialog(state)) {
     if (key === 'PageDown' && narration && !narration.route && layout !== 'lesson')
       return nextStep(state, narration);
     return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, narration);
@@ -231,8 +223,7 @@ export function shortcut(
   const command = layout === 'lesson' ? lessonKey(key, state) : null;
   if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
-  const isTaken = layout === 'workbench' && Object.hasOwn(KEYS, key);
-  const isMain = hasMainControls && !isTaken && state.scene.selection === null && !hasDialog(state);
+  const isMain = hasMainControls && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
   if (main) return main;
   if (state.scene.selection?.type === 'client' && /^[ar]$/.test(key)) return withSelected(key, state, frame);

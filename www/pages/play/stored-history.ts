@@ -27,7 +27,8 @@ const MOST_EARLIER = 10;
 /** Versions share most of their texts, so each is stored once, and referred to by its position. */
 type TextNumber = number;
 
-interface StoredVariation extends Pick<Variation, 'id' | 'name' | 'isUndone' | 'seenUs' | 'question'> {
+interface StoredVariation
+  extends Pick<Variation, 'id' | 'name' | 'isUndone' | 'inTalk' | 'seenUs' | 'question'> {
   readonly text: TextNumber;
   /** The last `count` moves of `text`. */
   readonly unplayed?: {
@@ -213,6 +214,7 @@ function decoded(version: StoredVersion, texts: readonly string[]): Version {
       text: textOf(one.text),
       name: optional(one.name),
       isUndone: one.isUndone === true,
+      ...(one.inTalk && { inTalk: one.inTalk }),
       seenUs: checked(one.seenUs, 'number'),
       notes: notesOf(one),
       question: checked(one.question, 'object'),

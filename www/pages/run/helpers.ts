@@ -11,7 +11,7 @@ export const helpers: {
   openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
   /** Goes to the page *Editor* with what the playground shows. It calls `leave` first. */
   openEditor?: (shown: PageProps, leave: () => Promise<void>) => Promise<void>;
-  /** Reports that the page shows the stage, the workbench or a lesson, which are then stored for offline use. */
+  /** Reports that the page shows the stage or a lesson, which are then stored for offline use. */
   stageShown?: () => void;
   /** Tells the author of an embed which lines of its text do not do what they say. */
   warnAuthor?: (text: string, attributes: SceneText) => Promise<void>;

@@ -3,6 +3,7 @@
 import { movesOf } from '../../moves/run-moves.ts';
 import { addedMove } from '../../moves/shared-moves.ts';
 import { OPENING } from '../../scenario/catalog.ts';
+import { isPresenting } from '../../scene/screen.ts';
 import { problem } from '../../state/actions.ts';
 import { afterChange, withMove, withOthers, withText } from '../../state/history/changes.ts';
 import {
@@ -15,8 +16,8 @@ import {
   type Version,
 } from '../../state/history/history.ts';
 import { scenarioOf } from '../../state/history/scenarios.ts';
+import { asDetour, inTalk } from '../../state/history/talk.ts';
 import { type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
-import { hasVariations } from '../../state/state.ts';
 import type { Store } from './store.ts';
 
 export class Recorder {
@@ -46,7 +47,7 @@ export class Recorder {
       atUs,
       origin: { preset, written: text, draft: null, questionDraft, commentDraft },
     };
-    return { ...history, present };
+    return { ...history, present: isPresenting(this.#store.state) ? inTalk(present) : present };
   }
 
   set history(history: RunHistory) {
@@ -79,7 +80,13 @@ export class Recorder {
   /** `before` says what *Undo* restores, where that differs from what the page shows. */
   record(change: Change, next: (present: Version) => Version, before: Partial<Version> = {}): void {
     const { history } = this;
-    this.history = afterChange({ ...history, present: { ...history.present, ...before } }, change, next);
+    const from = { ...history, present: { ...history.present, ...before } };
+    // A change of rules plays the prepared moves.
+    const isDetour =
+      isPresenting(this.#store.state) && change.kind !== 'replay' && change.kind !== 'scenario';
+    this.history = isDetour
+      ? afterChange(from, { ...change, isDetour }, (present) => asDetour(present, next(present)))
+      : afterChange(from, change, next);
   }
 
   /** Another scenario has opened, with these variations. Without a `change`, it takes the place of the present one. */
@@ -108,6 +115,17 @@ export class Recorder {
     this.record(change, (present) => withText(present, text, notes));
   }
 
+  /** The text takes the place of the run and its moves, as when a figure starts again. */
+  replaced(text: string): void {
+    const { present, undo } = this.history;
+    const scenarios = undo.slice(0, undo.findLastIndex(({ change }) => change.kind === 'scenario') + 1);
+    this.history = {
+      present: { ...withText(present, text, NO_MOVE_NOTES), others: [] },
+      undo: scenarios,
+      redo: [],
+    };
+  }
+
   /** The visitor has made a move. *Undo* returns to `beforeUs`. */
   moveMade(text: string, change: Change, beforeUs: number): void {
     const { state } = this.#store;
@@ -117,7 +135,7 @@ export class Recorder {
     const isNamed = move && (!move.typed || move === movesOf(scenarioOf(text)).moves.at(-1));
     // A visitor who takes over from the opening has not made its later moves.
     const leavesOpening = state.preset === OPENING && current.text === state.written.canonicalAtOpening;
-    const keepsMoves = hasVariations(state) && !leavesOpening && change.kind !== 'preview';
+    const keepsMoves = !leavesOpening && change.kind !== 'preview';
     this.record(
       isNamed ? { ...change, moveUs: move.atUs } : change,
       (present) => (keepsMoves ? withMove(present, text) : withText(present, text, NO_MOVE_NOTES)),

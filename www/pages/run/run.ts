@@ -1,7 +1,7 @@
 // The run that a playground shows: opens scenarios, moves the playhead, and shows the versions of its history. It reports each change to the store.
 
 import { clusterState } from '../../engine/cluster-state.ts';
-import { type Engine, isRefusal, resolveInSlices, type Session } from '../../engine/engine.ts';
+import { commandText, type Engine, isRefusal, resolveInSlices, type Session } from '../../engine/engine.ts';
 import { prepare, watchProgram } from '../../engine/prepare.ts';
 import { hasSteps, NO_SCENARIO, startUsOf } from '../../engine/scenario.ts';
 import { type Sliced, simulate } from '../../engine/sliced.ts';
@@ -12,7 +12,6 @@ import { isMainViolationAhead } from '../../scenario/expected-violation.ts';
 import { titleSourceOf } from '../../scenario/links.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { problem, type Report } from '../../state/actions.ts';
-import { withText } from '../../state/history/changes.ts';
 import { type Change, isSameRun, type RunHistory, retracted } from '../../state/history/history.ts';
 import {
   readScenarios,
@@ -21,11 +20,9 @@ import {
   textsOf,
   variationTexts,
 } from '../../state/history/scenarios.ts';
-import { NO_MOVE_NOTES } from '../../state/move-notes.ts';
 import { runsOn } from '../../state/running.ts';
 import type { ScenarioText } from '../../state/scenario-text.ts';
-import { type BranchesState, hasVariations, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
-import { comparedBranch } from '../../state/view-model.ts';
+import { isOwnRun, UNDO_SCENARIO_CHANGE } from '../../state/state.ts';
 import { noteOnBeginning } from './beginning.ts';
 import type { Controller } from './controller.ts';
 import { KeptSessions } from './kept-sessions.ts';
@@ -45,8 +42,6 @@ export const FIRST_SLICE_MS = 100;
 const SHORT_JUMP = 20_000;
 /** How long the page may simulate to reach the time in a link. */
 export const PATIENCE_MS = 10_000;
-/** A command in the past leaves a branch in the session. The history has its text, so only the latest branches are of any use. */
-const MOST_BRANCHES = 4;
 
 /** A series of typed versions is one step of undo. This is a value of its own, so that the series can be recognised. */
 const TYPING: Change = { ...UNDO_SCENARIO_CHANGE };
@@ -91,9 +86,9 @@ export class Run {
   readonly recorder: Recorder;
   readonly #store: Store;
   readonly #kept = new KeptSessions();
-  /** In an embed, the names of a session's branches return with it. */
-  readonly #branchNames = new WeakMap<Session, BranchesState['names']>();
   #session: Session | null = null;
+  /** The session of the variation that is compared with this one. */
+  #compared: Session | null = null;
   #text = '';
   #scenario = NO_SCENARIO;
   /** Playback pauses only at violations from this event on, because it has already paused at the earlier ones. */
@@ -131,11 +126,14 @@ export class Run {
     return this.#scenario;
   }
 
-  /** What undo would take back. In an embed or a lesson, the session knows the commands. */
+  /** What undo would take back. */
   get undoable(): Change | null {
-    const { state } = this.#store;
-    const label = hasVariations(state) ? undefined : this.#session?.undoable();
-    return label === undefined ? (state.history.undo.at(-1)?.change ?? null) : { kind: 'command', label };
+    return this.#store.state.history.undo.at(-1)?.change ?? null;
+  }
+
+  /** The session of the variation that the dialog compares with the current one. */
+  get compared(): Session | null {
+    return this.#compared;
   }
 
   /** Opens a scenario, or reports its errors and returns false. A scenario with a program needs `prepare` first. */
@@ -164,7 +162,7 @@ export class Run {
     // Undo must not restore a draft that now runs.
     if (written !== null) this.recorder.opened([canonical, ...others], change, isDraft ? null : state.draft);
     else if (change) this.recorder.edited(canonical, change);
-    else this.recorder.amend((present) => withText(present, canonical, NO_MOVE_NOTES));
+    else this.recorder.replaced(canonical);
     const titleSource = options.isLesson ? 'lesson' : titleSourceOf(opened);
     const fresh: ScenarioText = { text, canonical, canonicalAtOpening: canonical, opened, titleSource };
     const report = { preset, written: written === undefined ? fresh : written, isDraft, isSequel };
@@ -246,41 +244,39 @@ export class Run {
 
   /** Takes back the command that the session has just been given, so that another one can take its place. The session stays. */
   retractCommand(): void {
-    const { history, scene } = this.#store.state;
-    const last = history.undo.at(-1);
-    if (!this.#session?.undo()) return;
-    if (hasVariations(this.#store.state) && last?.version.current.text === this.#session.text()) {
-      this.recorder.history = { present: last.version, undo: history.undo.slice(0, -1), redo: [] };
-      this.#follow(this.#session);
-    }
-    this.moved({ beforeUs: scene.atUs });
+    const session = this.#session;
+    const { undo } = this.#store.state.history;
+    const last = undo.at(-1)?.version;
+    if (!session || !last) return;
+    session.changeTo(last.current.text);
+    this.recorder.history = { present: last, undo: undo.slice(0, -1), redo: [] };
+    this.#follow(session);
+    while (!approach(session, last.atUs, { isPastEnd: true }));
+    this.moved();
   }
 
-  /** The engine compares only the branches of one session, so this adds the compared variation as a branch. */
-  prepareComparison(): void {
-    const { state } = this.#store;
-    const other = state.history.present.others.find(({ id }) => id === state.branches.comparedWith);
-    const shown = this.#session;
-    if (!shown || !other || !hasVariations(state) || comparedBranch(state, shown) !== null) return;
-    if (clusterOf(scenarioOf(other.text)) !== clusterOf(this.#scenario)) return;
-    const session = shown.reopen(this.#text);
-    session.addBranch(other.text, null, null);
-    // The diagrams go on showing what was watched beyond the playhead.
-    session.lookAhead(this.recorder.history.present.current.seenUs, SEARCH_BUDGET_MS);
-    const { atUs } = state.scene;
-    this.#show(session, { preset: state.preset, written: null, isDraft: false, keepsScene: true }, false);
-    void this.goTo(atUs, { isPastEnd: true });
+  /** Opens or frees the session of the compared variation, as the state asks. */
+  followComparison(): void {
+    const { history, branches, scene } = this.#store.state;
+    const other = history.present.others.find(({ id }) => id === branches.comparedWith);
+    const fits = other && clusterOf(scenarioOf(other.text)) === clusterOf(this.#scenario);
+    this.#compare(fits && scene.overlay === 'branches' ? other.text : null);
+  }
+
+  #compare(text: string | null): void {
+    if (text === (this.#compared?.text() ?? null)) return;
+    this.#compared?.free();
+    this.#compared = text === null ? null : (this.#session?.reopen(text) ?? null);
   }
 
   #show(session: Session, opened: OpenedReport, keepsPrevious = true): void {
     const previous = this.#session;
-    if (previous) this.#branchNames.set(previous, this.#store.state.branches.names);
     if (previous !== session && keepsPrevious && previous) this.#kept.keep(previous);
     else if (previous !== session) previous?.free();
     this.#identity = {};
     this.#unseenFrom = 0;
     this.#use(session);
-    this.#store.apply({ type: 'scenarioOpened', ...opened, names: this.#branchNames.get(session) ?? {} });
+    this.#store.apply({ type: 'scenarioOpened', ...opened });
   }
 
   #follow(session: Session): void {
@@ -304,13 +300,14 @@ export class Run {
   /** Frees the sessions, unless the scenario's text is not enough to restore the run. Returns whether it did. */
   suspend(): boolean {
     const session = this.#session;
-    if (!session || this.pending || session.undoable() || session.branches().length > 1) return false;
+    if (!session || this.pending || isOwnRun(this.undoable)) return false;
     const { atUs, seq, endUs, scenarioEndUs, branch } = clusterState(session);
     if (branch !== 0 || endUs > (scenarioEndUs ?? Infinity)) return false;
     this.#suspendedAt = { atUs, seq, endUs };
     this.#session = null;
     this.#shown.abort();
     this.#kept.free();
+    this.#compare(null);
     session.free();
     return true;
   }
@@ -477,14 +474,8 @@ export class Run {
 
   #recordCommand(session: Session, beforeUs: number, isPreview: boolean): void {
     this.#follow(session);
-    if (!hasVariations(this.#store.state)) {
-      this.recorder.amend((present) => withText(present, this.#text, NO_MOVE_NOTES));
-      return;
-    }
-    const label = session.undoable() ?? 'the last command';
+    const label = session.lastCommands().map(commandText).join('; ') || 'the last command';
     this.recorder.moveMade(this.#text, { kind: isPreview ? 'preview' : 'command', label }, beforeUs);
-    for (const { id, parent, current } of session.branches().slice(0, -MOST_BRANCHES))
-      if (parent !== null && !current) session.removeBranch(id);
   }
 
   /** Reports what the engine has thrown. After a refusal, the run goes on. */
@@ -498,6 +489,7 @@ export class Run {
     console.error(thrown);
     this.#session = null; // not freed, because a broken engine cannot free memory
     this.#kept.forget();
+    this.#compared = null;
     this.#shown.abort();
     this.#store.apply({
       type: 'engineBroke',

@@ -75,7 +75,7 @@ function* judged(program: string, stages: readonly number[]): Generator<StageRep
 /** The reports of one stage, until nothing is left to try. A failure is told again only if another run shows it. */
 function* searched(judging: Judging): Generator<StageReport | null> {
   let told = judging.found;
-  for (let goesOn = true; goesOn; ) {
+  for (let goesOn = true; goesOn;) {
     goesOn = judging.advance(SLICE);
     yield judging.passes || judging.found !== told ? judging.report() : null;
     told = judging.found;

@@ -18,7 +18,7 @@ import { notAvailable } from '../facts.ts';
 import { FLOW } from '../flow/load.ts';
 import { icons } from '../icons.ts';
 import { itemButtons } from '../item-buttons.ts';
-import { keepsFocus, popup } from '../popup.ts';
+import { popup } from '../popup.ts';
 import { renamed } from '../renamed.ts';
 import { moveByMoveViews } from '../stage/load-move-bar.ts';
 import { clientCard } from './client.ts';
@@ -52,18 +52,16 @@ export function selectionCard(props: PageProps): TemplateResult {
   const { state, dispatch } = props;
   const { ui } = props.viewModel;
   const { actions, more = [], footer, ...content } = contentWithFlow(props);
-  const { layout, hasMainControls } = screenOf(state);
-  const isDocked = layout === 'workbench';
+  const { hasMainControls } = screenOf(state);
   const { selection } = state.scene;
   const moves =
-    !isDocked &&
     hasMainControls &&
     selection?.type === 'server' &&
     moveByMoveViews(props)?.serverMoves(selection.id, props);
   const controls = () => html`${renamed(footer, ui)}
     ${actions.length > 0 ? html`<div class="inspect-actions">${renamed(itemButtons(actions, dispatch), ui)}${moves ? moreList(moves) : renamed(moreMenu(more, dispatch), ui)}</div>` : nothing}`;
-  return html`<section class="inspect-card ${isDocked ? '' : placeOn(state.page)}" id="inspector" aria-label=${t('Inspector')} aria-describedby="inspected" tabindex="-1"
-      ${isDocked ? keepsFocus() : popup({ isEmbedded: state.isEmbedded })}>
+  return html`<section class="inspect-card ${placeOn(state.page)}" id="inspector" aria-label=${t('Inspector')} aria-describedby="inspected" tabindex="-1"
+      ${popup({ isEmbedded: state.isEmbedded })}>
     ${titleAndBody(content, props)}
     ${isSolving(state) ? html`<div class="allowed-moves">${moves || nothing}</div>` : controls()}
   </section>`;

@@ -5,7 +5,7 @@ import { time } from '../../explain/format.ts';
 import { isRead } from '../../explain/operation.ts';
 import { whyNotDone } from '../../explain/why-not.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { hasMore, screenOf } from '../../scene/screen.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
 import { showsEvents } from '../../state/state.ts';
 import { t, tParts } from '../../translations/t.ts';
@@ -21,10 +21,9 @@ export const clientCard = (client: ClientFrame, props: PageProps): CardContent =
 });
 
 export function clientActions({ id }: ClientFrame, { viewModel, state }: PageProps): Item[] {
-  const { layout, isWholePage, isFreePlay } = screenOf(state);
   const more: Item = {
     label: t('Other operations…'),
-    can: layout === 'workbench' || (isWholePage && isFreePlay),
+    can: hasMore(state) && screenOf(state).bars === 'all',
     does: { type: 'groupChosen', group: 'clients' },
   };
   return [...clientItems(id, viewModel.frame), more];

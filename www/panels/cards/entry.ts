@@ -78,7 +78,7 @@ export function entryCard(entry: InspectedEntry, conclusion: TemplateResult, pro
   return { title, body: withFate(body, entry, props), actions: [] };
 }
 
-/** On the stage the fate comes first. A lesson or the workbench asks for it last, and only if the entry is not committed. */
+/** On the stage the fate comes first. A lesson asks for it last, and only if the entry is not committed. */
 function withFate(body: TemplateResult, { fate, cell }: InspectedEntry, props: PageProps): TemplateResult {
   const said = whatBecomesOf(fate);
   if (said === null || hidesAnswers(props.state)) return body;

@@ -9,7 +9,7 @@ import { currentConfiguration, majorities, membership } from '../../explain/quor
 import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-health.ts';
 import { neededText } from '../../explain/tallies.ts';
 import type { Frame, ProgressFrame, ServerFrame, TimerFrame, TwoPhaseFrame } from '../../generated/engine.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { singleViewOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { canChangeMembers, isSolving } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
@@ -34,7 +34,7 @@ export function serverCard(server: ServerFrame, props: PageProps): CardContent {
     ${indexes(server)}
     ${state.figure || isSolving(state) ? nothing : serverLinks(id, props)}
     ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
-    ${server.twoPhase ? nothing : screenOf(state).look === 'simple' ? folded(t('Details'), details) : details}`;
+    ${server.twoPhase ? nothing : singleViewOf(state) ? details : folded(t('Details'), details)}`;
   return {
     title: t('#, #|title', id, standing(server, frame)),
     body,

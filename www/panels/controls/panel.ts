@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { alikeOf, shownName, summarize } from '../../diagrams/large-clusters.ts';
 import { commandText, valueText } from '../../engine/engine.ts';
-import type { Command } from '../../generated/engine.ts';
 import type { Group } from '../../scenario/control-groups.ts';
 import type { Entered } from '../../scenario/entered.ts';
 import type { CommandWord } from '../../scenario/vocabulary.ts';
@@ -11,7 +10,6 @@ import { type Dispatch, giving } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { t } from '../../translations/t.ts';
-import { linesOf } from '../command-lines.ts';
 
 export type Content = TemplateResult | typeof nothing;
 
@@ -38,16 +36,6 @@ export interface ButtonOptions {
   /** The name for screen readers, if the visible text is not enough without its surroundings. Begins with the visible text. */
   readonly label?: string;
 }
-
-/** A button that gives commands. Its tooltip shows them. */
-export const commandButton = (
-  words: string,
-  commands: readonly Command[],
-  dispatch: Dispatch,
-  options: ButtonOptions = {},
-): TemplateResult =>
-  html`<button type="button" class="button ${options.kind ?? ''}" title=${linesOf(commands)} aria-label=${options.label ?? nothing} ?disabled=${!!options.obstacle}
-    @click=${() => dispatch({ type: 'commandGiven', commands })}>${words}</button>`;
 
 /** The time of the playhead as a line of a scenario begins with it. */
 export const timeTag = ({ viewModel }: ControlsProps): string =>

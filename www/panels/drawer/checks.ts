@@ -6,8 +6,7 @@ import { type PageProps, renderIfChanged } from '../card.ts';
 import { diagnosisOf } from '../diagnosis.ts';
 import { runFigures } from '../figures.ts';
 import { icons } from '../icons.ts';
-import { propertyList, violationNote } from '../violations.ts';
-import { linearizabilityText, propertiesText } from '../workbench/header.ts';
+import { linearizabilityText, propertiesText, propertyList, violationNote } from '../violations.ts';
 import { failsCheck } from './opener.ts';
 
 interface ChecksMark {

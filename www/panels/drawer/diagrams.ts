@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { appearanceOf } from '../../diagrams/appearance/build.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { drawnCount } from '../../diagrams/large-clusters.ts';
-import { firstIndexAtEnd, minLogsHeight, workbenchColumns } from '../../diagrams/logs/layout.ts';
+import { detailedColumns, firstIndexAtEnd, minLogsHeight } from '../../diagrams/logs/layout.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { tightSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
@@ -29,7 +29,7 @@ function sizeIn(area: Size, leastHeight: number, state: State): Size {
 }
 
 /** The drawer's diagrams show all details, and take the author's names from an appearance. */
-function detailed(ui: Ui): Ui {
+export function detailed(ui: Ui): Ui {
   const appearance = ui.appearance ?? (ui.names && appearanceOf({ names: Object.fromEntries(ui.names) }));
   return { ...ui, appearance, isOnStage: false };
 }
@@ -42,7 +42,7 @@ function ownArea({ size: { drawer } }: State, draw: (area: Size) => unknown): Te
 export function spaceTime(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { ui } = viewModel;
-  const data = seenPart(viewModel.spaceTime, viewModel.reachedUs);
+  const data = seenPart(viewModel);
   const least = tightSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
   return ownArea(state, (area) => {
     const size = { ...ui.size, 'space-time': sizeIn(area, least, state) };
@@ -54,7 +54,7 @@ export function logDetails({ viewModel, state, dispatch }: PageProps): TemplateR
   const draw = (area: Size) => {
     const servers = drawnCount(viewModel.frame);
     const logs = sizeIn(area, minLogsHeight(servers), state);
-    const logCount = workbenchColumns(logs, servers);
+    const logCount = detailedColumns(logs, servers);
     const end = firstIndexAtEnd(viewModel.frame, logCount);
     const logFrom = Math.min(state.scene.logFrom ?? end, end);
     // The stage's frame has fewer entries.

@@ -10,13 +10,14 @@ import styles from '../../style/drawer.css?inline';
 import { drawerSheet } from '../../style/sheets.ts';
 import { t } from '../../translations/t.ts';
 import { type PageProps, toolButton } from '../card.ts';
+import { clock } from '../clock.ts';
 import { icons, lines } from '../icons.ts';
 import { tabs } from '../tabs.ts';
-import { clock } from '../workbench/header.ts';
 import { checksMark } from './checks.ts';
 import { heightHandle, heightOf, toggleFull } from './height.ts';
 import { offeredTabs, TABS } from './tabs.ts';
 
+export { singleView } from './single-view.ts';
 export { eventColumn } from './tabs.ts';
 
 drawerSheet.replaceSync(styles);

@@ -1,4 +1,4 @@
-// The height of the drawer, and the handle that changes it. `paneSizes.drawer` is its share of the page's height, and 1 fills the stage.
+// The height of the drawer, and the handle that changes it. `drawerShare` is its share of the page's height, and 1 fills the stage.
 
 import { html, type TemplateResult } from 'lit-html';
 import { clamp } from '../../diagrams/geometry.ts';
@@ -7,7 +7,6 @@ import { isStacked } from '../../state/page-shape.ts';
 import { isDrawerFull, type State } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
-import { startDrag } from '../workbench/split-pane.ts';
 
 /** The drawer's head and a few lines, in px. */
 const LEAST = 140;
@@ -20,7 +19,7 @@ const SMALLER_SHARE = 0.27;
 /** How far an arrow key moves the handle, in px. */
 const STEP = 24;
 
-const resize = (share: number | null): Action => ({ type: 'dividerMoved', divider: 'drawer', share });
+const resize = (share: number | null): Action => ({ type: 'drawerResized', share });
 
 export const toggleFull = (state: State): Action => resize(isDrawerFull(state) ? null : 1);
 
@@ -28,8 +27,15 @@ const mostOf = ({ page }: State): number => Math.max(LEAST, page.height - REST);
 
 export function heightOf({ state }: PageProps): number {
   const isCrowded = state.scene.mode.type === 'lesson' || isStacked(state.page);
-  const share = state.paneSizes.drawer ?? (isCrowded ? SMALLER_SHARE : USUAL_SHARE);
+  const share = state.drawerShare ?? (isCrowded ? SMALLER_SHARE : USUAL_SHARE);
   return Math.round(clamp(share * state.page.height, LEAST, mostOf(state)));
+}
+
+function startDrag(event: PointerEvent): void {
+  const handle = event.currentTarget as HTMLElement;
+  handle.setPointerCapture(event.pointerId);
+  event.preventDefault(); // otherwise dragging would select text
+  handle.focus({ preventScroll: true });
 }
 
 export function heightHandle(props: PageProps): TemplateResult {

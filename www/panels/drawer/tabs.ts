@@ -15,10 +15,10 @@ import { type PageProps, renderIfChanged, toolButton } from '../card.ts';
 import { icons } from '../icons.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { pauseSetting } from '../violations.ts';
-import { events, levelList, levels } from '../workbench/events.ts';
-import { scenarioEditor, scenarioStatus } from '../workbench/scenario-text.ts';
 import { checks } from './checks.ts';
 import { logDetails, spaceTime, timers } from './diagrams.ts';
+import { events, levelList, levels } from './events.ts';
+import { scenarioEditor, scenarioStatus } from './scenario-text.ts';
 import { seenPart } from './seen.ts';
 
 interface Tab {
@@ -68,7 +68,7 @@ function spaceTimeTools({ viewModel, state, dispatch }: PageProps): TemplateResu
   return renderIfChanged(
     'events',
     viewModel,
-    () => html`${legend(seenPart(viewModel.spaceTime, reachedUs), frame, { ...ui, size })}
+    () => html`${legend(seenPart(viewModel), frame, { ...ui, size })}
       ${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
       ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}
       ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(reachedUs), dispatch)}`,

@@ -26,11 +26,16 @@ const NARROWEST = 200;
 const PAGE_MARGIN = 16;
 
 export function liveFigure(props: FigureProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
+  const { state } = props;
   const { figure } = state;
-  if (!figure) return html`${nothing}`;
   const { isWholePage } = screenOf(state);
-  const isPuzzle = hasPuzzle(state.scene);
+  // A puzzle stays while its twin is planned, and so does the focus.
+  if (hasPuzzle(state.scene) && (figure || state.puzzle))
+    return framed(props, (shown, margin) => {
+      const width = clamp(roomOf(state, margin), NARROWEST, WIDEST);
+      return PUZZLE.request()?.livePuzzle(shown, width) ?? placeholder(PUZZLE);
+    });
+  if (!figure) return html`${nothing}`;
   // It is scaled like its prerendered picture, so nothing jumps when it takes over.
   if (isDefaultFigure(state))
     return figureCard(props, figure, USUAL_WIDTHS[state.page.width < NARROW ? 'narrow' : 'wide']);
@@ -45,13 +50,23 @@ export function liveFigure(props: FigureProps): TemplateResult {
       : WIDEST;
   const draw: typeof figureCard = (state.scene.isPlayable && PLAYABLE.value) || figureCard;
   const card = (shown: FigureProps, margin: number) => {
-    const width = (state.page.width || WIDEST) - 2 * margin;
+    const width = roomOf(state, margin);
     const drawnWidth = clamp(width, NARROWEST, widest);
-    if (isPuzzle) return PUZZLE.request()?.livePuzzle(shown, drawnWidth) ?? placeholder(PUZZLE);
     return html`${draw(shown, figure, drawnWidth, table)}${shownVariation(props, isWholePage && !state.scene.story ? drawnWidth : width)?.sequel}`;
   };
-  if (state.scene.story && STORY.value && !isPuzzle) return STORY.value.liveStory(props, figure.plan, card);
-  if (!isWholePage) return card(props, 0);
+  if (state.scene.story && STORY.value) return STORY.value.liveStory(props, figure.plan, card);
+  return framed(props, card);
+}
+
+const roomOf = ({ page }: FigureProps['state'], margin: number): number =>
+  (page.width || WIDEST) - 2 * margin;
+
+function framed(
+  props: FigureProps,
+  card: (props: FigureProps, margin: number) => TemplateResult,
+): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  if (!screenOf(state).isWholePage) return card(props, 0);
   const { theme, caption } = state.scene;
   return html`<div class="page"><div class="figure-page" role="main">
     <h1 class=${state.scene.asked ? 'visually-hidden' : nothing}>${publicTitle(viewModel.frame.title) || 'Figure'}</h1>

@@ -50,7 +50,7 @@ export function liveStory(
   let deciding: unknown;
   if (plan.form.kind === 'stills') {
     const width = state.page.width - 2 * margin;
-    const redraw = () => dispatch({ type: 'sceneChanged', changes: {} });
+    const redraw = () => dispatch({ type: 'sliceDone' });
     const action = ({ caseIndex, frame: { atUs } }: FigurePanel) =>
       whatIfButton(plan, 'story-button', (event) =>
         pressWhatIf(event, props, { caseIndex: caseIndex ?? 0, atUs }),

@@ -9,7 +9,6 @@ import { commandText, type Session } from '../../engine/engine.ts';
 import { capitalized, time } from '../../explain/format.ts';
 import type { Action } from '../../state/actions.ts';
 import { offersFlow, selectedRound } from '../../state/flow.ts';
-import { hasVariations } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { liveFlow } from '../../trace-queries/flow/live.ts';
 import { t } from '../../translations/t.ts';
@@ -119,6 +118,6 @@ function footer(
     <p><b>${changes.length > 0 ? t('What if…?') : nothing}</b>${toOther}
       ${hasReplies(round) && offersFlow(viewModel, state) ? link(t('Show each message'), showEach, props) : nothing}</p>
     ${changes.map(button)}
-    ${dropped ? html`<p class="soft">${t(hasVariations(state) ? 'This starts a variation without #.' : 'This discards #.', dropped)}</p>` : nothing}
+    ${dropped ? html`<p class="soft">${t('This starts a variation without #.', dropped)}</p>` : nothing}
   </div>`;
 }

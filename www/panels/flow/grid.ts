@@ -43,7 +43,7 @@ class FlowGrid extends AsyncDirective {
     const { reader, isBehind } = viewModel.query((session) =>
       liveFlow(session, viewModel, movesOf(viewModel.scenario).moves),
     );
-    if (isBehind) requestAnimationFrame(() => dispatch({ type: 'flowRead' }));
+    if (isBehind) requestAnimationFrame(() => dispatch({ type: 'sliceDone' }));
     this.#isBehind = isBehind;
     const content = before?.content.reader === reader ? before.content : new ColumnContent(reader);
     const isOtherRun = content !== before?.content;

@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { nextLesson } from '../../lessons/course.ts';
-import { screenOf } from '../../scene/screen.ts';
 import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
 import { hasDialog } from '../../state/state.ts';
 import { playButton } from '../play-button.ts';
 import { playback } from '../playback.ts';
 import { progressDots } from '../stage/parts.ts';
+import { canRedo } from '../undo-button.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
 
@@ -25,7 +25,7 @@ export function stageControls(view: LessonView): TemplateResult {
     act({ type: 'focus' });
     act({ type: 'goTo', step: index });
   };
-  const help = helpButton(view);
+  const help = canRedo(state) ? redoButton(view) : helpButton(view);
   const canPlay = !isTimeHeld(state) && phase !== 'end';
   // The play button shares its place with the help, so that the large button stays in the middle.
   return playback({
@@ -49,17 +49,19 @@ export function taskControls({ phase, progress, act }: LessonView): TemplateResu
 }
 
 /** *Back*, or *Undo* in the reader's own run. */
-export function backButton({ phase, progress, state, dispatch, act }: LessonView): TemplateResult {
+function backButton({ phase, progress, dispatch, act }: LessonView): TemplateResult {
   const undoes = phase === 'own' && progress.isChanged;
   const isFirst = (phase === 'text' || phase === 'question') && progress.step === 0 && progress.screen === 0;
-  const key = screenOf(state).layout === 'lesson' ? '←' : 'Shift G';
   const press = () => (undoes ? dispatch({ type: 'undoRequested' }) : act({ type: 'back' }));
-  return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : `Back (${key})`} aria-disabled=${isFirst}
+  return html`<button type="button" class="button lesson-back" title=${undoes ? 'Undo the last change (Z)' : 'Back (←)'} aria-disabled=${isFirst}
     @click=${press}>${undoes ? 'Undo' : '◂ Back'}</button>`;
 }
 
+const redoButton = ({ dispatch }: LessonView): TemplateResult =>
+  html`<button type="button" class="button quiet lesson-help" title="Make the change again (Shift+Z)" @click=${() => dispatch({ type: 'redoRequested' })}>Redo</button>`;
+
 /** Answers a question or does a task for the reader. A task with a single button and no controls needs no help. */
-export function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
+function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {
   const isOnePress = step.goal?.buttons.length === 1 && step.goal.controls.length === 0;
   const canDoTask = phase === 'task' && !state.scene.playing && !isOnePress;
   if (phase !== 'question' && !canDoTask) return nothing;
@@ -70,14 +72,13 @@ export function helpButton({ phase, step, state, act }: LessonView): TemplateRes
   return html`<button type="button" class="button quiet lesson-help" @click=${press}>${canDoTask ? 'Do it for me' : 'Tell me'}</button>`;
 }
 
-export function largeButton(view: LessonView): TemplateResult {
+function largeButton(view: LessonView): TemplateResult {
   const { state, progress, phase } = view;
   const [label, press, givesHint] = wayOn(view);
-  const isLarge = screenOf(state).layout === 'lesson';
-  const key = phase === 'task' || phase === 'end' ? 'Enter' : isLarge ? '→' : 'G';
+  const key = phase === 'task' || phase === 'end' ? 'Enter' : '→';
   // Neither a double click nor a held key skips a text.
   return html`<button type="button" class="button primary ${givesHint ? 'gives-hint' : ''}" title="Key: ${key}" data-keys="enter"
-    ${takeFocus(progress.focusRequests, isLarge && !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
+    ${takeFocus(progress.focusRequests, !state.isEmbedded && !hasDialog(state) && state.scene.selection === null && state.site === null)}
     @keydown=${(event: KeyboardEvent) => event.repeat && event.key === 'Enter' && event.preventDefault()}
     @click=${(event: MouseEvent) => event.detail !== 2 && press()}>${label}</button>`;
 }

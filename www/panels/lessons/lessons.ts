@@ -1,14 +1,14 @@
-// A lesson on the stage, and as one line above the workbench.
+// A lesson on the stage.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { screenOf } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
-import { openDrawer } from '../drawer/load.ts';
+import { openDrawer, openSingleView } from '../drawer/load.ts';
 import { drawerButton } from '../drawer/opener.ts';
 import { editRunButton } from '../edit-run.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
-import { backButton, helpButton, largeButton, stageControls, taskControls } from './buttons.ts';
+import { stageControls, taskControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
 import { lessonPictures } from './pictures.ts';
 import { type LessonView, lessonView } from './view.ts';
@@ -24,7 +24,7 @@ export function lessonStage(props: PageProps): TemplateResult {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
     bar: screenOf(props.state).bars === 'all' ? bar(props, view) : nothing,
     main: view
-      ? html`${lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}${openDrawer(props)}`
+      ? html`${openSingleView(props) ?? lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}${openDrawer(props)}`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
   });
 }
@@ -43,13 +43,4 @@ function bar(props: PageProps, view: LessonView | null): TemplateResult {
     title,
     html`<span class="spring"></span>${drawerButton(props)}${editRunButton(props)}${isRoomy(state) ? leave : nothing}`,
   );
-}
-
-export function lessonLine(props: PageProps): TemplateResult | typeof nothing {
-  const view = lessonView(props);
-  if (view === null) return nothing;
-  return html`<section class="lesson-line lesson-${view.phase}" aria-label="Lesson">
-    ${words(view)}${options(view)}${taskControls(view)}
-    <div class="lesson-moves">${backButton(view)}${largeButton(view)}${helpButton(view)}</div>
-  </section>`;
 }

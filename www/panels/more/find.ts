@@ -9,7 +9,7 @@ import { PAGE_ITEMS } from './page.ts';
 import { ControlSearch } from './search.ts';
 import { SETTING_ITEMS } from './settings.ts';
 
-/** The panel *Controls* finds only controls. *More…* also finds the moves and the parts of the stage. */
+/** An embed or a single view has only the controls. The page's own stage also has the moves and the parts of the page. */
 export const ITEMS = {
   controls: [...COMMAND_ITEMS, ...SETTING_ITEMS],
   stage: [...COMMAND_ITEMS, ...PAGE_ITEMS, ...SETTING_ITEMS, ...MOVE_ITEMS],

@@ -9,8 +9,8 @@ export interface Findable {
   readonly title: string;
   /** The control's keyword in the scenario language, and its label. An exact match with one of them ranks first. */
   readonly names?: readonly string[];
-  /** What people type for it, separated by commas. search/synonyms.ts already has the other words for each word. */
-  readonly words: string;
+  /** What people type for it, besides its row in words.ts. */
+  readonly words?: readonly string[];
   readonly description: string;
   /** Multiplies its score. The default is 1. */
   readonly weight?: number;

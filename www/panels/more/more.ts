@@ -7,6 +7,7 @@ import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import { movesFor } from '../../moves/typed/from-commands.ts';
 import { GROUPS, type Group } from '../../scenario/control-groups.ts';
 import type { Entered } from '../../scenario/entered.ts';
+import { isFullStage } from '../../scene/screen.ts';
 import styles from '../../style/more.css?inline';
 import { moreSheet } from '../../style/sheets.ts';
 import { t, translatable } from '../../translations/t.ts';
@@ -56,7 +57,10 @@ function contentOf(props: PageProps): TemplateResult {
   const panel = withKnownTargets({ ...props, remarkOn: (commands) => timerRemark(commands, props) });
   const typed = field(panel, 'find', '');
   const query = withIds(typed.trim(), viewModel.ui.names);
-  const found = query === '' ? null : find(query, 'stage', viewModel.frame.protocol);
+  const found =
+    query === ''
+      ? null
+      : find(query, isFullStage(state) && !state.isEmbedded ? 'stage' : 'controls', viewModel.frame.protocol);
   const group = state.scene.group !== null && hasGroup(panel, state.scene.group) ? state.scene.group : null;
   let body: TemplateResult;
   if (found?.length)
@@ -114,13 +118,6 @@ function focusSoon({ currentTarget }: Event, ...selectors: string[]): void {
 
 const results = (found: readonly Findable[], query: string, panel: ControlsProps): TemplateResult =>
   html`<ol class="found-list described">${found.map((item) => result(item, query, panel))}</ol>`;
-
-/** The results for the search field of the panel *Controls*. */
-export function foundControls(typed: string, panel: ControlsProps): TemplateResult {
-  const query = withIds(typed, panel.viewModel.ui.names);
-  const found = find(query, 'controls', panel.viewModel.frame.protocol);
-  return found.length > 0 ? results(found, query, panel) : html`<p class="soft">No control matches.</p>`;
-}
 
 function groupList(panel: ControlsProps): TemplateResult {
   const warned = groupsWithWarnings(panel);

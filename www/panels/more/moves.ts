@@ -7,7 +7,7 @@ import { t } from '../../translations/t.ts';
 import type { WhatIfLabel } from '../../translations/what-if.ts';
 import type { ControlsProps } from '../controls/panel.ts';
 import { moveByMoveViews } from '../stage/load-move-bar.ts';
-import { choiceButton, type MenuProps, moreRows, moveButton } from '../what-if/menus.ts';
+import { choiceButton, type MenuProps, menuActions, moreRows, moveButton } from '../what-if/menus.ts';
 import { actionButton, explained, explainedRow } from './buttons.ts';
 import type { Findable } from './findable.ts';
 
@@ -21,11 +21,9 @@ function movesOf(panel: ControlsProps): MenuProps | null {
       panel.dispatch({ type: 'stagePanelToggled', panel: 'more' });
       act(value);
     };
-  const { move, openMenu, pressServer, closeMenu } = moves.actions;
+  const { move, openMenu, closeMenu } = moves.actions;
   const actions = {
-    move: closing(move),
-    openMenu: closing(openMenu),
-    pressServer: closing(pressServer),
+    ...menuActions(moves.menu, { move: closing(move), openMenu: closing(openMenu) }),
     closeMenu,
   };
   return { ...moves, actions };
@@ -38,12 +36,7 @@ export function otherMoves(panel: ControlsProps): TemplateResult | typeof nothin
 }
 
 /** `kinds` are moves, or the labels of choices of servers. */
-function move(
-  title: string,
-  description: string,
-  kinds: readonly (MoveKind | WhatIfLabel)[],
-  words: string,
-): Findable {
+function move(title: string, description: string, kinds: readonly (MoveKind | WhatIfLabel)[]): Findable {
   function draw(panel: ControlsProps): TemplateResult {
     const moves = movesOf(panel);
     if (!moves) {
@@ -67,80 +60,48 @@ function move(
       buttons.length > 0 ? t(description) : t('# That is not possible now.', t(description)),
     );
   }
-  return { title, description, words, protocol: 'raft', weight: 0.8, draw };
+  return { title, description, protocol: 'raft', weight: 0.8, draw };
 }
 
 export const MOVE_ITEMS: readonly Findable[] = [
-  move(
-    'Write to some servers only',
-    'The entry reaches only the followers that you choose.',
-    ['Write to some servers…', 'writeReachingOne', 'append'],
-    'partial replication, replicate to one follower, make the logs differ, truncate the log of a follower, extra entries, uncommitted entry, write reaches only a minority, leader crashes before it replicates, diverging logs, conflicting logs, overwrite an entry, Figure 8',
-  ),
+  move('Write to some servers only', 'The entry reaches only the followers that you choose.', [
+    'Write to some servers…',
+    'writeReachingOne',
+    'append',
+  ]),
   move(
     'Stop a write halfway',
     'The write stops before the leader has the replies, or before the followers know of the commit.',
     ['writeStored', 'writeCommitted'],
-    'crash in the middle of a write, leader crashes before the commit, after the commit, before it answers the client, mid-write, unfinished write, during replication',
   ),
-  move(
-    'Write, and lose the reply',
-    'The write is committed, but its client does not learn that.',
-    ['writeUnanswered', 'loseReply'],
-    'reply lost, client never gets the answer, committed but the client does not know, write applied twice, exactly once, unknown outcome',
-  ),
-  move(
-    'Write as another client',
-    'A second client writes to the same key.',
-    ['otherWrite'],
-    'second client, overwrite the value, concurrent write',
-  ),
-  move(
-    'Time out together',
-    'Several servers become candidates in the same instant.',
-    ['Time out together…'],
-    'two servers time out at the same time, simultaneous timeouts, two candidates, split vote, tie',
-  ),
-  move(
-    'Choose who runs for leader',
-    'The server asks all voters, or only those that you choose.',
-    ['elect', 'forceElection', '# asks only some voters…'],
-    'elect a specific server, choose the candidate, control the votes, who votes for whom, split vote, make a server win',
-  ),
-  move(
-    'Replicate the log',
-    'The leader sends its entries to its followers.',
-    ['replicate', 'sendLog', 'sendEntry'],
-    'send AppendEntries, follower catches up, bring up to date',
-  ),
-  move(
-    'Delay all messages on a link',
-    'They wait until you release them.',
-    ['Cut or delay a link…', 'release', 'deliver'],
-    'hold all messages, release the messages, delay a link',
-  ),
-  move(
-    'Let messages arrive',
-    'The messages in flight arrive, or the timers run for a while.',
-    ['continue', 'run'],
-    'let it run, continue, wait, let time pass, settle',
-  ),
-  move(
-    'Retry an operation',
-    'The client sends its last operation again.',
-    ['retry'],
-    'client retries, same request twice, duplicate request',
-  ),
-  move(
-    'Replace a voter',
-    'Another server takes its place, by joint consensus.',
-    ['Replace a voter…'],
-    'swap a server, stop in the joint phase',
-  ),
-  move(
-    'Read as a second client',
-    'Another client asks the server that you choose.',
-    ['Read as a second client…'],
-    'another client reads',
-  ),
+  move('Write, and lose the reply', 'The write is committed, but its client does not learn that.', [
+    'writeUnanswered',
+    'loseReply',
+  ]),
+  move('Write as another client', 'A second client writes to the same key.', ['otherWrite']),
+  move('Time out together', 'Several servers become candidates in the same instant.', ['Time out together…']),
+  move('Choose who runs for leader', 'The server asks all voters, or only those that you choose.', [
+    'elect',
+    'forceElection',
+    '# asks only some voters…',
+  ]),
+  move('Replicate the log', 'The leader sends its entries to its followers.', [
+    'replicate',
+    'sendLog',
+    'sendEntry',
+  ]),
+  move('Delay all messages on a link', 'They wait until you release them.', [
+    'Cut or delay a link…',
+    'release',
+    'deliver',
+  ]),
+  move('Let messages arrive', 'The messages in flight arrive, or the timers run for a while.', [
+    'continue',
+    'run',
+  ]),
+  move('Retry an operation', 'The client sends its last operation again.', ['retry']),
+  move('Replace a voter', 'Another server takes its place, by joint consensus.', ['Replace a voter…']),
+  move('Read as a second client', 'Another client asks the server that you choose.', [
+    'Read as a second client…',
+  ]),
 ];

@@ -7,21 +7,7 @@ import { Spelling } from '../../search/spelling.ts';
 import { termsOfText } from '../../search/words.ts';
 import { t } from '../../translations/t.ts';
 import type { Findable } from './findable.ts';
-
-/** What people say around a wish. The website's search keeps these words, because texts can be about them. */
-const FILLER =
-  /\b(simulate[ds]?|simulating|pretend|wanna|want(s|ed)? to|(i'?d|would) like|try(ing)? to|is there (a|any) way to|able to|(for|to) (my|the) (students|class|audience)|for a (while|bit|moment)|right now|somehow|suddenly|button|option|control|setting|temporarily)\b/gi;
-
-/** What a phrase says about the control that is meant. Which server, and for how long, is a matter for the result. */
-const REWORDINGS: readonly (readonly [phrase: RegExp, words: string])[] = [
-  [/\b(s|server |node )\d+\b/gi, 'server'],
-  [/\b(c|client )\d\b/gi, 'client'],
-  [/\b(\d[\d.]* ?|(a|a few|one|two|three|five|ten) )(u?s|ms|secs?|(milli)?seconds?|minutes?)\b/gi, ' '],
-  [/\d[\d.]* ?%/g, 'percent'],
-  [/\b(can['’]?t|cannot|can no longer|unable to) (see|reach|talk|communicate)\b/gi, 'link $2'],
-  // Here “put” is not the operation.
-  [/\bput (?=the|all|one|two|some|server)/gi, ' '],
-];
+import { FILLER, REWORDINGS, WORDS } from './words.ts';
 
 /** Papers and libraries write one term as PreVote, pre-vote, pre_vote or “pre vote”. Keyboards lack the labels' curly apostrophe. */
 const withoutSpelling = (text: string): string => text.toLowerCase().replace(/[\s_'’…-]/g, '');
@@ -48,8 +34,8 @@ export class ControlSearch {
 
   constructor(items: readonly Findable[]) {
     for (const item of items) {
-      const { title, names = [], words, description, weight = 1 } = item;
-      const keywords = [...names, ...words.split(', '), ...translatedWords(title)];
+      const { title, names = [], words = [], description, weight = 1 } = item;
+      const keywords = [...names, ...(WORDS[title]?.split(', ') ?? []), ...words, ...translatedWords(title)];
       const entry = {
         url: '',
         title,

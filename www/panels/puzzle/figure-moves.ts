@@ -1,86 +1,108 @@
 // The moves below a puzzle in a post: a button for each allowed kind, the choice of its servers, and *Undo*.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { memo } from '../../diagrams/memo.ts';
+import type { Move } from '../../moves/typed/kinds.ts';
+import type { MoveMenu } from '../../moves/typed/menu.ts';
 import { type PuzzleOffer, serverLimit } from '../../puzzles/offers.ts';
+import { solutionOf } from '../../puzzles/solution.ts';
+import { isSolved, type Standing } from '../../puzzles/standing.ts';
+import type { Action } from '../../state/actions.ts';
+import { scenarioOf } from '../../state/history/scenarios.ts';
+import { isOwnRun, type State } from '../../state/state.ts';
 import type { WhatIfLabel } from '../../translations/what-if.ts';
 import { networkWarnings } from '../../what-if/next-moves.ts';
 import type { MoveWording } from '../../what-if/wording.ts';
-import type { FigurePlay } from './figure-play.ts';
+import type { PageProps } from '../card.ts';
+import type { MenuActions } from '../what-if/menus.ts';
 
-export interface PuzzleMovesProps {
-  readonly play: FigurePlay;
+export interface PuzzleMovesProps extends PageProps {
+  readonly standing: Standing;
   readonly wording: MoveWording;
-  /** Makes a listener that changes the play, and draws it again. */
-  readonly on: (change: () => void) => (event: Event) => void;
+  readonly actions: MenuActions;
   readonly rulesOff: string;
   readonly stageLink: unknown;
 }
 
 export function puzzleMoves(props: PuzzleMovesProps): TemplateResult {
-  const { play, wording, on, stageLink } = props;
-  const { moves } = play.current.progress;
-  const canStartOver = moves.length > 0 || play.isSolved || play.isFollowingSolution;
-  const tool = (label: WhatIfLabel, isEnabled: boolean, change: () => void) =>
-    html`<button type="button" class="variation-link" aria-disabled=${!isEnabled} @click=${isEnabled ? on(change) : nothing}>${wording.label(label)}</button>`;
-  const tools = play.picking
-    ? tool('Cancel', true, () => play.cancel())
-    : html`${tool('Undo', play.canUndo, () => play.undo())}${tool('Start over', canStartOver, () => play.startOver())}`;
+  const { viewModel, state, dispatch, standing, wording, actions, stageLink } = props;
+  const { moves } = standing.next;
+  const canStartOver = moves.length > 0 || isSolved(standing) || state.puzzle?.isSolutionShown === true;
+  const tool = (label: WhatIfLabel, isEnabled: boolean, action: Action) =>
+    html`<button type="button" class="variation-link" aria-disabled=${!isEnabled} @click=${() => isEnabled && dispatch(action)}>${wording.label(label)}</button>`;
+  const tools =
+    state.moveMenu.type === 'choice'
+      ? html`<button type="button" class="variation-link" @click=${actions.closeMenu}>${wording.label('Cancel')}</button>`
+      : [
+          tool('Undo', isOwnRun(viewModel.undoable), { type: 'undoRequested' }),
+          tool('Redo', state.history.redo.length > 0, { type: 'redoRequested' }),
+          tool('Start over', canStartOver, { type: 'runEdited', edit: { type: 'startOver' } }),
+        ];
   const played = html`<ol class="puzzle-moves">${moves.map((move) => html`<li>${wording.move(move)}</li>`)}</ol>`;
   return html`<div class="moves">
-    <div class="moves-list">${play.notice && html`<p class="story-warning" role="alert">${play.notice}</p>`}${play.isSolved ? played : nextMove(props)}</div>
+    <div class="moves-list">${isSolved(standing) ? played : nextMove(props)}</div>
     <div class="moves-tools">${tools}${stageLink}</div>
   </div>`;
 }
 
+const solutions = memo<readonly Move[] | null>();
+
+/** `undefined` unless the reader follows the solution. */
+export function nextOfSolution({ puzzle, next }: Standing, { puzzle: own }: State): Move | undefined {
+  const solution = (own?.isSolutionShown && solutions(puzzle, [], () => solutionOf(puzzle))) || [];
+  const isFollowed = next.moves.every((move, i) => move.join() === solution[i]?.join());
+  return isFollowed ? solution[next.moves.length] : undefined;
+}
+
 function nextMove(props: PuzzleMovesProps): TemplateResult {
-  const { play, wording } = props;
-  const { picking, nextOfSolution } = play;
-  const { offers, moves } = play.current.progress;
+  const { state, dispatch, standing, wording } = props;
+  const { offers, moves } = standing.next;
+  const menu = state.moveMenu;
+  const guided = nextOfSolution(standing, state);
   let heading = wording.label('Your move');
+  let note: WhatIfLabel | undefined;
   let buttons: unknown = offers.map((offer) => offerButton(props, offer));
-  if (nextOfSolution) {
+  if (guided) {
     heading = wording.label('Move # of the solution', String(moves.length + 1));
-    buttons = button(props, wording.move(nextOfSolution), () => play.move(nextOfSolution), 'primary');
-  } else if (picking) {
-    heading = wording.label(picking.pick.question, picking.pick.subject ?? '');
-    buttons = pickButtons(props, picking);
+    const press = () => dispatch({ type: 'movesMade', moves: [guided], waits: true });
+    buttons = button(wording.move(guided), press, 'primary');
+  } else if (menu.type === 'choice') {
+    heading = wording.label(menu.choice.question, menu.choice.subject ?? '');
+    note = menu.choice.note;
+    buttons = pickButtons(props, menu);
   }
-  const note = !nextOfSolution && picking?.pick.note;
   return html`<h3 id="next-move" tabindex="-1">${heading}</h3>${note ? html`<p class="move-note">${wording.label(note)}</p>` : nothing}${inForce(props)}<div class="moves-row" role="group" aria-labelledby="next-move">${buttons}</div>`;
 }
 
 /** What no picture shows: the rules that are off, and the links whose messages are delayed or lost. */
-function inForce({ play, wording, rulesOff }: PuzzleMovesProps): TemplateResult[] {
-  const { text, scenario, progress } = play.current;
-  const ofLinks = progress.frame
-    ? networkWarnings({ scenario, frame: progress.frame }, () => text, wording)
-    : [];
+function inForce({ standing: { text, next }, wording, rulesOff }: PuzzleMovesProps): TemplateResult[] {
+  const { frame } = next;
+  const ofLinks = frame ? networkWarnings({ scenario: scenarioOf(text), frame }, () => text, wording) : [];
   return [rulesOff, ...ofLinks].filter(Boolean).map((line) => html`<p class="story-warning">${line}</p>`);
 }
 
-const button = ({ on }: PuzzleMovesProps, text: string, change: () => void, look = ''): TemplateResult =>
-  html`<button type="button" class="story-button ${look}" @click=${on(change)}>${text}</button>`;
+const button = (text: string, press: () => void, look = ''): TemplateResult =>
+  html`<button type="button" class="story-button ${look}" @click=${press}>${text}</button>`;
 
-function offerButton({ play, wording, on }: PuzzleMovesProps, offer: PuzzleOffer): TemplateResult {
+function offerButton({ wording, actions }: PuzzleMovesProps, offer: PuzzleOffer): TemplateResult {
   const { label, pick, isOnce } = offer;
   const limits = [serverLimit(offer, wording), isOnce && wording.label('only once')]
     .filter(Boolean)
     .join(' · ');
-  return html`<button type="button" class="story-button" aria-disabled=${!pick} @click=${pick ? on(() => play.follow(pick)) : nothing}>${wording.label(label)}${limits ? html` <small>${limits}</small>` : nothing}</button>`;
+  return html`<button type="button" class="story-button" aria-disabled=${!pick} @click=${() => pick && actions.pick(pick, label)}>${wording.label(label)}${limits ? html` <small>${limits}</small>` : nothing}</button>`;
 }
 
 function pickButtons(
-  props: PuzzleMovesProps,
-  { pick, chosen }: NonNullable<FigurePlay['picking']>,
+  { wording, actions }: PuzzleMovesProps,
+  { choice, chosen }: MoveMenu & { type: 'choice' },
 ): TemplateResult {
-  const { play, wording, on } = props;
   const server = (id: string) =>
-    html`<button type="button" class="story-button moves-server" aria-pressed=${pick.type === 'several' ? chosen.includes(id) : nothing}
-      @click=${on(() => play.pressServer(id))}>${wording.name(id)}</button>`;
+    html`<button type="button" class="story-button moves-server" aria-pressed=${choice.follow ? nothing : chosen.includes(id)}
+      @click=${() => actions.pressServer(id)}>${wording.name(id)}</button>`;
   // Before the reader has chosen any, the button makes the move with all of them.
-  const [own] = pick.type === 'several' ? pick.movesFor(chosen) : [];
-  const [withAll] = pick.type === 'several' && chosen.length === 0 ? pick.movesFor(pick.candidates) : [];
-  return html`${pick.candidates.map(server)}
-    ${withAll && button(props, wording.label('All of them'), () => play.move(withAll))}
-    ${own && button(props, wording.move(own), () => play.move(own), chosen.length > 0 ? 'primary' : '')}`;
+  const [own] = choice.movesFor?.(chosen) ?? [];
+  const [withAll] = (chosen.length === 0 && choice.movesFor?.(choice.candidates)) || [];
+  return html`${choice.candidates.map(server)}
+    ${withAll && button(wording.label('All of them'), () => actions.move(withAll))}
+    ${own && button(wording.move(own), () => actions.move(own), chosen.length > 0 ? 'primary' : '')}`;
 }

@@ -6,22 +6,18 @@ import { labelOf } from '../../diagrams/appearance.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { memo } from '../../diagrams/memo.ts';
 import { classes } from '../../diagrams/selectable.ts';
-import { Lazy } from '../../engine/lazy.ts';
 import { serverNames } from '../../engine/scenario.ts';
 import { type DrawnPosition, drawPosition } from '../../figure/position.ts';
 import { besidesPosition, POSITION_ZOOM } from '../../figure/puzzle-height.ts';
 import { legendOf } from '../../figure/story.ts';
 import { svgOf } from '../../figure/story-pictures.ts';
 import { shortcutKey } from '../../keyboard/shortcut-key.ts';
-import { puzzleErrorText, readPuzzle } from '../../puzzles/puzzle.ts';
-import { twinOf } from '../../puzzles/solution.ts';
-import type { Scene } from '../../scene/scene.ts';
-import type { Dispatch } from '../../state/actions.ts';
+import { CATALOG } from '../../puzzles/catalog-code.ts';
 import { contentWidth, ON_CARD } from '../../state/figure/surroundings.ts';
 import type { State } from '../../state/state.ts';
 import style from '../../style/puzzle-figure.css?inline';
 import { puzzleFigureSheet } from '../../style/sheets.ts';
-import { withLabels } from '../../translations/t.ts';
+import { t, withLabels } from '../../translations/t.ts';
 import { MoveWording } from '../../what-if/wording.ts';
 import type { PageProps } from '../card.ts';
 import { problemNotice } from '../figure/figure.ts';
@@ -31,119 +27,99 @@ import { websiteOf } from '../share/website.ts';
 import { linkTo, visit } from '../what-if/links.ts';
 import { puzzleLabels } from './language.ts';
 import '../what-if/styles.ts';
-import { figureTaskCard } from './figure-card.ts';
-import { puzzleMoves } from './figure-moves.ts';
-import { FigurePlay } from './figure-play.ts';
+import { Directive, directive, type ElementPart } from 'lit-html/directive.js';
+import { isSolved, type Standing, stagePuzzle, standingOf } from '../../puzzles/standing.ts';
+import { answerUrl } from '../../scenario/answer-url.ts';
+import { scenarioOf } from '../../state/history/scenarios.ts';
+import { menuActions } from '../what-if/menus.ts';
+import { actionsOf, cardOf } from './card.ts';
+import { nextOfSolution, type PuzzleMovesProps, puzzleMoves } from './figure-moves.ts';
 import { puzzleOnStage } from './stage-link.ts';
+import { taskCard } from './task-card.ts';
 
 puzzleFigureSheet.replaceSync(style);
-
-const CATALOG = new Lazy(() => import('../../puzzles/catalog.ts'));
 
 /** In a wider figure the picture is centred, and in a narrower one it is scaled down. */
 const WIDTHS = { least: 264, most: 700 };
 
-/** The puzzle that an element has opened. `play` changes when the reader goes on to its twin. */
-interface OpenPuzzle {
-  readonly key: string;
-  readonly errors: readonly string[];
-  play: FigurePlay | null;
-  isTwin: boolean;
-}
-
-const opened = new WeakMap<Dispatch, OpenPuzzle>();
 const positions = memo<DrawnPosition>();
 
 export function livePuzzle(props: PageProps, width: number): TemplateResult {
-  const { viewModel, state, dispatch } = props;
-  const { scene } = state;
-  if (scene.puzzleName && !CATALOG.request()) return placeholder(CATALOG);
-  const { puzzleName, task, goal, allow, clue, solve, point, impossible } = scene;
-  const key = JSON.stringify([viewModel.text, puzzleName, task, goal, allow, clue, solve, point, impossible]);
-  let open = opened.get(dispatch);
-  if (open?.key !== key) open = { key, isTwin: false, ...readFigure(scene, viewModel.text) };
-  opened.set(dispatch, open);
-  if (!open.play) return html`<div class="figure">${problems(props, open)}</div>`;
-  return puzzleFigure(props, open, open.play, contentWidth(width, state.surroundings ?? ON_CARD));
+  const { viewModel, state } = props;
+  if (state.scene.puzzleName && !CATALOG.request()) return placeholder(CATALOG);
+  const standing = standingOf(state, viewModel);
+  if (!standing) return html`<div class="figure">${problems(props)}</div>`;
+  return puzzleFigure(props, standing, contentWidth(width, state.surroundings ?? ON_CARD));
 }
 
-const problems = (props: PageProps, { errors }: OpenPuzzle): TemplateResult =>
-  html`${problemNotice(props)}${errors.map((text) => html`<p class="figure-problem" role="alert" lang="en">${text}</p>`)}`;
-
-function readFigure(scene: Scene, text: string): Pick<OpenPuzzle, 'play' | 'errors'> {
-  const { puzzleName } = scene;
-  if (!puzzleName) {
-    const { puzzle, errors } = readPuzzle(scene, text);
-    return { play: puzzle && new FigurePlay(puzzle), errors: errors.map(puzzleErrorText) };
-  }
-  const play = playBuiltIn(puzzleName);
-  return { play, errors: play ? [] : [`There is no puzzle “${puzzleName.slice(0, 40)}”.`] };
+function problems(props: PageProps): TemplateResult {
+  const { error } = stagePuzzle(props.state);
+  return html`${problemNotice(props)}${error && html`<p class="figure-problem" role="alert">${error}</p>`}`;
 }
 
-function playBuiltIn(name: string): FigurePlay | null {
-  const builtIn = CATALOG.value?.builtInPuzzle(name);
-  return builtIn && CATALOG.value ? new FigurePlay(CATALOG.value.readBuiltIn(builtIn), builtIn) : null;
-}
-
-function playTwin({ builtIn, puzzle }: FigurePlay): FigurePlay | null {
-  if (builtIn?.twin) return playBuiltIn(builtIn.twin);
-  const twin = twinOf(puzzle);
-  return twin && new FigurePlay(twin);
-}
-
-function puzzleFigure(props: PageProps, open: OpenPuzzle, play: FigurePlay, room: number): TemplateResult {
+function puzzleFigure(props: PageProps, standing: Standing, room: number): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { scene, surroundings = ON_CARD } = state;
-  const { puzzle, current } = play;
+  const { puzzle } = standing;
   const width = clamp(Math.floor(room / POSITION_ZOOM), WIDTHS.least, WIDTHS.most);
-  const draw = (run: string) => drawPosition(run, { ...scene, goal: puzzle.fields.goal }, viewModel, width);
-  const position = positions(current, [width, viewModel.ui.appearance], () => draw(current.text));
-  const start = positions(play.start, [width, viewModel.ui.appearance], () => draw(puzzle.position));
+  const draw = (run: string) =>
+    positions(puzzle, [run, width, scene.pictures, scene.names, scene.lang, scene.labels], () =>
+      drawPosition(run, { ...scene, goal: puzzle.fields.goal }, viewModel, width),
+    );
+  const [start, position] = [draw(puzzle.position), draw(standing.text)];
   const height = Math.ceil(POSITION_ZOOM * (start.picture?.height ?? 0));
-  const wording = wordingOf(play, scene);
-  const change = (apply: () => void) => {
-    apply();
-    dispatch({ type: 'sceneChanged', changes: {} });
-  };
-  const on = (apply: () => void) => (event: Event) => {
-    const figure = (event.currentTarget as Element).closest('.puzzle-figure');
-    const { picking } = play;
-    change(apply);
-    const isSameQuestion = picking !== null && picking.pick === play.picking?.pick;
-    const isTool = picking === null && (event.currentTarget as Element).matches('.variation-link');
-    if (!isSameQuestion && !isTool) requestAnimationFrame(() => focusNext(figure));
-  };
+  const names = new Map([...serverNames(scenarioOf(puzzle.position)), ...Object.entries(scene.names ?? {})]);
+  const wording = new MoveWording(scene, names);
+  const actions = menuActions(state.moveMenu, {
+    move: (move) => dispatch({ type: 'movesMade', moves: [move] }),
+    openMenu: (menu) => dispatch({ type: 'menuOpened', menu }),
+  });
   function keyPressed(event: KeyboardEvent): void {
     const isUndo = (event.ctrlKey || event.metaKey) && shortcutKey(event) === 'z';
-    if (isUndo && play.canUndo) on(() => play.undo())(event);
-    else if (event.key === 'Escape' && play.picking) on(() => play.cancel())(event);
+    if (isUndo) dispatch({ type: event.shiftKey ? 'redoRequested' : 'undoRequested' });
+    else if (event.key === 'Escape' && state.moveMenu.type === 'choice') actions.closeMenu();
     else return;
     event.preventDefault();
     event.stopPropagation();
   }
-  const openTwin = () => change(() => Object.assign(open, { play: playTwin(play) ?? play, isTwin: true }));
-  const website = websiteOf(state);
-  const card = {
-    play,
-    wording,
-    isTwin: open.isTwin,
-    website,
-    change,
-    openTwin,
-  };
+  const stageLink = websiteOf(state) ? stageButton(props, standing) : nothing;
+  const moves = { ...props, standing, wording, actions, rulesOff: position.rulesOff, stageLink };
+  const question = state.moveMenu.type === 'choice' ? state.moveMenu.choice : null;
   const sizes = `height:${height + (start.legend?.height ?? 0) + besidesPosition(puzzle.fields, room, surroundings)}px;--picture-height:${height}px`;
-  return html`<div class=${classes('figure puzzle-figure', play.showsRules && 'asks-rule', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}
-    .style=${sizes} @keydown=${keyPressed} @click=${(event: MouseEvent) => followLink(event, state)}>
-    ${problems(props, open)}${withLabels(puzzleLabels(scene.lang), () => figureTaskCard(card))}
-    ${positionView(position, play, wording, on)}
-    ${puzzleMoves({ play, wording, on, rulesOff: position.rulesOff, stageLink: website ? stageButton(props, play) : nothing })}
+  return html`<div class=${classes('figure puzzle-figure', state.puzzle?.isChoosingRule && 'asks-rule', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}
+    .style=${sizes} @keydown=${keyPressed} @click=${(event: MouseEvent) => followLink(event, state)} ${focusesNext(standing.text, question)}>
+    ${problems(props)}${withLabels(puzzleLabels(scene.lang), () => figureCard(moves))}
+    ${positionView(position, moves)}${puzzleMoves(moves)}
   </div>`;
 }
 
-function wordingOf({ start }: FigurePlay, scene: Scene): MoveWording {
-  return new MoveWording(
-    scene,
-    new Map([...serverNames(start.scenario), ...Object.entries(scene.names ?? {})]),
+/** The card has no way to other puzzles, and no free play. */
+function figureCard(props: PuzzleMovesProps): TemplateResult {
+  const { state, dispatch, standing, wording } = props;
+  const { builtIn, claim } = standing;
+  const card = cardOf(standing, state, wording);
+  const { showHint, toggleRules, chooseRule, showSolution } = actionsOf(standing, props);
+  const website = websiteOf(state);
+  const solved = card.solved && {
+    ...card.solved,
+    answerUrl: builtIn && website ? website + answerUrl(builtIn.answer) : undefined,
+    code: undefined,
+  };
+  const openTwin = () => dispatch({ type: 'puzzleCommanded', command: { type: 'openTwin' } });
+  return taskCard(
+    {
+      ...card,
+      place: t(state.puzzle?.isTwin ? 'Now without that rule' : 'Puzzle'),
+      advice: undefined,
+      solved,
+    },
+    {
+      showHint,
+      toggleRules,
+      chooseRule,
+      showSolution: nextOfSolution(standing, state) ? undefined : showSolution,
+      openTwin: claim === 'right' ? openTwin : undefined,
+    },
   );
 }
 
@@ -155,21 +131,34 @@ function followLink(event: MouseEvent, state: State): void {
   visit(state, link.href);
 }
 
-/** The button that was pressed is gone, or belongs to another question. */
-function focusNext(figure: Element | null): void {
-  const next =
-    figure?.querySelector<HTMLElement>('.moves h3') ?? figure?.querySelector<HTMLElement>('.task-card');
-  next?.focus({ preventScroll: true });
-  next?.scrollIntoView({ block: 'nearest' });
+/** Moves the focus on when the button that had it is gone, or belongs to another question. The tools below the moves keep it. */
+class FocusesNext extends Directive {
+  #shown: readonly unknown[] | undefined;
+
+  render(_run: string, _question: unknown): void {}
+
+  override update({ element }: ElementPart, shown: [string, unknown]): void {
+    const isNew = this.#shown?.some((value, i) => value !== shown[i]);
+    this.#shown = shown;
+    const focused = element.querySelector(':focus');
+    if (!isNew || !focused) return;
+    requestAnimationFrame(() => {
+      if (focused.isConnected && focused.closest('.moves-tools')) return;
+      const next =
+        element.querySelector<HTMLElement>('.moves h3') ?? element.querySelector<HTMLElement>('.task-card');
+      next?.focus({ preventScroll: true });
+      next?.scrollIntoView({ block: 'nearest' });
+    });
+  }
 }
+
+const focusesNext = directive(FocusesNext);
 
 function positionView(
   { picture, legend, result }: DrawnPosition,
-  play: FigurePlay,
-  wording: MoveWording,
-  on: (change: () => void) => (event: Event) => void,
+  { state: { moveMenu }, standing, wording, actions }: PuzzleMovesProps,
 ): TemplateResult {
-  const { pick, chosen = [] } = play.picking ?? {};
+  const { choice: pick, chosen = [] } = moveMenu.type === 'choice' ? moveMenu : {};
   const buttons = picture?.parts.map(({ box, servers = [] }) =>
     servers.map((server) => {
       const { id } = server;
@@ -179,12 +168,14 @@ function positionView(
         box,
         server,
         label,
-        on(() => play.pressServer(id)),
+        () => actions.pressServer(id),
       )}</g>`;
     }),
   );
-  const last = play.current.progress.moves.at(-1);
-  let sentence = play.isSolved ? '' : wording.label('Choose a move, and then its servers in the picture.');
+  const last = standing.next.moves.at(-1);
+  let sentence = isSolved(standing)
+    ? ''
+    : wording.label('Choose a move, and then its servers in the picture.');
   if (last) sentence = result || wording.move(last);
   return html`<div class="puzzle-position">
       <div role="img" aria-label=${picture?.description}><div inert>${guard([picture], () => picture && svgOf(picture))}</div></div>
@@ -194,10 +185,9 @@ function positionView(
     <p class=${classes('puzzle-result', !last && 'soft')} role="status">${sentence}</p>`;
 }
 
-function stageButton({ viewModel, state }: PageProps, play: FigurePlay): TemplateResult {
+function stageButton({ viewModel, state }: PageProps, { puzzle, text }: Standing): TemplateResult {
   async function press(): Promise<void> {
-    const stated = { ...state.scene, puzzleName: play.builtIn?.name ?? null, isHelped: play.hadHelp };
-    const url = await linkTo(state, puzzleOnStage(play.puzzle, stated, play.current.text));
+    const url = await linkTo(state, puzzleOnStage(puzzle, state.scene, text));
     if (url) visit(state, url);
   }
   return html`<button type="button" class="variation-link to-stage" @click=${press}>${labelOf(viewModel.ui, 'Open in the playground')}</button>`;

@@ -2,11 +2,11 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
+import { isQuestion } from '../../moves/typed/menu.ts';
 import type { PuzzleProgress } from '../../puzzles/judge.ts';
-import { type PuzzleOffer, puzzleOffers, type ServerPick, serverLimit } from '../../puzzles/offers.ts';
+import { type PuzzleOffer, puzzleOffers, serverLimit } from '../../puzzles/offers.ts';
 import { isSolved, type Standing } from '../../puzzles/standing.ts';
 import { t } from '../../translations/t.ts';
-import type { WhatIfLabel } from '../../translations/what-if.ts';
 import { type NextMoves, networkWarnings } from '../../what-if/next-moves.ts';
 import type { MoveOffer } from '../../what-if/offers.ts';
 import type { ServerChoice } from '../../what-if/server-choices.ts';
@@ -14,19 +14,7 @@ import { stageWording } from '../../what-if/stage-position.ts';
 import type { PageProps } from '../card.ts';
 import type { MenuProps } from '../what-if/menus.ts';
 
-function choiceOf(pick: Exclude<ServerPick, { type: 'move' }>, label: WhatIfLabel): ServerChoice {
-  const { question, subject, note, candidates } = pick;
-  const choice = { label, question, candidates, server: subject ?? null, ...(subject && { subject }) };
-  if (pick.type === 'several')
-    return { ...choice, movesFor: pick.movesFor, offersAll: true, ...(note && { note }) };
-  const follow = (id: string) => {
-    const next = pick.next(id);
-    return next.type === 'move' ? next.move : choiceOf(next, label);
-  };
-  return { ...choice, movesFor: () => [], follow };
-}
-
-/** The judge returns the same progress for the same moves, and an open menu belongs to these values. */
+/** The judge returns the same progress for the same moves. */
 const known = new WeakMap<PuzzleProgress, NextMoves>();
 
 /** The offers and choices are those of each server's card. */
@@ -38,13 +26,12 @@ export function allowedMoves({ viewModel, state }: PageProps, { next }: Standing
   const offers: MoveOffer[] = [];
   const choices: ServerChoice[] = [];
   for (const { pick, label } of next.offers) {
-    if (pick === null || pick.type === 'move') continue;
-    const choice = choiceOf(pick, label);
-    if (choice.server !== null) choices.push(choice);
+    if (pick === null || !isQuestion(pick)) continue;
+    if (pick.subject) choices.push({ ...pick, label, server: pick.subject });
     else
-      for (const server of choice.candidates) {
-        const result = choice.follow?.(server) ?? choice;
-        if ('question' in result) choices.push({ ...result, server });
+      for (const server of pick.candidates) {
+        const result = pick.follow?.(server) ?? pick;
+        if (isQuestion(result)) choices.push({ ...result, label, server });
         else offers.push({ move: result, server, rank: 0 });
       }
   }
@@ -66,15 +53,13 @@ export function kindButtons(menus: MenuProps, standing: Standing): TemplateResul
     const limits = [serverLimit(offer, wording), isOnce && t(isUsedUp ? 'used' : 'once')]
       .filter(Boolean)
       .join(' · ');
-    const isOpen = menu.type === 'choice' && menu.choice.label === label;
+    const isOpen = menu.type === 'choice' && menu.label === label;
     function press(): void {
-      if (pick === null) return;
-      if (pick.type === 'move') actions.move(pick.move);
-      else if (isOpen) actions.closeMenu();
-      else actions.openMenu({ type: 'choice', choice: choiceOf(pick, label), chosen: [] });
+      if (isOpen) actions.closeMenu();
+      else if (pick) actions.pick(pick, label);
     }
     return html`<button type="button" class="story-button" data-action="more" aria-disabled=${pick === null || nothing}
-      aria-expanded=${pick?.type === 'move' ? nothing : isOpen} @click=${press}>${wording.label(label)}${limits ? html` <small>${limits}</small>` : nothing}</button>`;
+      aria-expanded=${pick && !isQuestion(pick) ? nothing : isOpen} @click=${press}>${wording.label(label)}${limits ? html` <small>${limits}</small>` : nothing}</button>`;
   };
   // A solved puzzle has no offers.
   const offers = next.isSolved

@@ -34,7 +34,7 @@ function standingIn(state: State): Standing | null {
   return standing?.next.freePlay ? null : standing;
 }
 
-const isOnDetour = ({ history, talk }: State): boolean => detourStart(history, talk) !== null;
+const isOnDetour = ({ history }: State): boolean => detourStart(history) !== null;
 
 /** Whether the last press went beyond the prepared moves. */
 const isRevealing = (state: State): boolean =>
@@ -63,7 +63,7 @@ export function pressInPuzzle(by: 1 | -1, usual: Action, state: State): Action {
   if (puzzle.impossible === null)
     return puzzle.fields.solve === null ? usual : giving({ type: 'presentSolution' });
   if (!isRevealing(state)) return usual;
-  return giving(builtIn?.twin ? { type: 'openBuiltIn', name: builtIn.twin } : { type: 'openTwin' });
+  return giving({ type: 'openTwin' });
 }
 
 /** `null` in free play. */

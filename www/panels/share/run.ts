@@ -62,7 +62,7 @@ export interface RunOptions extends AnswerOptions {
 
 const VIEW_OPTIONS: readonly (readonly [View, string])[] = [
   ['stage', translatable('Stage: one picture, one sentence')],
-  ['workbench', translatable('Workbench: all views')],
+  ['workbench', translatable('Stage with its drawer')],
   ...PANES.map((view) => [view, VIEW_NAMES[view]] as const),
 ];
 export const THEMES = [

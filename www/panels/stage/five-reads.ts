@@ -11,7 +11,7 @@ import { phraseOf } from '../../explain/phrases.ts';
 import { type ReadQuestion, reasonText } from '../../explain/read-reasons.ts';
 import { WAYS_TO_READ, type Way, wayName } from '../../explain/ways-to-read.ts';
 import { isNewClient, READ_CASES, wordedQuestion } from '../../scenario/read-question.ts';
-import { hasDrawer, screenOf } from '../../scene/screen.ts';
+import { hasDrawer, isFullStage, screenOf } from '../../scene/screen.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads, LeaseExperiment } from '../../state/stage-panels.ts';
@@ -116,13 +116,12 @@ function experiments(
       type: 'firstWriteRequested',
     });
   const effect = t('Cuts a server off, and writes a new # on the other side', question.key);
-  const { layout, isWholePage } = screenOf(state);
   function leaseButton(experiment: LeaseExperiment): TemplateResult {
     const [label, effect] = LEASE_BUTTONS[experiment];
     return button(t(label), t(effect), { type: 'leaseExperimentChosen', experiment });
   }
   return html`${canDiffer ? button(t('Make a read stale'), effect, { type: 'readsMadeToDiffer' }) : nothing}
-    ${layout === 'stage' && isWholePage ? leaseExperiments?.map(leaseButton) : nothing}`;
+    ${isFullStage(state) ? leaseExperiments?.map(leaseButton) : nothing}`;
 }
 
 /** The way to the prepared cases, and back. */

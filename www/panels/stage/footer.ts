@@ -21,6 +21,7 @@ import {
 import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { runsOn } from '../../state/running.ts';
+import type { State } from '../../state/state.ts';
 import { isOwnRun, isSolving, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { t, tParts } from '../../translations/t.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
@@ -45,27 +46,32 @@ export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { narration, frame } = viewModel;
   if (narration === null) return nothing;
   const invites = isInvitation(props, narration);
-  const { isWholePage, hasMainControls } = screenOf(state);
+  const { isFull, hasMainControls } = screenOf(state);
   const waits = offersMoves(props);
   const isFreePlay =
     waits ||
     isPresenting(state) ||
     stepsByEvent(state) ||
-    (isWholePage &&
+    (isFull &&
       !showsOnlyOpening(viewModel, state) &&
       (frame.scenarioEndUs === null || hasEnded(frame) || hasSeenOpening(props, narration)));
   const controls = narrationControls(props, narration, isFreePlay);
-  if (!hasMainControls) return controls;
+  if (!hasBottomBar(state)) return controls;
   // The opening adds one idea at a time.
-  const hasTimeline = isWholePage && (isFreePlay || !isOpening(narration));
+  const hasTimeline = stepsByEvent(state) || (isFull && (isFreePlay || !isOpening(narration)));
   return bottomBar(props, {
     playback: controls,
     controls: waits
       ? withPart(PARTS.moveBar, ({ moveBar }) => moveBar(props, moreButton(props, 'story-button')))
-      : mainControls(props, invites && stagePanelOf(state) === null ? 'crash' : undefined),
+      : !hasMainControls
+        ? nothing
+        : mainControls(props, invites && stagePanelOf(state) === null ? 'crash' : undefined),
     hasTimeline,
   });
 }
+
+/** A small embedded stage has only the buttons of its story. */
+export const hasBottomBar = (state: State): boolean => screenOf(state).hasMainControls || stepsByEvent(state);
 
 /** Whether the bottom bar is that of *Move by move*. */
 export const offersMoves = ({ viewModel, state }: PageProps): boolean =>
@@ -92,7 +98,7 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
   const offersCases = screenOf(state).hasMainControls && Boolean(viewModel.scenario.cases);
   const hasUndo = isOwn || goesOn || canRedo(state) || ((isFreePlay || offersCases) && undoable !== null);
   const isSkippable = showsOnlyOpening(viewModel, state) || !isAtRest(narration, frame);
-  const isAfterOpening = screenOf(state).isWholePage && !showsOnlyOpening(viewModel, state);
+  const isAfterOpening = screenOf(state).isFull && !showsOnlyOpening(viewModel, state);
   const hasSpeed =
     isFreePlay || isAfterOpening || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
   return playback({
@@ -113,7 +119,10 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
         }
       : mainButton(props, narration),
     ...(stepsByEvent(state) && eventSteps(props)),
-    undo: hasUndo ? html`${undoButton(props)}${isOwn || goesOn ? startOverButton(props) : nothing}` : nothing,
+    undo:
+      hasUndo && (screenOf(state).bars === 'all' || screenOf(state).hasMainControls)
+        ? html`${undoButton(props)}${isOwn || goesOn ? startOverButton(props) : nothing}`
+        : nothing,
     speed: hasSpeed && (!offersMoves(props) || stepsByEvent(state)) ? speedList(props) : nothing,
     rest: html`${isFreePlay || isOwn || invites ? nothing : progressDots(stopsOf(atStops(narration, frame), startUs, viewModel.ui), ({ atUs }) => pauseAt(atUs))}
       ${restart}${isOpening(narration) && !isFreePlay && isSkippable ? skipButton(props) : nothing}`,
@@ -122,7 +131,7 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
 
 function startOverButton({ state, dispatch }: PageProps): TemplateResult | typeof nothing {
   const hasRoom = fitsStartOver(state.page) || isSolving(state);
-  if (!screenOf(state).isWholePage || playsAnswer(state) || !hasRoom) return nothing;
+  if (!screenOf(state).isFull || playsAnswer(state) || !hasRoom) return nothing;
   return html`<button type="button" class="tool start-over" title=${t('Remove all moves, and keep the size and the rules')}
     @click=${() => dispatch({ type: 'runEdited', edit: { type: 'startOver' } })}>${t('Start over')}</button>`;
 }
@@ -155,7 +164,7 @@ const isOpening = ({ steps, at }: NarrationView): boolean => steps[at]?.kind ===
 const hasSeenOpening = ({ state, viewModel }: PageProps, narration: NarrationView): boolean =>
   screenOf(state).hasMainControls &&
   isOpening(narration) &&
-  (viewModel.reachedUs >= (narration.steps.at(-1)?.atUs ?? 0) || hasUndone(viewModel, state));
+  (viewModel.reachedUs >= (narration.steps.at(-1)?.atUs ?? 0) || hasUndone(state));
 
 function skipButton({ viewModel: { frame }, state, dispatch }: PageProps): TemplateResult {
   const skip = ({ currentTarget }: Event) => {

@@ -8,7 +8,7 @@ import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
 import { belongsToInputMethod } from '../../keyboard/input-method.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
-import { withPressed } from '../../scenario/chooser.ts';
+import { type MoveMenu, SUGGESTED } from '../../moves/typed/menu.ts';
 import { hasMore, stepsByEvent } from '../../scene/screen.ts';
 import type { Action } from '../../state/actions.ts';
 import { isLow } from '../../state/page-shape.ts';
@@ -25,13 +25,11 @@ import { puzzleViews } from '../puzzle/load.ts';
 import {
   allMovesButton,
   buttonsOf,
-  type MenuActions,
   type MenuProps,
-  type MoveMenu,
+  menuActions,
   menuHeading,
   menuRows,
   moreRows,
-  SUGGESTED,
   splitButton,
   suggestedButtons,
 } from '../what-if/menus.ts';
@@ -46,9 +44,6 @@ const FULL_SIZE_FROM = 1100;
 /** At a fixed pace, the playback controls include the list of speeds. */
 const SPEED_LIST_WIDTH = 108;
 
-/** A menu belongs to one position, so *Undo*, a key or the browser's *Back* cannot leave stale moves open. */
-const openMenus = new WeakMap<NextMoves, MoveMenu>();
-
 function offeredMoves(props: PageProps): NextMoves | null {
   const { viewModel, state } = props;
   return isSolving(state) ? (puzzleViews(state)?.puzzleMoves(props) ?? null) : nextMoves(viewModel, state);
@@ -59,37 +54,18 @@ export function menuProps(props: PageProps): MenuProps | null {
   const { state, dispatch } = props;
   const next = offeredMoves(props);
   if (!next) return null;
-  const openMenu = (menu: MoveMenu) => {
-    if (menu.type === 'all' && hasMore(state)) {
-      openMenus.delete(next);
-      return dispatch({ type: 'stagePanelToggled', panel: 'more' });
-    }
-    openMenus.set(next, menu);
-    // Both actions cause a rendering. A menu takes the place of a card.
-    dispatch(menu === SUGGESTED ? { type: 'sceneChanged', changes: {} } : { type: 'selectionCleared' });
-  };
-  const actions: MenuActions = {
+  function openMenu(menu: MoveMenu): void {
+    const isMore = menu.type === 'all' && hasMore(state);
+    dispatch({ type: 'menuOpened', menu: isMore ? SUGGESTED : menu });
+    if (isMore) dispatch({ type: 'stagePanelToggled', panel: 'more' });
+    else if (menu !== SUGGESTED) dispatch({ type: 'selectionCleared' }); // a menu takes the place of a card
+  }
+  const menu = state.moveMenu;
+  const actions = menuActions(menu, {
     openMenu,
-    closeMenu: () => openMenu(SUGGESTED),
-    move(move) {
-      openMenus.delete(next);
-      dispatch({ type: 'movesMade', moves: [move] });
-    },
-    pressServer(id) {
-      const menu = openMenus.get(next);
-      if (menu?.type !== 'choice') return openMenu({ type: 'server', id });
-      const result = menu.choice.candidates.includes(id) ? menu.choice.follow?.(id) : undefined;
-      if (!result) openMenu({ ...menu, chosen: withPressed(menu.choice, menu.chosen, id) });
-      else if ('question' in result) openMenu({ type: 'choice', choice: result, chosen: [] });
-      else actions.move(result);
-    },
-  };
-  return {
-    ...next,
-    actions,
-    menu: openMenus.get(next) ?? SUGGESTED,
-    slots: 1 + slotCount(state),
-  };
+    move: (move) => dispatch({ type: 'movesMade', moves: [move] }),
+  });
+  return { ...next, actions, menu, slots: 1 + slotCount(state) };
 }
 
 /** How many suggestions fit beside *Let it run*. The widths are those of style/move-bar.css. */

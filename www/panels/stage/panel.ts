@@ -6,7 +6,7 @@ import { type RunRows, runRows } from '../../diagrams/timeline/run-rows.ts';
 import { settingValue } from '../../engine/settings.ts';
 import type { Claim } from '../../explain/claims.ts';
 import { readClaims } from '../../explain/claims.ts';
-import { drawerOf, screenOf } from '../../scene/screen.ts';
+import { drawerOf, isFullStage, screenOf } from '../../scene/screen.ts';
 import { showsBoard } from '../../state/flow.ts';
 import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads } from '../../state/stage-panels.ts';
@@ -29,7 +29,8 @@ export interface OpenPanel {
 
 export function stagePanel(props: PageProps): OpenPanel | null {
   const { state } = props;
-  const panel = screenOf(state).hasMainControls ? stagePanelOf(state) : null;
+  const panel =
+    screenOf(state).hasMainControls || stagePanelOf(state) === 'more' ? stagePanelOf(state) : null;
   const hasMessages = state.scene.messagesOf !== null;
   if (panel === null && !hasMessages) return null;
   // A panel stays in the page while the messages hide it, so that the focus can return to it.
@@ -41,7 +42,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
   const lacksTimers =
     !hasMessages &&
     panel === 'timeouts' &&
-    screenOf(state).isWholePage &&
+    isFullStage(state) &&
     laneCount(props.viewModel.frame) > 0 &&
     drawerOf(state) !== 'timers' &&
     !rowsBelow(props).hasServerLanes;

@@ -41,7 +41,7 @@ export function stagePage(
   }: { bar: Content; main: Content; look?: string; grid?: GridAttributes | null },
 ): TemplateResult {
   const { state } = props;
-  return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isWholePage ? 'whole' : ''} ${look}">
+  return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isFull ? 'whole' : ''} ${look}">
     ${bar}${casesLine(props)}${rulesOffLine(props)}${grid ? nothing : [openWithoutRule(props), moveByMoveViews(props)?.linkWarnings(props)]}
     <div class="stage-main ${grid?.look ?? (hasCard(state) ? 'with-card' : '')} ${drawerClasses(state)}" .style=${grid?.style ?? nothing} role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
     ${openDialog(props)}

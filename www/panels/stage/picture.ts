@@ -81,7 +81,7 @@ export function aroundCluster(
   { look, parts, below, isGrid }: Surroundings,
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
-  const glides = ui.glides && screenOf(state).isWholePage;
+  const glides = ui.glides && screenOf(state).isFull;
   const place = isGrid ? 'grid' : 'opening';
   return html`<div class=${look}>
       <div class="stage-cluster" .handsOver=${handOver(glides ? place : null)}>
@@ -112,7 +112,7 @@ export function stageUi(
   sizes: Record<keyof Shapes, Size>,
   panel: OpenPanel | null,
 ): Ui {
-  const { isFreePlay, isWholePage } = screenOf(state);
+  const { isFreePlay, isFull } = screenOf(state);
   // The steady layout has two lines below a server. A leader's lease and value would leave none for the wrong clock that explains them.
   const needsMoreLines = panel?.isWide && frame.servers.some((server) => clockError(server, frame) !== null);
   const isSteady = isFreePlay && (holdsStill(state.page) || !panel) && !needsMoreLines;
@@ -120,7 +120,7 @@ export function stageUi(
   return {
     ...ui,
     size: { ...ui.size, ...sizes },
-    isEnlarged: isWholePage,
+    isEnlarged: isFull,
     isSteady,
     latestKey,
   };
@@ -155,7 +155,7 @@ export function diagramSizes(
 
 /** How much the diagrams are enlarged if the cluster has this area. */
 export function zoomOf(area: Size, state: State): number {
-  if (!screenOf(state).isWholePage) return clamp(centredIn(area, DESIGN_SIZE).zoom, 1, 1.5);
+  if (!screenOf(state).isFull) return clamp(centredIn(area, DESIGN_SIZE).zoom, 1, 1.5);
   const width = clamp(state.page.width, PROJECTOR.width, LAPTOP_WIDTH);
   return clamp(READABLE_ZOOM * centredIn(state.page, { ...PROJECTOR, width }).zoom, 1, 2);
 }

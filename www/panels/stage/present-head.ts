@@ -10,6 +10,7 @@ import { numberAt } from '../../moves/moments.ts';
 import { nameOfMove, nameOfUnseenMove } from '../../moves/move-name.ts';
 import { rulesOf } from '../../moves/rule-sets.ts';
 import { movesOf, type RunMove } from '../../moves/run-moves.ts';
+import { statedMove } from '../../moves/stated-move.ts';
 import { togglePresent } from '../../state/actions.ts';
 import { offersAnalysis } from '../../state/analysis.ts';
 import { offersFlow } from '../../state/flow.ts';
@@ -79,7 +80,7 @@ function comparison({ viewModel }: PageProps, move: ListedMove | null): Template
 
 /** The announced moves as one. Only the first names roles, because the others would give an election away. */
 function nextMove({ viewModel }: PageProps, announced: readonly RunMove[]): ListedMove | null {
-  const [first, ...others] = announced.map(withoutCaption);
+  const [first, ...others] = announced.map(withoutCaption).flatMap(stepByStep);
   if (!first) return null;
   const { scenario } = viewModel;
   const names = [
@@ -92,6 +93,13 @@ function nextMove({ viewModel }: PageProps, announced: readonly RunMove[]): List
   return { number: numberAt(atUs, scenario), atUs, heading: joined('#; #', names), outcome: [], earlier: [] };
 }
 
+/** An author's move can have more steps than the title has room for. */
+function stepByStep(move: RunMove): RunMove[] {
+  const { typed } = move;
+  if (!typed || statedMove(typed)) return [move];
+  return typed.steps.map((step) => ({ ...move, typed: { ...typed, steps: [step] } }));
+}
+
 const lists = new WeakMap<Journal, MoveList>();
 
 /** The move at the playhead. `null` if the run has no list of moves. */
@@ -101,7 +109,7 @@ function currentMove({ viewModel, state, dispatch }: PageProps): ListedMove | nu
   const { reader, isBehind } = viewModel.query((session) =>
     liveFlow(session, viewModel, movesOf(scenario).moves),
   );
-  if (isBehind) requestAnimationFrame(() => dispatch({ type: 'flowRead' }));
+  if (isBehind) requestAnimationFrame(() => dispatch({ type: 'sliceDone' }));
   let list = lists.get(reader.journal);
   const notes = moveNotesOf(state);
   if (list?.scenario !== scenario || list.notes !== notes)

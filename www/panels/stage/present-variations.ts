@@ -38,7 +38,7 @@ export function variationButtons(
 
   const { present } = state.history;
   const others = keptOthers(present);
-  const prepared = preparedVariations(state.history, state.talk);
+  const prepared = preparedVariations(state.history);
   const buttons: TemplateResult[] = [];
   for (const row of alternativesOf({ ...present, others })) {
     const { id, below, goesOn } = row;

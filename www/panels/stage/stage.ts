@@ -3,7 +3,7 @@
 import { isQuestion } from '../../state/problems.ts';
 import { hidesAnswers, isSolving } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
-import { openDrawer } from '../drawer/load.ts';
+import { openDrawer, openSingleView } from '../drawer/load.ts';
 import { puzzleViews } from '../puzzle/load.ts';
 import { sharedAnswer } from '../share/answer-slot.ts';
 import { GRID } from './grid-code.ts';
@@ -27,7 +27,7 @@ import { helpLink } from '../help-link.ts';
 import { recapButton } from '../notice.ts';
 import { PARTS } from '../on-demand.ts';
 import { drawChosen } from './chosen.ts';
-import { footer, lessonsOffer, offersMoves } from './footer.ts';
+import { footer, hasBottomBar, lessonsOffer, offersMoves } from './footer.ts';
 import type { GridPlan } from './grid-plan.ts';
 import { panelClaims, panelSentence, stagePanel, withReadMode } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
@@ -41,7 +41,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const props = { viewModel, state, dispatch };
   const present = presentViews(state);
   if (present) return present.presentPage(props, pictureAndSentence);
-  const { isWholePage, bars, hasMainControls } = screenOf(state);
+  const { isFull, bars } = screenOf(state);
   const said = saidAt(props);
   const controls = bars !== 'none' ? footer(props) : nothing;
   // Until the grid has loaded, free play keeps the layout of the opening.
@@ -54,12 +54,12 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const answer = plan?.isCompact && plan.detail !== null ? nothing : sharedAnswer(props);
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
-    look: isWholePage
+    look: isFull
       ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''}`
       : '',
-    bar: html`${hasRow ? bar(props) : nothing}${answer}${isWholePage ? liveRegion(endingOf(props)) : nothing}`,
+    bar: html`${hasRow ? bar(props) : nothing}${answer}${isFull ? liveRegion(endingOf(props)) : nothing}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
-    main: html`${isBoard ? columnHead(props) : nothing}${hasMainControls ? controls : nothing}${picture(props, said, plan)}${sentence(props, puzzleViews(state)?.puzzleSentence(props) ?? withoutRepetition(said, plan))}${plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props)}${hasMainControls ? nothing : controls}`,
+    main: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}${openSingleView(props) ?? picture(props, said, plan)}${sentence(props, puzzleViews(state)?.puzzleSentence(props) ?? withoutRepetition(said, plan))}${plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props)}${hasBottomBar(state) ? nothing : controls}`,
   });
 }
 
@@ -106,7 +106,7 @@ function picture(props: PageProps, said: Sentence, plan: GridPlan | null): Templ
   }
   return stagePicture(
     { ...props, viewModel: shown },
-    screenOf(state).isWholePage ? { shapes: STORY_SHAPES, panel } : { panel },
+    screenOf(state).isFull ? { shapes: STORY_SHAPES, panel } : { panel },
   );
 }
 

@@ -4,7 +4,6 @@ import type { TemplateResult } from 'lit-html';
 import { commandTimes } from '../../diagrams/timeline/run.ts';
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import type { TimerSpan } from '../../generated/engine.ts';
-import { screenOf } from '../../scene/screen.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { windowChoice } from '../../state/timeline-window.ts';
 import own from '../../style/run-timeline.css?inline';
@@ -21,7 +20,6 @@ export function runTimeline(
   hasAllTimers = stagePanelOf(state) === 'timeouts',
 ): TemplateResult {
   const { frame, scenario, ui, query } = viewModel;
-  const { look } = screenOf(state);
   return timeline({
     run: query((session) => session),
     revision: [frame.branch, viewModel.scenarioRevision, rows.hasServerLanes, hasAllTimers].join(),
@@ -31,7 +29,7 @@ export function runTimeline(
     endUs: frame.scenarioEndUs,
     width: ui.size.timeline.width,
     rows,
-    isOnStage: look === 'simple',
+    isOnStage: ui.isOnStage,
     servers: frame.servers.map(({ id }) => id),
     names: ui.names,
     translations: ui.translations,

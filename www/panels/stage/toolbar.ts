@@ -1,30 +1,37 @@
 // The toolbar of the stage, as a row or as the head of the board's column. The opening shows only the scenarios, so the other controls load on demand.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { screenOf } from '../../scene/screen.ts';
+import { isFullStage, singleViewOf } from '../../scene/screen.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
+import { t } from '../../translations/t.ts';
 import { askButton } from '../ask-buttons.ts';
 import type { PageProps } from '../card.ts';
 import { PARTS } from '../on-demand.ts';
 import { placeholder } from '../placeholder.ts';
 import { plainTitleRow, runTitle, scenariosButton, scenarioTitle, titleRow } from '../title-row.ts';
 import { undoButton } from '../undo-button.ts';
+import { hasBottomBar } from './footer.ts';
 
 function hasStageTools(viewModel: ViewModel, state: State): boolean {
-  const { layout, isWholePage } = screenOf(state);
-  return layout === 'stage' && isWholePage && !showsOnlyOpening(viewModel, state);
+  return isFullStage(state) && !showsOnlyOpening(viewModel, state);
 }
 
 export function bar(props: PageProps): TemplateResult {
   const { viewModel, state } = props;
-  const { isWholePage, hasMainControls } = screenOf(state);
   const title = scenarioTitle(props);
-  if (isWholePage) return plainTitleRow(props, title, tools(props));
-  const undo = viewModel.undoable === null || hasMainControls ? nothing : undoButton(props);
-  return titleRow(props, title, html`<span class="spring"></span>${undo}${askButton(props)}`);
+  if (isFullStage(state)) return plainTitleRow(props, title, tools(props));
+  const undo = viewModel.undoable === null || hasBottomBar(state) ? nothing : undoButton(props);
+  return titleRow(
+    props,
+    title,
+    html`<span class="spring"></span>${undo}${singleViewOf(state) ? wholeStageButton(props) : askButton(props)}`,
+  );
 }
+
+const wholeStageButton = ({ dispatch }: PageProps): TemplateResult =>
+  html`<button type="button" class="button quiet" aria-keyshortcuts="V" @click=${() => dispatch({ type: 'viewChosen', view: 'workbench' })}>${t('Show all')}</button>`;
 
 function tools(props: PageProps): TemplateResult | typeof nothing {
   if (!hasStageTools(props.viewModel, props.state)) return nothing;

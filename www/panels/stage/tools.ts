@@ -45,7 +45,7 @@ export function columnTools(
   scenarios: TemplateResult,
 ): TemplateResult {
   return html`<div class="stage-setup" role="region" aria-label=${t('Tools')}>
-    <div class="page-tools">${presentButton(props)}${shareButton(props)}${optionsMenu(props, nothing)}</div>
+    <div class="page-tools">${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, nothing)}</div>
     <div class="run-row">${title}${moveSwitch(props)}</div>
     ${isSolving(props.state) ? nothing : html`<div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}</div>`}
   </div>`;
@@ -54,7 +54,8 @@ export function columnTools(
 /** An answer about logs and a puzzle have their own cluster and rules. */
 const isRunFixed = (state: State): boolean => playsAnswer(state) || isSolving(state);
 
-const hasPresentButton = ({ state }: PageProps): boolean => state.page.width >= RULE_NAMES_FROM;
+const hasPresentButton = ({ state }: PageProps): boolean =>
+  !state.isEmbedded && state.page.width >= RULE_NAMES_FROM;
 
 function presentButton({ state, dispatch }: PageProps): TemplateResult {
   return html`<button type="button" class="button presents" aria-keyshortcuts="Shift+P" title="${t('Fill the screen, for a talk')} (Shift P)"
@@ -210,8 +211,8 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
   // A dialog can have *Options* too, so this one needs a longer accessible name.
   return toolsMenu(
     { id: 'tools', label: t('Options'), name: t('Stage options') },
-    html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) ? nothing : edit}${isSolving(state) ? nothing : ask}
-      ${hasPresentButton(props) ? nothing : item('present', 'Present', togglePresent(state))}
+    html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
+      ${hasPresentButton(props) || state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state))}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />
       ${offersAnalysis(viewModel, state) ? analysis : nothing}

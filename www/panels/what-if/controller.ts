@@ -1,4 +1,4 @@
-// *What if…?* in one element. The reader's moves are in the scene's `variations`; this keeps only what a reload may lose.
+// *What if…?* in one element. The reader's moves are in the scene's `variations`; the rest is in the state. This keeps what it has drawn.
 
 import { isRefusal } from '../../engine/engine.ts';
 import { hasSteps } from '../../engine/scenario.ts';
@@ -8,6 +8,7 @@ import { columnsFor, panelWidthFor } from '../../figure/story-pictures.ts';
 import { verdictBox } from '../../figure/verdict.ts';
 import { shortcutKey } from '../../keyboard/shortcut-key.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
+import { type MoveMenu, SUGGESTED } from '../../moves/typed/menu.ts';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import { screenOf } from '../../scene/screen.ts';
@@ -40,7 +41,7 @@ import { shareStory } from '../share/open-story.ts';
 import { isOwnPage, websiteOf } from '../share/website.ts';
 import { foldOf, stillAt } from './fold.ts';
 import { editorLink, linkTo, stageLink, visit } from './links.ts';
-import { type MoveMenu, SUGGESTED } from './menus.ts';
+import { type MenuActions, menuActions } from './menus.ts';
 import { revealMenu, revealOpener, revealPanel } from './reveal.ts';
 import { ShowHowButtons } from './show-how.ts';
 import {
@@ -75,6 +76,8 @@ interface PlayedAttempt {
   readonly continuation: Continuation;
   /** Says why not all moves were played. */
   readonly notice: string | null;
+  /** Once a line of the analysis has reported trouble, all four stay, so that the reader sees how it ends. */
+  readonly hasSeenTrouble: boolean;
 }
 
 class WhatIfController {
@@ -85,17 +88,10 @@ class WhatIfController {
   #playable: Attempts = [];
   #notice: VariationProps['notice'] = null;
   #latest: PlayedAttempt | undefined;
-  #menu: MoveMenu = SUGGESTED;
-  /** For each press of *Show how*, the attempts before it, by the text of those after it. One *Undo* takes back all its moves. */
-  readonly #beforeShowHow = new Map<string, Attempts>();
   #keyListeners: AbortController | undefined;
-  #showsOriginal = false;
-  /** Once a line of the analysis has reported trouble, all four stay, so that the reader sees how it ends. */
-  #hasSeenTrouble = false;
   #pressed: HTMLElement | undefined;
   #section: Element | undefined;
-  readonly #redraw = (): void => this.props.dispatch({ type: 'sceneChanged', changes: {} });
-  readonly #showHow = new ShowHowButtons(this.#redraw);
+  readonly #showHow = new ShowHowButtons(() => this.props.dispatch({ type: 'sliceDone' }));
 
   constructor(props: PageProps) {
     this.props = props;
@@ -120,7 +116,7 @@ class WhatIfController {
     // The page has reserved a height for the figure alone.
     if (state.isEmbedded) host?.style.setProperty('height', 'auto', 'important');
     this.#pressed = button;
-    this.#showsOriginal = false;
+    dispatch({ type: 'whatIfChanged', changes: { showsOriginal: false } });
     dispatch({ type: 'paused' });
     this.#change(attempts);
   }
@@ -167,7 +163,7 @@ class WhatIfController {
       return PRESETS.failures > 0 ? { sequel: damageNotice(failure, this.#actions) } : undefined;
     }
     try {
-      const { continuation, notice } = this.#play(attempt, panelWidthFor(width));
+      const { continuation, notice, hasSeenTrouble } = this.#play(attempt, panelWidthFor(width));
       const { cut, moves } = continuation;
       const text =
         notice ??
@@ -182,8 +178,8 @@ class WhatIfController {
         plan,
         lastShared,
         lang: state.scene.lang,
-        menu: this.#menu,
-        showsOriginal: this.#showsOriginal,
+        menu: state.moveMenu,
+        showsOriginal: state.whatIf.showsOriginal,
         setup,
         isPage:
           setup !== undefined &&
@@ -192,7 +188,7 @@ class WhatIfController {
           screenOf(state).isWholePage,
         notice: this.#notice,
         buttonsOf: this.#verdictButtons(plan, this.#playable),
-        isQuiet: !this.#hasSeenTrouble,
+        isQuiet: !hasSeenTrouble,
         canUndo: this.#canUndo,
         hasWebsite: websiteOf(state) !== '',
         actions: this.#actions,
@@ -218,18 +214,21 @@ class WhatIfController {
     const last = stillAt(plan, { caseIndex: 0, atUs: Infinity });
     const point = { caseIndex: 0, atUs: last?.frame.atUs ?? 0 };
     this.#showHow.prepare(verdict, () => cutStory(this.#story, point), []);
-    this.#hasSeenTrouble = true;
     const buttonsOf = this.#verdictButtons(plan, withFork([], point));
     return { sequel: plan.answer?.box(buttonsOf) ?? verdictBox(plan, verdict, buttonsOf) };
   }
 
   #verdictButtons(plan: FigurePlan, attempts: Attempts): VariationProps['buttonsOf'] {
-    const { state } = this.props;
+    const { state, dispatch } = this.props;
     const askLogs = (logs: string) => visit(state, `${websiteOf(state)}?logs=${logs}`);
     const play = (moves: readonly Move[], button: HTMLElement) => {
       const after = moves.reduce(withMove, attempts);
       const last = attempts.at(-1);
-      this.#beforeShowHow.set(writeAttempts(after), attempts);
+      const beforeShowHow = new Map(state.whatIf.beforeShowHow).set(
+        writeAttempts(after),
+        writeAttempts(attempts),
+      );
+      dispatch({ type: 'whatIfChanged', changes: { beforeShowHow } });
       if (last && !state.scene.variations) void this.#open(button, last, after);
       else this.#change(after);
     };
@@ -237,10 +236,13 @@ class WhatIfController {
   }
 
   #undo(): void {
+    const { state, dispatch } = this.props;
     const key = writeAttempts(this.#attempts);
+    const beforeShowHow = new Map(state.whatIf.beforeShowHow);
+    const kept = beforeShowHow.get(key);
     const before = this.#notice?.at === 'moves' ? this.#playable : undone(this.#attempts);
-    this.#change(this.#beforeShowHow.get(key) ?? before, '[data-action=undo]');
-    this.#beforeShowHow.delete(key);
+    if (beforeShowHow.delete(key)) dispatch({ type: 'whatIfChanged', changes: { beforeShowHow } });
+    this.#change(kept === undefined ? before : readAttempts(kept), '[data-action=undo]');
   }
 
   get #canUndo(): boolean {
@@ -264,27 +266,29 @@ class WhatIfController {
     // A reload returns to where the reader was. A new case begins with its setup.
     const isNewCase = attempt.setup && attempt.moves.length === 0;
     if (!this.#latest && !isNewCase && isOwnPage(this.props.state)) this.#afterRendering(revealPanel);
-    // The browser's *Back* can change the moves under an open menu.
-    if (before?.continuation.moves.join() !== moves.join()) this.#menu = SUGGESTED;
     const isUndecided = continuation.verdict?.rows.some(({ fate }) => fate === 'CanBeLost');
-    if (isUndecided || !isAllWell(continuation.lines)) this.#hasSeenTrouble = true;
-    else if (moves.length === 0) this.#hasSeenTrouble = false;
-    this.#latest = { forkKey, movesKey, continuation, notice };
+    // *Show how* on a shared verdict makes the first moves at once.
+    const wasInTrouble = this.#latest?.hasSeenTrouble ?? this.props.state.whatIf.beforeShowHow.size > 0;
+    const hasSeenTrouble =
+      isUndecided || !isAllWell(continuation.lines) || (wasInTrouble && moves.length > 0);
+    this.#latest = { forkKey, movesKey, continuation, notice, hasSeenTrouble };
     return this.#latest;
   }
 
-  readonly #actions: VariationActions = {
+  get #actions(): VariationActions {
+    const move = (made: Move) => this.#change(withMove(this.#playable, made));
+    const openMenu = (menu: MoveMenu) => this.#showMenu(menu);
+    return { ...this.#ownActions, ...menuActions(this.props.state.moveMenu, { move, openMenu }) };
+  }
+
+  readonly #ownActions: Omit<VariationActions, keyof MenuActions> = {
     attach: (section) => {
       this.#section = section;
       this.#keyListeners?.abort();
       if (section) queueMicrotask(() => this.#listenAround(section)); // lit-html has not inserted it yet
     },
     keyPressed: (event) => this.#keyPressed(event),
-    move: (move) => this.#change(withMove(this.#playable, move)),
     undo: () => this.#undo(),
-    openMenu: (menu) => this.#showMenu(menu),
-    closeMenu: () => this.#showMenu(SUGGESTED),
-    pressServer: (id) => this.#pressServer(id),
     startOwnCase: () => {
       const { state } = this.props;
       const lang = isChinese(state.scene.lang ?? '') ? '/lang=zh' : '';
@@ -299,8 +303,8 @@ class WhatIfController {
     toggleOriginal: () => {
       const root = this.#section?.getRootNode() as ParentNode | undefined;
       const first = root?.querySelector('[data-fold=gone], [data-fold=blank]');
-      this.#showsOriginal = !this.#showsOriginal;
-      this.#redraw();
+      const { state, dispatch } = this.props;
+      dispatch({ type: 'whatIfChanged', changes: { showsOriginal: !state.whatIf.showsOriginal } });
       requestAnimationFrame(() =>
         (first ?? this.#section?.firstElementChild)?.scrollIntoView({ block: 'nearest' }),
       );
@@ -329,44 +333,30 @@ class WhatIfController {
   #keyPressed(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey } = event;
     const isUndo = (ctrlKey || metaKey) && !altKey && shortcutKey(event) === 'z';
-    if (isUndo && this.#canUndo) this.#actions.undo();
-    else if (key === 'Escape' && this.#menu !== SUGGESTED) this.#actions.closeMenu();
+    if (isUndo && this.#canUndo) this.#undo();
+    else if (key === 'Escape' && this.props.state.moveMenu !== SUGGESTED) this.#showMenu(SUGGESTED);
     else return;
     event.preventDefault();
     event.stopPropagation();
   }
 
-  #pressServer(id: string): void {
-    const menu = this.#menu;
-    if (menu.type !== 'choice') {
-      this.#showMenu(menu.type === 'server' && menu.id === id ? SUGGESTED : { type: 'server', id });
-      return;
-    }
-    const chosen = menu.chosen.includes(id)
-      ? menu.chosen.filter((other) => other !== id)
-      : [...menu.chosen, id];
-    if (chosen.length > (menu.choice.most ?? Infinity)) chosen.shift();
-    this.#menu = { ...menu, chosen };
-    this.#redraw();
-    // Scrolling any earlier would move the servers under the reader's finger.
-    if (chosen.length === menu.choice.most)
-      requestAnimationFrame(() =>
-        this.#section?.querySelector('.moves')?.scrollIntoView({ block: 'nearest' }),
-      );
-  }
-
   #showMenu(menu: MoveMenu): void {
-    const closed = this.#menu;
-    this.#menu = menu;
-    this.#redraw();
-    this.#afterRendering(menu === SUGGESTED ? (section) => revealOpener(section, closed) : revealMenu);
+    const { state, dispatch } = this.props;
+    const closed = state.moveMenu;
+    dispatch({ type: 'menuOpened', menu });
+    if (menu.type !== 'choice' || closed.type !== 'choice' || menu.choice !== closed.choice)
+      this.#afterRendering(menu === SUGGESTED ? (section) => revealOpener(section, closed) : revealMenu);
+    // Scrolling any earlier would move the servers under the reader's finger.
+    else if (menu.chosen.length === menu.choice.most)
+      this.#afterRendering((section) =>
+        section.querySelector('.moves')?.scrollIntoView({ block: 'nearest' }),
+      );
   }
 
   #store(attempts: Attempts): void {
     this.#attempts = attempts;
     this.#playable = attempts;
     this.#notice = null;
-    this.#menu = SUGGESTED;
     this.props.dispatch({ type: 'sceneChanged', changes: { variations: writeAttempts(attempts) || null } });
   }
 

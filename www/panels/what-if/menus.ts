@@ -4,23 +4,41 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { classes } from '../../diagrams/selectable.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
+import {
+  afterPress,
+  type MoveMenu,
+  menuOrMove,
+  type ServerPick,
+  type ServerQuestion,
+  SUGGESTED,
+} from '../../moves/typed/menu.ts';
+import type { WhatIfLabel } from '../../translations/what-if.ts';
 import type { NextMoves } from '../../what-if/next-moves.ts';
 import { type MoveOffer, suggested } from '../../what-if/offers.ts';
 import type { ServerChoice } from '../../what-if/server-choices.ts';
-
-export type MoveMenu =
-  | { readonly type: 'suggested' | 'all' }
-  | { readonly type: 'server'; readonly id: string }
-  | { readonly type: 'choice'; readonly choice: ServerChoice; readonly chosen: readonly string[] };
-
-export const SUGGESTED: MoveMenu = { type: 'suggested' };
 
 export interface MenuActions {
   move(move: Move): void;
   openMenu(menu: MoveMenu): void;
   closeMenu(): void;
-  /** Opens or closes that server's menu. While servers are being chosen, it selects or deselects the server. */
+  /** Makes the move, or asks for its servers. `label` is the text of its button. */
+  pick(pick: ServerPick, label: WhatIfLabel): void;
   pressServer(id: string): void;
+}
+
+/** The actions of the open `menu`, from the two in which its hosts differ. */
+export function menuActions(
+  menu: MoveMenu,
+  { move, openMenu }: Pick<MenuActions, 'move' | 'openMenu'>,
+): MenuActions {
+  const goOn = (next: MoveMenu | Move) => ('type' in next ? openMenu(next) : move(next));
+  return {
+    move,
+    openMenu,
+    closeMenu: () => openMenu(SUGGESTED),
+    pick: (pick, label) => goOn(menuOrMove(pick, label)),
+    pressServer: (id) => goOn(afterPress(menu, id)),
+  };
 }
 
 export interface MenuProps extends NextMoves {
@@ -98,7 +116,9 @@ export function moreRows(all: MenuProps): TemplateResult[] {
 export function buttonsOf(props: MenuProps, id: string | null): TemplateResult[] {
   return [
     ...props.offers.filter(({ server }) => server === id).map(({ move }) => moveButton(props, move)),
-    ...props.choices.filter(({ server }) => server === id).map((choice) => choiceButton(props, choice)),
+    ...props.choices
+      .filter(({ server = null }) => server === id)
+      .map((choice) => choiceButton(props, choice)),
   ];
 }
 
@@ -114,14 +134,14 @@ export function moveButton(
 
 export function choiceButton({ wording, actions }: MenuProps, choice: ServerChoice): TemplateResult {
   return html`<button type="button" class="story-button" aria-expanded="false"
-    @click=${() => actions.openMenu({ type: 'choice', choice, chosen: [] })}>${wording.label(choice.label, choice.subject ?? '')}</button>`;
+    @click=${() => actions.pick(choice, choice.label)}>${wording.label(choice.label, choice.subject ?? '')}</button>`;
 }
 
-function choiceRows(props: MenuProps, choice: ServerChoice, chosen: readonly string[]): TemplateResult {
+function choiceRows(props: MenuProps, choice: ServerQuestion, chosen: readonly string[]): TemplateResult {
   const { wording, actions } = props;
-  const moves = choice.movesFor(chosen);
+  const moves = choice.movesFor?.(chosen) ?? [];
   const changesNothing = moves.length === 0 && chosen.length >= (choice.least ?? choice.most ?? 1);
-  const [withAll] = choice.offersAll ? choice.movesFor(choice.candidates) : [];
+  const [withAll] = (choice.offersAll && choice.movesFor?.(choice.candidates)) || [];
   const allButton =
     withAll &&
     html`<button type="button" class="story-button" @click=${() => actions.move(withAll)}>${wording.label('All of them')}</button>`;

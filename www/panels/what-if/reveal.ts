@@ -1,6 +1,6 @@
 // Moves the focus after a move or a change of the menu, and keeps it within the window. Call these after the rendering.
 
-import type { MoveMenu } from './menus.ts';
+import type { MoveMenu } from '../../moves/typed/menu.ts';
 
 const HEADING = '.moves h3';
 
@@ -37,7 +37,7 @@ export function revealMenu(section: Element): void {
 /** Returns to the server whose menu has closed, or else to *More…*. Before the first move, the servers are in the story's own panel. */
 export function revealOpener(section: Element, closed: MoveMenu): void {
   let id = closed.type === 'server' ? closed.id : null;
-  if (closed.type === 'choice') id = closed.choice.server;
+  if (closed.type === 'choice') id = closed.choice.server ?? null;
   const server = (section.getRootNode() as ParentNode).querySelector<HTMLElement>(
     `[data-menu="${id}"] button`,
   );

@@ -8,6 +8,7 @@ import { classes } from '../../diagrams/selectable.ts';
 import type { PlacedPicture } from '../../figure/draw.ts';
 import { legendOf, panelFigure } from '../../figure/story.ts';
 import { svgOf } from '../../figure/story-pictures.ts';
+import type { MoveMenu } from '../../moves/typed/menu.ts';
 import { analysisBox } from '../../pictures/analysis/lines.ts';
 import type { DrawnServer } from '../../state/figure/painters.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
@@ -17,7 +18,7 @@ import type { WhatIfLabel } from '../../translations/what-if.ts';
 import type { AddedPanel, Continuation } from '../../what-if/continuation.ts';
 import type { ClusterSetup } from '../../what-if/own-case.ts';
 import { serverButton } from '../figure/server-buttons.ts';
-import { type MenuActions, type MoveMenu, menuHeading, menuRows } from './menus.ts';
+import { type MenuActions, menuHeading, menuRows } from './menus.ts';
 import { setupMenus } from './setup.ts';
 import './styles.ts';
 

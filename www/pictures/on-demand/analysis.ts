@@ -2,7 +2,6 @@
 
 import { analysisDiagram, spokenLines } from '../../diagrams/analysis.ts';
 import { memo } from '../../diagrams/memo.ts';
-import type { Ui } from '../../diagrams/types.ts';
 import type { SessionView } from '../../engine/engine.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { FIELDS } from '../../scene/fields.ts';
@@ -26,14 +25,12 @@ export default {
   paint,
   onStage({ viewModel: { ui, query } }) {
     const lines = linesOf(
-      query((session) => (isPlaying(ui) ? session.analysisWhilePlaying() : session.analysis())),
+      query((session) => (ui.motion ? session.analysisWhilePlaying() : session.analysis())),
       ui,
     );
     return fittedArea('Analysis', ui, (width) => analysisDiagram(lines, { width, isSteady: true }));
   },
 } satisfies PictureDefinition;
-
-const isPlaying = ({ motion, flights }: Ui): boolean => motion !== undefined || flights !== null;
 
 const knownLines = memo<AnalysisLine[]>();
 
@@ -48,7 +45,7 @@ function paint(session: SessionView, scene: Scene, request: PaintRequest): Paint
     leastWidth: 300,
     describesItself: true,
     draw(ui, width, frame) {
-      const playsOn = isPlaying(ui) && frame.seq === session.seq();
+      const playsOn = ui.motion !== undefined && frame.seq === session.seq();
       const lines = knownLines(request, [frame.seq, playsOn || frame.atUs], () =>
         linesOf(playsOn ? session.analysisWhilePlaying() : analysisAt(session, frame), request),
       );

@@ -1,4 +1,4 @@
-// The picture `reads`: the workbench's comparison of the read modes.
+// The picture `reads`: the drawer's comparison of the read modes.
 
 import { html } from 'lit-html';
 import type { PictureDefinition } from '../definition.ts';

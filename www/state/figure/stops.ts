@@ -99,7 +99,7 @@ export function* routeOf(session: SessionView, scenario: Scenario, request: Rout
 }
 
 function* automaticStops(session: SessionView, teller: Narrator, range: Ui['window']): Sliced<Stop[]> {
-  for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events; ) {
+  for (let atUs = 0; atUs < range.toUs && teller.seq < SEARCH.events;) {
     atUs = Math.min(range.toUs, atUs + SEARCH.sliceUs);
     yield* simulate(session, atUs);
     teller.readOn(atUs, SEARCH.events);

@@ -54,8 +54,11 @@ export function withOthers(version: Version, added: readonly Variation[]): Versi
   return result;
 }
 
-export const isContained = ({ text }: Variation, others: readonly Variation[]): boolean =>
-  others.some((other) => beginsWith(scenarioOf(other.text), scenarioOf(text)));
+/** A detour does not contain a prepared variation, because the talk returns to that. */
+export function isContained({ text, inTalk }: Variation, others: readonly Variation[]): boolean {
+  const candidates = inTalk === 'detour' ? others : others.filter((other) => other.inTalk !== 'detour');
+  return candidates.some((other) => beginsWith(scenarioOf(other.text), scenarioOf(text)));
+}
 
 /** The run has become `text` by a move or by the switch *Move by move*. If that drops moves, it starts a variation. */
 export function withMove(version: Version, text: string): Version {

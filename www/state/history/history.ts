@@ -16,6 +16,8 @@ export interface Variation {
   readonly name: string | null;
   /** Whether they have undone its last moves, and not looked at it since. It stays in the list, but is neither shared nor presented. */
   readonly isUndone: boolean;
+  /** A talk begins with its `first` variation. A `detour` was made during the talk, and all others are prepared. */
+  readonly inTalk?: 'first' | 'detour' | undefined;
   /** How far they have watched it. Its outcomes stay in the list up to this time. */
   readonly seenUs: number;
   readonly notes: MoveNotes;
@@ -56,6 +58,8 @@ export interface Change {
   readonly moveUs?: number;
   /** The number of the move that a replay has left out. */
   readonly leftOut?: number;
+  /** Whether it has begun or continued a detour of a talk. */
+  readonly isDetour?: boolean | undefined;
 }
 
 /** On the stack of *Undo*, `version` is the one before the change. On that of *Redo*, it is the one after it. */

@@ -42,8 +42,8 @@ function announcement(state: State, fromUs: number, toUs: number): Action | null
 }
 
 /** The prepared variation before or after the current one. */
-function neighbour({ history, talk }: State, by: 1 | -1): Variation | undefined {
-  const prepared = preparedVariations(history, talk);
+function neighbour({ history }: State, by: 1 | -1): Variation | undefined {
+  const prepared = preparedVariations(history);
   const at = prepared.findIndex(({ text }) => text === history.present.current.text);
   return at < 0 ? undefined : prepared[at + by];
 }
@@ -55,8 +55,8 @@ export function entryUs(state: State): number | null {
 }
 
 /** `null` unless the current variation is a detour. */
-export function backToPrepared({ history, talk }: State): Action | null {
-  const place = detourStart(history, talk);
+export function backToPrepared({ history }: State): Action | null {
+  const place = detourStart(history);
   return place && { type: 'preparedChosen', ...place };
 }
 
@@ -100,7 +100,7 @@ function backward(state: State, stops: StopRoute): Action {
   if (previous && isAtEntry) return { type: 'preparedChosen', id: previous.id, atUs: lastSeenUs(previous) };
 
   let toUs = stopUs(stops, -1);
-  const detour = detourStart(state.history, state.talk);
+  const detour = detourStart(state.history);
   if (detour && (toUs ?? 0) <= detour.atUs && detour.atUs <= nowUs)
     return { type: 'preparedChosen', ...detour };
   if (toUs === null) return { type: 'paused' };

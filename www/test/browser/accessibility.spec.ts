@@ -103,7 +103,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
   views: [
     {
       name: 'the text, with a mistake',
-      part: '.scenario',
+      part: '.single-view',
       show: async (page) => {
         await alone(page, 'scenario');
         const editor = page.getByRole('textbox', { name: 'Scenario' });
@@ -115,7 +115,7 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
     },
     {
       name: 'an event, and what led to it',
-      part: '.main',
+      part: '.single-view',
       show: async (page) => {
         await alone(page, 'events');
         await click(page, /is elected leader/);
@@ -131,11 +131,13 @@ const LOOKS: Readonly<Record<string, readonly Look[]>> = {
         await click(page, /^C1: put/);
       },
     },
-    sheet('properties', (page) => click(page, /properties hold/)),
-    { name: 'a scenario without reads', part: '.main', show: (page) => alone(page, 'reads') },
+    sheet('properties', (page) =>
+      page.locator('raft-playground').evaluate((host) => host.setAttribute('dialog', 'verdict')),
+    ),
+    { name: 'a scenario without reads', part: '.single-view', show: (page) => alone(page, 'reads') },
     {
       name: 'the read modes, with a list of stale reads',
-      part: '.main',
+      part: '.single-view',
       show: async (page) => {
         await chooseScenario(page, 'Five ways to read');
         await click(page, /^82 stale: list them$/);

@@ -207,7 +207,7 @@ test('the space-time diagram zooms from an hour to microseconds and shows the ca
   await expect(axis.last()).toHaveText(/ms$/);
 });
 
-test('an embed’s workbench labels copies of a message and held messages @slow', async ({ page }) => {
+test('an embed labels copies of a message and held messages @slow', async ({ page }) => {
   await page.goto('./?embed&view=workbench#raft+1/servers+3/set+latency+40ms/10ms+timeout+S1');
   await server(page, /^S1, /).focus();
   const asks = (marks: string) => server(page, new RegExp(`^S1 to S2, requests a vote, term 1${marks}$`));

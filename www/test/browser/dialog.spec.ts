@@ -80,7 +80,7 @@ test.describe('within another page', () => {
     const card = page.getByRole('region', { name: 'Inspector' });
     await expect(card).toBeFocused();
     await page.keyboard.press('?');
-    await expectCovered(page, page.locator('raft-playground'));
+    await expectCovered(page, page.locator('raft-playground .page'));
     await page.locator('#after').click();
     await expect(page.locator('#after')).toBeFocused();
     await page.locator('.veil').click({ position: { x: 20, y: 200 } });

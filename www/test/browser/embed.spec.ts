@@ -191,9 +191,9 @@ test('the names of the views fit into an embedded element on a phone', async ({ 
     await page.setViewportSize({ width, height: 700 });
     await page.goto(empty);
     await addElement(page, { id: 'all' });
-    await expect(embedded(page, 'all').getByRole('tab', { name: 'Reads' })).toBeVisible();
+    await expect(embedded(page, 'all').getByRole('button', { name: 'Details' })).toBeVisible();
     const [room, needed] = await embedded(page, 'all')
-      .locator('.one > .card-head')
+      .locator('.stage-tabs')
       .evaluate((head) => [head.clientWidth, head.scrollWidth]);
     expect(needed, `at ${width}`).toBeLessThanOrEqual(room ?? 0);
   }
@@ -324,7 +324,7 @@ freshTest('paper shows playgrounds that nobody has scrolled to', async ({ page }
   const scripts = () =>
     performance
       .getEntriesByType('resource')
-      .filter(({ name }) => /assets\/(workbench|later-sheets|catalog-files)/.test(name));
+      .filter(({ name }) => /assets\/(drawer|later-sheets|catalog-files)/.test(name));
   await expect.poll(() => page.evaluate(`(${scripts})().length`)).toBe(3);
   await page.evaluate(`Promise.all((${scripts})().map(({ name }) => import(name)))`);
   await page.emulateMedia({ media: 'print' });

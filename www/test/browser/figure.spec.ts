@@ -37,7 +37,7 @@ test('a figure has the colours of its page, and loads only what it shows', async
   await page.getByRole('slider').click();
   await element.evaluate((one) => one.setAttribute('names', 'A, B, C'));
   await expect(page.locator('.figure-sentence')).toHaveText('A leads.');
-  expect(files.join()).not.toMatch(/workbench|later-sheets|chart|extras|presets|menu/);
+  expect(files.join()).not.toMatch(/drawer|later-sheets|chart|extras|presets|menu/);
 });
 
 test('the keyboard and the author’s text control a figure, which keeps its height', async ({ page }) => {

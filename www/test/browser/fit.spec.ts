@@ -2,6 +2,8 @@
 
 import type { Page } from '@playwright/test';
 import { GROUPS } from '../../scenario/control-groups.ts';
+import { PANES } from '../../scene/fields.ts';
+import { VIEW_NAMES } from '../../state/layout.ts';
 import {
   accessibilityProblems,
   chooseControls,
@@ -28,8 +30,7 @@ const SIZES = [
   [1100, 700],
 ] as const;
 
-/** Opens an embed, which has all views side by side. */
-async function openWorkbench(page: Page, run = '&view=workbench'): Promise<void> {
+async function openEmbed(page: Page, run = '&view=workbench'): Promise<void> {
   await page.goto(`./?embed${run}`);
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
 }
@@ -81,7 +82,7 @@ function overlappingParts(page: Page): Promise<string[]> {
   return page.locator('body > raft-playground').evaluate((host) => {
     const parts = [
       ...(host.shadowRoot?.querySelectorAll(
-        '.bar > *, .timeline-row > *, .foot .stage-controls > *, .control, .notes > *, .card, .divider, .foot, .drawer, .drawer-head > *, .stage-cluster, .stage-text',
+        '.bar > *, .timeline-row > *, .control, .card, .drawer, .drawer-head > *, .stage-cluster, .stage-text',
       ) ?? []),
     ].filter((part) => !part.matches('.spring, .visually-hidden') && !part.parentElement?.closest('.card'));
     const found: string[] = [];
@@ -188,39 +189,18 @@ for (const [width, height] of sample(SIZES, 4)) {
   });
 }
 
-test('an embed’s toolbar has room for all buttons at every width, and none moves when a property is violated', async ({
-  page,
-}) => {
-  const where = () =>
-    page.locator('body > raft-playground').evaluate((host) => {
-      const buttons = host.shadowRoot?.querySelectorAll<HTMLElement>('.bar :is(button, select)') ?? [];
-      return [...buttons].map((button) => {
-        const { left, right } = button.getBoundingClientRect();
-        return [Math.round(left), Math.round(right)] as const;
-      });
-    });
-  const oneVote = '#raft+1/servers+3/off+one-vote/100ms+timeout+S1/101ms+timeout+S2/180ms+end';
-  for (const [run, violated] of [
-    [oneVote, /^[1-9] propert(y|ies) violated$/],
-    ['&scenario=stale-read', 'Not linearizable'],
-  ] as const) {
-    await page.goto('about:blank');
-    await openWorkbench(page, run);
-    for (const width of sample([1700, 1560, 1440, 1260, 1100, 800, 700, 640, 390, 320], 3)) {
-      await page.setViewportSize({ width, height: 800 });
-      await page.keyboard.press('Home');
+test('an embed fits at every width, also when a property is violated', async ({ page }) => {
+  await openEmbed(page, '#raft+1/servers+3/off+one-vote/100ms+timeout+S1/101ms+timeout+S2/180ms+end');
+  for (const width of sample([1700, 1260, 1100, 800, 700, 640, 390, 320], 3)) {
+    await page.setViewportSize({ width, height: 580 });
+    for (const key of ['Home', 'End']) {
+      await page.keyboard.press(key);
       await settled(page);
-      const [before, size] = [await where(), `${width}`];
-      for (const [left, right] of before) {
-        expect(left, size).toBeGreaterThanOrEqual(0);
-        expect(right, size).toBeLessThanOrEqual(width);
-      }
-      await expect(page.getByRole('button', { name: violated })).toHaveCount(0);
-      await page.keyboard.press('End');
-      await expect(page.getByRole('button', { name: violated })).toBeVisible();
-      await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
-      expect(await where(), size).toEqual(before);
+      await expect.poll(() => elementsThatDoNotFit(page), `${width}`).toEqual([]);
+      await expect.poll(() => overlappingParts(page), `${width}`).toEqual([]);
     }
+    await expect(page.locator('.stage-text.bad')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Share' })).toBeVisible();
   }
 });
 
@@ -242,19 +222,15 @@ test('nine servers and nine clients fit as well', async ({ page }) => {
 test('every view can be shown alone at every size', async ({ page }) => {
   for (const [width, height] of inTurn(SIZES, 3)) {
     await page.setViewportSize({ width, height });
-    await openWorkbench(page);
+    await openEmbed(page);
     await playUntil(page, leader(page));
-    for (const view of ['Cluster', 'Logs', 'Space-time', 'Events', 'Reads', 'Controls', 'Scenario']) {
-      await page.keyboard.press('v');
-      const main = page.locator('.main');
+    for (const view of PANES) {
+      await page.locator('raft-playground').evaluate((host, name) => host.setAttribute('view', name), view);
+      const name = view === 'controls' ? 'More…' : VIEW_NAMES[view];
       await expect(
-        main
-          .getByRole('region', { name: view, exact: true })
-          .or(main.getByRole('tabpanel', { name: view }))
-          .first(),
+        page.locator('.single-view').getByRole('region', { name, exact: true }).first(),
       ).toBeVisible();
       await settled(page);
-      await expect(main.locator('.card')).toHaveCount(1);
       // The editor measures its lines after it has appeared, and then corrects their positions.
       const where = `${view} at ${width}×${height}`;
       await expect.poll(() => elementsThatDoNotFit(page), where).toEqual([]);
@@ -277,40 +253,6 @@ test('the attribute view shows one view alone', async ({ page }) => {
   await expect(page.getByRole('group', { name: 'Cluster' })).toHaveCount(0);
   await show('nonsense');
   await expect(page.getByRole('group', { name: 'Cluster' })).toBeVisible();
-});
-
-test('an embed’s dividers move with the pointer and with the keyboard, and nothing overlaps afterwards', async ({
-  page,
-}) => {
-  for (const [width, height] of inTurn(SIZES.slice(1), 1)) {
-    await page.setViewportSize({ width, height });
-    await openWorkbench(page);
-    await playUntil(page, leader(page));
-    const lines = page.locator('.divider');
-    await expect(lines).toHaveCount(width <= 1100 ? 2 : 4); // the embed's border takes 2 px
-    for (const end of ['Home', 'End'])
-      for (const line of await lines.all()) {
-        await line.focus();
-        await page.keyboard.press(end);
-        await settled(page);
-        const bound = end === 'Home' ? 'aria-valuemin' : 'aria-valuemax';
-        expect(await line.getAttribute('aria-valuenow')).toBe(await line.getAttribute(bound));
-        expect.soft(await elementsThatDoNotFit(page), `${end} at ${width}×${height}`).toEqual([]);
-        expect.soft(await overlappingParts(page), `${end} at ${width}×${height}`).toEqual([]);
-      }
-    const line = page.getByRole('separator', { name: 'Height of the space-time diagram' });
-    await line.dblclick();
-    await settled(page);
-    const before = await line.boundingBox();
-    if (!before) throw new Error('no line');
-    await page.mouse.move(before.x + 50, before.y + 4);
-    await page.mouse.down();
-    await page.mouse.move(before.x + 50, before.y + 34, { steps: 3 });
-    await page.mouse.up();
-    await settled(page);
-    const after = await line.boundingBox();
-    expect(Math.abs((after?.y ?? 0) - before.y - 30)).toBeLessThan(4);
-  }
 });
 
 /** accessibility.spec.ts checks each part once. This checks the whole page with each of them, at each size, which takes minutes. */

@@ -144,16 +144,6 @@ test('the buttons for notable events work with the mouse', async ({ page }) => {
   await expect.poll(() => timeMs(page)).toBe(at);
 });
 
-test('the divider between two views of an embed works with the mouse', async ({ page }) => {
-  await page.goto('./?embed&view=workbench');
-  const divider = await box(page.locator('.divider[aria-orientation=vertical]').first());
-  const cluster = page.locator('section.cluster');
-  const { width } = await box(cluster);
-  const [x, y] = [divider.x + divider.width / 2, divider.y + divider.height / 2];
-  await drag(page, [x, y], [x - 60, y]);
-  await expect.poll(async () => (await box(cluster)).width).toBeLessThan(width - 40);
-});
-
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
@@ -177,18 +167,5 @@ test.describe('on a phone', () => {
     await expect(help).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(help).toHaveCount(0);
-  });
-
-  test('an embed has a tab for each view', async ({ page }) => {
-    await page.goto('./?embed&view=workbench');
-    for (const [tab, shown] of [
-      ['Logs', '[data-picture=logs] > svg'],
-      ['Space-time', '[data-picture=space-time] > svg'],
-      ['Events', '#events'],
-      ['Cluster', '.server'],
-    ] as const) {
-      await page.getByRole('tab', { name: tab, exact: true }).tap();
-      await expect(page.locator(shown).first()).toBeVisible();
-    }
   });
 });

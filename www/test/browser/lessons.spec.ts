@@ -143,18 +143,17 @@ test('a question is answered in the picture, is played, and counts in the list',
   );
 });
 
-test('a question can be answered on an embed’s workbench, and Tell me keeps the focus in the lesson', async ({
+test('a question can be answered beside an embed’s drawer, and Tell me keeps the focus in the lesson', async ({
   page,
 }) => {
-  await page.goto('./?embed&lesson=02-elections');
+  await page.goto('./?embed&lesson=02-elections&view=workbench');
   await goToStep(page, 'A timer runs out too early');
   await button(page, 'Tell me').click();
   await expect(told(page).getByRole('heading')).toHaveText('The answer');
   await expect(largeButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
-  await button(page, 'Workbench').click();
   await options(page).first().click();
-  await expectAccessible(page, '.lesson-line');
+  await expectAccessible(page, '.lesson-below');
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'They wait in term 1' })).toBeChecked();
   await page.keyboard.press('Enter');

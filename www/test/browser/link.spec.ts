@@ -21,7 +21,7 @@ const LINK =
 const hash = (page: Page) => page.evaluate(() => location.hash);
 
 async function ready(page: Page): Promise<void> {
-  await expect(page.getByLabel('Simulated time')).toBeVisible();
+  await expect(page.locator('.single-view')).toBeVisible();
 }
 
 test('a link whose # has become %23 opens, with or without a query', async ({ page }) => {

@@ -8,17 +8,6 @@ import { serve } from '../../../scripts/lib/server.mjs';
 import { expect, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 
-test('an anchor whose text is on another page leads there, and Back does not return to it', async ({
-  page,
-}) => {
-  await page.goto('./docs/');
-  await page.goto('./docs/scenario.html#details-of-steps', { waitUntil: 'commit' });
-  await expect(page).toHaveURL(/docs\/steps\.html#how-steps-are-played$/);
-  await expect(page.getByRole('heading', { name: 'How steps are played' })).toBeInViewport();
-  await page.goBack();
-  await expect(page).toHaveURL(/docs\/$/);
-});
-
 test('Copy gives a block’s text or its commands, and selects them if the browser refuses', async ({
   page,
 }) => {

@@ -41,7 +41,7 @@ test('a panel whose part cannot be loaded says so, and loads it later', async ({
 });
 
 test.describe('on a first visit', () => {
-  test('cards and the main controls load before the first action, and the workbench does not', async ({
+  test('cards and the main controls load before the first action, and the drawer does not', async ({
     page,
     context,
   }) => {
@@ -54,7 +54,7 @@ test.describe('on a first visit', () => {
         .filter((name) => /\/(timeouts|five-reads|play-controller)-[\w-]{8}\.js/.test(name));
     await expect.poll(async () => (await page.evaluate(arrived)).length).toBeGreaterThanOrEqual(3);
     await page.evaluate(`Promise.all((${arrived})().map((name) => import(name))).then(() => {})`);
-    expect(scripts).not.toContain('workbench');
+    expect(scripts).not.toContain('drawer');
     await context.setOffline(true);
     await page.getByRole('button', { name: /^S1, / }).click();
     await expect(page.locator('.inspect-card')).toBeVisible();

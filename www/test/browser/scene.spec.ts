@@ -75,7 +75,7 @@ test('the element’s methods take effect in order, and report a wrong command',
   });
 });
 
-test('the attributes lesson, edit and select can change', async ({ page }) => {
+test('the attributes lesson, edit, tab, dock and select can change', async ({ page }) => {
   await page.goto('./?embed&lesson=01-consensus');
   await expect(page.locator('.title')).toContainText('Lesson 1');
   await element(page).evaluate((player) => player.setAttribute('lesson', '02-elections'));
@@ -86,6 +86,10 @@ test('the attributes lesson, edit and select can change', async ({ page }) => {
     await element(page).evaluate((player) => player.toggleAttribute('edit'));
     await expect(page.getByRole('textbox', { name: 'Scenario' })).toHaveCount(count);
   }
+  await element(page).evaluate((player) => player.setAttribute('tab', 'events'));
+  await expect(page.locator('.drawer #events')).toBeVisible();
+  await element(page).evaluate((player) => player.setAttribute('dock', 'controls'));
+  await expect(page.getByRole('region', { name: 'More…' })).toBeVisible();
   await element(page).evaluate((player) => player.setAttribute('select', 'S4'));
   await expect(page.locator('.inspect-title')).toContainText('S4');
 });

@@ -1,6 +1,6 @@
 // Random commands of a reader: the controls and menus of the stage, faults, network changes, writes, reads and switched rules. The same seed gives the same commands.
 
-import { isRefusal, parseScenario, type Session } from '../../engine/engine.ts';
+import { commandText, isRefusal, parseScenario, type Session } from '../../engine/engine.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import { isPossible, mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
@@ -81,5 +81,5 @@ export function tryToGive(session: Session, commands: string | readonly Command[
     if (isRefusal(thrown)) return null;
     throw thrown;
   }
-  return session.undoable() ?? '';
+  return session.lastCommands().map(commandText).join('; ');
 }

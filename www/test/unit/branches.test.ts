@@ -2,26 +2,25 @@
 
 // The tree of branches, their names, and the comparison of two branches.
 
-import { readFileSync } from 'node:fs';
-import { render } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
-import type { BranchFrame, Frame } from '../../generated/engine.ts';
+import type { Frame } from '../../generated/engine.ts';
 import { differences, summarizeDifference } from '../../panels/branch-comparison.ts';
-import { axisOf, branches, nameOf, treeOrder } from '../../panels/branches.ts';
-import { initSync, Session } from '../../pkg/raft_wasm.js';
-import type { Action } from '../../state/actions.ts';
-import { INITIAL_STATE, type State } from '../../state/state.ts';
-import { update } from '../../state/update.ts';
-import { ViewModelBuilder } from '../../state/view-model.ts';
-import { commandsOf, ENGINE, startEngine } from '../engine.ts';
+import { axisOf, nameOf, treeOrder } from '../../panels/branches.ts';
+import type { VariationRow } from '../../panels/variation-rows.ts';
+import { branchName } from '../../state/state.ts';
+import { loadPage } from '../drawn-page.ts';
+import { commandsOf, ENGINE } from '../engine.ts';
 import { aClient, aFrame, anOp, aServer } from '../frames.ts';
-import { withScene } from '../unrendered-page.ts';
+import { usedPage } from '../used-page.ts';
 
-beforeAll(() => {
-  initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
-});
+beforeAll(loadPage);
 
-const aBranch = (id: number, parent: number | null, forkUs: number, given: Partial<BranchFrame> = {}) => ({
+const aBranch = (
+  id: number,
+  parent: number | null,
+  forkUs: number,
+  given: Partial<VariationRow> = {},
+): VariationRow => ({
   id,
   parent,
   forkUs,
@@ -29,6 +28,9 @@ const aBranch = (id: number, parent: number | null, forkUs: number, given: Parti
   command: parent === null ? null : `crash S${id}`,
   isUndo: false,
   current: false,
+  name: null,
+  canDelete: true,
+  canCompare: true,
   ...given,
 });
 
@@ -59,7 +61,7 @@ test('the axis of the branch tree is monotonic and keeps close moments apart', (
 });
 
 test('a branch is named after its first command until the reader renames it', () => {
-  const named = (branch: BranchFrame, name: string | null = null) => nameOf({ ...branch, name });
+  const named = (branch: VariationRow, name: string | null = null) => nameOf({ ...branch, name });
   expect(named(aBranch(0, null, 0))).toBe('main');
   expect(named(aBranch(1, 0, 1_200_000))).toBe('what if: crash S1 at 1 200.0 ms');
   expect(named(aBranch(2, 0, 1_200_000), 'the calm one')).toBe('the calm one');
@@ -70,24 +72,8 @@ test('a branch is named after its first command until the reader renames it', ()
   expect(long).toBe('what if: partition S1 S2 S3 S4 | S5 S6 S7 S8 S9 … at 0.0 ms');
 });
 
-test('a name has at most 40 characters and is removed with its branch', () => {
-  const name = (state: State, id: number, words: string) =>
-    update(state, { type: 'branchNamed', id, name: words });
-  let state = name(INITIAL_STATE, 1, `  ${'x'.repeat(60)} `);
-  expect(state.branches.names).toEqual({ 1: 'x'.repeat(40) });
-  expect(name(state, 1, '  ').branches.names).toEqual({});
-  state = update(
-    { ...state, branches: { ...state.branches, comparedWith: 1 } },
-    { type: 'branchRemoved', id: 1 },
-  );
-  expect(state.branches).toEqual({ names: {}, prompt: null, comparedWith: null });
-  state = update(name(state, 0, 'a'), {
-    type: 'scenarioOpened',
-    preset: null,
-    written: null,
-    isDraft: false,
-  });
-  expect(state.branches.names).toEqual({});
+test('a name has at most 40 characters, and an empty one is none', () => {
+  expect([branchName(`  ${'x'.repeat(60)} `), branchName('  ')]).toEqual(['x'.repeat(40), null]);
 });
 
 const leads = (n: number, term: number, given = {}) => aServer(n, { role: 'leader', term, ...given });
@@ -114,15 +100,13 @@ test('one sentence compares the leaders and the committed entries of two branche
 });
 
 test('the comparison names each server, also one that only one branch has', () => {
-  startEngine();
   const session = ENGINE.open('raft 1;@0ms timeout S1;@100ms crash S2 S4');
-  session.seek(200_000);
-  session.branchWith(commandsOf('servers 6\njoin S6'));
-  const grown = session.branch();
-  session.switchBranch(0);
+  const grown = session.reopen(session.text());
+  grown.seek(200_000);
+  grown.branchWith(commandsOf('servers 6\njoin S6'));
   session.seek(600_000);
-  const comparison = session.compareBranch(grown, 1, 9);
-  const rows = comparison ? differences(session.frame(1, 9), comparison).rows : [];
+  const comparison = session.compare(grown);
+  const rows = differences(session.frame(1, 9), comparison).rows;
   expect(rows.map(([what, here]) => [what, here])).toEqual(
     expect.arrayContaining([
       ['S6', '–'],
@@ -158,73 +142,52 @@ test('the comparison lists differences in a table and equal facts in one line', 
   expect(same).toEqual(['the leader', 'properties', 'the client history']);
 });
 
-/** Renders the dialog for an embed's run with two branches, at 1.5 s on the second one. */
-function openBranchesDialog() {
-  const session = Session.open(
-    'raft 1\nservers 3\nseed 7\n@100ms timeout S1\n@400ms C1 put x=1\n@3s end',
-  ) as Session;
-  session.seek(3_000_000);
-  session.seek(700_000);
-  session.command('crash S1');
-  session.seek(1_500_000);
-  let state: State = {
-    ...withScene({ overlay: 'branches' }),
-    isEmbedded: true,
-    page: { width: 900, height: 600 },
-  };
-  const sent: Action[] = [];
-  const container = document.createElement('div');
-  document.body.append(container);
-  const builder = new ViewModelBuilder(session);
-  const send = (action: Action) => {
-    sent.push(action);
-    state = update(state, action);
-    draw();
-  };
-  const draw = () => render(branches(builder.build(state, null), state, send), container);
-  draw();
-  const button = (name: RegExp) =>
-    [...container.querySelectorAll<HTMLElement>('button')].find((one) =>
-      name.test((one.getAttribute('aria-label') ?? one.textContent ?? '').replace(/\s+/g, ' ').trim()),
-    );
-  return { container, sent, button };
+/** An embed with two variations, at 1.5 s in the second one, and their dialog open. */
+async function openBranchesDialog() {
+  const page = await usedPage(
+    '#raft+1/servers+3/seed+7/@100ms+timeout+S1/@400ms+C1+put+x=1/@2s+C1+get+x/@3s+end',
+    true,
+  );
+  const { dispatch } = page.drawn;
+  dispatch({ type: 'scrubbed', atUs: 700_000 });
+  dispatch({ type: 'commandGiven', commands: commandsOf('crash S1') });
+  dispatch({ type: 'scrubbed', atUs: 1_500_000 });
+  await page.press('b');
+  return page;
 }
 
-test('the reader renames a branch in the tree', () => {
-  const { container, sent, button } = openBranchesDialog();
-  button(/^Rename: what if: crash S1/)?.click();
-  const field = container.querySelector('input') as HTMLInputElement;
-  expect(field.value).toBe('what if: crash S1 at 700.0 ms');
+test('the reader renames a variation in the tree', async () => {
+  const page = await openBranchesDialog();
+  await page.click(/^Rename: what if: crash/i);
+  const field = page.drawn.root.querySelector('dialog input') as HTMLInputElement;
+  expect(field.value).toMatch(/^what if: crash .*S1 at 700.0 ms$/i);
   field.value = 'no leader';
   field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-  expect(sent.at(-1)).toEqual({ type: 'branchNamed', id: 1, name: 'no leader' });
-  expect(
-    button(/^no leader crash S1 at 700.0 ms, from main, simulated to 1.500\.0 ms$/)?.getAttribute(
-      'aria-pressed',
+  await page.drawn.settle();
+  expect(page.names(/^Rename/)).toEqual(['Rename: main', 'Rename: no leader']);
+});
+
+test('removing a variation needs a confirmation', async () => {
+  const page = await openBranchesDialog();
+  await page.click(/^Delete: what if/);
+  await page.click(/^Keep it/);
+  expect(page.names(/^Delete it/)).toEqual([]);
+  await page.click(/^Delete: what if/);
+  await page.click(/^Delete it/);
+  expect(page.scenario()).not.toContain('crash');
+});
+
+test('two variations are compared at the same simulated time', async () => {
+  const page = await openBranchesDialog();
+  expect(page.names(/^Compare with the current variation: what if/)).toEqual([]); // it is the current one
+  await page.click(/^Compare with the current variation: main/);
+  expect(page.drawn.root.querySelectorAll('.pair svg.cluster')).toHaveLength(2);
+  expect(page.texts('dialog .says')).toEqual([
+    expect.stringMatching(
+      /^In this variation S[23] leads term 2\. In the other one S1 still leads term 1\.$/,
     ),
-  ).toBe('true');
-});
-
-test('removing a branch needs a confirmation, and the first branch cannot be removed', () => {
-  const { sent, button } = openBranchesDialog();
-  expect(button(/^Delete: main/)).toBeUndefined();
-  button(/^Delete: what if/)?.click();
-  button(/^Keep it/)?.click();
-  expect(button(/^Delete it/)).toBeUndefined();
-  button(/^Delete: what if/)?.click();
-  button(/^Delete it/)?.click();
-  expect(sent.at(-1)).toEqual({ type: 'branchRemoved', id: 1 });
-});
-
-test('two branches are compared at the same simulated time', () => {
-  const { container, button } = openBranchesDialog();
-  expect(button(/^Compare with the current variation: what if/)).toBeUndefined(); // it is the current one
-  button(/^Compare with the current variation: main/)?.click();
-  expect(container.querySelectorAll('.pair svg.cluster')).toHaveLength(2);
-  expect(container.querySelector('.says')?.textContent).toMatch(
-    /^In this variation S[23] leads term 2\. In the other one S1 still leads term 1\.$/,
-  );
-  const rows = [...container.querySelectorAll('tbody tr')].map((row) =>
+  ]);
+  const rows = [...page.drawn.root.querySelectorAll('dialog tbody tr')].map((row) =>
     [...row.children].map((cell) => cell.textContent),
   );
   expect(rows[0]).toEqual(['leader', expect.stringMatching(/^S[23]$/), 'S1']);

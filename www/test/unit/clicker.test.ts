@@ -44,11 +44,11 @@ test('one press announces a move, the next plays it, and Page Up reverses both',
   const before = shown();
   await page.keys('PageDown');
   const announced = shown();
-  expect(announced).toEqual(['Next: crash S1', 'What will happen?', before[2]]);
+  expect(announced).toEqual(['Next: Crash the leader, S1', 'What will happen?', before[2]]);
   expect(region?.textContent).toBe(page.title());
   expect(page.names(/^S1, .*crashed/)).toEqual([]);
   await page.keys('PageDown');
-  expect(page.title()).toBe('2 crash S1');
+  expect(page.title()).toBe('2 Crash the leader, S1');
   expect(page.names(/^S1, .*crashed/)).toHaveLength(1);
   await page.keys('PageUp');
   expect(shown()).toEqual(announced);

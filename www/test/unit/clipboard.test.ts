@@ -1,4 +1,4 @@
-// Copying works in every browser, also for texts that are still being made.
+// Copying works, also for texts that are still being made.
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { copyText } from '../../panels/copy-text.ts';
@@ -6,7 +6,7 @@ import { copyText } from '../../panels/copy-text.ts';
 afterEach(() => vi.unstubAllGlobals());
 
 /** A browser that lets a page copy only within a click, as Safari does. Returns what was copied. */
-function browserWith(hasClipboardItem: boolean) {
+function browser() {
   const copied: string[] = [];
   const click = { lasts: true };
   const allow = () => {
@@ -18,7 +18,7 @@ function browserWith(hasClipboardItem: boolean) {
       this.content = content;
     }
   }
-  if (hasClipboardItem) vi.stubGlobal('ClipboardItem', ClipboardItem);
+  vi.stubGlobal('ClipboardItem', ClipboardItem);
   vi.stubGlobal('navigator', {
     clipboard: {
       writeText: async (text: string) => {
@@ -38,21 +38,15 @@ const later = (text: string): Promise<Blob> =>
   new Promise((resolve) => setTimeout(() => resolve(new Blob([text])), 5));
 
 test('a text that is ready only after the click is copied', async () => {
-  const { copied, click } = browserWith(true);
+  const { copied, click } = browser();
   const isCopied = copyText(later('sequenceDiagram'));
   click.lasts = false;
   expect(await isCopied).toBe(true);
   expect(copied).toEqual(['sequenceDiagram']);
 });
 
-test('older browsers copy it when it is ready', async () => {
-  const { copied } = browserWith(false);
-  expect(await copyText(later('sequenceDiagram'))).toBe(true);
-  expect(copied).toEqual(['sequenceDiagram']);
-});
-
 test('a refusal, a failure and a page without a clipboard are reported', async () => {
-  const { click } = browserWith(true);
+  const { click } = browser();
   expect(await copyText(Promise.reject(new Error('too large')))).toBe(false);
   click.lasts = false;
   expect(await copyText('a link')).toBe(false);

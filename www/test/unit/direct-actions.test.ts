@@ -1,6 +1,5 @@
 // In free play, an action does what it says: Write, Add a server, Remove, and a new cluster.
 
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { settingValue } from '../../engine/settings.ts';
 import { currentConfiguration, leaderOf } from '../../explain/quorum.ts';
@@ -11,7 +10,6 @@ import { addServer } from '../../scenario/add-server.ts';
 import { isWriteSetting } from '../../scenario/direct-write.ts';
 import { presetEffectText } from '../../scenario/preset-effects.ts';
 import { runningLoads } from '../../scenario/script-lines.ts';
-import { pastCaptionUs } from '../../scenario/shown-caption.ts';
 import { applySystem, runLike, systemLike, systemPresets } from '../../scenario/system-presets.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
 import { ENGINE, presetContext, startEngine } from '../engine.ts';
@@ -379,15 +377,6 @@ test('after the elections of a minority, the stage names the term before', () =>
   give('timeout S4');
   expect(term).toBeGreaterThan(2);
   expect(sentence()).toBe(`Nobody has won term ${term}, so S4 starts an election in term ${term + 1}.`);
-});
-
-test('a caption is past once a server has changed since', () => {
-  const session = ENGINE.open(readFileSync('scenarios/figure-8-overwritten.raft', 'utf8'));
-  const pastAt = (atUs: number) => {
-    session.seek(atUs);
-    return pastCaptionUs(session.frame(1, 0), session.scenario(), session);
-  };
-  expect([600_000, 700_000, 710_000, 600_000].map(pastAt)).toEqual([null, 544_000, null, null]);
 });
 
 const WAITS = 'It waits for its own disk.';

@@ -43,7 +43,7 @@ function opened(entry: EditorEntry): EditorEntry {
 
 async function editThisRun({ page }: Tab): Promise<EditorEntry> {
   if (page === null) throw new Error('The playground is not shown.');
-  const viewModel = new ViewModelBuilder(page.session()).build(page.state(), page.effects.run.undoable);
+  const viewModel = new ViewModelBuilder(page.session()).build(page.state(), null);
   const entry = firstEntry({ viewModel, state: page.state(), dispatch: page.dispatch });
   return opened(await new RunForms(() => {}).settled(entry));
 }

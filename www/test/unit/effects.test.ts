@@ -118,12 +118,12 @@ test('a tick that arrives after the pause has no effect', () => {
 });
 
 test('a command in the past starts a new branch', () => {
-  const { dispatch, session, frame } = unrenderedPage();
+  const { dispatch, state, frame } = unrenderedPage();
   dispatch({ type: 'presetChosen', name: 'first-value' });
   dispatch({ type: 'jumpedToEnd' });
   dispatch({ type: 'scrubbed', atUs: 500_000 });
   dispatch(given('crash S3'));
-  expect(session().branches()).toHaveLength(2);
+  expect(variationsOf(state().history.present)).toHaveLength(2);
   expect(frame().servers[2]?.up).toBe(false);
   dispatch({ type: 'branchChosen', id: 0 });
   expect(frame().servers[2]?.up).toBe(true);
@@ -282,12 +282,12 @@ test.each(HOSTS)(
     expect(effects.run.undoable).toEqual({
       kind: 'command',
       label: 'crash S2',
-      ...(!isEmbedded && { moveUs: 500_001 }),
+      moveUs: 500_001,
     });
     dispatch({ type: 'undoRequested' });
     expect(frame().servers.filter(({ up }) => !up)).toMatchObject([{ id: 'S3' }]);
     dispatch({ type: 'undoRequested' });
-    expect(frame()).toMatchObject({ atUs: 500_000, branch: 0 });
+    expect(frame()).toMatchObject({ atUs: 500_000 });
     expect(effects.run.undoable).toEqual({ kind: 'scenario', label: 'the change of scenario' });
     dispatch({ type: 'undoRequested' });
     expect(frame().servers).toHaveLength(5);
@@ -296,41 +296,26 @@ test.each(HOSTS)(
   },
 );
 
-test('undoing a change of the scenario restores the variations and the undo history of the earlier run', () => {
-  const { dispatch, state, frame, effects } = unrenderedPage();
-  const names = () => variationsOf(state().history.present).map(({ name }) => name);
-  dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'jumpedToEnd' });
-  dispatch({ type: 'scrubbed', atUs: 500_000 });
-  dispatch(given('crash S3'));
-  dispatch({ type: 'branchNamed', id: 1, name: 'without S3' });
-  const before = frame();
-  dispatch({ type: 'scenarioApplied', text: 'raft 1\nservers 3\n', isDraft: true });
-  expect([frame().servers.length, names()]).toEqual([3, [null]]);
-  dispatch({ type: 'undoRequested' });
-  expect(frame()).toEqual(before);
-  expect(names()).toEqual(['without S3', null]);
-  expect(effects.run.undoable).toEqual({ kind: 'command', label: 'crash S3', moveUs: 500_000 });
-});
-
-test('in an embed, undoing a change of the scenario restores the branches and the undo history of the earlier run', () => {
-  const { dispatch, state, session, frame, effects, store } = unrenderedPage();
-  store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
-  dispatch({ type: 'presetChosen', name: 'first-value' });
-  dispatch({ type: 'jumpedToEnd' });
-  dispatch({ type: 'scrubbed', atUs: 500_000 });
-  dispatch(given('crash S3'));
-  dispatch({ type: 'branchNamed', id: 1, name: 'without S3' });
-  const before = frame();
-  dispatch({ type: 'scenarioApplied', text: 'raft 1\nservers 3\n', isDraft: true });
-  expect(frame()).toMatchObject({ branch: 0, servers: [{}, {}, {}] });
-  expect(state().branches.names).toEqual({});
-  dispatch({ type: 'undoRequested' });
-  expect(frame()).toEqual(before);
-  expect(state().branches.names).toEqual({ 1: 'without S3' });
-  expect(session().branches()).toHaveLength(2);
-  expect(effects.run.undoable).toEqual({ kind: 'command', label: 'crash S3' });
-});
+test.each([false, true])(
+  'undoing a change of the scenario restores the variations and the undo history of the earlier run (embedded: %s)',
+  (isEmbedded) => {
+    const { dispatch, state, frame, effects, store } = unrenderedPage();
+    store.apply({ type: 'hostChanged', host: { isEmbedded } });
+    const names = () => variationsOf(state().history.present).map(({ name }) => name);
+    dispatch({ type: 'presetChosen', name: 'first-value' });
+    dispatch({ type: 'jumpedToEnd' });
+    dispatch({ type: 'scrubbed', atUs: 500_000 });
+    dispatch(given('crash S3'));
+    dispatch({ type: 'branchNamed', id: 1, name: 'without S3' });
+    const before = frame();
+    dispatch({ type: 'scenarioApplied', text: 'raft 1\nservers 3\n', isDraft: true });
+    expect([frame().servers.length, names()]).toEqual([3, [null]]);
+    dispatch({ type: 'undoRequested' });
+    expect(frame()).toEqual(before);
+    expect(names()).toEqual(['without S3', null]);
+    expect(effects.run.undoable).toEqual({ kind: 'command', label: 'crash S3', moveUs: 500_000 });
+  },
+);
 
 test('after an edit, a long run is simulated up to the playhead in slices, until the reader moves the playhead', async () => {
   const { dispatch, state } = unrenderedPage();

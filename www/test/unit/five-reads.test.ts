@@ -313,6 +313,7 @@ test.each(scenarioTexts())('$name: a played row gives the answer that it showed'
   const before = [session.text(), session.fingerprint()];
   const { rows, question } = askFiveWays(session, {});
   expect([session.text(), session.fingerprint()]).toEqual(before);
+  const [original, beforeUs] = [session.text(), session.atUs()];
   for (const { commands, read } of rows) {
     session.branchWith(commands);
     const replay = ENGINE.open(session.text());
@@ -329,7 +330,8 @@ test.each(scenarioTexts())('$name: a played row gives the answer that it showed'
         stale: read.missed !== null,
       });
     replay.free();
-    session.undo();
+    session.changeTo(original);
+    session.seek(beforeUs);
   }
   session.free();
 });

@@ -67,7 +67,7 @@ test.each(sample(BUILT_IN, 4))('in $name, each change of the past does what its 
   for (const change of [...ofMark, ...changesOfRound(round)]) {
     const { label, atUs, commands } = change;
     session.seek(atUs);
-    const fromSeq = session.seq();
+    const [fromSeq, before] = [session.seq(), session.text()];
     session.branchWith(commands);
     const wait = commands.find((command) => command.type === 'wait');
     session.seek(Math.max(atUs, mark.request.endUs) + (wait?.us ?? 0) + 2000);
@@ -81,7 +81,7 @@ test.each(sample(BUILT_IN, 4))('in $name, each change of the past does what its 
     if (label.endsWith('after sending'))
       expect(session.frame(1, 0).servers.find(({ id }) => id === round.first.from)?.up).toBe(false);
     else expect(fates.join(), label).toMatch(wait ? /^Held,Hastened/ : /^Lost$/);
-    session.undo();
+    session.changeTo(before);
   }
   session.free();
 });

@@ -258,9 +258,9 @@ test('it is open on a wide page and closed on a phone, unless the link says othe
   expect([copy.has('.flow-rows'), copy.has('.stage-logs')]).toEqual([true, false]);
 });
 
-test('embeds keep their layout', async () => {
+test('an embed with all controls has the moves too', async () => {
   const embed = await opened();
   embed.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
   await embed.settle();
-  expect(embed.root.querySelector('.stage-flow, [aria-label="Show the moves"]')).toBeNull();
+  expect(embed.root.querySelector('.stage-flow')).not.toBeNull();
 });

@@ -155,7 +155,7 @@ describe('Leave out', () => {
     const headings = () => list(page).map((line) => line.split('. ')[1]);
     expect(headings()).toEqual(['1 down', '2 down', '3 down']);
     await page.leaveOut(2);
-    expect(headings()).toEqual(['1 down', 'Crash S4']);
+    expect(headings()).toEqual(['1 down', 'Crash a follower, S4']);
     await page.edit({ type: 'rules', rules: ['pre-vote'] });
     expect(page.text()).not.toContain('say');
   });

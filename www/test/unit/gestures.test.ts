@@ -4,17 +4,17 @@
 
 import { render, type TemplateResult } from 'lit-html';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
-import { layoutOf } from '../../diagrams/cluster/cluster.ts';
+import { clusterDiagram, layoutOf } from '../../diagrams/cluster/cluster.ts';
 import { GESTURE_EFFECTS } from '../../diagrams/cluster/gestures.ts';
 import { centreOf as centreInLayout } from '../../diagrams/cluster/layout.ts';
-import { clusterWithFlights } from '../../diagrams/cluster/moving-messages.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
+import { Motion } from '../../diagrams/motion.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import { runRows } from '../../diagrams/timeline/run-rows.ts';
 import type { DiagramAction, Ui } from '../../diagrams/types.ts';
 import { timeline } from '../../panels/timeline.ts';
 import { linesOf, startEngine } from '../engine.ts';
-import { aClient, aUi, flightsOf } from '../frames.ts';
+import { aClient, aUi } from '../frames.ts';
 import { handmadeRun } from '../gallery/run.ts';
 import { type DrawnMoment, states } from '../gallery/states.ts';
 
@@ -37,7 +37,7 @@ const draw = (template: TemplateResult): Element => {
   document.body.replaceChildren(container);
   return container.firstElementChild as Element;
 };
-const drawCluster = (ui = {}) => draw(clusterWithFlights(frame, aUi(500, 400, ui), dispatch));
+const drawCluster = (ui = {}) => draw(clusterDiagram(frame, aUi(500, 400, ui), dispatch));
 const drawLogs = (ui = {}) => draw(logsDiagram(frame, aUi(500, 300, { logCount: 4, ...ui }), dispatch));
 /** Shows 500 ms from x = 56 to x = 556, so one pixel is one millisecond. */
 const drawSpaceTime = () =>
@@ -91,12 +91,9 @@ test('everything in the cluster diagram can be selected with the pointer and wit
   expect(actions).toEqual([{ type: 'selectionCleared' }]);
 });
 
-test('the keyboard reaches messages only while time is paused, and only the links of the selected server', () => {
+test('the keyboard reaches messages, and only the links of the selected server', () => {
   const reach = (picture: Element, label: string) => labelled(picture, label).getAttribute('tabindex');
   expect(reach(drawCluster(), 'S3 to S1')).toBe('0');
-  expect(
-    drawCluster({ atUs: frame.atUs, flights: flightsOf(frame) }).querySelector('[aria-label^="S3 to S1"]'),
-  ).toBeNull();
   const selected = drawCluster({ selection: { type: 'server', id: 'S2' } });
   expect(reach(selected, 'Link S2 to S5')).toBe('0');
   expect(reach(selected, 'Link S1 to S5')).toBe('-1');
@@ -105,7 +102,7 @@ test('the keyboard reaches messages only while time is paused, and only the link
 test('while time runs, a click selects a message nearby, unless it is on a server', () => {
   const position = labelled(drawCluster(), 'S3 to S1, sends entries').getAttribute('transform') ?? '';
   const [x = 0, y = 0] = position.match(/[\d.]+/g)?.map(Number) ?? [];
-  const picture = drawCluster({ atUs: frame.atUs, flights: flightsOf(frame) });
+  const picture = drawCluster({ atUs: frame.atUs, motion: new Motion(frame.atUs) });
   const tap = (target: string, x: number, y: number) => {
     for (const type of ['pointerdown', 'pointerup', 'click'])
       pointer(part(picture, target), type, x, y, { detail: 1 });
@@ -131,7 +128,7 @@ const drawLine = (
     if (action.type === 'siteChosen') dispatch(action);
     redraw();
   };
-  const redraw = () => render(clusterWithFlights(shown, aUi(500, 400, ui), receive), container);
+  const redraw = () => render(clusterDiagram(shown, aUi(500, 400, ui), receive), container);
   redraw();
   const picture = container.firstElementChild as Element;
   const [first, ...others] = points;

@@ -199,7 +199,7 @@ test.each(WAYS)(
 test('a voter is replaced through a joint configuration, but only among the voters that the move names', () => {
   const position = fresh();
   const choice = nextMovesAt(position, WORDING).choices.find(({ label }) => label === 'Replace a voter…');
-  const [whole, begun] = (choice?.movesFor(['S1']) ?? []) as [Move, Move];
+  const [whole, begun] = (choice?.movesFor?.(['S1']) ?? []) as [Move, Move];
   const after = (...moves: Move[]) => endOf(withTypedMoves(position, moves)).frame.servers[2]?.configuration;
   const voters = ['S2', 'S3', 'S4', 'S5', 'S6'];
   expect(after(whole)).toMatchObject({ voters, outgoing: [] });

@@ -120,7 +120,7 @@ test('in every scenario, a command of the reader is added to the author’s text
     session.command('crash S1');
     session.command('restart S1');
     expectSameRun(mergeEdits(written, session.text()), session);
-    session.switchBranch(0);
+    session.changeTo(written.canonical);
     expect(mergeEdits(written, session.text()), name).toBe(text);
     session.free();
   }
@@ -137,7 +137,7 @@ test('a new command is added after the previous one, with the same alignment', (
     'raft 1\n# Two commands.\n@1s    crash S1 # the first\n@1200ms C1 put x=2\n@0.5s  C1 put x=1\n\n# @3s  end\n# expect term 0 # so far\n',
   );
   expectSameRun(mergeEdits(written, session.text()), session);
-  session.undo();
+  session.changeTo(written.canonical);
   expect(mergeEdits(written, session.text())).toBe(written.text);
 });
 
@@ -220,7 +220,7 @@ test('undoing a command removes it from the text completely, even after the text
   const text = `${mergeEdits(written, session.text())}# Mine.\n`;
   expect(text).toBe('raft 1\n@500ms crash S1\n@1s heal\n# Mine.\n');
   const reworded = { ...written, text, canonical: session.text() };
-  session.undo();
+  session.changeTo(written.canonical);
   expect(mergeEdits(reworded, session.text())).toBe('raft 1\n@1s heal\n# Mine.\n');
 });
 
@@ -252,12 +252,13 @@ test('after any commands and undos, the author’s text still describes the run'
     const { session, written } = opened(rewrite(text, draw));
     expectSameRun(text, session);
     const end = session.frame(1, 0).scenarioEndUs ?? 1_000_000;
+    const versions = [session.text()];
     for (let step = 0; step < 10; step += 1) {
       const what = draw(8);
       if (what < 3) session.seek(draw(end));
       else if (what < 6) session.command(commands[draw(commands.length)] as string);
-      else if (what < 7) session.undo();
-      else session.switchBranch(draw(session.branches().length));
+      else session.changeTo(versions[draw(versions.length)] ?? '');
+      if (!versions.includes(session.text())) versions.push(session.text());
       const now = mergeEdits(written, session.text());
       expectSameRun(now, session);
       if (session.text() !== written.canonical) continue;

@@ -261,10 +261,10 @@ test('the controls warn about timing settings that do not fit together', async (
   expect(page.names(/warning/)).toEqual([]);
 });
 
-test('the panel Controls has the same search, which accepts each spelling of a term', async () => {
+test('the view Controls has the same search, which accepts each spelling of a term', async () => {
   const page = await usedPage('?scenario=first-value&view=controls');
   for (const typed of ['PreVote', 'pre-vote', 'pre vote', 'pre_vote']) {
-    await page.fill('Find a control', typed);
+    await page.fill(FIELD, typed);
     expect(page.names(/^(PreVote|Ask before starting an election)$/), typed).toHaveLength(2);
   }
 });

@@ -117,7 +117,7 @@ test('each choice of servers leads to moves that the engine carries out', () => 
   const start = 'own 7 paper 0 crashAll S6.S7 split S7';
   const kinds = new Set<string>();
   for (const { candidates, movesFor } of serverChoicesFor({ ...played(start), readModes: [] }))
-    for (const move of movesFor(candidates.slice(0, 3))) {
+    for (const move of movesFor?.(candidates.slice(0, 3)) ?? []) {
       const { notice, scenario } = played(`${start} ${move.join(' ')}`);
       expect([notice, scenario.steps.filter(({ result }) => result?.failed)], move.join()).toEqual([
         null,

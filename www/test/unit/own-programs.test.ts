@@ -58,7 +58,7 @@ test('a run with a program steps back, branches, and travels in a link', () => {
   expect(session.stepBack() && session.stepForward()).toBe(true);
   session.seek(50_000);
   session.command('crash S1');
-  session.switchBranch(0);
+  session.changeTo(first.text);
   session.seek(500_000);
   expect(session.fingerprint()).toBe(fingerprint);
   const link = readLink(`#${linkOf(first.text)}`);

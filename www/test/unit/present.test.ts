@@ -229,3 +229,34 @@ test('a run without moves has no last move', async () => {
   await walk(page, 'PageDown');
   expect(sentence(page)).toContain('This run has no moves.');
 });
+
+test('an author’s steps are announced in words that a class can read', async () => {
+  const page = await drawnPage('?scenario=figure-8-moves&present=1');
+  const titles: string[] = [];
+  for (let presses = 0; presses < 12; presses++) {
+    titles.push(...texts(page, 'h1').filter((title) => title.startsWith('Next')));
+    await page.press('PageDown');
+  }
+  expect(titles).toEqual([
+    'Next: S1 runs for leader; write x=2, which reaches only S2',
+    'Next: Crash the leader, S1; S5 runs for leader and asks only S3 and S4; write x=3, which reaches no follower',
+    'Next: Crash the leader, S5; restart S1; S1 runs for leader and asks only S2 and S3; 2 more',
+    'Next: Crash the leader, S1; restart S5; S5 runs for leader; 2 more',
+    'Next: Restart S5; the leader replicates its log only to S2 and S3',
+  ]);
+});
+
+test('a detour stays one in the link of a talk, and is prepared in the next talk', async () => {
+  const page = await drawnPage('?scenario=figure-8-moves&present=1');
+  for (const key of ['PageDown', 'PageDown', '4', 'c']) await page.press(key);
+  const back = (shown: DrawnPage) => texts(shown, '.present-move button');
+  const opened = await drawnPage(await page.url());
+  expect(back(opened)).toEqual(['Back to the prepared moves Backspace']);
+  await opened.press('Backspace');
+  await pressUntil(opened, 'PageDown', /That was the last move/);
+  expect(texts(opened, 'h1').join()).toContain('(e)');
+
+  await page.click('Stop presenting');
+  await page.click('Present');
+  expect(back(page)).not.toContain('Back to the prepared moves Backspace');
+});

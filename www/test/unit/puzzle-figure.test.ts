@@ -39,6 +39,7 @@ test('a puzzle has only its own buttons, and does not give its answer away', asy
     'Run for leader…',
     'Replicate…',
     'Undo',
+    'Redo',
     'Start over',
     'Open in the playground',
   ]);
@@ -47,11 +48,14 @@ test('a puzzle has only its own buttons, and does not give its answer away', asy
   expect(page.texts('.task-note')).toEqual([expect.stringContaining('Who can win without x=1?')]);
 });
 
-test('the solution is played move by move, and Undo takes back Start over', async () => {
+test('the solution is played move by move, and Undo and Redo include Start over', async () => {
   const page = await embedded(EXAMPLE);
   await page.click('Show a solution');
   await page.click('C runs for leader and asks only D and E');
   await page.click('Start over');
+  expect(page.texts('.task-count')).toEqual(['No moves yet']);
+  await page.click('Undo');
+  await page.click('Redo');
   expect(page.texts('.task-count')).toEqual(['No moves yet']);
   await page.click('Undo');
   expect(page.texts('.puzzle-result')).toEqual([expect.stringContaining('C wins term 2')]);
@@ -86,7 +90,7 @@ test('a built-in puzzle opens by its name, also in Chinese', async () => {
 });
 
 test.each([
-  ['raft 1\n#| puzzle: nothing', 'There is no puzzle “nothing”.'],
+  ['raft 1\n#| puzzle: nothing', 'There is no puzzle named “nothing”.'],
   [EXAMPLE.replace('elect, replicate', 'fly'), 'There is no move “fly”.'],
 ])('a damaged puzzle says what is wrong (%#)', async (text, message) => {
   expect((await embedded(text)).texts('[role=alert]')).toEqual([expect.stringContaining(message)]);

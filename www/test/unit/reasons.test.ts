@@ -68,7 +68,9 @@ test('the facts at an event agree with the frame there, in any order and on any 
   session.seek(9_000_000);
   expect(session.eventCount()).toBeGreaterThan(8_192); // beyond the second checkpoint
   session.seek(500_000);
+  const texts = [session.text()];
   session.command('crash S2');
+  texts.push(session.text());
   for (const [branch, ms] of [
     [0, 600],
     [1, 900],
@@ -76,7 +78,7 @@ test('the facts at an event agree with the frame there, in any order and on any 
     [0, 9000],
     [0, 0],
   ] as const) {
-    session.switchBranch(branch);
+    session.changeTo(texts[branch] ?? '');
     session.seek(ms * 1000);
     const { seq, servers } = session.frame(1, 500);
     session.toStart();

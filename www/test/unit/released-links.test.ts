@@ -2,7 +2,7 @@
 // The links that releases 0.11.0 to 0.14.0 made on the stage, in *Your own case* and in puzzles. `stored/record-visit.mjs` recorded them in those releases.
 
 import { readFileSync } from 'node:fs';
-import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { resultName, stagePuzzle } from '../../puzzles/standing.ts';
 import { openLink } from '../../scenario/links.ts';
 import { solvedPuzzles } from '../../shell/solved-puzzles.ts';
@@ -327,7 +327,9 @@ describe('a puzzle of release 0.14.0', () => {
 
 async function expectMadeWith(link: string, release: string): Promise<void> {
   const page = await drawnPage(link);
-  await expect.poll(page.notice, { timeout: 30_000 }).toContain(`This link was made with release ${release}.`);
+  await expect
+    .poll(page.notice, { timeout: 30_000 })
+    .toContain(`This link was made with release ${release}.`);
 }
 
 test('a link whose refusal of an old term has changed names release 0.11.0', async () => {

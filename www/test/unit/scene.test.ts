@@ -66,8 +66,12 @@ test.each([
 });
 
 test('the controls act on the leader if the selected server is not in the run', async () => {
-  const page = await drawnPage('#raft+1/servers+3/at=600ms/select=S7', { width: 1280, height: 720 }, true);
-  expect(page.root.querySelector('#controls')?.textContent).toContain('S1: leader, term 1');
+  const page = await drawnPage(
+    '#raft+1/servers+3/at=600ms/select=S7/dock=controls',
+    { width: 1280, height: 720 },
+    true,
+  );
+  expect(page.root.querySelector('.more-panel')?.textContent).toContain('S1: leader, term 1');
 });
 
 test('the controls act on the links that they show if an end of the selected link is not in the run', async () => {
@@ -76,7 +80,7 @@ test('the controls act on the links that they show if an end of the selected lin
     { width: 1280, height: 720 },
     true,
   );
-  const commands = page.root.querySelector('#controls')?.textContent;
+  const commands = page.root.querySelector('.more-panel')?.textContent;
   expect(commands).toContain('cut S1->S2');
   expect(commands).not.toContain('S7');
 });

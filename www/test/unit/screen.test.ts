@@ -48,7 +48,7 @@ test.each([
   ['?view=stage&controls=none', 'stage page toolbar playback five live'],
   ['?scenario=leader-crash', 'stage page toolbar playback five'],
   ['?edit&view=stage', 'stage page toolbar playback five'],
-  ['?view=logs', 'workbench page toolbar playback five'],
+  ['?view=logs', 'stage page toolbar playback five'],
   ['?lesson=02-elections', 'lesson+lesson page toolbar playback'],
   ['?lesson=02-elections&view=workbench', 'lesson+lesson page toolbar playback'],
   ['?logs=112/11/13', 'question+logs page toolbar playback'],
@@ -65,16 +65,16 @@ test.each([
 });
 
 test.each([
-  ['', 'workbench toolbar playback'],
-  ['lang="zh"', 'workbench toolbar playback'],
-  ['controls="time"', 'workbench playback'],
-  ['view="cluster" controls="none"', 'workbench'],
-  ['view="cluster" controls="play"', 'workbench playback'],
-  ['view="cluster" controls="explore"', 'workbench playback'],
-  ['view="logs" names="A"', 'workbench+figure toolbar playback'],
+  ['', 'stage toolbar playback five'],
+  ['lang="zh"', 'stage toolbar playback five'],
+  ['controls="time"', 'stage playback'],
+  ['view="cluster" controls="none"', 'stage'],
+  ['view="cluster" controls="play"', 'stage playback'],
+  ['view="cluster" controls="explore"', 'stage playback'],
+  ['view="logs" names="A"', 'stage+figure toolbar playback'],
   ['view="stage"', 'figure+figure article default playback'],
   ['view="stage" controls="play"', 'figure+figure article default playback'],
-  ['view="stage" controls="all"', 'stage toolbar playback'],
+  ['view="stage" controls="all"', 'stage toolbar playback five'],
   ['view="stage" controls="time"', 'stage playback'],
   ['view="stage" controls="none"', 'stage'],
   ['view="stage" controls="explore"', 'stage playback five'],
@@ -82,13 +82,13 @@ test.each([
   ['figure', 'figure+figure article playback'],
   ['show="cluster"', 'figure+figure article playback'],
   ['show="nonsense"', 'figure+figure article playback'],
-  ['show="cluster" controls="all"', 'stage toolbar playback'],
+  ['show="cluster" controls="all"', 'stage toolbar playback five'],
   ['loop controls="none"', 'figure+figure article'],
   ['lesson="02-elections"', 'lesson+lesson toolbar playback'],
   ['lesson="02-elections" controls="play"', 'lesson+lesson playback'],
   ['logs="figure-8"', 'question+logs toolbar playback'],
   ['logs="figure-8" controls="none"', 'question+logs'],
-  [`link="${RUN}/view=stage"`, 'stage toolbar playback'],
+  [`link="${RUN}/view=stage"`, 'stage toolbar playback five'],
   [`link="${RUN}/figure=1/controls=none"`, 'figure+figure article'],
   [`link="${RUN}/figure=1/controls=none" controls="time"`, 'figure+figure article playback'],
 ])('the element with “%s” is: %s', async (attributes, expected) => {
@@ -99,20 +99,20 @@ test.each([
   ['#| names: A', 'figure+figure article playback'],
   ['#| controls: none', 'figure+figure article'],
   ['#| controls: explore', 'stage playback five'],
-  ['#| figure: false', 'workbench toolbar playback'],
+  ['#| figure: false', 'stage toolbar playback five'],
 ])('the text with “%s” is: %s', async (line, expected) => {
   await expectScreen(element(`<raft-playground>raft 1\n${line}</raft-playground>`), true, expected);
 });
 
 test.each([
-  ['?embed', 'workbench toolbar playback'],
-  ['?embed&loop=0', 'workbench toolbar playback'],
+  ['?embed', 'stage toolbar playback five'],
+  ['?embed&loop=0', 'stage toolbar playback five'],
   ['?embed&view=stage&scenario=leader-crash', 'figure+figure article default playback'],
   ['?embed&view=stage#raft+1/by=0.3.0/servers+3/view=stage', 'figure+figure article default playback'],
   [`?embed&narration=own${RUN}`, 'figure+figure article playback'],
   [`?embed&theme=light${RUN}/figure=1`, 'figure+figure article playback'],
   [`?embed${RUN}/click=crash`, 'figure+figure article playback'],
-  [`?embed${RUN}/lang=zh`, 'workbench toolbar playback'],
+  [`?embed${RUN}/lang=zh`, 'stage toolbar playback five'],
   ['?embed&logs=figure-7&ask=win', 'question+logs toolbar playback'],
 ])('the iframe at “%s” is: %s', async (url, expected) => {
   const { query, fragment } = splitUrl(url);

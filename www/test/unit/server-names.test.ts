@@ -193,13 +193,15 @@ describe('the playground', () => {
   });
 
   test('has them in all controls, whose values stay those of the engine', async () => {
-    const { root, settle } = await shown('view=workbench', true);
-    const tabs = root.querySelectorAll<HTMLElement>('.controls-view [role=tab]');
+    const { root, settle } = await shown('view=controls', true);
+    const groups = () => root.querySelectorAll<HTMLElement>('.more-groups button');
     const values = new Set<string>();
-    for (const tab of tabs) {
-      tab.click();
+    for (const [i, { textContent }] of groups().entries()) {
+      root.querySelector<HTMLElement>('.more-back')?.click();
       await settle();
-      expect(numbered(root), tab.textContent).toEqual([]);
+      groups()[i]?.click();
+      await settle();
+      expect(numbered(root), textContent).toEqual([]);
       for (const option of root.querySelectorAll('option'))
         if (option.textContent === 'B') values.add(option.value);
     }

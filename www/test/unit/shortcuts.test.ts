@@ -34,7 +34,7 @@ test('Space plays, the arrow keys step, and ? opens the help', () => {
   expect(shortcut('ArrowRight', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedForward' });
   expect(shortcut('ArrowLeft', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedBack' });
   expect(shortcut('?', INITIAL_STATE, idleFrame)).toEqual({ type: 'overlayToggled', overlay: 'help' });
-  expect(shortcut('y', { ...INITIAL_STATE, isEmbedded: true }, idleFrame)).toBeNull();
+  expect(shortcut('y', { ...withScene({ view: 'logs' }), isEmbedded: true }, idleFrame)).toBeNull();
 });
 
 test('a digit selects the server with this number, if there is one', () => {
@@ -64,7 +64,6 @@ test('I splits off the selected server, A writes, and R reads from the selected 
     linesOf((shortcut(key, state, frame) as Action & { type: 'commandGiven' }).commands);
   expect(line('i')).toBe('partition S1 S3 S4 S5 C1 | S2');
   expect(line('a')).toBe('C1 put x=1 via S2');
-  expect(line('a', { ...selected, isEmbedded: true })).toBe('C1 put x=1');
   expect(line('r')).toBe('C1 get x stale via S2');
   expect(line('r', INITIAL_STATE)).toBe('C1 get x');
 });
@@ -75,7 +74,9 @@ test('without a selection, the keys press the five controls of the stage', () =>
   expect([...'acitm'].map((key) => shortcut(key, onStage, idleFrame))).toEqual(
     controls.map(({ does }) => does),
   );
-  expect(shortcut('c', { ...onStage, isEmbedded: true }, idleFrame)).toBeNull();
+  expect(
+    shortcut('c', { ...withScene({ view: 'stage', controls: 'time' }), isEmbedded: true }, idleFrame),
+  ).toBeNull();
 });
 
 test('Escape closes the topmost part first', () => {

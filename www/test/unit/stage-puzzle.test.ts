@@ -4,9 +4,10 @@
 
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Move } from '../../moves/typed/kinds.ts';
+import { isQuestion, type ServerPick } from '../../moves/typed/menu.ts';
 import { FIRST_PUZZLE } from '../../panels/stage/footer.ts';
 import { BUILT_IN_PUZZLES, readBuiltIn } from '../../puzzles/catalog.ts';
-import { movesOf, type ServerPick } from '../../puzzles/offers.ts';
+import { movesOf } from '../../puzzles/offers.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
 import { standingOf } from '../../puzzles/standing.ts';
 import { markSolved, SOLVED_PUZZLES, solvedPuzzles } from '../../shell/solved-puzzles.ts';
@@ -48,15 +49,16 @@ async function shared(page: Awaited<ReturnType<typeof puzzlePage>>, option?: str
 /** The servers to click for a move, and whether it then has to be confirmed. */
 function clicksFor(pick: ServerPick, move: Move): { servers: string[]; confirms: boolean } {
   const leadsThere = (moves: Move[]) => moves.some((one) => one.join() === move.join());
-  if (pick.type === 'move') return { servers: [], confirms: false };
-  if (pick.type === 'one') {
-    const id = pick.candidates.find((one) => leadsThere(movesOf(pick.next(one)))) ?? '';
-    const { servers, confirms } = clicksFor(pick.next(id), move);
+  if (!isQuestion(pick)) return { servers: [], confirms: false };
+  const { follow } = pick;
+  if (follow) {
+    const id = pick.candidates.find((one) => leadsThere(movesOf(follow(one)))) ?? '';
+    const { servers, confirms } = clicksFor(follow(id), move);
     return { servers: [id, ...servers], confirms };
   }
   let sets: string[][] = [[]];
   for (const id of pick.candidates) sets = sets.flatMap((set) => [set, [...set, id]]);
-  return { servers: sets.find((set) => leadsThere(pick.movesFor(set))) ?? [], confirms: true };
+  return { servers: sets.find((set) => leadsThere(pick.movesFor?.(set) ?? [])) ?? [], confirms: true };
 }
 
 test.each(sample(BUILT_IN_PUZZLES, 8))(

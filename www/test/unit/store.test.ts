@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { NO_SCENARIO } from '../../engine/scenario.ts';
+import { shownTabOf } from '../../scene/screen.ts';
 import { SPEEDS } from '../../scene/speed.ts';
 import type { Action, Report } from '../../state/actions.ts';
 import { problem } from '../../state/actions.ts';
-import { INITIAL_STATE, isEditing, type State } from '../../state/state.ts';
+import { INITIAL_STATE, type State } from '../../state/state.ts';
 import { update } from '../../state/update.ts';
 import { commandsOf, given, startEngine } from '../engine.ts';
 import { withScene } from '../unrendered-page.ts';
@@ -22,10 +23,8 @@ const after = (state: State, ...actions: (Action | Report)[]): State => actions.
 test('selecting a server inspects it, and selecting it again clears the selection', () => {
   const selected = after(INITIAL_STATE, { type: 'serverSelected', id: 'S2' });
   expect(selected.scene.selection).toEqual({ type: 'server', id: 'S2' });
-  expect(selected.scene.tab).toBe('inspector');
   const deselected = after(selected, { type: 'serverSelected', id: 'S2' });
   expect(deselected.scene.selection).toBeNull();
-  expect(deselected.scene.tab).toBe('events');
 });
 
 test('a command closes the menu of a server on the stage, and keeps the selection in the workbench', () => {
@@ -34,7 +33,7 @@ test('a command closes the menu of a server on the stage, and keeps the selectio
   expect(after(withScene({ view: 'workbench' }), ...actions).scene.selection).toMatchObject({ id: 'S2' });
 });
 
-test('the editor opens in the drawer or in an embed’s workbench, and a lesson on the stage', () => {
+test('the editor opens in the drawer, and a lesson on the stage', () => {
   const open = { type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } } as const;
   const stage = after(INITIAL_STATE, open);
   expect(stage.scene.view).toBe('stage');
@@ -42,7 +41,7 @@ test('the editor opens in the drawer or in an embed’s workbench, and a lesson 
   expect(after(stage, { type: 'editorToggled' }).scene).toMatchObject({ view: 'stage', drawer: 'script' });
   expect(after({ ...stage, isEmbedded: true }, { type: 'editorToggled' }).scene).toMatchObject({
     view: 'workbench',
-    editing: true,
+    drawer: 'script',
   });
   expect(after(stage, { type: 'shareRequested' }).scene.view).toBe('stage');
 });
@@ -187,12 +186,10 @@ test('editing the scenario keeps the selection and the window', () => {
   expect(after(looking, { ...typed, written: null, isDraft: false }).draft).toBe('raft 1');
 });
 
-test('the text opens beside the current view, and alone if all views are shown', () => {
+test('the text takes the place of a single view, and closing it shows the whole stage', () => {
   const edited = after(INITIAL_STATE, { type: 'viewChosen', view: 'cluster' }, { type: 'editorToggled' });
-  expect(isEditing(edited)).toBe(true);
-  expect(after(edited, { type: 'editorToggled' }).scene).toMatchObject({ view: 'cluster', editing: false });
-  const alone = after(edited, { type: 'viewChosen', view: 'scenario' });
-  expect(after(alone, { type: 'editorToggled' }).scene).toMatchObject({ view: 'workbench', editing: false });
+  expect(shownTabOf(edited)).toBe('script');
+  expect(after(edited, { type: 'editorToggled' }).scene).toMatchObject({ view: 'workbench', editing: false });
 });
 
 test('a failed engine stops playback and can be restarted', () => {

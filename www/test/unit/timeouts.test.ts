@@ -47,8 +47,6 @@ test.each([0, 100_000, 220_000, 700_000])(
     const session = at(atUs);
     choose(session, 'Too similar', 1_500_000);
     expect(highestTerm(session)).toBeGreaterThan(3);
-    session.undo();
-    expect(session.text()).not.toMatch(/set election-timeout|failover/);
   },
 );
 

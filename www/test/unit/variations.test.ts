@@ -15,6 +15,7 @@ import { urlOf } from '../../scene/url.ts';
 import type { Action } from '../../state/actions.ts';
 import { MOST_VARIATIONS, variationsOf } from '../../state/history/history.ts';
 import { moveNotesOf } from '../../state/state.ts';
+import { detourStart, preparedVariations } from '../../state/talk/prepared.ts';
 import { drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE, given } from '../engine.ts';
 import { FakeStorage } from '../fake-storage.ts';
@@ -307,6 +308,18 @@ test.each([
   expect(fields().map(({ value }) => value)).toEqual(['Why?', 'Because.']);
 });
 
+test('the moves of an own case are the prepared moves of a link that opens in Present', async () => {
+  const sender = await drawnPage(OWN_CASE_URL);
+  for (const id of ['S2', 'S3']) {
+    sender.dispatch({ type: 'movesMade', moves: [['crash', id]] });
+    await sender.settle();
+  }
+  const tab = await HistoryTab.open(`${ENGINE.linkOf(sender.text())}/view=stage/present=1`);
+  expect(tab.history.undo).toHaveLength(2);
+  expect(detourStart(tab.history)).toBeNull();
+  expect(preparedVariations(tab.history).map(({ text }) => text)).toEqual([sender.text()]);
+});
+
 describe('after a reload', () => {
   test.each<[string, (tab: HistoryTab) => Promise<unknown>]>([
     ['Start over', (tab) => tab.edit({ type: 'startOver' })],
@@ -322,6 +335,16 @@ describe('after a reload', () => {
     await tab.reload();
     await tab.redo();
     expect(tab.list()).toEqual(changed);
+  });
+
+  test('a student’s move stays a detour of the talk', async () => {
+    const tab = new HistoryTab();
+    await tab.go('/?scenario=figure-8-moves&present=1');
+    const prepared = preparedVariations(tab.history).map(({ text }) => text);
+    await tab.act({ type: 'movesMade', moves: [['crash', 'S4']] });
+    await tab.reload();
+    expect(detourStart(tab.history)).not.toBeNull();
+    expect(preparedVariations(tab.history).map(({ text }) => text)).toEqual(prepared);
   });
 
   test('later moves keep their outcomes', async () => {

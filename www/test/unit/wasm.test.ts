@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { arrowAt, arrowCount } from '../../diagrams/message-rows.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { KINDS } from '../../generated/engine.ts';
 import { freshSeed, initSync, Session, version } from '../../pkg/raft_wasm.js';
-import { flightsOf } from '../frames.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 
 const bytes = readFileSync('www/pkg/raft_wasm_bg.wasm');
@@ -75,12 +76,12 @@ test('a session plays, seeks, steps, executes commands and branches', () => {
   expect(end.seed).toBe('18446744073709551615');
   expect(session.stepBack() && session.stepForward()).toBe(true);
   session.seek(200_000);
+  const before = session.text();
   session.command('crash S1');
-  expect(session.branches()).toHaveLength(2);
   expect(frame(session).servers[0]?.up).toBe(false);
-  session.switchBranch(0);
-  session.toEnd();
-  expect(frame(session)).toEqual(end);
+  session.changeTo(before);
+  session.seek(600_000);
+  expect(frame(session)).toEqual({ ...end, branch: session.branch() });
   const again = played(session.text(), 600_000);
   expect(frame(again)).toEqual(end);
 });
@@ -110,20 +111,17 @@ test('single values at the playhead are those of its frame', () => {
   expect(values()).toEqual(expected());
 });
 
-test('a branch can be compared with another and removed', () => {
+test('a branch can be compared with another', () => {
   const session = played(SCENARIO, 600_000);
+  const other = session.reopen(SCENARIO);
   session.seek(200_000);
   session.command('crash S1');
   session.seek(600_000);
   const here = frame(session);
-  const comparison = session.compareBranch(0, 1, 100);
-  expect(comparison?.frame.servers[0]?.log.map(({ text }) => text)).toEqual(['no-op', 'x=1']);
+  const comparison = session.compare(other);
+  expect(comparison.frame.servers[0]).toMatchObject({ up: true, commitIndex: 2 });
   expect(comparison?.logs[0]).toMatchObject({ server: 'S1', index: 2, here: null, there: { text: 'x=1' } });
-  expect(session.compareBranch(1, 1, 100)).toBeNull();
   expect(frame(session)).toEqual(here);
-  expect(() => session.removeBranch(0)).toThrow('The first branch cannot be removed');
-  session.removeBranch(1);
-  expect(session.branches()).toMatchObject([{ id: 0, current: true }]);
 });
 
 test('frames and events arrive in JavaScript unchanged', () => {
@@ -155,7 +153,12 @@ test('messages in flight are the same as numbers and as objects', () => {
     for (let us = 0; us < 1_000_000; us += 37_000) {
       session.playTo(us, 1e6);
       const now = frame(session);
-      expect(session.flights()).toEqual(flightsOf(now));
+      const rows = session.arrows(0, now.atUs + 1);
+      const arrows = Array.from({ length: arrowCount(rows) }, (_, row) => arrowAt(rows, row));
+      for (const { id, kind, term, sentUs } of now.messages.filter(({ heldUs }) => heldUs === null))
+        expect(arrows).toContainEqual(
+          expect.objectContaining({ id, kind: KINDS.indexOf(kind), term: term ?? 0, sentUs }),
+        );
       for (const { kind } of now.messages) kinds.add(kind);
     }
   }

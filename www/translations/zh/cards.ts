@@ -238,7 +238,6 @@ export const CARD_LABELS = {
   '# later commands': '之后的 # 条命令',
   'the later command “#”': '之后的命令“#”',
   'This starts a variation without #.': '这会新建一个分支，其中不含#。',
-  'This discards #.': '这会丢弃#。',
   'The reply is lost': '回复丢失',
   'The request is lost': '请求丢失',
   'It arrives late': '延迟到达',

@@ -32,10 +32,7 @@ export const CONTROLS_LABELS = {
   'Untitled scenario': '未命名场景',
   'Choose a scenario': '选择场景',
   'Lessons (L)': '课程（L）',
-  Stage: '演练场',
-  'the cluster, with narration': '集群画面和解说',
-  Workbench: '工作台',
-  'all views and controls': '全部视图和控件',
+  'Show all': '显示全部',
   'your last move': '上一步操作',
   'Undo #': '撤销：#',
   'Nothing to undo': '没有可撤销的操作',
@@ -72,10 +69,10 @@ export const CONTROLS_LABELS = {
   'a rule of Raft': 'Raft 的一条规则',
   'this rule': '这条规则',
   'Play or pause': '播放或暂停',
-  'The next stop, also with Page Down. In a workbench: the next event':
-    '下一个停顿点，也可按 Page Down。在工作台中：下一个事件',
-  'The previous stop, also with Page Up. In a workbench: the previous event':
-    '上一个停顿点，也可按 Page Up。在工作台中：上一个事件',
+  'The next stop, also with Page Down. At a fixed speed: the next event':
+    '下一个停顿点，也可按 Page Down。固定速度时：下一个事件',
+  'The previous stop, also with Page Up. At a fixed speed: the previous event':
+    '上一个停顿点，也可按 Page Up。固定速度时：上一个事件',
   'The next event. In Present: blank the screen': '下一个事件。演示时：黑屏',
   'The previous event': '上一个事件',
   'On the stage: the next move': '演练场：下一步操作',
@@ -121,8 +118,7 @@ export const CONTROLS_LABELS = {
   'Show the next piece of evidence for a violation. Or: why does the selected server not know that its last entry is committed?':
     '显示违反性质的下一条证据，或解释选中的节点为什么还不知道最后一个条目已提交',
   'Show the previous evidence': '显示上一条证据',
-  'Open or close the drawer. In a workbench: show only the next view':
-    '打开或关闭抽屉。在工作台中：只显示下一个视图',
+  'Open or close the drawer': '打开或关闭抽屉',
   'Variations: name, compare, delete. In Present: blank the screen': '分支：命名、比较、删除。演示时：黑屏',
   'Clear the selection, or close the panel. In Present, it then leaves full screen, and then ends the talk':
     '取消选择或关闭面板。演示时再按会退出全屏，然后结束演示',

@@ -105,7 +105,7 @@ export const SHARE_LABELS = {
   'This run': '本次运行',
   'In Chinese (中文)': '使用中文',
   'Stage: one picture, one sentence': '演练场：一幅图，一句话',
-  'Workbench: all views': '工作台：所有视图（英文）',
+  'Stage with its drawer': '演练场，打开抽屉',
   'Match your page': '跟随你的页面',
   Light: '浅色',
   Dark: '深色',

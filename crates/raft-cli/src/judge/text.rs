@@ -63,7 +63,7 @@ impl Printer {
 
     pub(super) fn run(&mut self, run: &JudgedRun) {
         let file = run.sources[0].file;
-        let name = self.prefix(Some(file).filter(|_| run.sources.len() == 1), run.name.as_deref());
+        let name = self.prefix((run.sources.len() == 1).then_some(file), run.name.as_deref());
         self.findings(&name, run);
         if let Some(failure) = &run.failure {
             let test = failure.test.as_deref().or(run.name.as_deref());

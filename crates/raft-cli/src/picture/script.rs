@@ -102,7 +102,6 @@ fn call_with_engine(
 }
 
 /// Answers what the script asks about the run, as JSON. `raft-wasm` describes the questions. A list of servers comes last.
-#[expect(clippy::too_many_lines, reason = "one arm for each question")]
 fn answer(
     sessions: &mut Vec<Option<Session>>,
     id: usize,
@@ -146,7 +145,6 @@ fn answer(
         "scenario" => json(&ScenarioFrame::from(session.scenario())),
         "text" => json(&session.scenario().to_string()),
         "frame" => json(&session.frame(index(0)?, count(1)?)),
-        "flights" => json(&session.messages_in_flight()),
         "arrows" => json(&session.arrows(time(0)?, time(1)?)),
         "lanes" => json(&session.lanes(time(0)?, time(1)?)),
         "timelineLanes" => json(&session.timeline_lanes(time(0)?, time(1)?, number(2)? > 0)),

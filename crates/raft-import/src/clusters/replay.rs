@@ -387,7 +387,7 @@ impl<'a> Cluster<'a> {
         let entry = |index: u64| log.get(index - 1).filter(|_| self.logs_until.is_none());
         if index > highest {
             if self.context.has_reads {
-                let shown = Some(log).filter(|_| self.logs_until.is_none());
+                let shown = self.logs_until.is_none().then_some(log);
                 self.reads.commit(index, shown, seq);
             }
             let committed = entry(index).map(|entry| Committed {

@@ -62,7 +62,7 @@ impl Scan<'_> {
             let mut values = serde_json::Deserializer::from_str(from_brace).into_iter::<Object>();
             let end = match values.next() {
                 Some(Ok(object)) => {
-                    let prefix = Some(before).filter(|_| self.found == 0 && start > 0);
+                    let prefix = (self.found == 0 && start > 0).then_some(before);
                     self.object(&object, prefix, depth);
                     values.byte_offset()
                 }

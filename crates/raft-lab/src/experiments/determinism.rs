@@ -120,10 +120,11 @@ pub fn check_determinism(seed: u64) -> Result<DeterministicRun, DeterminismError
     let mut replayed = Run::new(session.scenario());
     replayed.until(branch_until);
     same("the branch, run from its text", branch, replayed.fingerprint())?;
-    session.switch(0);
-    session.to_end();
+    let branched = session.scenario().clone();
+    session.change_to(scenario.clone());
+    session.seek(scenario.ends_at());
     same("after the branch", fingerprint, session.fingerprint())?;
-    session.switch(1);
+    session.change_to(branched);
     session.seek(WorldTime(0));
     session.seek(branch_until);
     same("the branch, played again", branch, session.fingerprint())?;

@@ -22,7 +22,7 @@ impl Session {
                 let is_current = |timed: &&Timed| {
                     timed.at <= self.at && matches!(&timed.command, Command::Say(text, ..) if text == current)
                 };
-                let mut own = self.user_commands.iter().flat_map(|given| &given.commands);
+                let mut own = self.user_commands.iter().flatten();
                 let last = script.iter().rev().find(is_current);
                 !current.is_empty()
                     && last.is_none_or(|timed| is_unconditional(&timed.command))
@@ -44,45 +44,29 @@ impl Session {
     }
 }
 
-/// Removes the captions without a condition that come after the first `kept` commands, if `commands` may make them wrong. Returns them.
-pub(super) fn remove_captions(script: &mut Vec<Timed>, kept: usize, commands: &[Timed]) -> Vec<Timed> {
-    if commands.iter().all(|timed| is_caption(&timed.command)) {
-        return Vec::new();
+/// Removes the captions without a condition that come after the first `kept` commands, if `commands` may make them wrong.
+pub(super) fn remove_captions(script: &mut Vec<Timed>, kept: usize, commands: &[Timed]) {
+    if !commands.iter().all(|timed| is_caption(&timed.command)) {
+        let later = script.split_off(kept);
+        script.extend(
+            later
+                .into_iter()
+                .filter(|timed| !is_unconditional(&timed.command)),
+        );
     }
-    let later = script.split_off(kept);
-    let (removed, others): (Vec<_>, Vec<_>) = later
-        .into_iter()
-        .partition(|timed| is_unconditional(&timed.command));
-    script.extend(others);
-    removed
 }
 
-/// Replaces all captions without a condition by the end of a caption at time 0. Returns them.
-pub(super) fn replace_captions(script: &mut Vec<Timed>, commands: &[Timed]) -> Vec<Timed> {
-    let removed = remove_captions(script, 0, commands);
-    if !removed.is_empty() {
-        let at = WorldTime(0);
-        script.insert(0, Timed::new(at, end()));
-    }
-    removed
-}
-
-/// Undoes [`replace_captions`].
-pub(super) fn restore_captions(script: &mut Vec<Timed>, removed: &[Timed]) {
-    if removed.iter().any(|timed| is_unconditional(&timed.command)) {
-        script.retain(|timed| timed.at > WorldTime(0) || !is_end(&timed.command));
-    }
-    for timed in removed.iter().cloned() {
-        timed.add_to(script);
+/// Replaces all captions without a condition by the end of a caption at time 0.
+pub(super) fn replace_captions(script: &mut Vec<Timed>, commands: &[Timed]) {
+    let count = script.len();
+    remove_captions(script, 0, commands);
+    if script.len() < count {
+        script.insert(0, Timed::new(WorldTime(0), end()));
     }
 }
 
 fn end() -> Command {
     Command::Say("".into(), None, Vec::new())
-}
-
-fn is_end(command: &Command) -> bool {
-    matches!(command, Command::Say(text, None, _) if text.is_empty())
 }
 
 fn is_caption(command: &Command) -> bool {

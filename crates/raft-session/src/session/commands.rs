@@ -1,39 +1,13 @@
-//! Commands that the user gives at the playhead, and undo.
+//! Commands that the user gives at the playhead.
 
 use super::Session;
-use super::branch::{Branch, BranchHistory, Origin};
 use super::captions::remove_captions;
 use super::history::History;
 use raft_core::Duration;
 use raft_scenario::{Command, ParseError, Procedure, Scenario, Timed, limits};
 use raft_sim::draw_times;
-use raft_trace::{Seq, WorldTime};
+use raft_trace::WorldTime;
 use std::fmt;
-
-/// The largest number of branches.
-pub(super) const MAX_BRANCHES: usize = 100;
-
-/// What the user gave in one call of [`Session::command`], and what undo needs to know about it.
-#[derive(Clone, Debug)]
-pub(super) struct UserCommand {
-    /// One or more commands, in the order of their times.
-    pub(super) commands: Vec<Timed>,
-    /// The branch on which it was given.
-    pub(super) given_on: u32,
-    /// The branch that contains it. This is another branch than `given_on` if the command started one.
-    pub(super) part_of: u32,
-    /// The time of the playhead before the command.
-    pub(super) at: WorldTime,
-    /// The position of the playhead before the command.
-    pub(super) position: Seq,
-    /// Whether it extended the current branch instead of starting a new one.
-    pub(super) extended_branch: bool,
-    /// What the command removed from the script when it extended the branch: the author's later captions and the `end`, or all
-    /// that would follow its own `end`.
-    pub(super) removed: Vec<Timed>,
-    /// If the commands became initial settings: the scenario before.
-    pub(super) previous_settings: Option<Scenario>,
-}
 
 /// Why a command was not carried out.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,28 +29,20 @@ impl fmt::Display for CommandError {
 
 impl std::error::Error for CommandError {}
 
-impl CommandError {
-    pub(super) fn too_many_branches() -> CommandError {
-        CommandError::Refused(format!(
-            "A session can have at most {MAX_BRANCHES} branches. Remove one first."
-        ))
-    }
-}
-
 impl Session {
     /// Carries out a command, written as in a scenario but without a time: `crash S1`, `C1 put x=1`. The command happens at the playhead,
     /// or one microsecond later if something has happened at exactly that time. The playhead then moves to just after the command. Several
-    /// lines are carried out together and undone together. One line after the first can begin with a delay, such as `+80ms crash S1`.
+    /// lines are carried out together. One line after the first can begin with a delay, such as `+80ms crash S1`.
     /// This line and those after it happen so much later.
     ///
-    /// At the furthest position that the playhead has reached, the command extends the current branch, and replaces what was simulated
-    /// [ahead](Session::look_ahead) of it. In the past, or after the end of the scenario, it starts a new branch. The new branch keeps the
-    /// script up to the playhead and drops the rest of it; the old branch stays unchanged. Settings that are given at time 0 become initial
+    /// At the furthest position that the playhead has reached, the command joins the script, and replaces what was simulated
+    /// [ahead](Session::look_ahead) of it. In the past, or after the end of the scenario, it starts a new branch, which keeps the
+    /// script up to the playhead and drops the rest of it. Then the result is true. Settings that are given at time 0 become initial
     /// settings. In a scenario with steps, any other command starts a branch from their timed form, with the timers running.
     ///
     /// # Errors
-    /// When the text is not a command, or the branch or the session has reached a limit.
-    pub fn command(&mut self, lines: &str) -> Result<(), CommandError> {
+    /// When the text is not a command, or the session has reached a limit.
+    pub fn command(&mut self, lines: &str) -> Result<bool, CommandError> {
         self.give(lines, false)
     }
 
@@ -85,7 +51,7 @@ impl Session {
     ///
     /// # Errors
     /// As for `command`.
-    pub fn branch_with(&mut self, lines: &str) -> Result<(), CommandError> {
+    pub fn branch_with(&mut self, lines: &str) -> Result<bool, CommandError> {
         self.give(lines, true)
     }
 
@@ -102,7 +68,7 @@ impl Session {
         copy
     }
 
-    /// Adds commands to the script, at a time that is not simulated yet. They count as the author's, so undo does not know them.
+    /// Adds commands to the script, at a time that is not simulated yet. They count as the author's.
     ///
     /// # Errors
     /// As for [`command`](Session::command), and when the time is in the known history, or the scenario has steps or an `end`.
@@ -120,7 +86,7 @@ impl Session {
             ));
         }
         self.check_room(commands.len(), lines)?;
-        let script = &mut self.branches[self.current].scenario.script;
+        let script = &mut self.scenario.script;
         let first_delayed = commands.len() - later;
         for (i, command) in commands.into_iter().enumerate() {
             Timed::new(if i < first_delayed { at } else { at + delay }, command).add_to(script);
@@ -146,7 +112,7 @@ impl Session {
         Ok((commands, delay, later))
     }
 
-    fn give(&mut self, lines: &str, is_branch: bool) -> Result<(), CommandError> {
+    fn give(&mut self, lines: &str, is_branch: bool) -> Result<bool, CommandError> {
         let scenario = self.scenario();
         let (mut commands, delay, later) = self.parse_here(lines)?;
         let endings = self.endings_before(&commands);
@@ -180,31 +146,21 @@ impl Session {
         }
         let first_delayed = commands.len() - later;
         let timed = |(i, command)| Timed::new(if i < first_delayed { at } else { at + delay }, command);
-        let mut given = UserCommand {
-            commands: commands.into_iter().enumerate().map(timed).collect(),
-            given_on: self.current_id(),
-            part_of: self.current_id(),
-            at: self.at,
-            position: self.state.seq,
-            extended_branch: at_end && !self.state.cluster.ended,
-            removed: Vec::new(),
-            previous_settings: None,
-        };
+        let given: Vec<Timed> = commands.into_iter().enumerate().map(timed).collect();
+        let mut drops_rest = !at_end || self.state.cluster.ended;
         if let Some(settings) = initial_settings {
-            self.restart_with_settings(&settings, &mut given)?;
-        } else if given.extended_branch {
-            given.removed = self.extend_branch(now, &given.commands)?;
+            drops_rest = self.restart_with_settings(&settings, &given);
+        } else if drops_rest {
+            self.start_branch_with(now, &given);
         } else {
-            self.start_branch_with(now, &given.commands)?;
+            self.extend_branch(now, &given)?;
         }
         // The command may name a server that some cases of an experiment do not have.
-        let scenario = &mut self.branches[self.current].scenario;
-        if scenario.experiment.is_some() && Scenario::parse(&scenario.to_string()).is_err() {
-            scenario.experiment = None;
+        if self.scenario.experiment.is_some() && Scenario::parse(&self.scenario.to_string()).is_err() {
+            self.scenario.experiment = None;
         }
-        given.part_of = self.current_id();
         self.user_commands.push(given);
-        Ok(())
+        Ok(drops_rest)
     }
 
     /// What ends when the user takes over: the author's caption, and the steering of a step.
@@ -234,51 +190,13 @@ impl Session {
         self.at.max(last + Duration::micros(1))
     }
 
-    /// The command that [`Session::undo`] takes back next, written as in a scenario.
-    #[must_use]
-    pub fn undoable(&self) -> Option<String> {
-        self.user_commands.last().map(|given| text(&given.commands))
-    }
-
-    /// The commands that [`Session::undo`] takes back next.
+    /// What the user has asked for last. The ends of a caption and of steering, which the session adds, are left out.
     pub fn last_commands(&self) -> impl Iterator<Item = &Command> {
-        asked(self.user_commands.last().map_or(&[], |given| &given.commands))
-    }
-
-    /// Takes back the user's last command. The playhead returns to where it was, on a branch without the command.
-    ///
-    /// If the command started a branch, that is the branch it left. If the command extended a branch, undo starts a new branch without it,
-    /// and the old branch stays. Returns false if there is nothing to undo.
-    ///
-    /// # Errors
-    /// When the session has the maximum number of branches.
-    pub fn undo(&mut self) -> Result<bool, CommandError> {
-        let Some(mut given) = self.user_commands.last().cloned() else {
-            return Ok(false);
-        };
-        if given.extended_branch && self.branches.len() >= MAX_BRANCHES {
-            return Err(CommandError::too_many_branches());
-        }
-        self.user_commands.pop();
-        self.make_current(self.index_of(given.given_on).unwrap_or_default());
-        self.state = self.history.checkpoint_before(Seq(0)).view();
-        if given.at > self.known_until() {
-            // The command was given past an end that has come back since.
-            self.to_end();
-            if self.run_past_end() {
-                self.play_to(given.at);
-                given.given_on = self.current_id();
-            }
-        }
-        self.go_to(given.position);
-        self.at = given.at;
-        if given.extended_branch {
-            match given.previous_settings.clone() {
-                Some(previous) => self.restart_without_settings(&given, previous)?,
-                None => self.start_branch_without(&given),
-            }
-        }
-        Ok(true)
+        let given = self.user_commands.last().into_iter().flatten();
+        given.map(|timed| &timed.command).filter(|command| {
+            !matches!(command, Command::Say(text, ..) | Command::Annotate(_, text) if text.is_empty())
+                && !matches!(command, Command::Steer(None))
+        })
     }
 
     /// Removes everything after the playhead from the current branch. Returns false if the playhead has been further already.
@@ -287,63 +205,47 @@ impl Session {
             return false;
         }
         self.history = self.fork_here();
-        self.renumber_current(); // so that the page does not reuse what it knows about the removed events
+        self.branch += 1;
         true
     }
 
     /// Extends the current branch with these commands. The scenario's `expect` lines, its later captions and its `end` belong to the run
-    /// without the commands, so this removes them. A new `end` also removes all that would follow it. Returns the removed commands.
-    fn extend_branch(&mut self, now: WorldTime, commands: &[Timed]) -> Result<Vec<Timed>, CommandError> {
+    /// without the commands, so this removes them. A new `end` also removes all that would follow it.
+    fn extend_branch(&mut self, now: WorldTime, commands: &[Timed]) -> Result<(), CommandError> {
         if let Some(sentence) = self.history.limit() {
             return Err(CommandError::Refused(sentence));
         }
-        let scenario = &mut self.branches[self.current].scenario;
+        let scenario = &mut self.scenario;
         draw_times(scenario);
-        let end = scenario
+        scenario
             .script
             .pop_if(|timed| matches!(timed.command, Command::End));
         let place = scenario.script.partition_point(|timed| timed.at <= now);
-        let mut removed = match commands.last() {
-            Some(Timed {
-                command: Command::End,
-                at,
-                ..
-            }) => {
-                let kept = scenario.script.partition_point(|timed| timed.at <= *at);
-                scenario.script.split_off(kept)
-            }
-            _ => Vec::new(),
-        };
-        removed.extend(remove_captions(&mut scenario.script, place, commands));
-        removed.extend(end);
+        if let Some(end) = commands
+            .last()
+            .filter(|last| matches!(last.command, Command::End))
+        {
+            scenario.script.retain(|timed| timed.at <= end.at);
+        }
+        remove_captions(&mut scenario.script, place, commands);
         for timed in commands.iter().cloned() {
             timed.add_to(&mut scenario.script);
         }
         scenario.expects.clear();
         self.history.replan(&scenario.script);
         self.play_to(now);
-        Ok(removed)
+        Ok(())
     }
 
     /// Starts a branch at the playhead with these commands.
-    fn start_branch_with(&mut self, now: WorldTime, commands: &[Timed]) -> Result<(), CommandError> {
-        if self.branches.len() >= MAX_BRANCHES {
-            return Err(CommandError::too_many_branches());
-        }
+    fn start_branch_with(&mut self, now: WorldTime, commands: &[Timed]) {
         let (mut scenario, history) = self.branch_here();
         if self.state.cluster.ended {
             self.step_back();
         }
-        let origin = Origin {
-            parent: Some(self.current_id()),
-            at: now,
-            command: text(commands),
-            is_undo: false,
-        };
         scenario.script.extend_from_slice(commands);
-        self.start_branch(scenario, origin, history);
+        self.start_branch(scenario, history);
         self.play_to(now);
-        Ok(())
     }
 
     /// The script and the history of the current branch up to the playhead, without the end of the scenario.
@@ -368,60 +270,16 @@ impl Session {
         (scenario, history)
     }
 
-    /// Starts a branch at the playhead that has the script of the current one without this command.
-    fn start_branch_without(&mut self, given: &UserCommand) {
-        let mut scenario = self.scenario().clone();
-        for command in given.commands.iter().rev() {
-            // Comparing the texts adds 1 kB less to the page than `==` for all commands.
-            let text = command.command.to_string();
-            let is_given = |timed: &Timed| timed.at == command.at && timed.command.to_string() == text;
-            if let Some(place) = scenario.script.iter().rposition(is_given) {
-                scenario.script.remove(place);
-            }
-        }
-        for timed in given.removed.iter().cloned() {
-            timed.add_to(&mut scenario.script);
-        }
-        let origin = Origin {
-            parent: Some(self.current_id()),
-            at: given.commands[0].at,
-            command: text(&given.commands),
-            is_undo: true,
-        };
-        self.start_branch(scenario, origin, self.fork_here());
-        self.rebase_commands(given.given_on);
-        self.play_to(given.at);
-    }
-
     /// The history of the current branch up to the playhead.
     fn fork_here(&self) -> History {
         self.history.fork(&self.scenario().script, self.state.seq)
     }
 
-    /// Starts a branch at the playhead and makes it the current one. `history` is the one up to the playhead.
-    pub(super) fn start_branch(&mut self, scenario: Scenario, origin: Origin, mut history: History) {
+    /// Goes on with another scenario. `history` is the one up to the playhead.
+    pub(super) fn start_branch(&mut self, scenario: Scenario, mut history: History) {
         history.replan(&scenario.script);
-        let id = self.new_id();
-        self.branches.push(Branch {
-            id,
-            scenario,
-            origin: Some(origin),
-            history: BranchHistory::Cached(Box::new(history)),
-            last_used: 0,
-        });
-        self.make_current(self.branches.len() - 1);
-    }
-
-    /// Moves the earlier user commands of another branch to the current branch, which replaces it. Undo then continues from here.
-    pub(super) fn rebase_commands(&mut self, other: u32) {
-        let current = self.current_id();
-        let branches = self
-            .user_commands
-            .iter_mut()
-            .flat_map(|earlier| [&mut earlier.given_on, &mut earlier.part_of]);
-        branches
-            .filter(|branch| **branch == other)
-            .for_each(|branch| *branch = current);
+        (self.scenario, self.history) = (scenario, history);
+        self.branch += 1;
     }
 }
 
@@ -451,19 +309,4 @@ fn delayed(lines: &str) -> Option<(&str, Duration, &str)> {
     let (first, rest) = lines.split_once("\n+")?;
     let (millis, later) = rest.split_once("ms ")?;
     Some((first, Duration::millis(millis.parse::<u32>().ok()?.into()), later))
-}
-
-/// The commands that the user asked for: all but the ends of a caption and of steering.
-fn asked(commands: &[Timed]) -> impl Iterator<Item = &Command> {
-    let commands = commands.iter().map(|timed| &timed.command);
-    commands.filter(|command| {
-        !matches!(command, Command::Say(text, ..) | Command::Annotate(_, text) if text.is_empty())
-            && !matches!(command, Command::Steer(None))
-    })
-}
-
-/// These commands as in a scenario, but on one line.
-pub(super) fn text(commands: &[Timed]) -> String {
-    let lines: Vec<_> = asked(commands).map(ToString::to_string).collect();
-    lines.join("; ")
 }

@@ -22,7 +22,7 @@ impl Session {
     /// The facts just before an event of the known history. Majorities are counted as in Raft, even if a rule is off, and the `loss`
     /// setting is ignored. The playhead does not move. Calls are cheapest in the order of the events.
     pub fn facts_before(&mut self, seq: Seq) -> Facts<'_> {
-        let (seq, branch) = (seq.min(self.history.end()), self.current_id());
+        let (seq, branch) = (seq.min(self.history.end()), self.branch);
         let checkpoint = self.history.checkpoint_before(seq);
         let (start, position) = (checkpoint.world().seq(), self.cursor.state.seq);
         // The first checkpoint is after the first moment, so it can be too late.

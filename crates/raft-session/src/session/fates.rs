@@ -36,7 +36,7 @@ impl Session {
         }
         let (view, script, at) = (self.view(), &scenario.script, self.at);
         let due = script.partition_point(|timed| timed.at <= at);
-        let commands = (self.current_id(), script.len(), due);
+        let commands = (self.branch, script.len(), due);
         let mut recent = self.recent_trials.borrow_mut();
         if recent.commands != commands || !recent.times.contains(&at) {
             *recent = RecentTrials {

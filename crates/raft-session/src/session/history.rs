@@ -57,13 +57,6 @@ impl History {
         history
     }
 
-    /// Computes the history of a scenario until this time. Runs are deterministic, so it equals the history that was evicted.
-    pub(crate) fn replay(scenario: &Scenario, known_until: WorldTime) -> History {
-        let mut history = History::new(scenario);
-        while history.extend(known_until).is_some() {}
-        history
-    }
-
     /// Simulates the next moment, if it comes no later than `until`, and returns its events. A few moments have none.
     ///
     /// Returns `None` if every moment up to `until` is known, the scenario is over, or the history has reached its

@@ -1,7 +1,5 @@
-//! An interactive session: a user plays a scenario, moves through its history, gives commands and compares the resulting branches.
+//! An interactive session: a user plays a scenario, moves through its history, and gives commands.
 
-mod branch;
-mod branches;
 mod captions;
 mod checkpoints;
 mod commands;
@@ -16,23 +14,21 @@ mod past_end;
 mod procedures;
 mod simulation;
 mod tried_read;
+mod variations;
 mod views;
 mod without_rule;
 
-pub use branches::Fork;
 pub use commands::CommandError;
 pub use inspect_entry::EntryInspection;
 pub use inspect_message::{MessageDelivery, MessageInspection};
 pub use move_by_move::ForkRefusal;
 pub use tried_read::{ReadMessage, TriedRead};
 
-use branch::{Branch, BranchHistory};
-use commands::UserCommand;
 use cursor::FactsCursor;
 use fates::RecentTrials;
 use history::History;
 use raft_core::{Duration, Role};
-use raft_scenario::{ParseError, Scenario};
+use raft_scenario::{ParseError, Scenario, Timed};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{ClusterState, Fingerprint, Seq, Trace, TraceEvent, Violation, WorldTime};
 use simulation::ClusterAt;
@@ -41,26 +37,21 @@ use std::cell::RefCell;
 /// How far ahead a single step looks for the next event. If all servers are down, nothing may happen for a day.
 const LONGEST_STEP: Duration = Duration::secs(120);
 
-/// The branches of one scenario, and a playhead on one of them.
+/// A scenario, its known history, and a playhead.
 ///
 /// History consists of moments. A moment is everything that the simulation does in one step. The playhead is always between two moments,
 /// and never before the first one, in which the servers start.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// In the order in which they started, so also in the order of their ids.
-    branches: Vec<Branch>,
-    /// The index of the current branch in `branches`.
-    current: usize,
-    /// The id of the newest branch, which may have been removed since.
-    last_id: u32,
-    /// The history of the current branch.
+    scenario: Scenario,
+    branch: u32,
     history: History,
     /// The time of the playhead. Every earlier event has happened. Of the events at exactly this time, those before `state.seq` have.
     at: WorldTime,
     /// The cluster at the playhead, and the position of the playhead in the trace.
     state: ClusterAt,
-    /// The user's commands that were not undone, in order.
-    user_commands: Vec<UserCommand>,
+    /// What the user has given, in order. Commands that were given together share an element.
+    user_commands: Vec<Vec<Timed>>,
     stopped_at_violation: bool,
     /// Where the facts were asked for last.
     cursor: FactsCursor,
@@ -88,20 +79,12 @@ impl Session {
         Session::with_history(scenario, history)
     }
 
-    /// A session with one branch. The playhead is at the last checkpoint; the caller sets its time if that is not the first one.
+    /// The playhead is at the last checkpoint; the caller sets its time if that is not the first one.
     fn with_history(scenario: Scenario, history: History) -> Session {
         let state = history.checkpoint_before(history.end()).view();
-        let first = Branch {
-            id: 0,
-            scenario,
-            origin: None,
-            history: BranchHistory::Active,
-            last_used: 0,
-        };
         Session {
-            branches: vec![first],
-            current: 0,
-            last_id: 0,
+            scenario,
+            branch: 0,
             history,
             at: WorldTime(0),
             state,
@@ -114,7 +97,7 @@ impl Session {
     }
 
     /// Moves the playhead forward to a time and simulates what is not known yet. The playhead stops earlier if the scenario ends or the
-    /// branch reaches its [limit](Session::limit).
+    /// history reaches its [limit](Session::limit).
     pub fn play_to(&mut self, at: WorldTime) {
         while self.play_some(at, u32::MAX) {}
     }
@@ -202,7 +185,7 @@ impl Session {
 
     /// The time of the next known event. It is cached, because reading one event decodes hundreds.
     fn next_event_at(&mut self) -> Option<WorldTime> {
-        let (branch, seq) = (self.current_id(), self.state.seq);
+        let (branch, seq) = (self.branch, self.state.seq);
         if seq == self.history.end() {
             return None;
         }
@@ -311,7 +294,7 @@ impl Session {
     }
 }
 
-/// Facts about the playhead and the current branch.
+/// Facts about the playhead and the history.
 impl Session {
     /// The time of the playhead.
     #[must_use]
@@ -369,37 +352,43 @@ impl Session {
         }
     }
 
-    /// The scenario of the current branch. It includes the user's commands, so a run of it from the start equals this branch.
+    /// The scenario with the user's commands. A run of it from the start equals this one.
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
-        &self.branches[self.current].scenario
+        &self.scenario
     }
 
-    /// The whole known history of the current branch.
+    /// A number that changes whenever known events are replaced, so that a reader of the trace knows when to start again.
+    #[must_use]
+    pub fn branch(&self) -> u32 {
+        self.branch
+    }
+
+    /// The whole known history.
     #[must_use]
     pub fn trace(&self) -> &Trace {
         self.history.trace()
     }
 
-    /// At most `count` events of the current branch, starting with the event `from`.
+    /// At most `count` events, starting with the event `from`.
     #[must_use]
     pub fn events(&self, from: Seq, count: u32) -> Vec<TraceEvent> {
         self.trace().iter_from(from).take(count as usize).collect()
     }
 
-    /// The time until which the history of the current branch is known.
+    /// The time until which the history is known.
     #[must_use]
     pub fn known_until(&self) -> WorldTime {
         self.history.known_until()
     }
 
-    /// If the current branch has reached the limit on the size of a history: a sentence that says so.
+    /// If the run has reached the limit on the size of a history: a sentence that says so.
     #[must_use]
     pub fn limit(&self) -> Option<String> {
         self.history.limit()
     }
 
-    /// The memory that the history of the current branch takes, in bytes: its trace, the index of the trace, and an estimate for its
+    /// The memory that the history takes, in bytes: its trace, the index of the trace, and an estimate for its
     /// checkpoints.
     #[must_use]
     pub fn heap_bytes(&self) -> u64 {

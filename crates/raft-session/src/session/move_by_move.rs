@@ -1,7 +1,6 @@
 //! Switches *Move by move* on and off. The switch is a line of the scenario, so each change gives a new scenario to open.
 
 use super::Session;
-use super::branches::common_header;
 use raft_scenario::{Command, Scenario, StepAction, StepOutcome, Timed, TimedPast, ToldStep, limits};
 use raft_sim::draw_times;
 use raft_trace::{Protocol, WorldTime};
@@ -63,36 +62,6 @@ impl Session {
             scenario.script.push(Timed::new(at, Command::Steer(None)));
         }
         scenario
-    }
-
-    /// A session of a resolved scenario, which shares the history that both runs have in common. Its playhead is that of this session, or
-    /// just before the runs differ if that is earlier.
-    #[must_use]
-    pub fn reopen(&self, scenario: Scenario) -> Session {
-        let own = self.scenario();
-        let is_shared = |(a, b): &(&Timed, &Timed)| a == b && !matches!(a.command, Command::End);
-        let shared = own
-            .script
-            .iter()
-            .zip(&scenario.script)
-            .take_while(is_shared)
-            .count();
-        let next = |script: &[Timed]| script.get(shared).map_or(u64::MAX, |timed| timed.at.0);
-        let differs_at = next(&own.script).min(next(&scenario.script));
-        if differs_at == 0
-            || own.settings != scenario.settings
-            || common_header(own) != common_header(&scenario)
-        {
-            return Session::open(scenario);
-        }
-        let at = self.at.min(WorldTime(differs_at - 1));
-        let position = self.seq().min(self.trace().seq_at(at));
-        let mut history = self.history.fork(&own.script, position);
-        history.skipped_end = None;
-        history.replan(&scenario.script);
-        let mut session = Session::with_history(scenario, history);
-        session.play_to(at);
-        session
     }
 
     /// The commands up to the playhead, and the first time at which another one can follow. The author's caption ends then.

@@ -35,13 +35,13 @@ impl Session {
 
     fn continue_from(&mut self, position: Seq, skipped_end: Option<(Seq, WorldTime)>) {
         self.go_to(position.min(self.seq()));
-        let script = &self.branches[self.current].scenario.script;
+        let script = &self.scenario.script;
         self.history = self.history.fork(script, position);
         self.history.skipped_end = skipped_end;
         self.history.replan(script);
         if let Some((_, at)) = skipped_end {
             self.history.look_ahead(at, u32::MAX); // the known history must reach the playhead
         }
-        self.renumber_current(); // so that the page does not reuse what it knows about the removed events
+        self.branch += 1;
     }
 }

@@ -1,4 +1,4 @@
-//! What the page shows of a session. Everything here is computed by [`View`] from the current branch and the playhead.
+//! What the page shows of a session. Everything here is computed by [`View`] from the history and the playhead.
 
 use super::Session;
 use crate::expected::is_true;
@@ -13,7 +13,7 @@ use raft_trace::{ClientId, OpId, Seq, WordedOperation, WorldTime};
 impl Session {
     pub(super) fn view(&self) -> View<'_> {
         View {
-            branch: self.current_id(),
+            branch: self.branch,
             scenario: self.scenario(),
             trace: self.history.trace(),
             timeline: self.history.timeline(),
@@ -41,14 +41,13 @@ impl Session {
         self.view().frame(log_from, log_count)
     }
 
-    /// The [`frame`](Session::frame) without the messages in flight, which are most of it. Animations read the messages from
-    /// [`messages_in_flight`](Session::messages_in_flight) instead.
+    /// The [`frame`](Session::frame) without the messages in flight, which are most of it.
     #[must_use]
     pub fn frame_without_messages(&self, log_from: Index, log_count: u32) -> Frame {
         self.view().frame_without_messages(log_from, log_count)
     }
 
-    /// The messages that are in flight at any time from `from` to `to`, from the whole known history of the current branch.
+    /// The messages that are in flight at any time from `from` to `to`, from the whole known history.
     ///
     /// Each message takes [`ARROW_FIELDS`](crate::view::ARROW_FIELDS) numbers:
     ///
@@ -67,14 +66,13 @@ impl Session {
     /// If there are more messages than a diagram can show, this omits some that resemble others: see [`Lanes::thinned`].
     #[must_use]
     pub fn arrows(&self, from: WorldTime, to: WorldTime) -> Vec<f64> {
-        self.view().arrows(from, to)
+        self.arrows_seen(from, to, WorldTime(u64::MAX))
     }
 
-    /// The messages in flight at the playhead, in the format of [`arrows`](Session::arrows). Number 9 differs: it is the time since which
-    /// the user holds the message, in µs, or -1. Number 5 does not mark heartbeats.
+    /// The [`arrows`](Session::arrows) for a reader who has watched the run only until `seen`.
     #[must_use]
-    pub fn messages_in_flight(&self) -> Vec<f64> {
-        self.view().messages_in_flight()
+    pub fn arrows_seen(&self, from: WorldTime, to: WorldTime, seen: WorldTime) -> Vec<f64> {
+        self.view().arrows(from, to, seen)
     }
 
     /// The facts of the messages that are sent, delivered or lost in `count` events from `from` on.
@@ -90,13 +88,13 @@ impl Session {
         found
     }
 
-    /// The lanes of the space-time diagram from `from` to `to`, from the whole known history of the current branch.
+    /// The lanes of the space-time diagram from `from` to `to`, from the whole known history.
     #[must_use]
     pub fn lanes(&self, from: WorldTime, to: WorldTime) -> Lanes {
         self.view().lanes(from, to)
     }
 
-    /// The lanes of the picture `timeline` from `from` to `to`, from the whole known history of the current branch.
+    /// The lanes of the picture `timeline` from `from` to `to`, from the whole known history.
     #[must_use]
     pub fn timeline_lanes(&self, from: WorldTime, to: WorldTime, with_timers: bool) -> TimelineLanes {
         self.view()
@@ -156,7 +154,7 @@ impl Session {
         self.view().moment().disk_logs(None)
     }
 
-    /// The operation with this number in the current branch.
+    /// The operation with this number.
     #[must_use]
     pub fn operation(&self, id: OpId) -> Option<WordedOperation> {
         let op = self.history.timeline().get_op(id)?;

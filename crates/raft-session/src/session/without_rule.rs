@@ -1,8 +1,6 @@
 //! Replays a part of the run with one rule switched off. The rest of the script stays, because it often is what does the harm.
 
-use super::branch::Origin;
 use super::captions::remove_captions;
-use super::commands::{MAX_BRANCHES, UserCommand, text};
 use super::history::History;
 use super::{CommandError, Session};
 use crate::view::frame::ViolationFrame;
@@ -42,45 +40,26 @@ impl Session {
         None
     }
 
-    /// Starts a branch in which the rule is off from this time on, and moves the playhead there. [`undo`](Session::undo) returns.
+    /// Starts a branch in which the rule is off from this time on, and moves the playhead there.
     ///
     /// # Errors
     /// When the scenario's protocol has no such rule, or the session has reached a limit.
     pub fn replay_without(&mut self, rule: Rule, from: WorldTime) -> Result<(), CommandError> {
-        if self.branches.len() >= MAX_BRANCHES {
-            return Err(CommandError::too_many_branches());
-        }
         let from = self.replay_start(from);
         let mut commands = vec![switch_off(rule, from)];
-        let command = text(&commands);
+        let command = commands[0].command.to_string();
         self.scenario()
             .parse_commands(&command)
             .map_err(CommandError::Parse)?;
         self.check_room(3, &command)?;
-        let (given_on, at, position) = (self.current_id(), self.at, self.seq());
         self.seek_known(WorldTime(from.0 - 1));
         for end in self.end_of_caption(std::slice::from_ref(&commands[0].command)) {
             commands.push(Timed::new(from, end));
         }
         let (scenario, history) = self.replay(from, &commands);
-        let origin = Origin {
-            parent: Some(given_on),
-            at: from,
-            command,
-            is_undo: false,
-        };
-        self.start_branch(scenario, origin, history);
+        self.start_branch(scenario, history);
         self.play_to(from);
-        self.user_commands.push(UserCommand {
-            commands,
-            given_on,
-            part_of: self.current_id(),
-            at,
-            position,
-            extended_branch: false,
-            removed: Vec::new(),
-            previous_settings: None,
-        });
+        self.user_commands.push(commands);
         Ok(())
     }
 

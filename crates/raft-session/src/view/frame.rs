@@ -88,7 +88,7 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub said_about: Option<CaptionSubjects>,
-    /// The id of the current branch.
+    /// A number that changes whenever known events are replaced.
     pub branch: u32,
     /// The number of known events of this branch. A diagram of the known history stays valid while this and `branch` are the same.
     pub version: u32,
@@ -508,32 +508,11 @@ pub enum OpOutcome {
     Unknown,
 }
 
-/// A branch of the session: the first run, or one that a command in the past started.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(TS))]
-pub struct BranchFrame {
-    /// The id. The first branch has 0.
-    pub id: u32,
-    /// The branch that it left; `null` for the first, or if the session does not have that branch.
-    pub parent: Option<u32>,
-    /// The time at which it left that branch.
-    pub fork_us: u64,
-    /// The time until which its history is known.
-    pub end_us: u64,
-    /// The command that started it, as in a scenario: `crash S1`.
-    pub command: Option<String>,
-    /// Whether it started because the user took this command back.
-    pub is_undo: bool,
-    /// Whether it is the current branch.
-    pub current: bool,
-}
-
-/// Another branch, compared with the current one.
+/// Another variation, compared with the current one.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(TS))]
 pub struct BranchComparison {
-    /// The other branch at the time of the playhead, or at the end of its history if that is earlier.
+    /// The other variation at the time of the playhead, or at the end of its history if that is earlier.
     pub frame: Frame,
     /// For each server whose logs differ, the first difference.
     pub logs: Vec<LogDifference>,

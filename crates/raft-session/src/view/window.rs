@@ -1,6 +1,6 @@
 //! A window of the space-time diagram, limited to what a diagram can show.
 
-use super::arrows::Arrow;
+use super::arrows::{Arrow, Fate};
 use super::frame::{CutFrame, LaneMark, LaneSpan, Lanes, MarkKind, OpFrame, OpOutcome, WallSpan};
 use super::labels;
 use super::lane::Span;
@@ -30,10 +30,9 @@ const LOOKBACK: u32 = 200;
 
 /// The number of values that [`Session::arrows`](crate::session::Session::arrows) returns for each message.
 pub const ARROW_FIELDS: usize = 10;
-const FATE: usize = 8;
 
 impl View<'_> {
-    pub(crate) fn arrows(&self, from: WorldTime, to: WorldTime) -> Vec<f64> {
+    pub(crate) fn arrows(&self, from: WorldTime, to: WorldTime, seen: WorldTime) -> Vec<f64> {
         let window = Window { from, to };
         let arrows = self
             .timeline
@@ -45,24 +44,24 @@ impl View<'_> {
             (kind * 18 + usize::from(a.from_lane)) * 18 + usize::from(a.to_lane)
         };
         let (arrows, _) = thin(arrows, MAX_ARROWS, window, group, |a| a.sent_at);
-        arrows.iter().flat_map(row).collect()
+        let sent = arrows.iter().filter(|arrow| arrow.sent_at <= seen);
+        sent.flat_map(|arrow| row(&self.as_seen_at(arrow, seen)))
+            .collect()
     }
 
-    pub(crate) fn messages_in_flight(&self) -> Vec<f64> {
-        let servers = self.cluster.servers.len() as u32;
-        let messages = self.cluster.in_flight.iter().map(|message| {
-            let mut row = row(&Arrow {
-                id: message.id,
-                sent_seq: message.seq,
-                sent_at: message.sent_at,
-                end_at: message.arrives,
-                copy: message.original.is_some(),
-                ..Arrow::of(&message.packet, servers)
-            });
-            row[FATE] = message.held.map_or(-1.0, |since| since.0 as f64);
-            row
-        });
-        messages.flatten().collect()
+    /// A message whose fate is decided later is still on its way to its planned arrival.
+    fn as_seen_at(&self, arrow: &Arrow, seen: WorldTime) -> Arrow {
+        let mut arrow = *arrow;
+        if arrow.end_at > seen && arrow.fate != Fate::Held {
+            if arrow.fate == Fate::Lost
+                && let Some(sent) = self.trace.get(arrow.sent_seq)
+                && let Event::Sent { arrives, .. } | Event::Duplicated { arrives, .. } = sent.event
+            {
+                arrow.end_at = arrives;
+            }
+            arrow.fate = Fate::InFlight;
+        }
+        arrow
     }
 
     pub(crate) fn lanes(&self, from: WorldTime, to: WorldTime) -> Lanes {

@@ -1,7 +1,6 @@
 //! The memory that long histories take, and the work of a command in the past. Both are measured by counting every allocated byte.
 
 use crate::allocator::{allocated, in_use};
-use raft_core::Index;
 use raft_session::session::Session;
 use raft_trace::WorldTime;
 
@@ -21,15 +20,15 @@ fn branches_share_their_past() {
     assert!(history < 12_000_000, "ten minutes take {history} bytes");
     assert!(session.heap_bytes() <= history.cast_unsigned());
     let end = session.fingerprint();
+    let mut others = Vec::new();
     for n in 1..=20 {
         session.seek(WorldTime(10 * MINUTE - 20_000_000 * n));
-        session.command("crash S1").expect("a command");
-        session.switch(0);
+        let mut other = session.reopen(session.scenario().clone());
+        other.command("crash S1").expect("a command");
+        others.push(other);
     }
     let branches = in_use() - before - history;
     assert!(branches < 20 * 200_000, "20 branches take {branches} bytes");
-    let compared = (1..=20).map(|id| session.compare_branch(id, Index(1), 1, 0));
-    assert_eq!(compared.flatten().count(), 20, "no history was evicted");
     session.to_end();
     assert_eq!(
         (session.at(), session.fingerprint()),
@@ -61,10 +60,11 @@ fn a_command_in_the_past_needs_no_more_work_in_a_longer_run() {
         let mut most = [0, 0];
         for n in 1..=8 {
             session.seek(WorldTime(minutes * MINUTE - n * 3_700_000));
+            let (mut edited, scenario) = (session.clone(), session.scenario().clone());
             let begun = allocated();
-            session.command("crash S1").expect("a command");
+            edited.command("crash S1").expect("a command");
             let given = allocated();
-            session.undo().expect("there is a command");
+            edited.change_to(scenario);
             most = [most[0].max(given - begun), most[1].max(allocated() - given)];
         }
         most

@@ -2,6 +2,7 @@
 
 use super::random::{FEATURES, OTHERS, PLAIN, random_text};
 use super::{finished, resolved, seeds};
+use crate::undo::undo;
 use raft_scenario::{Scenario, StepOutcome};
 use raft_session::resolve_steps;
 use raft_session::session::Session;
@@ -72,19 +73,20 @@ fn the_cases_share_the_limit_on_events() {
 fn undo_brings_back_the_cases_that_a_command_has_left() {
     let mut session = Session::parse("leader S1; case 'a'; say 'Hi'; case 'b' shown; crash S2").unwrap();
     let text = session.scenario().to_string();
+    let earlier = session.clone();
     session.command("set pre-vote on").unwrap();
     let changed = session.scenario().one_line();
     assert!(
         changed.ends_with("set pre-vote on;leader S1;case \"a\";case \"b\" shown;crash S2"),
         "{changed}"
     );
-    session.undo().unwrap();
+    undo(&mut session, &earlier);
     assert_eq!(session.scenario().to_string(), text);
 
     session.seek(session.scenario().ends_at());
     session.command("crash S3").unwrap();
     assert!(session.scenario().cases.is_none());
     assert!(session.scenario().to_string().contains("crash S2"));
-    session.undo().unwrap();
+    undo(&mut session, &earlier);
     assert_eq!(session.scenario().to_string(), text);
 }

@@ -1,6 +1,7 @@
 //! `move-by-move`: its text, and single runs. `forked_moments.rs` has the random ones.
 
 use super::{finished, resolved, said};
+use crate::undo::undo;
 use raft_scenario::{Outline, Scenario, StepOutcome};
 use raft_session::check_expectations;
 use raft_session::session::{ForkRefusal, Session};
@@ -185,10 +186,11 @@ fn forking_again_keeps_what_the_playhead_has_passed() {
 #[test]
 fn a_command_releases_the_timers_and_undo_returns() {
     let mut session = played(&format!("{LED}; crash S1"), 600_000);
+    let earlier = session.clone();
     session.command("crash S2").unwrap();
     session.play_to(WorldTime(3_000_000));
     assert!(session.has_leader() && session.scenario().fork().is_none());
-    session.undo().unwrap();
+    undo(&mut session, &earlier);
     assert!(!session.has_leader() && session.scenario().fork().is_some());
 }
 

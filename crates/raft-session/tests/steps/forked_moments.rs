@@ -112,7 +112,7 @@ fn random_steps_continue_a_live_run_also_after_switching_off_and_on() {
         let steps = Vec::from_iter(random.split("; ").filter(|line| line.starts_with("try")));
         let mut session = live_run(seed);
         for steps in steps.chunks(5).take(2) {
-            in_flight += u32::from(!session.messages_in_flight().is_empty());
+            in_flight += u32::from(session.state().in_flight.iter().next().is_some());
             let forked = fork_with(&session, &steps.join(";"));
             assert_results_agree(forked.scenario());
             session = forked.reopen(resolved(&forked.unforked().to_string()));

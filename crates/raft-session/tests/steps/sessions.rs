@@ -1,6 +1,7 @@
 //! Steps in a session, in warnings, and in the comparison of reads.
 
 use super::{resolved, said};
+use crate::undo::{last_given, undo};
 use raft_core::Duration;
 use raft_scenario::Scenario;
 use raft_session::session::Session;
@@ -18,15 +19,16 @@ fn a_command_continues_with_running_timers_and_without_the_later_steps() {
         for at in [result.from, result.to + Duration(1)] {
             let mut session = Session::parse(STORY).unwrap();
             session.seek(at);
+            let earlier = session.clone();
             session.command("crash A B C\nrestart A B C").unwrap();
             let end = at + Duration::secs(2);
             session.seek(end);
             assert!(session.has_leader() && session.state().servers.iter().all(|server| server.up));
-            assert_eq!(session.undoable().unwrap(), "crash S1 S2 S3; restart S1 S2 S3");
+            assert_eq!(last_given(&session), "crash S1 S2 S3; restart S1 S2 S3");
             let mut replay = Run::new(&Scenario::parse(&session.scenario().to_string()).unwrap());
             replay.until(end);
             assert_eq!(replay.fingerprint(), session.fingerprint());
-            session.undo().unwrap();
+            undo(&mut session, &earlier);
             assert_eq!(session.scenario(), &told);
         }
     }
@@ -35,12 +37,13 @@ fn a_command_continues_with_running_timers_and_without_the_later_steps() {
 #[test]
 fn a_setting_at_the_start_resolves_the_steps_anew() {
     let mut session = Session::parse(STORY).unwrap();
+    let earlier = session.clone();
     session.command("set latency 80ms").unwrap();
     assert_eq!(
         session.scenario(),
         &resolved("servers A B C; set latency 80ms; leader A; put x=1 to B; crash A; leader B")
     );
-    session.undo().unwrap();
+    undo(&mut session, &earlier);
     assert_eq!(session.scenario(), &resolved(STORY));
 }
 

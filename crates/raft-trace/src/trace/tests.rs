@@ -266,8 +266,6 @@ fn clones_and_forks_share_what_is_full() {
         assert_eq!(other.full.len(), shared);
         assert!(other.full.iter().zip(&trace.full).all(|(a, b)| Arc::ptr_eq(a, b)));
         let bytes: usize = trace.full[..shared].iter().map(|chunk| chunk.bytes.len()).sum();
-        assert_eq!(trace.shared_bytes(&other), bytes as u64);
-        assert_eq!(other.shared_bytes(&trace), bytes as u64);
         assert_eq!(other.coded_bytes(), bytes as u64 + other.tail.bytes.len() as u64);
     }
 }

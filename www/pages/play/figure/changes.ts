@@ -116,11 +116,9 @@ export class UserChanges {
       return this.#run.moved();
     }
     this.session.seek(atUs);
-    const branches = this.session.branches().length;
-    this.session.command(lines);
+    const hasLostScript = this.session.command(lines);
     this.#given = [...this.#given.filter((given) => given.atUs <= atUs), { atUs, lines, isSlider }];
-    // A new branch has lost the rest of the script.
-    if (this.session.branches().length > branches) yield* this.#replay();
+    if (hasLostScript) yield* this.#replay();
     this.#run.moved();
   }
 

@@ -9,6 +9,7 @@ import { PLAYABLE } from '../../../panels/figure/playable-code.ts';
 import { PUZZLE } from '../../../panels/figure/puzzle-code.ts';
 import { STORY } from '../../../panels/figure/story-code.ts';
 import { addPictureStyles } from '../../../panels/figure/styles.ts';
+import { CATALOG } from '../../../puzzles/catalog-code.ts';
 import { hasPuzzle, NO_ANSWER, NO_FIGURE, type Scene } from '../../../scene/scene.ts';
 import { problem } from '../../../state/actions.ts';
 import { casesOf } from '../../../state/figure/forms.ts';
@@ -85,6 +86,7 @@ export class FigurePlanner {
       loadFigureParts(scene, needsNarrator),
       scene.story && STORY.load().catch(console.error),
       scene.isPlayable && PLAYABLE.load().catch(console.error),
+      scene.puzzleName && CATALOG.load().catch(console.error),
       hasPuzzle(scene) && PUZZLE.load().catch(console.error),
     ]);
     while (this.#run.work) await this.#run.work;

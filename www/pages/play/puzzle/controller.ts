@@ -1,33 +1,26 @@
-// The controller of a puzzle on the stage: the buttons of its task card, and storing what the visitor has solved. The moves themselves
-// are those of *Move by move*.
+// The controller of a puzzle: the buttons of its task card, and storing what the visitor has solved. On the stage, the moves are those
+// of *Move by move*. A figure makes them at once, and stores nothing.
 
 import { withTypedMoves } from '../../../moves/typed/append.ts';
-import { PUZZLE_VIEWS } from '../../../panels/puzzle/load.ts';
-import { builtInPuzzle, readBuiltIn } from '../../../puzzles/catalog.ts';
+import { CATALOG } from '../../../puzzles/catalog-code.ts';
 import { judgeClaim } from '../../../puzzles/claims.ts';
 import { solutionOf, twinOf } from '../../../puzzles/solution.ts';
 import { isSolved, resultName, type Standing, stagePuzzle, standingOf } from '../../../puzzles/standing.ts';
 import type { Field } from '../../../scene/fields.ts';
-import { NO_PUZZLE, type Scene } from '../../../scene/scene.ts';
+import { isFigure, NO_PUZZLE, type Scene } from '../../../scene/scene.ts';
 import { markSolved, solvedPuzzles } from '../../../shell/solved-puzzles.ts';
 import { type Action, problem } from '../../../state/actions.ts';
 import { withMove } from '../../../state/history/changes.ts';
-import { variationsOf } from '../../../state/history/history.ts';
+import { type Version, variationsOf } from '../../../state/history/history.ts';
 import { scenarioOf } from '../../../state/history/scenarios.ts';
 import type { PuzzleCommand, PuzzleState } from '../../../state/puzzle.ts';
 import { t } from '../../../translations/t.ts';
 import type { Controller } from '../../run/controller.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
-import { MOVE_BY_MOVE } from '../move-guard.ts';
 import { guarded } from './guard.ts';
 
-export async function loadPuzzleController(): Promise<typeof PuzzleController> {
-  await Promise.all([PUZZLE_VIEWS.load(), MOVE_BY_MOVE.load()]);
-  return PuzzleController;
-}
-
-class PuzzleController implements Controller {
+export class PuzzleController implements Controller {
   readonly #store: Store;
   readonly #run: Run;
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
@@ -58,11 +51,29 @@ class PuzzleController implements Controller {
     if (!standing) return false;
     if (action.type === 'puzzleCommanded') this.#carryOut(action.command, standing);
     if (action.type === 'movesMade') this.#beforeMove(standing, action.waits === true);
-    if (action.type === 'runEdited' && action.edit.type === 'startOver') {
+    const startsOver = action.type === 'runEdited' && action.edit.type === 'startOver';
+    if (startsOver) {
       this.#changeScene({ claim: null });
       this.#change({ isSolutionShown: false });
     }
-    return action.type === 'puzzleCommanded';
+    if (!this.#isFigure) return action.type === 'puzzleCommanded';
+    if (action.type === 'movesMade') this.#showInFigure(withTypedMoves(standing.text, action.moves));
+    else if (startsOver) this.#startFigureOver(standing);
+    return action.type === 'puzzleCommanded' || action.type === 'movesMade' || startsOver;
+  }
+
+  get #isFigure(): boolean {
+    return isFigure(this.#store.state.scene);
+  }
+
+  #showInFigure(text: string): void {
+    const { session, recorder } = this.#run;
+    const change = { kind: 'command', label: 'the last command' } as const;
+    if (session) this.#run.adopt(session.reopen(text), (shown) => recorder.edited(shown, change));
+  }
+
+  #startFigureOver({ puzzle, next }: Standing): void {
+    if (next.moves.length > 0) this.#showInFigure(puzzle.position);
   }
 
   settled(): void {
@@ -73,7 +84,7 @@ class PuzzleController implements Controller {
     const flags = { isSolved: isSolved(standing), isFreePlay: standing.next.freePlay !== null };
     if (flags.isSolved !== puzzle.isSolved || flags.isFreePlay !== puzzle.isFreePlay) this.#change(flags);
     // The visitor may leave before the animation of the last move ends.
-    if (this.#hasActed && (flags.isSolved || standing.next.isSolved)) {
+    if (this.#hasActed && !this.#isFigure && (flags.isSolved || standing.next.isSolved)) {
       this.#hasActed = false;
       markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided');
     }
@@ -85,17 +96,18 @@ class PuzzleController implements Controller {
     return state.puzzle && session && standingOf(state, { text, scenario, base: session });
   }
 
-  #begin(): void {
+  #begin(isTwin = false): void {
     const { state, apply } = this.#store;
     const { found, error } = stagePuzzle(state);
-    // An author's scenario need not end with `move-by-move`.
-    if (found && !found.builtIn && !this.#run.scenario.fork)
-      this.#open(found.puzzle.position, found.puzzle.fields, true);
-    if (error && state.problem === null) apply(problem({ type: 'fieldsInvalid', reason: error }));
-    if (!found) {
-      this.#changeScene(NO_PUZZLE);
-      return;
+    // A figure shows its errors itself.
+    if (!this.#isFigure) {
+      // An author's scenario need not end with `move-by-move`.
+      if (found && !found.builtIn && !this.#run.scenario.fork)
+        this.#open(found.puzzle.position, found.puzzle.fields, true);
+      if (error && state.problem === null) apply(problem({ type: 'fieldsInvalid', reason: error }));
+      if (!found) this.#changeScene(NO_PUZZLE);
     }
+    if (!found) return;
     const { scene, history } = this.#store.state;
     const hasSolution =
       (scene.claim !== null && ['right', 'unknown'].includes(judgeClaim(found.puzzle, scene.claim))) ||
@@ -111,7 +123,8 @@ class PuzzleController implements Controller {
       isSolutionShown: false,
       isChoosingRule: false,
       wrongRules: [],
-      isReceived: hasSolution && !solvedPuzzles().has(resultName(found)),
+      isTwin,
+      isReceived: hasSolution && !this.#isFigure && !solvedPuzzles().has(resultName(found)),
     };
     apply({ type: 'puzzleChanged', puzzle });
   }
@@ -119,7 +132,9 @@ class PuzzleController implements Controller {
   /** Opens a puzzle's position. Only the browser's *Back* leads to the run before it, because *Undo* would lose that run's task. */
   #open(position: string, fields: Partial<Scene>, isSequel = false): void {
     const run = this.#run;
+    const { figureText } = this.#store.state;
     run.open(position, { isSequel });
+    if (figureText !== null) this.#store.apply({ type: 'figureTextOpened', text: figureText });
     run.recorder.history = { ...run.recorder.history, undo: [], redo: [] };
     this.#changeScene({ ...fields, playing: false });
     run.seek(run.scenario.endUs);
@@ -145,20 +160,26 @@ class PuzzleController implements Controller {
       case 'presentSolution':
         this.#presentSolution(standing);
         break;
-      case 'openBuiltIn': {
-        const other = builtInPuzzle(command.name);
-        if (other) this.#open(readBuiltIn(other).position, { puzzleName: other.name });
+      case 'openBuiltIn':
+        this.#openBuiltIn(command.name);
         break;
-      }
       case 'openTwin': {
-        const twin = twinOf(puzzle);
+        const twin = builtIn?.twin ? null : twinOf(puzzle);
         if (twin) this.#open(twin.position, twin.fields);
+        else this.#openBuiltIn(builtIn?.twin ?? '');
+        this.#begin(true);
         break;
       }
       case 'beginAgain':
         this.#open(puzzle.position, builtIn ? { puzzleName: builtIn.name } : puzzle.fields);
         break;
     }
+  }
+
+  #openBuiltIn(name: string): void {
+    const catalog = CATALOG.value;
+    const builtIn = catalog?.builtInPuzzle(name);
+    if (catalog && builtIn) this.#open(catalog.readBuiltIn(builtIn).position, { puzzleName: name });
   }
 
   #claim(rule: string, { puzzle }: Standing): void {
@@ -183,6 +204,12 @@ class PuzzleController implements Controller {
       this.#change({ isSolutionShown: true });
     }
     if (!moves) return;
+    if (this.#isFigure) {
+      // Its reader makes them one by one.
+      this.#startFigureOver(standing);
+      this.#change({ isSolutionShown: true });
+      return;
+    }
     this.#run.seek(this.#run.scenario.fork?.atUs ?? 0);
     this.#store.dispatch({ type: 'movesMade', moves, waits: true });
   }
@@ -194,12 +221,17 @@ class PuzzleController implements Controller {
     if (!moves) return;
     const { history } = run.recorder;
     const text = withTypedMoves(puzzle.position, moves, run.session ?? undefined);
-    const present = withMove(history.present, text);
+    const { current, others, ...rest } = withMove(history.present, text);
+    const present: Version = {
+      ...rest,
+      current: { ...current, inTalk: 'first' },
+      others: others.map((one) => ({ ...one, inTalk: 'detour' })),
+    };
+    const undo = history.undo.filter(({ change }) => !change.isDetour);
     const forkUs = run.scenario.fork?.atUs ?? 0;
     this.#changeScene({ isHelped: true, selection: null });
-    run.showHistory({ ...history, present, redo: [] }, () => forkUs);
-    const began = { ...history, present: { ...present, others: [] } };
-    this.#store.apply({ type: 'talkChanged', changes: { began, announcedUs: forkUs } });
+    run.showHistory({ present, undo, redo: [] }, () => forkUs);
+    this.#store.apply({ type: 'talkChanged', changes: { announcedUs: forkUs } });
   }
 
   #beforeMove({ next, claim }: Standing, isSolutionShown: boolean): void {
@@ -209,7 +241,7 @@ class PuzzleController implements Controller {
     if (claim === 'unknown') this.#changeScene({ claim: null });
     // A move within *Start* would cut the position short.
     const forkUs = this.#run.scenario.fork?.atUs ?? 0;
-    if (this.#store.state.scene.atUs < forkUs) this.#run.seek(forkUs);
+    if (!this.#isFigure && this.#store.state.scene.atUs < forkUs) this.#run.seek(forkUs);
   }
 
   #acted(): void {

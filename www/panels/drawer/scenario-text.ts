@@ -11,14 +11,8 @@ import { drawerOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { icons } from '../icons.ts';
 
 const editor = new Lazy(() => import('../../editor/editor.ts'));
-
-export const scenarioText = (viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult =>
-  html`<div class="card-head"><h2>Scenario</h2>${scenarioStatus(state, dispatch)}
-      ${state.scene.view === 'scenario' ? nothing : html`<button type="button" class="tool small" aria-label="Close the scenario" title="Close (E)" @click=${() => dispatch({ type: 'editorToggled' })}>${icons.close}</button>`}</div>
-    ${scenarioEditor(viewModel, state, dispatch)}`;
 
 export function scenarioStatus(state: State, dispatch: Dispatch): TemplateResult {
   const { draft, errors } = state;
@@ -38,7 +32,7 @@ export function scenarioEditor(
     scenario,
     draft,
     errors,
-    isEditing: state.scene.editing || drawerOf(state) === 'script',
+    isEditing: drawerOf(state) === 'script',
     atUs: frame.atUs,
     servers: frame.servers.length,
     clients: frame.clients.length,

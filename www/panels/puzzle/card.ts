@@ -1,0 +1,96 @@
+// What the task card of a puzzle says, and what its buttons do, on the stage and in a post.
+
+import { html, type TemplateResult } from 'lit-html';
+import { memo } from '../../diagrams/memo.ts';
+import { CATALOG } from '../../puzzles/catalog-code.ts';
+import { type RuleChoice, ruleChoices } from '../../puzzles/claims.ts';
+import type { Puzzle } from '../../puzzles/puzzle.ts';
+import { authorsMoves } from '../../puzzles/solution.ts';
+import { isSolved, type Standing } from '../../puzzles/standing.ts';
+import { textsOf } from '../../puzzles/texts.ts';
+import { answerUrl } from '../../scenario/answer-url.ts';
+import { NO_PUZZLE } from '../../scene/scene.ts';
+import type { PuzzleCommand } from '../../state/puzzle.ts';
+import type { State } from '../../state/state.ts';
+import { t } from '../../translations/t.ts';
+import type { MoveWording } from '../../what-if/wording.ts';
+import type { PageProps } from '../card.ts';
+import type { SolvedTask, TaskActions, TaskCard } from './task-card.ts';
+
+const knownRules = memo<RuleChoice[]>();
+const rulesOf = (puzzle: Puzzle): RuleChoice[] => knownRules(puzzle, [], () => ruleChoices(puzzle));
+
+export function cardOf(standing: Standing, state: State, wording: MoveWording): TaskCard {
+  const { puzzle, builtIn, shown, next, claim } = standing;
+  const { task, clue } = textsOf(puzzle, builtIn);
+  const { isHintShown, isChoosingRule, wrongRules = [] } = state.puzzle ?? {};
+  const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
+  const rules = () =>
+    rulesOf(puzzle).map(({ rule, words }) => ({
+      name: rule,
+      label: wording.phrase(words),
+      isWrong: wrongRules.includes(rule),
+    }));
+  const isIntroductory =
+    !isChoosingRule && CATALOG.value?.PUZZLE_SETS[0]?.puzzles.some((one) => one === builtIn);
+  const claimed = () => rules().find(({ name }) => name === state.scene.claim)?.label;
+  return {
+    place: placeOf(standing),
+    task: task ?? t('Reach this goal:'),
+    parts,
+    moves: shown.moves.length,
+    advice: isIntroductory ? t('Some puzzles are impossible. Spotting one counts as solving it.') : undefined,
+    hint: isHintShown ? clue : undefined,
+    rules: isChoosingRule ? rules() : undefined,
+    unchecked:
+      claim === 'unknown' ? { rule: claimed() ?? state.scene.claim ?? '', code: puzzle.code } : undefined,
+    freePlay: next.freePlay ? t('#, so this is free play.', wording.phrase(next.freePlay.words)) : undefined,
+    solved: isSolved(standing)
+      ? { ...solvedTask(standing, state), rule: shown.isSolved ? undefined : claimed() }
+      : undefined,
+  };
+}
+
+function placeOf({ builtIn }: Standing): TemplateResult | string {
+  if (!builtIn) return t('Puzzle');
+  const count =
+    CATALOG.value?.PUZZLE_SETS.find(({ heading }) => heading === builtIn.set)?.puzzles.length ?? 0;
+  return html`<a class="link" href="?puzzles">${t('Puzzles')}</a> › ${t('#, # of #', t(builtIn.set), builtIn.place, count)}`;
+}
+
+const knownCounts = memo<number | undefined>();
+
+function solvedTask({ puzzle, builtIn }: Standing, state: State): SolvedTask {
+  const { scene, home } = state;
+  const moves = builtIn?.par ?? knownCounts(puzzle, [], () => authorsMoves(puzzle));
+  return {
+    hadHelp: scene.isHelped,
+    isShown: state.puzzle?.isSolutionShown,
+    point: textsOf(puzzle, builtIn).point,
+    answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
+    best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
+    code: puzzle.code,
+  };
+}
+
+export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: PageProps): TaskActions {
+  const { clue, solve, impossible } = puzzle.fields;
+  const giving = (command: PuzzleCommand) => () => dispatch({ type: 'puzzleCommanded', command });
+  const urlOf = (name: string | null | undefined) => (name ? `?puzzle=${name}` : undefined);
+  const ownTwin = impossible === null ? undefined : giving({ type: 'openTwin' });
+  const common = {
+    showHint: clue === null ? undefined : giving({ type: 'showHint' }),
+    toggleRules: giving({ type: 'toggleRules' }),
+    chooseRule: (rule: string) => giving({ type: 'claim', rule })(),
+    showSolution: solve === null && impossible === null ? undefined : giving({ type: 'showSolution' }),
+    playOn: () => dispatch({ type: 'sceneChanged', changes: NO_PUZZLE }),
+    goBack: giving({ type: 'beginAgain' }),
+  };
+  if (state.puzzle?.isReceived) return { ...common, tryIt: common.goBack };
+  return {
+    ...common,
+    openTwin: builtIn ? urlOf(builtIn.twin) : ownTwin,
+    openNext: urlOf(builtIn?.next),
+    openList: builtIn?.next === null ? '?puzzles' : undefined,
+  };
+}
