@@ -199,6 +199,12 @@ export interface SpaceTimeData {
    * cannot move in between. Otherwise null.
    */
   readonly atUs?: number | null;
+  /** The ways to name the message that an event has sent, the fullest first. Without this, the arrows have no labels. */
+  readonly wordsOf?: (seq: number) => readonly string[];
+  /** Whether the window follows the current move, and is not the reader's choice. */
+  readonly isOfMove?: boolean;
+  /** `false` if the page shows the time elsewhere. */
+  readonly hasClock?: boolean;
 }
 
 /** Draws one row per server and one column per log index. */

@@ -8786,7 +8786,7 @@ isOn: optional("figure", FLAG) },
 		});
 		return lines && b`<path class="bridge" d=${lines.join("")} />`;
 	}
-	var LINE$3, lineAt, headingBoxes, islands;
+	var LINE$4, lineAt, headingBoxes, islands;
 	var init_islands = __esmMin((() => {
 		init_lit_html();
 		init_quorum();
@@ -8802,10 +8802,10 @@ isOn: optional("figure", FLAG) },
 		init_sites();
 		init_zones();
 		/** The height of a line in a heading. */
-		LINE$3 = 13;
+		LINE$4 = 13;
 		lineAt = ({ x, y, width }, line) => ({
 			x: round$1(x + width / 2),
-			y: round$1(y + 11 + line * LINE$3)
+			y: round$1(y + 11 + line * LINE$4)
 		});
 		headingBoxes = (all) => [...all].flatMap(([{ heading }, census]) => headingLines(census, heading).map((line, i) => lineBox(lineAt(heading, i), textWidth(line, 11, true))));
 		/** The islands. `target` is the one on which a dragged server or client would land. */
@@ -11284,50 +11284,54 @@ isOn: optional("figure", FLAG) },
 		});
 	}
 	var ofScenarios = memo();
-	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario)));
+	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario))), 
 	// www/diagrams/message-rows.ts
-	init_settings$1();
-	/** The column with the time at which the message arrives or is lost. */
-	var END_COLUMN = 7;
-	/** The fates of a message that was lost on its way, and on arrival. */
-	var LOST_FATES = [2, 3];
-	/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
-	var [REFUSED, COPY, HEARTBEAT] = [
-		100,
-		200,
-		400
-	];
-	/**
-	* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
-	* hidden; below `any`, all messages.
-	*/
-	var MIN_ARROW_WIDTH = {
-		routine: 4,
-		any: 1
-	};
-	var arrowAt = (rows, row) => {
-		const value = (column) => rows[row * 10 + column];
-		const kind = value(4);
-		return {
-			seq: value(0),
-			id: value(1),
-			from: value(2),
-			to: value(3),
-			kind: kind % REFUSED,
-			refused: kind % COPY >= REFUSED,
-			copy: kind % HEARTBEAT >= COPY,
-			isHeartbeat: kind >= HEARTBEAT,
-			term: value(5),
-			sentUs: value(6),
-			endUs: value(END_COLUMN),
-			fate: value(8),
-			entries: value(9)
+	END_COLUMN, LOST_FATES, REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, arrowAt, arrowCount, areArrowsVisible;
+	var init_message_rows = __esmMin((() => {
+		init_settings$1();
+		/** The column with the time at which the message arrives or is lost. */
+		END_COLUMN = 7;
+		/** The fates of a message that was lost on its way, and on arrival. */
+		LOST_FATES = [2, 3];
+		/** Added to the kind of a reply that refuses, of a copy, and of a heartbeat or the successful reply to one. */
+		[REFUSED, COPY, HEARTBEAT] = [
+			100,
+			200,
+			400
+		];
+		/**
+		* The least width in pixels at which arrows can be told apart. Below `routine`, heartbeats and their replies are
+		* hidden; below `any`, all messages.
+		*/
+		MIN_ARROW_WIDTH = {
+			routine: 4,
+			any: 1
 		};
-	};
-	var arrowCount = (rows) => Math.floor(rows.length / 10);
-	/** Whether messages are wide enough to be visible in a window of time. */
-	var areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
+		arrowAt = (rows, row) => {
+			const value = (column) => rows[row * 10 + column];
+			const kind = value(4);
+			return {
+				seq: value(0),
+				id: value(1),
+				from: value(2),
+				to: value(3),
+				kind: kind % REFUSED,
+				refused: kind % COPY >= REFUSED,
+				copy: kind % HEARTBEAT >= COPY,
+				isHeartbeat: kind >= HEARTBEAT,
+				term: value(5),
+				sentUs: value(6),
+				endUs: value(END_COLUMN),
+				fate: value(8),
+				entries: value(9)
+			};
+		};
+		arrowCount = (rows) => Math.floor(rows.length / 10);
+		/** Whether messages are wide enough to be visible in a window of time. */
+		areArrowsVisible = ({ fromUs, toUs }, width, settings) => settingValue(settings, "latency").maxUs * width / Math.max(1, toUs - fromUs) >= MIN_ARROW_WIDTH.any / 2;
+	}));
 	// www/diagrams/space-time/layout.ts
+	init_message_rows();
 	init_geometry();
 	init_keep_clear();
 	/** Round times within the scale, far enough apart for labels of `labelWidth` pixels. */
@@ -13444,7 +13448,7 @@ isOn: optional("figure", FLAG) },
 		let knownUs = -1;
 		while (!isEnough()) {
 			const [beforeUs, count] = [knownUs, session.eventCount()];
-			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH * knownUs) + STEP_US$1), STEP_MS);
+			knownUs = session.lookAhead(Math.min(untilUs, Math.round(GROWTH$1 * knownUs) + STEP_US$1), STEP_MS);
 			if (!(session.eventCount() > count) && (knownUs === beforeUs || knownUs >= untilUs)) return;
 			yield knownUs / Math.max(1, untilUs);
 		}
@@ -13454,11 +13458,11 @@ isOn: optional("figure", FLAG) },
 		yield* simulate(session, atUs);
 		session.seek(atUs);
 	}
-	var STEP_MS, GROWTH, STEP_US$1;
+	var STEP_MS, GROWTH$1, STEP_US$1;
 	var init_sliced = __esmMin((() => {
 		STEP_MS = 5;
 		/** A step also ends when the run has grown by this factor and this time. That bounds it on a fast machine, and in `raft picture`, which has no clock. */
-		[GROWTH, STEP_US$1] = [1.15, 1e5];
+		[GROWTH$1, STEP_US$1] = [1.15, 1e5];
 	}));
 	// www/explain/disabled-rules.ts
 	init_sliced();
@@ -13480,13 +13484,13 @@ isOn: optional("figure", FLAG) },
 		return [...rules.values()];
 	}
 	/** More rules than this are counted. */
-	var MOST_NAMED$4 = 3;
+	var MOST_NAMED$5 = 3;
 	/** Empty without rules. */
 	function disabledRulesText(rules, translate = (text) => text) {
 		if (rules.length === 0) return "";
 		const label = (text, value) => filledIn(translate(text), value);
-		const names = rules.slice(0, MOST_NAMED$4).map(({ name, isThroughout }) => isThroughout ? name : label("# (for part of the run)", name));
-		if (rules.length > MOST_NAMED$4) names.push(label("# more", rules.length - MOST_NAMED$4));
+		const names = rules.slice(0, MOST_NAMED$5).map(({ name, isThroughout }) => isThroughout ? name : label("# (for part of the run)", name));
+		if (rules.length > MOST_NAMED$5) names.push(label("# more", rules.length - MOST_NAMED$5));
 		return label(rules.length > 1 ? "Raft rules off: #" : "Raft rule off: #", names.join(", "));
 	}
 	// www/engine/trace-reader.ts
@@ -17752,6 +17756,172 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}));
+	// www/moves/run-moves.ts
+	/** All moves of a run, including those that are ahead of the playhead. */
+	function movesOf(scenario) {
+		let found = cache$1.get(scenario);
+		if (!found) {
+			const { fork, script } = scenario;
+			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
+			const length = beginsWithSteps(scenario) ? past.length : startLength(past);
+			found = {
+				start: past.slice(0, length),
+				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
+			};
+			cache$1.set(scenario, found);
+		}
+		return found;
+	}
+	function withGroups(moves, scenario) {
+		const { script } = withIsolationsAsPartitions(scenario);
+		let groups = [];
+		let next = 0;
+		return moves.map((move) => {
+			for (let line = script[next]; line && line.atUs < move.atUs; line = script[++next]) {
+				if (line.command.type === "partition") groups = line.command.groups;
+				if (line.command.type === "heal") groups = [];
+			}
+			return {
+				...move,
+				groups
+			};
+		});
+	}
+	function typedMoves({ fork, steps: all, script }) {
+		const moves = [];
+		let next = 0;
+		for (const { words, firstStep, endStep, fromUs, toUs } of fork?.moves ?? []) {
+			const steps = all.slice(firstStep, endStep).filter(({ kind }) => kind === "action" || kind === "wait");
+			if (fromUs === null || toUs === null || steps.length === 0) continue;
+			const commands = [];
+			let caption = "";
+			for (let line = script[next]; line && line.atUs <= toUs; line = script[++next]) {
+				const { atUs, command } = line;
+				if (atUs < fromUs || command.type === "steer") continue;
+				if (command.type === "say" && !command.condition) caption ||= command.text;
+				if (!isWithoutEffect(command)) commands.push(command);
+			}
+			moves.push({
+				atUs: fromUs,
+				commands,
+				typed: {
+					words,
+					steps,
+					caption,
+					endUs: toUs
+				}
+			});
+		}
+		return moves;
+	}
+	function groupByTime(script) {
+		const moves = [];
+		for (const { atUs, command } of script) {
+			const last = moves.at(-1);
+			if (last?.atUs === atUs) last.commands.push(command);
+			else moves.push({
+				atUs,
+				commands: [command]
+			});
+		}
+		return moves;
+	}
+	/** How many commands set the cluster up. */
+	function startLength(script) {
+		const steered = script.findLastIndex(({ command }) => command.type === "steer") + 1;
+		if (steered > 0) return steered;
+		const atZero = script.filter(({ atUs }) => atUs === 0);
+		const [next, afterNext] = script.slice(atZero.length);
+		if (!next || next.atUs >= SETUP_US || next.atUs === afterNext?.atUs) return atZero.length;
+		const { command } = next;
+		const hasElection = atZero.some((line) => line.command.type === "timeout");
+		const isWrite = command.type === "operation" && command.operation.type === "Put";
+		const isSetup = hasElection ? isWrite : command.type === "timeout";
+		return atZero.length + (isSetup ? 1 : 0);
+	}
+	var SETUP_US, cache$1;
+	var init_run_moves = __esmMin((() => {
+		init_scenario();
+		init_settings$2();
+		init_partition();
+		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
+		SETUP_US = DEFAULTS["election-timeout"].minUs;
+		cache$1 = /* @__PURE__ */ new WeakMap();
+	}));
+	// www/state/move-window.ts
+	/** The periods with messages that tell something new. A heartbeat does not, nor does what a leader keeps sending to a silent follower. */
+	function burstsOf(rows, range, pauseUs) {
+		const bursts = [];
+		const known = /* @__PURE__ */ new Set();
+		for (let row = 0; row < arrowCount(rows); row++) {
+			const { from, to, kind, term, entries, refused, isHeartbeat, sentUs, endUs } = arrowAt(rows, row);
+			if (isHeartbeat || kind === EMPTY_APPEND$1 || sentUs < range.fromUs || sentUs > range.toUs) continue;
+			const key = `${from} ${to} ${kind} ${term} ${entries} ${refused}`;
+			if (REQUESTS.includes(kind)) known.clear();
+			if (known.has(key)) continue;
+			known.add(key);
+			const last = bursts.at(-1);
+			if (kind === APPEND_REPLY$1 && !refused && sentUs > (last?.toUs ?? 0) + pauseUs / 4) continue;
+			if (last && sentUs <= last.toUs + pauseUs) bursts[bursts.length - 1] = {
+				...last,
+				toUs: Math.max(last.toUs, endUs)
+			};
+			else bursts.push({
+				fromUs: sentUs,
+				toUs: endUs
+			});
+		}
+		return bursts;
+	}
+	function moveWindow(session, scenario, { atUs, settings }, width) {
+		const { minUs, maxUs } = settingValue(settings, "latency");
+		const flightUs = Math.max(1e3, (minUs + maxUs) / 2);
+		const moveUs = movesOf(scenario).moves.findLast((move) => move.atUs <= atUs)?.atUs ?? 0;
+		const burstsIn = (fromUs, toUs) => burstsOf(session.arrows(fromUs, toUs + 1, atUs), {
+			fromUs,
+			toUs
+		}, FLIGHTS.pause * flightUs);
+		const backUs = FLIGHTS.back * flightUs;
+		let bursts = burstsIn(Math.max(moveUs, atUs - backUs), atUs);
+		if (bursts.length === 0 && atUs - backUs > moveUs) bursts = burstsIn(moveUs, Math.min(atUs, moveUs + backUs));
+		const used = 1 - MARGIN$3.before - MARGIN$3.after;
+		const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);
+		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$3.before * lengthUs), Math.round(fromUs + (1 - MARGIN$3.before) * lengthUs));
+		const last = bursts.at(-1);
+		if (!last) return around(moveUs, longestUs);
+		const fromUs = [moveUs, ...bursts.map((burst) => burst.fromUs)].find((us) => last.toUs - us <= used * longestUs);
+		if (fromUs === void 0) {
+			const pageUs = used * longestUs;
+			return around(last.fromUs + Math.floor((Math.min(atUs, last.toUs - pageUs / 2) - last.fromUs) / pageUs) * pageUs, longestUs);
+		}
+		let lengthUs = FLIGHTS.shortest * flightUs;
+		while (used * lengthUs < last.toUs - fromUs) lengthUs *= GROWTH;
+		return around(fromUs, Math.min(lengthUs, longestUs));
+	}
+	var LEAST_FLIGHT, FLIGHTS, GROWTH, MARGIN$3, EMPTY_APPEND$1, APPEND_REPLY$1, REQUESTS;
+	var init_move_window = __esmMin((() => {
+		init_geometry();
+		init_settings$1();
+		init_engine();
+		init_run_moves();
+		/** A message needs this many pixels for its label. */
+		LEAST_FLIGHT = 26;
+		/** These lengths are in flights of a message: the shortest window, the pause that ends a burst, and how far to look back. */
+		FLIGHTS = {
+			shortest: 5,
+			pause: 2,
+			back: 150
+		};
+		/** A window grows in steps of this factor, so that it holds still while a burst goes on. */
+		GROWTH = 1.3;
+		/** The share of the window before the move, and after its last message. */
+		MARGIN$3 = {
+			before: .1,
+			after: .08
+		};
+		[EMPTY_APPEND$1, APPEND_REPLY$1] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
+		REQUESTS = [KINDS.indexOf("Request"), KINDS.indexOf("Query")];
+	}));
 	// www/explain/written-stories.ts
 	/** The steps of a built-in scenario that ends at this time, if they are written by hand. */
 	function writtenSteps(scenario, endUs) {
@@ -18388,6 +18558,7 @@ ${[...lines, ...below].join("\n")}
 		OverwrittenEntries: () => OverwrittenEntries,
 		captionOf: () => captionOf,
 		highlightOf: () => highlightOf$1,
+		moveWindow: () => moveWindow,
 		needsNoNarration: () => needsNoNarration,
 		outcome: () => outcome$1,
 		shownNarration: () => shownNarration,
@@ -18402,6 +18573,7 @@ ${[...lines, ...below].join("\n")}
 		init_violation_sentence();
 		init_shown_caption();
 		init_event_list();
+		init_move_window();
 		init_narration_builder();
 		init_overwritten();
 		init_own_narration();
@@ -19897,6 +20069,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_engine();
 	init_geometry();
+	init_message_rows();
 	init_segments();
 	init_selectable();
 	init_types();
@@ -19904,7 +20077,7 @@ ${[...lines, ...below].join("\n")}
 	/** The largest number of arrows that a browser draws smoothly. */
 	var MAX_ARROWS = 1500;
 	var [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
-	/** Arrows have no labels, so a commit or a probe is faint too. Otherwise it would seem to carry entries. */
+	/** Without a label, a commit or a probe is faint too. Otherwise it would seem to carry entries. */
 	var isFaint = ({ kind, isHeartbeat }) => isHeartbeat || kind === EMPTY_APPEND;
 	var ZOOM_HINT = "zoom in to see messages";
 	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
@@ -20320,10 +20493,13 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/disk-writes.ts
 	init_lit_html();
 	init_geometry();
-	function writesOf({ lanes, frame }, layout) {
+	/** In the picture of a move, a quicker write is only noise. */
+	var ROUTINE_US = 8e3;
+	function writesOf({ lanes, frame, isOfMove }, layout) {
 		if (!areWritesVisible(frame, pixelsPerUs(layout.scale))) return [];
 		const writes = [];
 		for (const [lane, writtenUs, syncedUs] of lanes.writes) {
+			if (isOfMove && (syncedUs || frame.endUs) - writtenUs < ROUTINE_US) continue;
 			const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
 			if (to < from || to === layout.scale.left || syncedUs && to - from < 3) continue;
 			const y = round$1(layout.lanes[lane] + Math.max(4, layout.edgeAt(lane, to) + 2.5));
@@ -20538,6 +20714,298 @@ ${[...lines, ...below].join("\n")}
 		}
 		return found;
 	};
+	// www/diagrams/space-time/labels.ts
+	init_geometry();
+	init_segments();
+	init_text_size();
+	/** The labels of major events are placed first, and may interrupt any number of lines. They are bold in space-time.css. */
+	var MAJOR = [
+		"violation",
+		"elected",
+		"crashed",
+		"poweredOff"
+	];
+	/** The labels of faults may also interrupt any number of lines. */
+	var FAULTS = [
+		"paused",
+		"disk",
+		"clockJumped",
+		"truncated"
+	];
+	/** Events whose label is shortened to its first word if there is no room. */
+	var NAMED_BY_FIRST_WORD = [
+		"steppedDown",
+		"configuration",
+		"snapshot",
+		"clockJumped",
+		"disk",
+		"cut",
+		"healed",
+		"setting"
+	];
+	/** What it costs to interrupt a line or to displace its head, and the most that another label may cost. */
+	var COST$1 = {
+		heartbeat: 1,
+		message: 4,
+		head: 3,
+		most: 18
+	};
+	/** A comment is not shortened to less than this. */
+	var LEAST_COMMENT_WIDTH = 90;
+	var isMajor = ({ mark }) => MAJOR.includes(mark.kind);
+	function placeLabels$1(signs, around) {
+		const solids = [...around.solids];
+		const room = {
+			...around,
+			solids
+		};
+		const labels = [];
+		for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
+			const choice = bestChoice(sign, room);
+			if (!choice) continue;
+			const box = boxOf(sign, choice, room.layout);
+			labels.push({
+				sign,
+				box,
+				text: choice.text,
+				isLeft: choice.isLeft
+			});
+			solids.push({
+				...box,
+				x: box.x - 4,
+				width: box.width + 8
+			});
+		}
+		return labels;
+	}
+	function boxOf(sign, { text, isLeft, isBelow }, layout) {
+		const width = textWidth(text, 12, isMajor(sign));
+		const distance = 10;
+		const x = isLeft ? sign.x - distance - width : sign.x + distance;
+		if (sign.lane < 0) return textBox(x, sign.y, width);
+		const edge = Math.max(layout.edgeAt(sign.lane, x), layout.edgeAt(sign.lane, x + width));
+		const rise = Math.max(clamp$1(layout.pitch / 2, 9, 13), edge + 6 + 1);
+		return textBox(x, sign.y + (isBelow ? rise : -rise), width);
+	}
+	function isFree(box, { layout, arrows, solids }) {
+		const { scale, top, lanes, notesY } = layout;
+		if (box.x < scale.left || box.x + box.width > scale.right || box.y < top) return false;
+		if (lanes.some((y) => y < notesY && y > box.y - 2 && y < box.y + box.height + 2)) return false;
+		if (solids.some((solid) => overlap$2(box, solid))) return false;
+		const near = grown(box, TIP_RADIUS);
+		return box.y + box.height > notesY || !arrows.some((arrow) => !arrow.isCalm && isStopped(arrow.arrow) && isInBox(tipOf$1(arrow), near));
+	}
+	function costOf(box, arrows) {
+		let cost = 0;
+		const near = grown(box, TIP_RADIUS);
+		for (const arrow of arrows) {
+			if (!isCrossing(arrow.ends, near)) continue;
+			if (isCrossing(arrow.ends, box)) cost += arrow.isCalm ? COST$1.heartbeat : COST$1.message;
+			if (!arrow.isCalm && isInBox(tipOf$1(arrow), near)) cost += COST$1.head;
+		}
+		return cost;
+	}
+	/** The ways to write a label, the fullest first. */
+	function textsOf$2({ mark, x }, { layout, solids }) {
+		if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ""];
+		if (mark.kind !== "said") return [mark.text];
+		const later = solids.filter((one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY);
+		const room = Math.min(layout.scale.right, ...later.map((one) => one.x)) - x - 8 - 6;
+		return room < LEAST_COMMENT_WIDTH ? [mark.text] : [fitted([mark.text], room, 12)];
+	}
+	function bestChoice(sign, room) {
+		const { kind } = sign.mark;
+		const sides = kind === "timeout" ? [true, false] : kind === "said" ? [false] : [false, true];
+		for (const text of textsOf$2(sign, room)) {
+			let best = null;
+			let least = isMajor(sign) || FAULTS.includes(kind) || sign.lane < 0 ? 1e400 : COST$1.most + 1;
+			for (const isBelow of sign.lane < 0 ? [false] : [false, true]) for (const isLeft of sides) {
+				const choice = {
+					text,
+					isLeft,
+					isBelow
+				};
+				const box = boxOf(sign, choice, room.layout);
+				const cost = isFree(box, room) ? costOf(box, room.arrows) : 1e400;
+				if (cost < least) [best, least] = [choice, cost];
+			}
+			if (best) return best;
+		}
+		return null;
+	}
+	// www/diagrams/space-time/message-labels.ts
+	init_lit_html();
+	init_engine();
+	init_appearance();
+	init_geometry();
+	init_segments();
+	init_text_size();
+	init_types();
+	/** With more of them in the window, the labels would hide the arrows. */
+	var MOST_NAMED$4 = 40;
+	var kindOf$2 = ({ kind }) => KINDS[kind];
+	var isGrantedVote = (arrow) => !arrow.refused && /^(Request|Pre)VoteReply$/.test(kindOf$2(arrow));
+	function namedArrows(arrows, data, ui) {
+		const { wordsOf, frame } = data;
+		if (!wordsOf) return [];
+		const groups = /* @__PURE__ */ new Map();
+		for (const drawn of arrows) {
+			const { from, to, sentUs, kind, entries, refused, copy, term, id } = drawn.arrow;
+			let key = `${from} ${sentUs} ${kind} ${entries}`;
+			if (refused) key = `refusal ${id}`;
+			else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term}`;
+			else if (MESSAGES[kindOf$2(drawn.arrow)].isReply) continue;
+			if (!copy) groups.set(key, [...groups.get(key) ?? [], drawn]);
+		}
+		if (groups.size > MOST_NAMED$4) return [];
+		const named = [];
+		for (const group of groups.values()) {
+			const { arrow } = group[0];
+			const texts = wordsOf(arrow.seq);
+			const same = named.findLast(({ arrows: [first], texts: [text] }) => text === texts[0] && first?.arrow.from === arrow.from && arrow.sentUs <= first.arrow.endUs);
+			if (same && !MESSAGES[kindOf$2(arrow)].isReply) same.arrows.push(...group);
+			else if (texts.length > 0) named.push({
+				arrows: group,
+				texts
+			});
+		}
+		const nameOfLane = (lane) => nameOf$1(ui, [...frame.servers, ...frame.clients][lane]?.id ?? "");
+		return named.map((group) => ({
+			...group,
+			texts: withEnds(group, nameOfLane, ui)
+		}));
+	}
+	/** Among other arrows, a label must say whose it is: who has voted, or which single server is asked. */
+	function withEnds({ arrows, texts }, nameOfLane, ui) {
+		const { arrow } = arrows[0];
+		const [text = ""] = texts;
+		if (arrow.refused) return texts;
+		if (isGrantedVote(arrow)) {
+			const voters = arrows.map((one) => one.arrow.from).sort((a, b) => a - b);
+			return [labelOf$1(ui, "#: #", voters.map(nameOfLane).join(", "), text), text];
+		}
+		if (arrows.every((one) => isLost(one.arrow))) return [labelOf$1(ui, "#: #", text, labelOf$1(ui, "lost")), text];
+		return arrows.length === 1 ? [`${text} → ${nameOfLane(arrow.to)}`, text] : texts;
+	}
+	/** A request with a label does not recede, even if it is a heartbeat. Nor do the replies to it, or what is refused. */
+	function withNamedInFront(arrows, named) {
+		const asked = new Set(named.flatMap((group) => group.arrows));
+		const arrivals = new Set([...asked].flatMap(({ arrow }) => MESSAGES[kindOf$2(arrow)].isReply ? [] : `${arrow.to} ${arrow.from} ${arrow.endUs}`));
+		const refusals = new Set(arrows.flatMap(({ arrow }) => arrow.refused ? `${arrow.to} ${arrow.from} ${arrow.sentUs}` : []));
+		const isInvolved = ({ from, to, sentUs, endUs }) => arrivals.has(`${from} ${to} ${sentUs}`) || refusals.has(`${from} ${to} ${endUs}`);
+		return arrows.map((one) => one.isCalm && (asked.has(one) || isInvolved(one.arrow)) ? {
+			...one,
+			isCalm: false
+		} : one);
+	}
+	/** What it costs to stand one lane further from the sender, and to use a shorter text. */
+	var COST = {
+		further: 5,
+		shorter: 24
+	};
+	/** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
+	function placeMessageLabels(named, around, bands, ui) {
+		const solids = [...around.solids];
+		const room = {
+			...around,
+			solids
+		};
+		const labels = [];
+		function place(texts, look, placesFor) {
+			let best;
+			let least = 1e400;
+			for (const [shorter, text] of texts.entries()) for (const [further, boxes] of placesFor(textWidth(text, 12, true)).entries()) for (const box of boxes.filter((one) => isFree(one, room))) {
+				const cost = costOf(box, room.arrows) + further * COST.further + shorter * COST.shorter;
+				if (cost < least) [best, least] = [{
+					text,
+					box,
+					look
+				}, cost];
+			}
+			if (best) add(best);
+			return best !== void 0;
+		}
+		function add(label) {
+			labels.push(label);
+			solids.push(grown(label.box, 2));
+		}
+		/** Between close lanes, the only room is in a server's own band. */
+		function placeInBand(text, look, lane, x) {
+			const band = bands.find((one) => one.lane === lane && one.box.x <= x && x <= one.box.x + one.box.width);
+			if (!band) return false;
+			const width = textWidth(text, 12, true);
+			const boxes = [
+				x + 6,
+				x - width - 6,
+				x + 24
+			].map((left) => textBox(left, room.layout.lanes[lane] ?? 0, width));
+			const fits = (box) => box.x >= band.box.x && box.x + width <= Math.min(band.box.x + band.box.width, room.layout.scale.right) && !solids.some((solid) => !bands.some((one) => one.box === solid) && solid.height >= 12 && overlap$2(grown(box, 2), solid));
+			const box = boxes.find(fits);
+			if (box) add({
+				text,
+				box,
+				look: band.span.up ? `${look} in-${band.span.role}` : look
+			});
+			return box !== void 0;
+		}
+		const rank = ({ arrows: [first] }) => first && isGrantedVote(first.arrow) ? 2 : Number(first?.arrow.refused);
+		for (const group of named.toSorted((a, b) => rank(a) - rank(b))) {
+			const first = group.arrows[0];
+			const { arrow } = first;
+			const look = arrow.refused ? "refused" : messageColour({
+				kind: kindOf$2(arrow),
+				term: arrow.term
+			});
+			if (!place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) group.texts.some((text) => placeInBand(text, look, arrow.from, first.ends[0]));
+		}
+		for (const { arrows } of named) {
+			const lost = arrows.filter(({ arrow }) => isLost(arrow));
+			const [first] = lost;
+			if (!first || lost.length === arrows.length) continue;
+			const text = labelOf$1(ui, "lost");
+			if (!place([text], "lost", (width) => [besideCrosses(lost, width)])) placeInBand(text, "lost", first.arrow.to, first.ends[2]);
+		}
+		return labels;
+	}
+	/** The height of a line of text, and the distance of two lanes that have room for three. */
+	var [LINE$2, THREE_LINES] = [15, 56];
+	/** The places that touch one of the arrows between two lanes, by their distance from the sender. Then comes the far side of its lane. */
+	function alongArrows(arrows, width, { layout }) {
+		const places = [[]];
+		for (const { arrow, ends } of arrows) {
+			const [x1, y1, x2, y2] = ends;
+			const down = Math.sign(arrow.to - arrow.from);
+			for (let gap = 0; gap < Math.abs(arrow.to - arrow.from); gap++) {
+				const lane = arrow.from + down * gap;
+				const [near, far] = [layout.lanes[lane] ?? 0, layout.lanes[lane + down] ?? 0];
+				const middle = (near + far + down * (layout.edgeAt(lane, x1) - layout.edgeAt(lane + down, x1))) / 2;
+				if (gap > 0 && down * (middle - y2) > 0) break;
+				const xAt = (y) => x1 + (x2 - x1) * clamp$1((y - y1) / (y2 - y1 || 1), 0, 1);
+				for (const y of layout.pitch < THREE_LINES ? [middle] : [
+					middle,
+					middle - LINE$2,
+					middle + LINE$2
+				]) {
+					const [before, after] = [xAt(y - down * 12 / 2), xAt(y + down * 12 / 2)];
+					const beside = [textBox(before - width - 4, y, width), textBox(after + 4, y, width)];
+					places[gap] = [...places[gap] ?? [], ...beside];
+				}
+			}
+		}
+		const { arrow, ends } = arrows[0];
+		const [x, y] = [ends[0] - width / 2, layout.lanes[arrow.from] ?? 0];
+		const rise = layout.edgeAt(arrow.from, ends[0]) + 6 + 3;
+		return [...places, [textBox(x, y - rise, width), textBox(x, y + rise, width)]];
+	}
+	function besideCrosses(lost, width) {
+		const distance = 2 * TIP_RADIUS;
+		return lost.flatMap(({ ends: [, , x, y] }) => [
+			0,
+			-distance,
+			distance
+		].map((down) => textBox(x + distance, y + down, width)));
+	}
+	var drawMessageLabels = (labels) => labels.map(({ text, box, look }) => b`<text class="message-label ${look}" x=${round$1(box.x + box.width / 2)} y=${baselineOf(box)}>${text}</text>`);
 	// www/diagrams/space-time/partitions.ts
 	init_lit_html();
 	init_quorum();
@@ -20720,7 +21188,7 @@ ${[...lines, ...below].join("\n")}
 			edgeAt
 		};
 	}
-	function textsOf$2(span, ui) {
+	function textsOf$1(span, ui) {
 		if (span.outage === "prepared" || span.outage === "blocked") return [translated(ui, OUTAGES[span.outage])];
 		const texts = spanTexts(ui, span);
 		if (texts.length < 4) return texts;
@@ -20764,7 +21232,7 @@ ${[...lines, ...below].join("\n")}
 				to: end
 			});
 			const crossings = earlyCrossings(band, arrows, layout);
-			for (const text of textsOf$2(band.span, ui)) {
+			for (const text of textsOf$1(band.span, ui)) {
 				const needed = textWidth(text, 12, true);
 				const free = [...stretches.map(({ from, to }) => {
 					let start = from;
@@ -20797,129 +21265,11 @@ ${[...lines, ...below].join("\n")}
 		}
 		return sortedByLook(byLook).map(([look, d]) => b`<path class="period ${look}" d=${d} />`);
 	}
-	// www/diagrams/space-time/labels.ts
-	init_geometry();
-	init_segments();
-	init_text_size();
-	/** The labels of major events are placed first, and may interrupt any number of lines. They are bold in space-time.css. */
-	var MAJOR = [
-		"violation",
-		"elected",
-		"crashed",
-		"poweredOff"
-	];
-	/** The labels of faults may also interrupt any number of lines. */
-	var FAULTS = [
-		"paused",
-		"disk",
-		"clockJumped",
-		"truncated"
-	];
-	/** Events whose label is shortened to its first word if there is no room. */
-	var NAMED_BY_FIRST_WORD = [
-		"steppedDown",
-		"configuration",
-		"snapshot",
-		"clockJumped",
-		"disk",
-		"cut",
-		"healed",
-		"setting"
-	];
-	/** What it costs to interrupt a line or to displace its head, and the most that another label may cost. */
-	var COST = {
-		heartbeat: 1,
-		message: 4,
-		head: 3,
-		most: 18
-	};
-	/** A comment is not shortened to less than this. */
-	var LEAST_COMMENT_WIDTH = 90;
-	var isMajor = ({ mark }) => MAJOR.includes(mark.kind);
-	function placeLabels$1(signs, around) {
-		const solids = [...around.solids];
-		const room = {
-			...around,
-			solids
-		};
-		const labels = [];
-		for (const sign of [...signs.filter(isMajor), ...signs.filter((one) => !isMajor(one))]) {
-			const choice = bestChoice(sign, room);
-			if (!choice) continue;
-			const box = boxOf(sign, choice, room.layout);
-			labels.push({
-				sign,
-				box,
-				text: choice.text,
-				isLeft: choice.isLeft
-			});
-			solids.push({
-				...box,
-				x: box.x - 4,
-				width: box.width + 8
-			});
-		}
-		return labels;
-	}
-	function boxOf(sign, { text, isLeft, isBelow }, layout) {
-		const width = textWidth(text, 12, isMajor(sign));
-		const distance = 10;
-		const x = isLeft ? sign.x - distance - width : sign.x + distance;
-		if (sign.lane < 0) return textBox(x, sign.y, width);
-		const edge = Math.max(layout.edgeAt(sign.lane, x), layout.edgeAt(sign.lane, x + width));
-		const rise = Math.max(clamp$1(layout.pitch / 2, 9, 13), edge + 6 + 1);
-		return textBox(x, sign.y + (isBelow ? rise : -rise), width);
-	}
-	function isFree(box, { layout, arrows, solids }) {
-		const { scale, top, lanes, notesY } = layout;
-		if (box.x < scale.left || box.x + box.width > scale.right || box.y < top) return false;
-		if (lanes.some((y) => y < notesY && y > box.y - 2 && y < box.y + box.height + 2)) return false;
-		if (solids.some((solid) => overlap$2(box, solid))) return false;
-		const near = grown(box, TIP_RADIUS);
-		return box.y + box.height > notesY || !arrows.some((arrow) => !arrow.isCalm && isStopped(arrow.arrow) && isInBox(tipOf$1(arrow), near));
-	}
-	function costOf(box, arrows) {
-		let cost = 0;
-		const near = grown(box, TIP_RADIUS);
-		for (const arrow of arrows) {
-			if (!isCrossing(arrow.ends, near)) continue;
-			if (isCrossing(arrow.ends, box)) cost += arrow.isCalm ? COST.heartbeat : COST.message;
-			if (!arrow.isCalm && isInBox(tipOf$1(arrow), near)) cost += COST.head;
-		}
-		return cost;
-	}
-	/** The ways to write a label, the fullest first. */
-	function textsOf$1({ mark, x }, { layout, solids }) {
-		if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ""];
-		if (mark.kind !== "said") return [mark.text];
-		const later = solids.filter((one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY);
-		const room = Math.min(layout.scale.right, ...later.map((one) => one.x)) - x - 8 - 6;
-		return room < LEAST_COMMENT_WIDTH ? [mark.text] : [fitted([mark.text], room, 12)];
-	}
-	function bestChoice(sign, room) {
-		const { kind } = sign.mark;
-		const sides = kind === "timeout" ? [true, false] : kind === "said" ? [false] : [false, true];
-		for (const text of textsOf$1(sign, room)) {
-			let best = null;
-			let least = isMajor(sign) || FAULTS.includes(kind) || sign.lane < 0 ? 1e400 : COST.most + 1;
-			for (const isBelow of sign.lane < 0 ? [false] : [false, true]) for (const isLeft of sides) {
-				const choice = {
-					text,
-					isLeft,
-					isBelow
-				};
-				const box = boxOf(sign, choice, room.layout);
-				const cost = isFree(box, room) ? costOf(box, room.arrows) : 1e400;
-				if (cost < least) [best, least] = [choice, cost];
-			}
-			if (best) return best;
-		}
-		return null;
-	}
 	// www/diagrams/space-time/selection.ts
 	init_lit_html();
 	init_appearance();
 	init_geometry();
+	init_message_rows();
 	init_selectable();
 	/** Draws the selected message, the messages that led to it, and the time between them on the lanes. */
 	var selectedArrows = ({ arrows: rows, frame, chain }, layout, selection, texts) => {
@@ -21050,7 +21400,9 @@ ${[...lines, ...below].join("\n")}
 	function planOf(data, plain, ui, toldUs) {
 		const bands = bandsOf(data, plain);
 		const layout = withBands(plain, bands);
-		const { arrows, hint: hintText } = drawnArrows(data, layout);
+		const { arrows: plainArrows, hint: hintText } = drawnArrows(data, layout);
+		const named = namedArrows(plainArrows, data, ui);
+		const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
 		const signs = placeSigns(data, layout, ui);
 		const rings = violationPlaces(data.frame, layout, ui.highlight);
 		const [commits, writes] = [commitsOf(data, layout), writesOf(data, layout)];
@@ -21069,7 +21421,16 @@ ${[...lines, ...below].join("\n")}
 			...edges,
 			...[...bands, ...writes].map(({ box }) => box)
 		];
-		const labels = placeLabels$1(needingLabels(signs.filter(({ mark }) => mark.atUs <= toldUs), inBands), {
+		const told = signs.filter(({ mark }) => mark.atUs <= toldUs);
+		const barBoxes = bars.flatMap(({ label }) => label?.box ?? []);
+		const ofMessages = placeMessageLabels(named, {
+			layout,
+			arrows,
+			solids: [...solids, ...barBoxes]
+		}, bands, ui);
+		fixed.push(...ofMessages.map(({ box }) => box));
+		solids.push(...ofMessages.map(({ box }) => grown(box, 2)));
+		const labels = placeLabels$1(needingLabels(told, inBands), {
 			layout,
 			arrows,
 			solids
@@ -21090,6 +21451,7 @@ ${[...lines, ...below].join("\n")}
 			writes,
 			bars,
 			labels,
+			ofMessages,
 			texts,
 			allTexts: [...texts, ...ofBars.map(({ box }) => box)]
 		};
@@ -21193,6 +21555,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/styled.ts
 	init_operation();
 	init_appearance();
+	init_message_rows();
 	function styledWindow(data, ui) {
 		if (!ui.appearance) return data;
 		const { frame, lanes, arrows: rows } = data;
@@ -21244,6 +21607,7 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/diagrams/summary-rows.ts
 	init_large_clusters();
+	init_message_rows();
 	/**
 	* The rows of messages that are drawn, with the places of those that are drawn. Of the messages between servers, only
 	* those of the servers that are drawn themselves remain.
@@ -21366,13 +21730,13 @@ ${[...lines, ...below].join("\n")}
 			}, fromUs, toUs, nameWidth);
 			return {
 				...planOf(data, rows, ui, toldUs),
-				times: timesOf(rows, ui)
+				times: timesOf(rows, ui, data.wordsOf !== void 0)
 			};
 		});
 		const { layout, texts, allTexts, times } = plan;
 		const { left, right } = layout.scale;
 		const listeners = gestureListeners(layout, data, ui, dispatch);
-		const flag = ui.isStill ? null : flagOf(atUs, layout, ui);
+		const flag = ui.isStill ? null : flagOf(atUs, layout, ui, data.hasClock !== false);
 		const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
 		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
@@ -21382,7 +21746,7 @@ ${[...lines, ...below].join("\n")}
     </defs>
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    <g class="inert">${i$2([plan], () => b`${drawPartitions(plan.partitions, texts)}${grid$1(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
+    <g class="inert">${i$2([plan], () => b`${drawPartitions(plan.partitions, texts)}${grid$1(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${messages(plan, data)}`)}
       ${i$2([
 			plan,
 			shownTimes.length,
@@ -21408,8 +21772,9 @@ ${[...lines, ...below].join("\n")}
   </svg>`;
 	};
 	/** The round times in the window. One whose label would reach beyond the window has only its line. */
-	function timesOf({ scale }, ui) {
-		const { stepUs, at } = ticks$2(scale, pixelsPerUs(scale) > .02 || scale.toUs >= 1e8 ? 112 : 84);
+	function timesOf({ scale }, ui, isSparse) {
+		const hasLongLabels = pixelsPerUs(scale) > .02 || scale.toUs >= 1e8;
+		const { stepUs, at } = ticks$2(scale, Math.max(hasLongLabels ? 112 : 84, isSparse ? (scale.right - scale.left) / 4 : 0));
 		return at.map((us) => {
 			const x = round$1(xOf(scale, us));
 			const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
@@ -21440,6 +21805,10 @@ ${[...lines, ...below].join("\n")}
 			return b`<text class="tick" x=${round$1((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${text}</text>`;
 		};
 		return b`<g transform="translate(${round$1(origin)} 0)">${c$1(times.filter(({ text }) => text !== ""), ({ us }) => us, label)}</g>`;
+	}
+	function messages({ arrows, texts, ofMessages }, { wordsOf }) {
+		const drawn = drawArrows(arrows, texts);
+		return wordsOf ? b`<g class="with-words">${drawn}${drawMessageLabels(ofMessages)}</g>` : drawn;
 	}
 	var zoomHint = ({ hint }) => hint ? b`<text class="zoom-hint" x=${round$1(hint.box.x + hint.box.width)} y=${baselineOf(hint.box)}>${hint.text}</text>` : A$1;
 	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
@@ -21506,10 +21875,17 @@ ${[...lines, ...below].join("\n")}
 		if (to <= from) return A$1;
 		return b`<rect class="known" x=${from} y=${layout.top} width=${round$1(to - from)} height=${layout.bottom - layout.top} />`;
 	};
+	var GRIP_WIDTH = 9;
 	/** The playhead's time, which takes the place of the axis' labels around it. `null` if the playhead is outside the window. */
-	function flagOf(atUs, { scale }, ui) {
+	function flagOf(atUs, { scale }, ui, hasClock) {
 		const x = round$1(xOf(scale, atUs));
 		if (x < scale.left - .5 || x > scale.right + .5) return null;
+		if (!hasClock) return {
+			x,
+			text: "",
+			from: x - GRIP_WIDTH / 2,
+			to: x + GRIP_WIDTH / 2
+		};
 		const text = lineLabel(atUs, ui) ?? time(atUs);
 		const half = round$1(monospaceWidth(text, 12) / 2 + 7);
 		const middle = clamp$1(x, scale.left - 6 + half, scale.right + 8 - half);
@@ -21531,7 +21907,7 @@ ${[...lines, ...below].join("\n")}
 				bottom
 			], texts).map(([, y1, , y2]) => `M0 ${round$1(y1)}V${round$1(y2)}`);
 			return b`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-        aria-valuenow=${atUs} aria-valuetext=${text} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+        aria-valuenow=${atUs} aria-valuetext=${text || time(atUs)} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
       <rect class="hit" x="-5" y=${top} width="10" height=${bottom - top} />
       <path class="line" d=${line.join("")} />
       <g transform="translate(${round$1(from + half - x)} 0)">
@@ -22066,25 +22442,31 @@ ${[...lines, ...below].join("\n")}
 		const isVisible = (one) => one.look !== "candidate" || sheet.box(one, row).width >= LEAST_ELECTION;
 		drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 	}
-	/** A thin bar above the lane shows a leader that no majority follows any more, or ever did, for as long as it has its crown. */
-	function drawStaleLeaders(sheet, row, data) {
-		for (const { role, term, fromUs, toUs } of data.lanes.spans) {
-			if (role !== "leader") continue;
-			const own = data.terms.findLast((span) => span.term === term);
+	/** The periods of a leader that no majority follows any more, or ever did, for as long as it has its crown. */
+	function staleLeaders(data) {
+		const stale = [];
+		for (const span of data.lanes.spans) {
+			if (span.role !== "leader") continue;
+			const own = data.terms.findLast(({ term }) => term === span.term);
 			if (!own || own.leader === null && !isLostTerm(own, data)) continue;
-			const stale = {
-				fromUs: own.leader === null ? fromUs : own.toUs,
-				toUs
-			};
-			if (stale.fromUs < toUs && sheet.shows(stale)) sheet.band(sheet.box(stale, {
-				y: row.y - 4,
-				height: 3
-			}), {
-				look: "leader thin",
-				term,
-				texts: []
+			const fromUs = own.leader === null ? span.fromUs : own.toUs;
+			if (fromUs < span.toUs) stale.push({
+				...span,
+				fromUs
 			});
 		}
+		return stale;
+	}
+	/** Each is a thin bar above the lane. */
+	function drawStaleLeaders(sheet, row, data) {
+		for (const span of staleLeaders(data).filter((one) => sheet.shows(one))) sheet.band(sheet.box(span, {
+			y: row.y - 4,
+			height: 3
+		}), {
+			look: "leader thin",
+			term: span.term,
+			texts: []
+		});
 	}
 	var numbersOf = ({ first, last }) => first === last ? `${first}` : `${first}–${last}`;
 	/** The least space between two numbers. */
@@ -22793,6 +23175,7 @@ ${[...lines, ...below].join("\n")}
 			"›"
 		])}
     ${lanes.map((lane) => b`<text class="words bold" x=${MARGIN$2} y=${baseline(lane, fontSize)} font-size=${fontSize}>${nameOf$1(ui, lane.name)}</text>`)}
+    ${moment.detailed && drawDetailed(moment.detailed, layout)}
     <path class="commands" d=${ticks$1(axis, commandsUs, bottom + 1, 3)} />
     <path class="violations" d=${ticks$1(axis, moment.violationsUs, body.y - 3, body.height + 7)} />
     <g class="now" transform="translate(${x} 0)"><path d="M0 4V${bottom + 3}" /><circle cy="4.5" r="4.5" /></g>`;
@@ -22850,6 +23233,11 @@ ${[...lines, ...below].join("\n")}
 		}
 	}
 	var drawTrack = ({ left, right }, { y, height }) => b`<rect class="track" x=${left} y=${y} width=${right - left} height=${height} rx="5" />`;
+	/** A bar below the lane, where it crosses no label. */
+	function drawDetailed({ fromUs, toUs }, { axis, body }) {
+		const [left, right] = [round$1(xOnAxis(axis, fromUs)), round$1(xOnAxis(axis, toUs))];
+		return b`<rect class="detailed" x=${left} y=${body.y + body.height + 1} width=${Math.max(4, right - left)} height="3" rx="1.5" />`;
+	}
 	function drawFold(scale, { body, fontSize }, texts) {
 		const text = texts(lengthText(scale.toUs - scale.fromUs)).find((one) => textWidth(one, fontSize) < scale.right - scale.left);
 		return b`${drawTrack(scale, body)}<text class="words plain middle" x=${(scale.left + scale.right) / 2} y=${baseline(body, fontSize)} font-size=${fontSize}>${text}</text>`;
@@ -31954,99 +32342,8 @@ ${[...lines, ...below].join("\n")}
 		if (value === "on" || value === "off") return [`turn ${value} #`, subjectOf$3(change)];
 		return ["set #", phrase$1("# to #", subjectOf$3(change), valueWords(change))];
 	}
-	// www/moves/run-moves.ts
-	/** All moves of a run, including those that are ahead of the playhead. */
-	function movesOf(scenario) {
-		let found = cache$1.get(scenario);
-		if (!found) {
-			const { fork, script } = scenario;
-			const past = script.filter(({ atUs, command }, i) => !isWithoutEffect(command) && (!fork || (fork.isTimed ? i < fork.pastCommands : atUs <= fork.atUs)));
-			const length = beginsWithSteps(scenario) ? past.length : startLength(past);
-			found = {
-				start: past.slice(0, length),
-				moves: withGroups([...groupByTime(past.slice(length)), ...typedMoves(scenario)], scenario)
-			};
-			cache$1.set(scenario, found);
-		}
-		return found;
-	}
-	function withGroups(moves, scenario) {
-		const { script } = withIsolationsAsPartitions(scenario);
-		let groups = [];
-		let next = 0;
-		return moves.map((move) => {
-			for (let line = script[next]; line && line.atUs < move.atUs; line = script[++next]) {
-				if (line.command.type === "partition") groups = line.command.groups;
-				if (line.command.type === "heal") groups = [];
-			}
-			return {
-				...move,
-				groups
-			};
-		});
-	}
-	function typedMoves({ fork, steps: all, script }) {
-		const moves = [];
-		let next = 0;
-		for (const { words, firstStep, endStep, fromUs, toUs } of fork?.moves ?? []) {
-			const steps = all.slice(firstStep, endStep).filter(({ kind }) => kind === "action" || kind === "wait");
-			if (fromUs === null || toUs === null || steps.length === 0) continue;
-			const commands = [];
-			let caption = "";
-			for (let line = script[next]; line && line.atUs <= toUs; line = script[++next]) {
-				const { atUs, command } = line;
-				if (atUs < fromUs || command.type === "steer") continue;
-				if (command.type === "say" && !command.condition) caption ||= command.text;
-				if (!isWithoutEffect(command)) commands.push(command);
-			}
-			moves.push({
-				atUs: fromUs,
-				commands,
-				typed: {
-					words,
-					steps,
-					caption,
-					endUs: toUs
-				}
-			});
-		}
-		return moves;
-	}
-	function groupByTime(script) {
-		const moves = [];
-		for (const { atUs, command } of script) {
-			const last = moves.at(-1);
-			if (last?.atUs === atUs) last.commands.push(command);
-			else moves.push({
-				atUs,
-				commands: [command]
-			});
-		}
-		return moves;
-	}
-	/** How many commands set the cluster up. */
-	function startLength(script) {
-		const steered = script.findLastIndex(({ command }) => command.type === "steer") + 1;
-		if (steered > 0) return steered;
-		const atZero = script.filter(({ atUs }) => atUs === 0);
-		const [next, afterNext] = script.slice(atZero.length);
-		if (!next || next.atUs >= SETUP_US || next.atUs === afterNext?.atUs) return atZero.length;
-		const { command } = next;
-		const hasElection = atZero.some((line) => line.command.type === "timeout");
-		const isWrite = command.type === "operation" && command.operation.type === "Put";
-		const isSetup = hasElection ? isWrite : command.type === "timeout";
-		return atZero.length + (isSetup ? 1 : 0);
-	}
-	var SETUP_US, cache$1;
-	var init_run_moves = __esmMin((() => {
-		init_scenario();
-		init_settings$2();
-		init_partition();
-		/** No election timer fires before this time by default, so an earlier `timeout` only chooses the first leader. */
-		SETUP_US = DEFAULTS["election-timeout"].minUs;
-		cache$1 = /* @__PURE__ */ new WeakMap();
-	}));
 	// www/moves/move-name.ts
+	init_message_rows();
 	init_engine();
 	init_excerpt();
 	init_run_moves();
@@ -35686,12 +35983,13 @@ ${[...lines, ...below].join("\n")}
 		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
 	}
 	// www/style/space-time.css?inline
-	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .message-label {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 650;\n}\n\nsvg.space-time .message-label.refused {\n  fill: var(--bad);\n}\n\nsvg.space-time .message-label.in-leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .message-label.lost {\n  fill: var(--cut);\n}\n\nsvg.space-time .with-words .arrow.strong.ask:not(.lost) {\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .with-words .arrow.strong.refused {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.space-time .with-words .arrow-head.refused {\n  stroke: var(--bad);\n}\n\nsvg.space-time .with-words .arrow.strong.lost {\n  stroke: var(--cut);\n  stroke-dasharray: none;\n}\n\nsvg.space-time .with-words .lost-mark:not(.faint) {\n  stroke-width: 2.6px;\n}\n\nsvg.space-time .with-words :is(.arrow, .lost-mark).faint {\n  opacity: .2;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/pictures/on-demand/space-time.ts
 	init_lit_html();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
+	init_message_rows();
 	init_scenario();
 	init_sliced();
 	init_choice();
@@ -36901,7 +37199,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/style/run-timeline.css?inline
-	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n";
+	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
 	// www/style/stage-picture.css?inline
 	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
@@ -43817,6 +44115,7 @@ ${[...lines, ...below].join("\n")}
 	// www/export/headless/main.ts
 	init_large_clusters();
 	init_layout();
+	init_message_rows();
 	init_types();
 	init_violation_highlight();
 	init_violations();
@@ -45577,6 +45876,7 @@ ${[...lines, ...below].join("\n")}
 		return `${outcomes[0]?.[0] ?? "✓"} ${name}${words.length === 0 ? "" : ` (${words.join(", ")})`}`;
 	}
 	// www/pages/judge/lanes.ts
+	init_message_rows();
 	init_engine();
 	var [IN_FLIGHT, DELIVERED, LOST, LOST_ON_ARRIVAL] = [
 		0,
@@ -46004,7 +46304,7 @@ ${[...lines, ...below].join("\n")}
     ${undo}${speed}${rest}
   </div>`;
 	}
-	var stepButton = ({ label, key, press, isDisabled, isMain }, icon) => T`<button type="button" class=${isMain ? "button primary" : "tool"} aria-label=${label} title=${key ? `${label} (${key})` : A$1}
+	var stepButton = ({ label, key, press, isDisabled, isMain }, icon) => T`<button type="button" class=${isMain ? "button primary" : "tool step"} aria-label=${label} title=${key ? `${label} (${key})` : A$1}
     aria-disabled=${isDisabled ?? A$1} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
 	// www/panels/tabs.ts
 	init_lit_html();
@@ -46036,15 +46336,34 @@ ${[...lines, ...below].join("\n")}
       >${text}${mark ? T`<span class="mark" title="This tab has a warning">!</span>` : A$1}</button>`)}
   </div>`;
 	}
+	// www/diagrams/timeline/run-marks.ts
+	init_appearance();
+	/** The bands at this time: the term, an outage, and a stale leader. */
+	function bandsAt(us, { data: all, reachedUs }, ui) {
+		if (all === null || us > reachedUs) return [];
+		const data = withoutFirstElection(all);
+		const isThere = ({ fromUs, toUs }) => fromUs <= us && us <= toUs;
+		const span = data.terms.findLast((one) => isThere(one) && (one.leader !== null || one.term > 0));
+		const outage = data.outages.findLast(isThere);
+		const stale = staleLeaders(data).filter(isThere);
+		return [
+			span && termTexts(ui, span, lackOfTerm(span, data), true)[0],
+			outage && outageTexts(ui, outage, hasIdleLeader(outage, data))[0],
+			...stale.map(({ server }) => labelOf$1(ui, "#: #", nameOf$1(ui, server), labelOf$1(ui, "stale leader")))
+		].filter((text) => text !== void 0);
+	}
 	// www/panels/timeline.ts
 	init_lit_html();
 	init_directive();
+	init_geometry();
 	init_format();
 	init_t();
 	/** During playback, the picture is drawn again whenever the playhead has moved this many pixels. */
 	var STEP = 2;
 	/** A pointer that has moved this many pixels drags. */
 	var DRAG_DISTANCE = 4;
+	/** A pointer this near to a tick points at it. */
+	var TICK_REACH = 4;
 	var Timeline = class extends i$3 {
 		#props;
 		#layout;
@@ -46073,8 +46392,9 @@ ${[...lines, ...below].join("\n")}
 			return T`<svg class="picture time-lanes run-timeline" width=${width} height=${rows.height} role="slider" tabindex="0" aria-label=${t$3("Time")}
       aria-valuemin="0" aria-valuemax=${moving(playhead, (us) => Math.max(roughly(us), this.#endUs()))} aria-valuenow=${moving(playhead, roughly)}
       aria-valuetext=${moving(playhead, (us) => duration(Math.round(roughly(us) / 1e3) * 1e3))}
-      @pointerdown=${this.#pressed} @pointermove=${this.#dragged} @pointerup=${this.#released} @pointercancel=${this.#released}
-      @blur=${this.#blurred} @keydown=${this.#keyPressed}>${moving(playhead, (us) => this.#draw(roughly(us)))}</svg>`;
+      @pointerdown=${this.#pressed} @pointermove=${this.#dragged} @pointerleave=${this.#left} @focus=${this.#explainPlayhead} @keyup=${this.#explainPlayhead} @pointerup=${this.#released} @pointercancel=${this.#released}
+      @blur=${this.#blurred} @keydown=${this.#keyPressed}>${moving(playhead, (us) => this.#draw(roughly(us)))}</svg>
+      <span class="timeline-tip" role="status" popover="manual"></span>`;
 		}
 		/** Makes the window follow the playhead. Returns the time to draw, which during playback moves in steps. */
 		#moveTo(atUs) {
@@ -46096,7 +46416,7 @@ ${[...lines, ...below].join("\n")}
 			return this.#press?.endUs ?? Math.max(this.#reachedUs, this.#props.endUs ?? 0);
 		}
 		#draw(atUs) {
-			const { width, rows, servers, names, translations, commandsUs, violationsUs, isOnStage = false } = this.#props;
+			const { width, rows, servers, names, translations, commandsUs, violationsUs, isOnStage = false, detailed = null } = this.#props;
 			const [window, reachedUs, endUs] = [
 				this.#window,
 				this.#reachedUs,
@@ -46108,7 +46428,9 @@ ${[...lines, ...below].join("\n")}
 				window.toUs,
 				atUs,
 				reachedUs,
-				endUs
+				endUs,
+				detailed?.fromUs,
+				detailed?.toUs
 			];
 			const counts = [
 				commandsUs.length,
@@ -46136,7 +46458,8 @@ ${[...lines, ...below].join("\n")}
 				atUs,
 				reachedUs,
 				commandsUs,
-				violationsUs
+				violationsUs,
+				detailed
 			}, {
 				names,
 				translations
@@ -46169,11 +46492,49 @@ ${[...lines, ...below].join("\n")}
 			};
 			this.#isClicked = true;
 		};
-		#blurred = () => {
+		#blurred = (event) => {
 			this.#isClicked = false;
+			this.#left(event);
 		};
+		#left = ({ currentTarget }) => this.#explain(currentTarget, null);
+		#explainPlayhead = ({ currentTarget }) => {
+			const picture = currentTarget;
+			if (picture.matches(":focus-visible")) this.#explain(picture, xOnAxis(this.#layout.axis, this.#atUs));
+		};
+		/** Shows above the timeline what it has at `x`. */
+		#explain(picture, x) {
+			const tip = picture.nextElementSibling;
+			const text = x === null ? "" : this.#marksAt(x).join(" · ");
+			if (text !== tip.textContent) tip.textContent = text;
+			tip.togglePopover?.(text !== "");
+			if (x === null || text === "") return;
+			const { left, top } = picture.getBoundingClientRect();
+			const tipLeft = clamp$1(left + x - tip.offsetWidth / 2, 4, innerWidth - tip.offsetWidth - 4);
+			tip.style.translate = `${Math.round(tipLeft)}px ${Math.round(top - tip.offsetHeight - 4)}px`;
+		}
+		#marksAt(x) {
+			const { commandsUs, violationsUs, nameOfCommand, names, translations } = this.#props;
+			const { axis } = this.#layout;
+			const isNear = (us) => us > 0 && us <= this.#reachedUs && Math.abs(xOnAxis(axis, us) - x) <= TICK_REACH;
+			const ticks = [...new Set(commandsUs.filter(isNear).map((us) => nameOfCommand?.(us) ?? "")), violationsUs.some(isNear) ? t$3("A property is violated") : ""].filter(Boolean);
+			if (axis.before && x < axis.main.left) return [...ticks, t$3("Earlier, compressed")];
+			if (axis.after && x > axis.main.right) return [...ticks, t$3("Later, compressed")];
+			const data = this.#data && pastOf(this.#data.lanes, this.#reachedUs);
+			const us = Math.min(timeOnAxis(axis, x), x <= xOnAxis(axis, this.#reachedUs) + 1 ? this.#reachedUs : 1e400);
+			const { detailed } = this.#props;
+			if (detailed && detailed.fromUs <= us && us <= detailed.toUs) ticks.push(t$3("Shown in Space-time"));
+			return [...ticks, ...bandsAt(us, {
+				data,
+				reachedUs: this.#reachedUs
+			}, {
+				names,
+				translations
+			})];
+		}
 		#dragged = (event) => {
 			const press = this.#press;
+			const picture = event.currentTarget;
+			this.#explain(picture, event.clientX - picture.getBoundingClientRect().left);
 			if (!press) return;
 			press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
 			if (press.isDrag) this.#seekTo(event);

@@ -19,6 +19,17 @@ export function changeName(change: Change, history: RunHistory, viewModel: ViewM
   return known.get(change)?.name ?? '';
 }
 
+/** The name of the move that the run has made at this time. Empty for a command of its start. */
+export function nameOfMoveAt(atUs: number, { scenario, ui, query }: ViewModel): string {
+  const move = movesOf(scenario).moves.findLast((one) => one.atUs <= atUs);
+  return move
+    ? titleText(
+        ui,
+        query((session) => nameOfMove(move, session)),
+      )
+    : '';
+}
+
 /** Other variations can have other moves at the same time, so only those count that the change has made or extended. */
 function changedTexts({ present, undo, redo }: RunHistory, change: Change): string[] {
   const redone = redo.at(-1);
@@ -42,7 +53,7 @@ function nameIn(history: RunHistory, change: Change, viewModel: ViewModel): stri
         : nameOfUnseenMove(move, scenario.servers);
     return quoted(name);
   }
-  // An embed's session knows only the commands.
+  // A change that is no single move is named by its commands.
   const { lastCommands, scenario } = viewModel;
   if (isMoveByMove(scenario) || lastCommands.length === 0) return label;
   return quoted(nameOfUnseenMove({ atUs: 0, commands: lastCommands }, scenario.servers));

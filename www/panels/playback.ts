@@ -67,7 +67,7 @@ const stepButton = (
   { label, key, press, isDisabled, isMain }: StepButton,
   icon: TemplateResult,
 ): TemplateResult =>
-  html`<button type="button" class=${isMain ? 'button primary' : 'tool'} aria-label=${label} title=${key ? `${label} (${key})` : nothing}
+  html`<button type="button" class=${isMain ? 'button primary' : 'tool step'} aria-label=${label} title=${key ? `${label} (${key})` : nothing}
     aria-disabled=${isDisabled ?? nothing} @click=${() => isDisabled || press()}>${isMain ? label : icon}</button>`;
 
 /** Only the stage can choose the speed itself, because it knows the story. That ends a fixed pace. */

@@ -3,11 +3,12 @@
 
 import { html, noChange, type TemplateResult } from 'lit-html';
 import { Directive, directive } from 'lit-html/directive.js';
-import type { Window } from '../diagrams/geometry.ts';
+import { clamp, type Window } from '../diagrams/geometry.ts';
 import { moving } from '../diagrams/motion.ts';
 import { pastOf } from '../diagrams/timeline/past.ts';
 import { drawRun, layOutRun, type RunLayout } from '../diagrams/timeline/run.ts';
-import { isWellInside, timeOnAxis } from '../diagrams/timeline/run-axis.ts';
+import { isWellInside, timeOnAxis, xOnAxis } from '../diagrams/timeline/run-axis.ts';
+import { bandsAt } from '../diagrams/timeline/run-marks.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Ui } from '../diagrams/types.ts';
 import { duration } from '../explain/format.ts';
@@ -35,6 +36,10 @@ export interface TimelineProps {
   readonly translations?: Ui['translations'];
   readonly commandsUs: readonly number[];
   readonly violationsUs: readonly number[];
+  /** The part of the run that the space-time diagram shows. */
+  readonly detailed?: Window | null;
+  /** The name of the move at one of `commandsUs`. */
+  nameOfCommand?(atUs: number): string;
   /** Where the interesting part of the run begins. When that changes, the timeline gets a new window. */
   readonly focusUs?: number | null;
   /** A shorter window is redrawn only as often as one of this length, so that zooming in costs nothing. */
@@ -50,6 +55,8 @@ export interface TimelineProps {
 const STEP = 2;
 /** A pointer that has moved this many pixels drags. */
 const DRAG_DISTANCE = 4;
+/** A pointer this near to a tick points at it. */
+const TICK_REACH = 4;
 
 class Timeline extends Directive {
   #props!: TimelineProps;
@@ -76,8 +83,9 @@ class Timeline extends Directive {
     return html`<svg class="picture time-lanes run-timeline" width=${width} height=${rows.height} role="slider" tabindex="0" aria-label=${t('Time')}
       aria-valuemin="0" aria-valuemax=${moving(playhead, (us) => Math.max(roughly(us), this.#endUs()))} aria-valuenow=${moving(playhead, roughly)}
       aria-valuetext=${moving(playhead, (us) => duration(Math.round(roughly(us) / 1000) * 1000))}
-      @pointerdown=${this.#pressed} @pointermove=${this.#dragged} @pointerup=${this.#released} @pointercancel=${this.#released}
-      @blur=${this.#blurred} @keydown=${this.#keyPressed}>${moving(playhead, (us) => this.#draw(roughly(us)))}</svg>`;
+      @pointerdown=${this.#pressed} @pointermove=${this.#dragged} @pointerleave=${this.#left} @focus=${this.#explainPlayhead} @keyup=${this.#explainPlayhead} @pointerup=${this.#released} @pointercancel=${this.#released}
+      @blur=${this.#blurred} @keydown=${this.#keyPressed}>${moving(playhead, (us) => this.#draw(roughly(us)))}</svg>
+      <span class="timeline-tip" role="status" popover="manual"></span>`;
   }
 
   /** Makes the window follow the playhead. Returns the time to draw, which during playback moves in steps. */
@@ -111,10 +119,11 @@ class Timeline extends Directive {
       commandsUs,
       violationsUs,
       isOnStage = false,
+      detailed = null,
     } = this.#props;
     const [window, reachedUs, endUs] = [this.#window as Window, this.#reachedUs, this.#endUs()];
     const data = this.#lanesOf(window);
-    const times = [window.fromUs, window.toUs, atUs, reachedUs, endUs];
+    const times = [window.fromUs, window.toUs, atUs, reachedUs, endUs, detailed?.fromUs, detailed?.toUs];
     const counts = [commandsUs.length, violationsUs.length, names?.size];
     const key = [this.#data?.key, times, counts, width, rows.height, rows.fontSize, isOnStage].join();
     if (key === this.#drawn) return noChange;
@@ -123,7 +132,7 @@ class Timeline extends Directive {
     const past = data && pastOf(data, reachedUs);
     return drawRun(
       this.#layout,
-      { data: past, atUs, reachedUs, commandsUs, violationsUs },
+      { data: past, atUs, reachedUs, commandsUs, violationsUs, detailed },
       { names, translations },
     );
   }
@@ -146,12 +155,53 @@ class Timeline extends Directive {
     this.#isClicked = true;
   };
 
-  readonly #blurred = (): void => {
+  readonly #blurred = (event: Event): void => {
     this.#isClicked = false;
+    this.#left(event);
   };
+
+  readonly #left = ({ currentTarget }: Event): void => this.#explain(currentTarget as Element, null);
+
+  readonly #explainPlayhead = ({ currentTarget }: Event): void => {
+    const picture = currentTarget as Element;
+    if (picture.matches(':focus-visible')) this.#explain(picture, xOnAxis(this.#layout.axis, this.#atUs));
+  };
+
+  /** Shows above the timeline what it has at `x`. */
+  #explain(picture: Element, x: number | null): void {
+    const tip = picture.nextElementSibling as HTMLElement;
+    const text = x === null ? '' : this.#marksAt(x).join(' · ');
+    if (text !== tip.textContent) tip.textContent = text;
+    tip.togglePopover?.(text !== '');
+    if (x === null || text === '') return;
+    const { left, top } = picture.getBoundingClientRect();
+    const tipLeft = clamp(left + x - tip.offsetWidth / 2, 4, innerWidth - tip.offsetWidth - 4);
+    tip.style.translate = `${Math.round(tipLeft)}px ${Math.round(top - tip.offsetHeight - 4)}px`;
+  }
+
+  #marksAt(x: number): string[] {
+    const { commandsUs, violationsUs, nameOfCommand, names, translations } = this.#props;
+    const { axis } = this.#layout;
+    const isNear = (us: number) =>
+      us > 0 && us <= this.#reachedUs && Math.abs(xOnAxis(axis, us) - x) <= TICK_REACH;
+    const commands = new Set(commandsUs.filter(isNear).map((us) => nameOfCommand?.(us) ?? ''));
+    const ticks = [...commands, violationsUs.some(isNear) ? t('A property is violated') : ''].filter(Boolean);
+    if (axis.before && x < axis.main.left) return [...ticks, t('Earlier, compressed')];
+    if (axis.after && x > axis.main.right) return [...ticks, t('Later, compressed')];
+    const data = this.#data && pastOf(this.#data.lanes, this.#reachedUs);
+    const us = Math.min(
+      timeOnAxis(axis, x),
+      x <= xOnAxis(axis, this.#reachedUs) + 1 ? this.#reachedUs : Infinity,
+    );
+    const { detailed } = this.#props;
+    if (detailed && detailed.fromUs <= us && us <= detailed.toUs) ticks.push(t('Shown in Space-time'));
+    return [...ticks, ...bandsAt(us, { data, reachedUs: this.#reachedUs }, { names, translations })];
+  }
 
   readonly #dragged = (event: PointerEvent): void => {
     const press = this.#press;
+    const picture = event.currentTarget as Element;
+    this.#explain(picture, event.clientX - picture.getBoundingClientRect().left);
     if (!press) return;
     press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
     if (press.isDrag) this.#seekTo(event);

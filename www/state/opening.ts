@@ -1,6 +1,7 @@
 // Whether the stage plays the opening, and when the visitor's own run follows it.
 
 import { OPENING } from '../scenario/catalog.ts';
+import { FRESH_RUN } from '../scenario/fresh-run.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action } from './actions.ts';
 import { isOwnRun, type State } from './state.ts';
@@ -29,3 +30,7 @@ export function endsOpening(action: Action, state: State, run: UndoableRun): boo
   const ends = action.type === 'jumpedToEnd' || (moves && action.atUs >= state.written.opened.endUs);
   return ends && state.recap === null && isInOpening(state, run);
 }
+
+/** Whether the visitor has yet to make their first move in the cluster of the opening. */
+export const isUntouched = ({ text, undoable }: ViewModel, state: State): boolean =>
+  text === FRESH_RUN && undoable === null && !hasUndone(state) && screenOf(state).pace !== 'fixed';

@@ -166,6 +166,8 @@ export interface State extends Host {
   readonly size: Ui['size'] & { readonly flow: Size; readonly drawer: Size };
   /** The share of the stage's height that the reader has given the drawer. */
   readonly drawerShare: number | null;
+  /** Whether the reader or their link has chosen the window of the space-time diagram. That lasts until the next move. */
+  readonly hasOwnWindow: boolean;
   /** The tab at which the drawer opens again. */
   readonly lastDrawer: DrawerTab;
   readonly stagePanels: StagePanels;
@@ -299,6 +301,7 @@ export const INITIAL_STATE: State = {
   layout: 'wide',
   page: NO_SIZE,
   drawerShare: null,
+  hasOwnWindow: false,
   lastDrawer: 'space-time',
   stagePanels: { draft: null, fiveReads: null, report: '' },
   asking: null,

@@ -2,7 +2,7 @@
 
 import { clamp, clampWindow, type Window, zoomWindow } from '../diagrams/geometry.ts';
 import { INITIAL_SCENE } from '../scene/scene.ts';
-import { drawerOf } from '../scene/screen.ts';
+import { drawerOf, screenOf } from '../scene/screen.ts';
 import type { Action } from './actions.ts';
 import type { State } from './state.ts';
 
@@ -14,12 +14,20 @@ const PAST_SHARE = 0.8;
 
 const lengthOf = ({ fromUs, toUs }: Window): number => toUs - fromUs;
 
+/** Whether the drawer's diagram shows the current move, and not the scene's window. At a fixed pace, it follows the playhead instead. */
+export function followsMove(state: State): boolean {
+  const { layout, pace } = screenOf(state);
+  const isFree = layout === 'stage' && pace !== 'fixed' && state.scene.clip === null;
+  return isFree && !state.hasOwnWindow && drawerOf(state) === 'space-time';
+}
+
 /**
  * The window with which the drawer opens on a paused run: mostly the time before the playhead. It keeps the length of `current` if
  * that was changed. `null` where the window is chosen otherwise.
  */
 export function recentWindow(state: State, current = INITIAL_SCENE.window): Window | null {
   const { atUs, playing, clip, mode } = state.scene;
+  if (screenOf(state).pace !== 'fixed' && !state.hasOwnWindow) return null;
   if (playing || clip || atUs === 0 || mode.type !== 'play' || drawerOf(state) === 'none') return null;
   let lengthUs = lengthOf(current);
   if (lengthUs === lengthOf(INITIAL_SCENE.window)) {

@@ -1,7 +1,7 @@
 // Computes the next state of the page from the current state and an action.
 
 import type { Name } from '../diagrams/types.ts';
-import { modeFor } from '../scene/scene.ts';
+import { INITIAL_SCENE, modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { withPauses } from './running.ts';
@@ -11,7 +11,7 @@ import { sceneChanges } from './update-scene.ts';
 /** How many rows "Earlier" and "Later" add to the event list. */
 const EXTRA_ROWS = 80;
 
-const AFTER_COMMAND: Changes = { problem: null, recap: null };
+const AFTER_COMMAND: Changes = { problem: null, recap: null, hasOwnWindow: false };
 
 /** On the stage, a notice takes the place of the sentence. These actions need that place for their answer. */
 const NEED_SENTENCE: ReadonlySet<string> = new Set([
@@ -108,6 +108,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
         stagePanels: INITIAL_STATE.stagePanels,
         targets: selection?.type === 'server' ? [selection.id] : [],
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
+        hasOwnWindow: action.scene.window !== INITIAL_SCENE.window,
         pausedBy: null,
         asking: null,
         puzzle: null,
@@ -148,6 +149,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return action.host;
     case 'resized':
       return { layout: action.layout, page: action.page, size: withAreas(state.size, action.size) };
+    case 'windowMoved':
+      return { hasOwnWindow: true };
     case 'drawerResized':
       return { drawerShare: action.share };
 
@@ -336,6 +339,7 @@ function afterOpening(
     recap: null,
     beginningNote: null,
     replacing: null,
+    hasOwnWindow: false,
     ...(written && { startUs: 0, figure: null, figureCase: null, finishedCases: [] }),
     ...(written && !isDraft && { questionDraft: null, commentDraft: null }),
     branches: keepsScene ? branches : INITIAL_STATE.branches,

@@ -8,6 +8,7 @@ export { highlightOf } from '../explain/violation-highlight.ts';
 export { violationSentence } from '../explain/violation-sentence.ts';
 export { captionOf } from '../scenario/shown-caption.ts';
 export { EventListBuilder } from './event-list.ts';
+export { moveWindow } from './move-window.ts';
 export { NarrationBuilder } from './narration-builder.ts';
 export { OverwrittenEntries } from './overwritten.ts';
 export { NO_NARRATION, needsNoNarration, shownNarration } from './own-narration.ts';

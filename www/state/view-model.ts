@@ -54,6 +54,7 @@ import { stageAnnotations } from './stage-annotations.ts';
 import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { STOPS } from './stops/load.ts';
+import { followsMove } from './time-window.ts';
 import { type UpdatedPart, UpdateSchedule } from './update-schedule.ts';
 import { VIEW_DETAILS } from './view-details-code.ts';
 
@@ -363,14 +364,18 @@ export class ViewModelBuilder {
   }
 
   #spaceTimeData(state: State, frame: Frame, scenario: Scenario): SpaceTimeSnapshot {
-    const { window, atUs, playing } = state.scene;
+    const { atUs, playing } = state.scene;
     if (this.#nextSpaceTime === null || this.#schedule.isDue('space-time', 1)) {
+      const ofMove =
+        followsMove(state) &&
+        VIEW_DETAILS.request()?.moveWindow(this.session, scenario, frame, state.size.drawer.width);
+      const window = ofMove || state.scene.window;
       const isGrowing = frame.live && atUs > frame.endUs;
       // If the playhead moves far between two updates, it would be outside the window most of the time. Then it moves with the updates.
       const movedUs = atUs - (this.#nextSpaceTime?.madeAtUs ?? atUs);
       const isFast = playing && movedUs > (window.toUs - window.fromUs) / 5;
       this.#nextSpaceTime = {
-        ...this.#fetchWindow(state, frame),
+        ...this.#fetchWindow(state, frame, window),
         frame: withLaterClients(isGrowing ? { ...frame, endUs: atUs } : frame, scenario),
         window,
         madeAtUs: atUs,
@@ -382,8 +387,7 @@ export class ViewModelBuilder {
   }
 
   /** The messages and lanes in the window of the space-time diagram. Includes messages that were sent before the window and arrive in it. */
-  #fetchWindow(state: State, { branch, version, settings }: Frame) {
-    const { window } = state.scene;
+  #fetchWindow(state: State, { branch, version, settings }: Frame, window: Scene['window']) {
     const { width } = state.size[shownTabOf(state) === 'space-time' ? 'drawer' : 'space-time'];
     const { fromUs, toUs } = window;
     const hasArrows = areArrowsVisible(window, width, settings);

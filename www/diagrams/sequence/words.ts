@@ -111,7 +111,7 @@ function replyText(ui: Styled, reply: Reply, key: string | null): string {
   }
 }
 
-function raftText(ui: Styled, { body }: Message, purpose: MessagePurpose): string {
+export function raftText(ui: Styled, { body }: Message, purpose: MessagePurpose): string {
   switch (body.type) {
     case 'RequestVote':
       return labelOf(ui, 'vote?');

@@ -34,7 +34,7 @@ const [LOST, LOST_ON_ARRIVAL] = LOST_FATES;
 const MAX_ARROWS = 1500;
 
 const [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf('Heartbeat'), KINDS.indexOf('AppendEntriesReply')];
-/** Arrows have no labels, so a commit or a probe is faint too. Otherwise it would seem to carry entries. */
+/** Without a label, a commit or a probe is faint too. Otherwise it would seem to carry entries. */
 const isFaint = ({ kind, isHeartbeat }: Arrow): boolean => isHeartbeat || kind === EMPTY_APPEND;
 
 const ZOOM_HINT = 'zoom in to see messages';
@@ -144,7 +144,7 @@ export const drawArrows = (arrows: readonly DrawnArrow[], texts: readonly Box[])
   </g>`;
 };
 
-const isLost = ({ fate }: Arrow): boolean => fate === LOST || fate === LOST_ON_ARRIVAL;
+export const isLost = ({ fate }: Arrow): boolean => fate === LOST || fate === LOST_ON_ARRIVAL;
 
 /** Whether an arrow ends in a cross or a bar. */
 export const isStopped = (arrow: Arrow): boolean => isLost(arrow) || arrow.fate === HELD_FATE;

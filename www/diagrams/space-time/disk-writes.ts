@@ -15,10 +15,14 @@ export interface DrawnWrite {
   readonly box: Box;
 }
 
-export function writesOf({ lanes, frame }: SpaceTimeData, layout: SpaceTimeLayout): DrawnWrite[] {
+/** In the picture of a move, a quicker write is only noise. */
+const ROUTINE_US = 8000;
+
+export function writesOf({ lanes, frame, isOfMove }: SpaceTimeData, layout: SpaceTimeLayout): DrawnWrite[] {
   if (!areWritesVisible(frame, pixelsPerUs(layout.scale))) return [];
   const writes: DrawnWrite[] = [];
   for (const [lane, writtenUs, syncedUs] of lanes.writes) {
+    if (isOfMove && (syncedUs || frame.endUs) - writtenUs < ROUTINE_US) continue;
     const [from, to] = [xWithinWindow(layout, writtenUs), xWithinWindow(layout, syncedUs || frame.endUs)];
     if (to < from || to === layout.scale.left || (syncedUs && to - from < MIN_WRITE_WIDTH)) continue;
     const y = round((layout.lanes[lane] as number) + Math.max(4, layout.edgeAt(lane, to) + 2.5));

@@ -76,7 +76,7 @@ function boxOf(sign: PlacedSign, { text, isLeft, isBelow }: Choice, layout: Spac
   return textBox(x, sign.y + (isBelow ? rise : -rise), width);
 }
 
-function isFree(box: Box, { layout, arrows, solids }: Surroundings): boolean {
+export function isFree(box: Box, { layout, arrows, solids }: Surroundings): boolean {
   const { scale, top, lanes, notesY } = layout;
   if (box.x < scale.left || box.x + box.width > scale.right || box.y < top) return false;
   if (lanes.some((y) => y < notesY && y > box.y - 2 && y < box.y + box.height + 2)) return false;
@@ -88,7 +88,7 @@ function isFree(box: Box, { layout, arrows, solids }: Surroundings): boolean {
   );
 }
 
-function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
+export function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
   let cost = 0;
   const near = grown(box, TIP_RADIUS);
   for (const arrow of arrows) {

@@ -4,7 +4,7 @@ import type { LaneMark } from '../../generated/engine.ts';
 import { translated } from '../appearance.ts';
 import { type Box, overlap, type SpaceTimeLayout } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
-import { sidesOf } from '../segments.ts';
+import { grown, sidesOf } from '../segments.ts';
 import { textWidth } from '../text-size.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';
 import { drawnArrows } from './arrows.ts';
@@ -13,6 +13,7 @@ import { barsOf } from './client-lanes.ts';
 import { writesOf } from './disk-writes.ts';
 import { placeLabels } from './labels.ts';
 import { FONT_SIZE, SIGN_RADIUS, textBox } from './layout.ts';
+import { namedArrows, placeMessageLabels, withNamedInFront } from './message-labels.ts';
 import { partitionsOf } from './partitions.ts';
 import { violationPlaces } from './selection.ts';
 import { commitsOf, type PlacedSign, placeSigns } from './sign-places.ts';
@@ -35,7 +36,9 @@ const SIGN = { width: 2 * SIGN_RADIUS, height: 2 * SIGN_RADIUS };
 export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, toldUs: number) {
   const bands = bandsOf(data, plain);
   const layout = withBands(plain, bands);
-  const { arrows, hint: hintText } = drawnArrows(data, layout);
+  const { arrows: plainArrows, hint: hintText } = drawnArrows(data, layout);
+  const named = namedArrows(plainArrows, data, ui);
+  const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
   const signs = placeSigns(data, layout, ui);
   const rings = violationPlaces(data.frame, layout, ui.highlight);
   const [commits, writes] = [commitsOf(data, layout), writesOf(data, layout)];
@@ -54,6 +57,15 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   const edges = partitions.flatMap(({ box }) => sidesOf(box));
   const solids = [...discs, ...fixed, ...commits, ...edges, ...[...bands, ...writes].map(({ box }) => box)];
   const told = signs.filter(({ mark }) => mark.atUs <= toldUs);
+  const barBoxes = bars.flatMap(({ label }) => label?.box ?? []);
+  const ofMessages = placeMessageLabels(
+    named,
+    { layout, arrows, solids: [...solids, ...barBoxes] },
+    bands,
+    ui,
+  );
+  fixed.push(...ofMessages.map(({ box }) => box));
+  solids.push(...ofMessages.map(({ box }) => grown(box, 2)));
   const labels = placeLabels(needingLabels(told, inBands), { layout, arrows, solids });
   const ofBars = bars.flatMap(({ label }) => label ?? []);
   /** Lines that are drawn before the bars pass behind them, so they need no gap there. */
@@ -72,6 +84,7 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
     writes,
     bars,
     labels,
+    ofMessages,
     texts,
     allTexts,
   };

@@ -12,7 +12,7 @@ import { shownName, spokenName } from '../large-clusters.ts';
 import { memo } from '../memo.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { balanced, monospaceWidth, textWidth } from '../text-size.ts';
-import type { Dispatch, SpaceTimeDiagram, Ui } from '../types.ts';
+import type { Dispatch, SpaceTimeData, SpaceTimeDiagram, Ui } from '../types.ts';
 import { drawArrows } from './arrows.ts';
 import { drawOperations } from './client-lanes.ts';
 import { drawWrites } from './disk-writes.ts';
@@ -27,6 +27,7 @@ import {
   ticks,
   xWithinWindow,
 } from './layout.ts';
+import { drawMessageLabels } from './message-labels.ts';
 import { drawPartitions } from './partitions.ts';
 import { type Plan, planOf } from './plan.ts';
 import { drawViolationEvents, selectedArrows } from './selection.ts';
@@ -71,12 +72,12 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
       toUs,
       nameWidth,
     );
-    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui) };
+    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui, data.wordsOf !== undefined) };
   });
   const { layout, texts, allTexts, times } = plan;
   const { left, right } = layout.scale;
   const listeners = gestureListeners(layout, data, ui, dispatch);
-  const flag = ui.isStill ? null : flagOf(atUs, layout, ui);
+  const flag = ui.isStill ? null : flagOf(atUs, layout, ui, data.hasClock !== false);
   const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
   return svg`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
@@ -86,7 +87,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     </defs>
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
-    <g class="inert">${guard([plan], () => svg`${drawPartitions(plan.partitions, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${drawArrows(plan.arrows, texts)}`)}
+    <g class="inert">${guard([plan], () => svg`${drawPartitions(plan.partitions, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${messages(plan, data)}`)}
       ${guard([plan, shownTimes.length, times.findIndex((one, i) => one !== shownTimes[i])], () => axis(shownTimes, layout))}</g>
     ${guard([plan, ui.selection], () => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
@@ -114,10 +115,13 @@ interface Tick extends AxisText {
 }
 
 /** The round times in the window. One whose label would reach beyond the window has only its line. */
-function timesOf({ scale }: SpaceTimeLayout, ui: Ui): Tick[] {
+function timesOf({ scale }: SpaceTimeLayout, ui: Ui, isSparse: boolean): Tick[] {
   // Times that are a few µs apart but far from the start have long labels.
   const hasLongLabels = pixelsPerUs(scale) > 0.02 || scale.toUs >= 100_000_000;
-  const { stepUs, at } = ticks(scale, hasLongLabels ? 112 : 84);
+  const { stepUs, at } = ticks(
+    scale,
+    Math.max(hasLongLabels ? 112 : 84, isSparse ? (scale.right - scale.left) / 4 : 0),
+  );
   return at.map((us) => {
     const x = round(xOf(scale, us));
     const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
@@ -145,6 +149,11 @@ function axis(times: readonly Tick[], { scale }: SpaceTimeLayout): TemplateResul
     ({ us }) => us,
     label,
   )}</g>`;
+}
+
+function messages({ arrows, texts, ofMessages }: Plan, { wordsOf }: SpaceTimeData): TemplateResult {
+  const drawn = drawArrows(arrows, texts);
+  return wordsOf ? svg`<g class="with-words">${drawn}${drawMessageLabels(ofMessages)}</g>` : drawn;
 }
 
 const zoomHint = ({ hint }: Plan): TemplateResult | typeof nothing =>
@@ -225,10 +234,13 @@ const knownFuture = (
   return svg`<rect class="known" x=${from} y=${layout.top} width=${round(to - from)} height=${layout.bottom - layout.top} />`;
 };
 
+const GRIP_WIDTH = 9;
+
 /** The playhead's time, which takes the place of the axis' labels around it. `null` if the playhead is outside the window. */
-function flagOf(atUs: number, { scale }: SpaceTimeLayout, ui: Ui): AxisText | null {
+function flagOf(atUs: number, { scale }: SpaceTimeLayout, ui: Ui, hasClock: boolean): AxisText | null {
   const x = round(xOf(scale, atUs));
   if (x < scale.left - 0.5 || x > scale.right + 0.5) return null;
+  if (!hasClock) return { x, text: '', from: x - GRIP_WIDTH / 2, to: x + GRIP_WIDTH / 2 };
   const text = lineLabel(atUs, ui) ?? time(atUs);
   const half = round(monospaceWidth(text, FONT_SIZE) / 2 + 7);
   const middle = clamp(x, scale.left - 6 + half, scale.right + 8 - half);
@@ -251,7 +263,7 @@ const playhead = (
       ([, y1, , y2]) => `M0 ${round(y1)}V${round(y2)}`,
     );
     return svg`<g class="playhead" role="slider" tabindex="0" aria-label="Playhead" aria-valuemin="0" aria-valuemax=${endUs}
-        aria-valuenow=${atUs} aria-valuetext=${text} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
+        aria-valuenow=${atUs} aria-valuetext=${text || time(atUs)} transform="translate(${x} 0)" @pointerdown=${listeners.scrub} @pointermove=${listeners.scrub} @keydown=${listeners.key}>
       <rect class="hit" x="-5" y=${top} width="10" height=${bottom - top} />
       <path class="line" d=${line.join('')} />
       <g transform="translate(${round(from + half - x)} 0)">

@@ -1,7 +1,7 @@
 // The layers `leaders` and `outages`: who leads the cluster, and for how long nobody does.
 
 import { svg } from 'lit-html';
-import type { OutageSpan, TermSpan, TimelineLanes } from '../../generated/engine.ts';
+import type { LaneSpan, OutageSpan, TermSpan, TimelineLanes } from '../../generated/engine.ts';
 import { filledIn } from '../../translations/phrase.ts';
 import { labelOf, translated } from '../appearance.ts';
 import { type Box, clamp, round, type Window } from '../geometry.ts';
@@ -48,16 +48,27 @@ export function drawLeaders(sheet: Sheet, row: Row, data: TimelineLanes, withTer
   drawStretches(sheet, row, merged(sheet, stretches).filter(isVisible));
 }
 
-/** A thin bar above the lane shows a leader that no majority follows any more, or ever did, for as long as it has its crown. */
-export function drawStaleLeaders(sheet: Sheet, row: Row, data: TimelineLanes): void {
-  for (const { role, term, fromUs, toUs } of data.lanes.spans) {
-    if (role !== 'leader') continue;
-    const own = data.terms.findLast((span) => span.term === term);
+/** The periods of a leader that no majority follows any more, or ever did, for as long as it has its crown. */
+export function staleLeaders(data: TimelineLanes): LaneSpan[] {
+  const stale: LaneSpan[] = [];
+  for (const span of data.lanes.spans) {
+    if (span.role !== 'leader') continue;
+    const own = data.terms.findLast(({ term }) => term === span.term);
     if (!own || (own.leader === null && !isLostTerm(own, data))) continue;
-    const stale = { fromUs: own.leader === null ? fromUs : own.toUs, toUs };
-    if (stale.fromUs < toUs && sheet.shows(stale))
-      sheet.band(sheet.box(stale, { y: row.y - 4, height: 3 }), { look: 'leader thin', term, texts: [] });
+    const fromUs = own.leader === null ? span.fromUs : own.toUs;
+    if (fromUs < span.toUs) stale.push({ ...span, fromUs });
   }
+  return stale;
+}
+
+/** Each is a thin bar above the lane. */
+export function drawStaleLeaders(sheet: Sheet, row: Row, data: TimelineLanes): void {
+  for (const span of staleLeaders(data).filter((one) => sheet.shows(one)))
+    sheet.band(sheet.box(span, { y: row.y - 4, height: 3 }), {
+      look: 'leader thin',
+      term: span.term,
+      texts: [],
+    });
 }
 
 /** One term, or several that are too short to have a number each. */

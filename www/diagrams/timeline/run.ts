@@ -63,6 +63,8 @@ export interface RunMoment {
   readonly reachedUs: number;
   readonly commandsUs: readonly number[];
   readonly violationsUs: readonly number[];
+  /** The part of the run that another diagram shows. */
+  readonly detailed?: Window | null;
 }
 
 export const commandTimes = ({ script }: Scenario): number[] =>
@@ -104,13 +106,14 @@ export function drawRun(layout: RunLayout, moment: RunMoment, ui: Styled = {}): 
     ${axis.before && drawFold(axis.before, layout, (length) => [`‹ ${length}`, `‹${length}`, '‹'])}
     ${axis.after && drawFold(axis.after, layout, (length) => [`${length} ›`, `${length}›`, '›'])}
     ${lanes.map((lane) => svg`<text class="words bold" x=${MARGIN} y=${baseline(lane, fontSize)} font-size=${fontSize}>${nameOf(ui, lane.name)}</text>`)}
+    ${moment.detailed && drawDetailed(moment.detailed, layout)}
     <path class="commands" d=${ticks(axis, commandsUs, bottom + 1, 3)} />
     <path class="violations" d=${ticks(axis, moment.violationsUs, body.y - 3, body.height + 7)} />
     <g class="now" transform="translate(${x} 0)"><path d="M0 4V${bottom + 3}" /><circle cy="4.5" r="4.5" /></g>`;
 }
 
 /** A cluster that starts has no leader yet. That is no outage, unless its first election fails. */
-function withoutFirstElection(data: TimelineLanes): TimelineLanes {
+export function withoutFirstElection(data: TimelineLanes): TimelineLanes {
   const [first, ...later] = data.outages;
   const isStart =
     first?.fromUs === 0 && !data.terms.some(({ term, fromUs }) => term > 1 && fromUs < first.toUs);
@@ -151,6 +154,12 @@ function drawTimerKey(sheet: Sheet, row: Row, fontSize: number): void {
 
 const drawTrack = ({ left, right }: TimeScale, { y, height }: Row): TemplateResult =>
   svg`<rect class="track" x=${left} y=${y} width=${right - left} height=${height} rx="5" />`;
+
+/** A bar below the lane, where it crosses no label. */
+function drawDetailed({ fromUs, toUs }: Window, { axis, body }: RunLayout): TemplateResult {
+  const [left, right] = [round(xOnAxis(axis, fromUs)), round(xOnAxis(axis, toUs))];
+  return svg`<rect class="detailed" x=${left} y=${body.y + body.height + 1} width=${Math.max(4, right - left)} height="3" rx="1.5" />`;
+}
 
 function drawFold(scale: TimeScale, { body, fontSize }: RunLayout, texts: (length: string) => string[]) {
   const text = texts(lengthText(scale.toUs - scale.fromUs)).find(

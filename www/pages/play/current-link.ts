@@ -26,7 +26,7 @@ import type { SceneLink } from '../../scene/url.ts';
 import { keptOthers } from '../../state/history/history.ts';
 import { talkField } from '../../state/history/talk.ts';
 import type { State } from '../../state/state.ts';
-import { recentWindow } from '../../state/time-window.ts';
+import { followsMove, recentWindow } from '../../state/time-window.ts';
 import type { Controller, ModeLink } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
@@ -80,6 +80,12 @@ export function currentLink(
           : scene.window,
       ...ofMode.implied,
     });
+    // Without a window, the recipient's diagram follows the move.
+    const { window: _, ...withoutWindow } = stated;
+    const hasOwnWindow = !followsMove(state) && followsMove({ ...state, hasOwnWindow: false });
+    const shown = followsMove(state)
+      ? withoutWindow
+      : { ...stated, ...(hasOwnWindow && { window: scene.window }) };
     const canCheck = frame.live && run.session === session && store.state.revision === revision;
     const history = {
       seq: mayBeBetween && (!canCheck || hasEventsDue(session)) ? frame.seq : null,
@@ -100,7 +106,7 @@ export function currentLink(
       builtIn,
       ...(isReadersRun(state) && others.length > 0 && { others: ordered }),
     };
-    return { run: ofMode.needsRun ? linked : null, scene: withStatedDrawer({ ...stated, history }, state) };
+    return { run: ofMode.needsRun ? linked : null, scene: withStatedDrawer({ ...shown, history }, state) };
   };
 }
 

@@ -582,9 +582,11 @@ export class RaftPlayground extends HTMLElement {
   #useShortcut(event: KeyboardEvent): boolean {
     this.#renderActions();
     if (this.#viewModel === null) return false;
-    const { frame, violation, narration, reachedUs } = this.#viewModel;
+    const { frame, violation, narration, reachedUs, ui } = this.#viewModel;
+    // Zooming begins with the window that the diagram shows.
+    const state = { ...this.state, scene: { ...this.state.scene, window: ui.window } };
     const shortcut = SHORTCUTS.value?.shortcut ?? figureKey;
-    const action = shortcut(shortcutKey(event), this.state, frame, violation, narration, reachedUs);
+    const action = shortcut(shortcutKey(event), state, frame, violation, narration, reachedUs);
     if (!action) return false;
     event.preventDefault();
     // A key that is held down must not skip a lesson's text, or end a talk.

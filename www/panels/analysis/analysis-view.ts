@@ -13,6 +13,7 @@ import type { AnalysedWrite } from '../../generated/analysis.ts';
 import { type Action, ASK_THE_LOGS, type Dispatch } from '../../state/actions.ts';
 import { showsAnalysis } from '../../state/analysis.ts';
 import type { ShownAnalysis } from '../../state/analyst.ts';
+import { isUntouched } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import styles from '../../style/analysis.css?inline';
@@ -43,7 +44,9 @@ export function table(props: PageProps, plan: GridPlan): unknown {
     plan.analysis === 'summary'
       ? (lines.find(({ id }) => id === state.pointedLine) ?? leadingLine(lines, verdict))
       : undefined;
-  const hasToggle = !open && plan.tab !== 'analysis';
+  // Before the first move, the other lines have nothing to tell.
+  const isCalm = main !== undefined && isUntouched(props.viewModel, state);
+  const hasToggle = !open && plan.tab !== 'analysis' && !isCalm;
   const inputs = [lines, main, open, hasToggle, state.focusesAnalysis, verdict?.write];
   return guard(inputs, () => {
     const only = open ?? main;
@@ -153,7 +156,7 @@ function toggle(hidden: readonly AnalysisLine[], { dispatch }: PageProps): Templ
   const names = hidden.map(({ id, label }) => (id === 'reads' ? t('Reads') : label)).join(' · ');
   const label = isOpen
     ? t('Show less')
-    : html`<span class="analysis-names">${t('More')}: ${names}</span> <span class="visually-hidden">${t('Show the full analysis')}</span>`;
+    : html`<span class="analysis-names">${t('More')}<span class="of-lines">: ${names}</span></span> <span class="visually-hidden">${t('Show the full analysis')}</span>`;
   return html`<button type="button" class="analysis-toggle" aria-expanded=${isOpen}
     @click=${() => dispatch({ type: 'analysisChosen', extent: isOpen ? 'auto' : 'all' })}>${label}${icons.down}</button>`;
 }

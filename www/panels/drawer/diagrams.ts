@@ -9,12 +9,16 @@ import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { tightSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
 import type { Size, Ui } from '../../diagrams/types.ts';
+import { screenOf } from '../../scene/screen.ts';
 import type { State } from '../../state/state.ts';
+import { followsMove } from '../../state/time-window.ts';
 import { laneCount } from '../bottom-bar.ts';
 import { type PageProps, renderIfChanged } from '../card.ts';
 import { PARTS, withPart } from '../on-demand.ts';
+import { hasBottomBar } from '../stage/footer.ts';
 import { lanesWithin } from '../stage/panel.ts';
 import { reduced } from '../stage/picture.ts';
+import { wordsOfMessage } from './message-words.ts';
 import { seenPart } from './seen.ts';
 
 /** The small texts of the timers are a little smaller than this, and need 12 px. */
@@ -42,7 +46,12 @@ function ownArea({ size: { drawer } }: State, draw: (area: Size) => unknown): Te
 export function spaceTime(props: PageProps): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { ui } = viewModel;
-  const data = seenPart(viewModel);
+  const data = {
+    ...seenPart(viewModel),
+    wordsOf: (seq: number) => viewModel.query((session) => wordsOfMessage(session, seq, detailed(ui))),
+    isOfMove: followsMove(state),
+    hasClock: !hasBottomBar(state) || screenOf(state).bars === 'none',
+  };
   const least = tightSpaceTimeHeight(drawnCount(data.frame), data.frame.clients.length);
   return ownArea(state, (area) => {
     const size = { ...ui.size, 'space-time': sizeIn(area, least, state) };

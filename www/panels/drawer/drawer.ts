@@ -1,4 +1,4 @@
-// The drawer below the stage: its head, with the tabs, the open tab's tools and the exact time, and the content of that tab.
+// The drawer below the stage: its head, with the tabs and the open tab's tools, and the content of that tab.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -9,8 +9,7 @@ import { isDrawerFull } from '../../state/state.ts';
 import styles from '../../style/drawer.css?inline';
 import { drawerSheet } from '../../style/sheets.ts';
 import { t } from '../../translations/t.ts';
-import { type PageProps, toolButton } from '../card.ts';
-import { clock } from '../clock.ts';
+import type { PageProps } from '../card.ts';
 import { icons, lines } from '../icons.ts';
 import { tabs } from '../tabs.ts';
 import { checksMark } from './checks.ts';
@@ -22,13 +21,11 @@ export { eventColumn } from './tabs.ts';
 
 drawerSheet.replaceSync(styles);
 
-const STEP_BACK = lines('M4 3.5v9M12 3.5 7.5 8l4.5 4.5');
-const STEP_FORWARD = lines('M12 3.5v9M4 3.5 8.5 8 4 12.5');
 const ENLARGE = lines('M9.5 2.5h4v4M13.5 2.5 9 7M6.5 13.5h-4v-4M2.5 13.5 7 9');
 const SHRINK = lines('M13 7H9V3M9 7l4.5-4.5M3 9h4v4M7 9l-4.5 4.5');
 
 export function drawer(props: PageProps): TemplateResult {
-  const { viewModel, state, dispatch } = props;
+  const { state } = props;
   const offered = offeredTabs(props);
   const open = offered.find((tab) => tab === state.scene.drawer);
   const isList = isSmall(state.page);
@@ -39,9 +36,6 @@ export function drawer(props: PageProps): TemplateResult {
     <div class="drawer-head">
       ${isList ? tabList(offered, props) : tabRow(offered, props)}
       <div class="drawer-tools" lang="en">${tools?.(props)}</div>
-      <div class="drawer-time" role="group" aria-label=${t('Step by event')}>
-        ${guard([], () => toolButton(t('Previous event'), ',', STEP_BACK, { type: 'steppedBack' }, dispatch))}${clock(viewModel.ui)}${guard([], () => toolButton(t('Next event'), '.', STEP_FORWARD, { type: 'steppedForward' }, dispatch))}
-      </div>
       ${guard([isDrawerFull(state)], () => sizeButtons(props))}
     </div>
     ${keyed(open, html`<div class="drawer-body in-${open}" id="drawer" lang="en" role=${isList || !open ? nothing : 'tabpanel'} aria-labelledby=${isList || !open ? nothing : `drawer-${open}`}>${content(props)}</div>`)}

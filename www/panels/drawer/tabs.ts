@@ -1,9 +1,10 @@
 // The tabs of the drawer: their names, their tools and their content.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
 import { legend } from '../../diagrams/space-time/markers.ts';
 import type { DrawerTab } from '../../scene/scene.ts';
-import { screenOf } from '../../scene/screen.ts';
+import { screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { hasEventColumn } from '../../state/column.ts';
 import { isSmall } from '../../state/page-shape.ts';
 import { isSolving } from '../../state/state.ts';
@@ -12,7 +13,7 @@ import { t, translatable } from '../../translations/t.ts';
 import { askButton } from '../ask-buttons.ts';
 import { laneCount } from '../bottom-bar.ts';
 import { type PageProps, renderIfChanged, toolButton } from '../card.ts';
-import { icons } from '../icons.ts';
+import { icons, lines } from '../icons.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { pauseSetting } from '../violations.ts';
 import { checks } from './checks.ts';
@@ -20,6 +21,9 @@ import { logDetails, spaceTime, timers } from './diagrams.ts';
 import { events, levelList, levels } from './events.ts';
 import { scenarioEditor, scenarioStatus } from './scenario-text.ts';
 import { seenPart } from './seen.ts';
+
+const STEP_BACK = lines('M4 3.5v9M12 3.5 7.5 8l4.5 4.5');
+const STEP_FORWARD = lines('M12 3.5v9M4 3.5 8.5 8 4 12.5');
 
 interface Tab {
   readonly label: string;
@@ -76,7 +80,12 @@ function spaceTimeTools({ viewModel, state, dispatch }: PageProps): TemplateResu
 }
 
 function eventTools({ state, dispatch }: PageProps): TemplateResult {
-  return isSmall(state.page) ? levelList(state, dispatch) : levels(state, dispatch);
+  const steps = () => [
+    toolButton(t('Previous event'), ',', STEP_BACK, { type: 'steppedBack' }, dispatch),
+    toolButton(t('Next event'), '.', STEP_FORWARD, { type: 'steppedForward' }, dispatch),
+  ];
+  // At a fixed pace, the bottom bar has these buttons.
+  return html`${isSmall(state.page) ? levelList(state, dispatch) : levels(state, dispatch)}${stepsByEvent(state) ? nothing : guard([], steps)}`;
 }
 
 function eventList({ viewModel, state, dispatch }: PageProps): TemplateResult {

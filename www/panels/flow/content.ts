@@ -3,13 +3,15 @@
 import { flowLayout } from '../../diagrams/flow/layout.ts';
 import type { FlowView } from '../../diagrams/flow/round.ts';
 import type { FlowLine } from '../../diagrams/flow/types.ts';
-import { placeHeading } from '../../diagrams/moves/heading.ts';
+import { briefHeading, placeHeading } from '../../diagrams/moves/heading.ts';
 import { linesByMove } from '../../diagrams/moves/rounds.ts';
 import { isStruckOut, type ListedAlternative, type ListedMove } from '../../diagrams/moves/types.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import { MoveList } from '../../moves/list/move-list.ts';
 import { nameOfStart } from '../../moves/move-name.ts';
 import { movesOf } from '../../moves/run-moves.ts';
+import { FRESH_RUN } from '../../scenario/fresh-run.ts';
+import { drawerOf } from '../../scene/screen.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
 import { alternativesOf } from '../../state/history/alternatives.ts';
 import type { Variation } from '../../state/history/history.ts';
@@ -48,6 +50,8 @@ export class ColumnContent {
   /** What `moves` depend on. */
   #listed = '';
   #isLow = false;
+  /** Whether the messages stay folded until the reader opens them: all while the drawer draws them, or those of the opening. */
+  #folded: 'all' | 'start' | null = null;
   readonly #knownRules: KnownRules;
   #rulesOf: (move: ListedMove) => readonly RuleFact[] = () => [];
   /** The moves that show their whole outcome, and those that show their messages, unless the reader chooses otherwise. */
@@ -78,6 +82,9 @@ export class ColumnContent {
     if (hasOtherAlternatives)
       [this.#others, this.#alternatives] = [history.present.others, alternativesOf(history.present)];
     this.#isLow = size.flow.height < LOW && !hasRoomForFlow(state);
+    const wasFolded = this.#folded;
+    this.#folded = state.written.canonicalAtOpening === FRESH_RUN ? 'start' : null;
+    if (drawerOf(state) === 'space-time') this.#folded = 'all';
     const seenUs = isBehind ? this.reader.atUs - 1 : reachedUs;
     this.#rulesOf = (move) => (isBehind ? [] : this.#knownRules.of(move, seenUs, props));
     this.current = this.#list.numberAt(frame.atUs);
@@ -87,11 +94,12 @@ export class ColumnContent {
     const knownUs = Math.min(seenUs, journal.changedUs);
     const isComplete = seenUs >= (movesOf(scenario).moves[this.lastSeen - 1]?.typed?.endUs ?? 0);
     const listed = `${journal.changedSeq} ${knownUs} ${this.lastSeen} ${frame.violations.length} ${isCompared} ${isComplete}`;
-    if (listed === this.#listed) return hasOtherAlternatives;
+    const hasOtherRows = hasOtherAlternatives || this.#folded !== wasFolded;
+    if (listed === this.#listed) return hasOtherRows;
     this.#listed = listed;
     const before = this.moves;
     this.moves = this.#list.seenUntil(seenUs);
-    return hasOtherAlternatives || this.moves.some((move, i) => move !== before[i]);
+    return hasOtherRows || this.moves.some((move, i) => move !== before[i]);
   }
 
   viewAt({ viewModel: { ui, frame }, state }: PageProps, width: number): FlowView {
@@ -124,11 +132,13 @@ export class ColumnContent {
     if (!holdsStill) this.#active = activeMoves(this.moves, groups, this.current);
     const contents = this.moves.map((move, i) => {
       const isWhole = this.choices.get(i) || this.#active.includes(i) || move.earlier.length > 0;
-      const heading = placeHeading(move, view.ui, view.layout.width + SCROLLBAR, {
+      const placed = placeHeading(move, view.ui, view.layout.width + SCROLLBAR, {
         type: IN_COLUMN,
         reserved: isStruckOut(move) ? 0 : BUTTONS_WIDTH,
         isShort: !isWhole && !this.isOverview,
       });
+      // Beside the space-time diagram, only the current move tells its outcome.
+      const heading = this.#folded === 'all' && !isWhole && !this.isOverview ? briefHeading(placed) : placed;
       const alternatives = this.#alternatives
         .filter(({ below }) => below === i)
         .map((one) => placeAlternative(one, view.ui, heading.width));
@@ -141,9 +151,10 @@ export class ColumnContent {
         (this.isOverview || isCrowded) && !fitsWithHeadings(contents, this.current, view.layout, viewport);
       this.#open = folds ? [] : this.#active;
     }
+    const isFolded = (number: number) => this.#folded === 'all' || (this.#folded === 'start' && number === 0);
     return arrange(
       contents,
-      (number) => this.choices.get(number) ?? this.#open.includes(number),
+      (number) => this.choices.get(number) ?? (this.#open.includes(number) && !isFolded(number)),
       view.layout,
       this.lastSeen,
     );

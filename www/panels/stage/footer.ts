@@ -205,7 +205,7 @@ export function lessonsOffer(props: PageProps): TemplateResult | null {
   };
   const lessons = html`<button type="button" class="link" @click=${open}>${t('start the lessons')}</button>`;
   const puzzle = html`<a class="link" href="?puzzle=${FIRST_PUZZLE}">${t('solve a puzzle')}</a>`;
-  return html` ${tParts('Click a message, #, or #.', lessons, puzzle)}`;
+  return html` ${tParts('Crash the leader, #, or #.', lessons, puzzle)}`;
 }
 
 /** *Continue*, or what follows the end of the story. */

@@ -51,7 +51,8 @@ export function stagePage(
 /** Style sheets could find these with `:has()`, but then each new message would restyle all icons and buttons. */
 function drawerClasses(state: State): string {
   if (drawerOf(state) === 'none') return '';
-  return `holds-drawer ${isDrawerFull(state) ? 'drawer-full' : ''} ${isSmall(state.page) ? 'drawer-small' : ''}`;
+  const isBusy = drawerOf(state) === 'space-time' && screenOf(state).pace !== 'fixed';
+  return `holds-drawer ${isBusy ? 'with-diagram' : ''} ${isDrawerFull(state) ? 'drawer-full' : ''} ${isSmall(state.page) ? 'drawer-small' : ''}`;
 }
 
 /** A notice takes the place of the sentence. */

@@ -11,11 +11,11 @@ import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Mark } from '../../diagrams/spotlight.ts';
 import { hasSteps, isMoveByMove } from '../../engine/scenario.ts';
-import { isPresenting, screenOf } from '../../scene/screen.ts';
+import { drawerOf, isPresenting, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { hasGrid } from '../../state/flow.ts';
 import { isAtRest, isStop } from '../../state/narration.ts';
-import { showsOnlyOpening } from '../../state/opening.ts';
+import { isUntouched, showsOnlyOpening } from '../../state/opening.ts';
 import { isStacked } from '../../state/page-shape.ts';
 import { chooseSentence, type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
 import { hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
@@ -55,12 +55,18 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
     look: isFull
-      ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''}`
+      ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''} ${calmLook(props)}`
       : '',
     bar: html`${hasRow ? bar(props) : nothing}${answer}${isFull ? liveRegion(endingOf(props)) : nothing}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
     main: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}${openSingleView(props) ?? picture(props, said, plan)}${sentence(props, puzzleViews(state)?.puzzleSentence(props) ?? withoutRepetition(said, plan))}${plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props)}${hasBottomBar(state) ? nothing : controls}`,
   });
+}
+
+/** A control shows when it has a use. It keeps its place meanwhile, so that its coming moves nothing aside. */
+function calmLook({ viewModel, state }: PageProps): string {
+  if (!isUntouched(viewModel, state)) return '';
+  return `untouched ${state.scene.playing ? 'runs' : ''} ${state.scene.speed === null ? 'auto-speed' : ''}`;
 }
 
 function saidAt(props: PageProps): Sentence {
@@ -144,6 +150,7 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
     screenOf(state).hasMainControls &&
     !state.hasSelected &&
     stagePanelOf(state) === null &&
+    drawerOf(state) === 'none' &&
     !said.isBad &&
     hasRoom;
   const { narration, frame } = viewModel;

@@ -5,12 +5,15 @@ import { commandTimes } from '../../diagrams/timeline/run.ts';
 import type { RunRows } from '../../diagrams/timeline/run-rows.ts';
 import type { TimerSpan } from '../../generated/engine.ts';
 import { stagePanelOf } from '../../state/state.ts';
+import { followsMove } from '../../state/time-window.ts';
 import { windowChoice } from '../../state/timeline-window.ts';
 import own from '../../style/run-timeline.css?inline';
 import { timelineSheet } from '../../style/sheets.ts';
 import lanes from '../../style/time-lanes.css?inline';
+import { t } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { timeline } from '../timeline.ts';
+import { CHANGE_NAME } from '../undo-button.ts';
 
 timelineSheet.replaceSync(lanes + own);
 
@@ -34,6 +37,8 @@ export function runTimeline(
     names: ui.names,
     translations: ui.translations,
     commandsUs: commandTimes(scenario),
+    nameOfCommand: (atUs) => CHANGE_NAME.request()?.nameOfMoveAt(atUs, viewModel) || t('A command'),
+    detailed: followsMove(state) ? ui.window : null,
     violationsUs: frame.violations.map(({ atUs }) => atUs),
     ...windowChoice(viewModel, state),
     lanesIn({ fromUs, toUs }) {

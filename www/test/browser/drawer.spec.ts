@@ -26,6 +26,7 @@ test('the drawer opens below the stage, steps by event, and closes @main', async
   ])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(drawer.getByRole('group', { name: 'Space-time diagram' })).toBeInViewport({ ratio: 0.99 });
+  await openDrawer(page, 'Events');
   await button(page, 'Next event').click();
   expect(await timeMs(page)).toBeGreaterThan(1110);
   await button(page, 'Close the drawer').click();

@@ -184,12 +184,36 @@ test('a paused run shows mostly its past, unless its link has a window', async (
   expect(zoomed.scene().window).toEqual({ fromUs: 950_000, toUs: 1_350_000 });
 });
 
-test('a phone opens the drawer with a shorter time', async () => {
-  const page = await drawnPage(`${SPLIT}/view=stage`);
-  const { layout, size } = page.state();
-  page.dispatch({ type: 'resized', layout, page: PHONE, size });
-  page.dispatch({ type: 'drawerChosen', drawer: 'space-time' });
-  expect(page.scene().window).toEqual({ fromUs: 1_030_000, toUs: 1_180_000 });
+test('on the free stage, the diagram shows the current move until the reader zooms, and again after the next move', async () => {
+  const page = await drawnPage(`${SPLIT}/view=stage/drawer=space-time`.replace('at=1150ms', 'at=990ms'));
+  const shown = () => page.view().ui.window;
+  const ofWrite = shown();
+  expect(ofWrite.fromUs).toBeLessThan(700_000);
+  expect(ofWrite.toUs).toBeLessThan(800_000);
+  expect(textOf(page, '.message-label')).toBe('x=2');
+  expect(await page.url()).not.toContain('zoom');
+
+  page.dispatch({ type: 'windowMoved', fromUs: 0, toUs: 400_000 });
+  await page.settle();
+  expect((await drawnPage(await page.url())).view().ui.window).toEqual({ fromUs: 0, toUs: 400_000 });
+  await page.press('h');
+  expect(shown().fromUs).toBeGreaterThan(900_000);
+});
+
+test.each([
+  ['an election', '224ms+crash+S3/at=700ms', ['vote?', 'no-op', 'S1, S4, S5: yes', 'lost']],
+  [
+    'a split vote',
+    '224ms+crash+S3/300ms+timeout+S1/300ms+timeout+S5/at=345ms',
+    ['S2 refuses S5', 'S4 refuses S1'],
+  ],
+  ['a read', '260ms+C1+get+x+read-index+via+S2/at=500ms', ['ReadIndex? → S3', 'still leader?']],
+])('the diagram of %s says what its arrows are', async (_, moves, labels) => {
+  const start =
+    '#raft+1/set+storage+write-first/set+client-retry+never/0ms+timeout+S3/70ms+C1+put+x=1+via+S3';
+  const page = await drawnPage(`${start}/${moves}/view=stage/drawer=space-time`);
+  const texts = Array.from(page.root.querySelectorAll('.message-label'), (one) => one.textContent);
+  for (const label of labels) expect(texts).toContainEqual(expect.stringContaining(label));
 });
 
 test('the time without a leader says that it is not the outage', async () => {

@@ -11,6 +11,7 @@ import { monospaceWidth, textWidth } from '../../diagrams/text-size.ts';
 import type { Selection, Size } from '../../diagrams/types.ts';
 import type { Session } from '../../engine/engine.ts';
 import { drawElement, type HeadlessElement } from '../../export/headless/elements.ts';
+import { wordsOfMessage } from '../../panels/drawer/message-words.ts';
 import { INITIAL_STATE } from '../../state/state.ts';
 import { ViewModelBuilder } from '../../state/view-model.ts';
 import { ENGINE, startEngine } from '../engine.ts';
@@ -69,8 +70,12 @@ function readDrawing(picture: HeadlessElement) {
       const size = /^name/.test(look) ? 13 : 12;
       const width = /^(label|flag-text)/.test(look)
         ? monospaceWidth(text, size)
-        : textWidth(text, size, BOLD.test(look));
-      const before = /tick|flag-text/.test(look) ? width / 2 : /left|^name|zoom-hint/.test(look) ? width : 0;
+        : textWidth(text, size, BOLD.test(look) || look.startsWith('message-label'));
+      const before = /tick|flag-text|message-label/.test(look)
+        ? width / 2
+        : /left|^name|zoom-hint/.test(look)
+          ? width
+          : 0;
       const box = { x: at.x + number('x') - before, y: at.y + number('y') - 9.5, width, height: 11.5 };
       const isInBar = bar && box.x >= bar.x && box.x + width <= bar.x + bar.width;
       texts.push({ text, box, firstLine: isInBar ? lines.length : 0 });
@@ -95,9 +100,11 @@ interface Moment {
   readonly fromUs: number;
   readonly toUs: number;
   readonly selection?: Selection;
+  /** Whether the arrows have labels, as in the drawer. */
+  readonly hasWords?: boolean;
 }
 
-function drawn(session: Session, size: Size, { atUs, fromUs, toUs, selection }: Moment) {
+function drawn(session: Session, size: Size, { atUs, fromUs, toUs, selection, hasWords }: Moment) {
   session.seek(atUs);
   const state = withScene({ atUs, window: { fromUs, toUs }, selection: selection ?? null });
   const { spaceTime, ui } = new ViewModelBuilder(session).build(
@@ -106,7 +113,10 @@ function drawn(session: Session, size: Size, { atUs, fromUs, toUs, selection }: 
   );
   const least = tightSpaceTimeHeight(drawnCount(spaceTime.frame), spaceTime.frame.clients.length);
   const sized = { ...ui.size, 'space-time': { ...size, height: Math.max(size.height, least) } };
-  return readDrawing(drawElement(spaceTimeDiagram(spaceTime, { ...ui, size: sized }, () => {})));
+  const data = hasWords
+    ? { ...spaceTime, wordsOf: (seq: number) => wordsOfMessage(session, seq, ui) }
+    : spaceTime;
+  return readDrawing(drawElement(spaceTimeDiagram(data, { ...ui, size: sized }, () => {})));
 }
 
 function faultsOf({ texts, lines, signs, left }: ReturnType<typeof readDrawing>): string[] {
@@ -145,6 +155,13 @@ for (const [n, { name, text }] of RUNS.entries())
         const selection = { type: 'event', seq } as const;
         const context = `at ${moment.atUs} µs in ${size.width}×${size.height}`;
         expect(faultsOf(drawn(session, size, { ...moment, selection })), context).toEqual([]);
+        const close = {
+          ...moment,
+          fromUs: Math.max(0, eventUs - 40_000),
+          toUs: eventUs + 100_000,
+          hasWords: true,
+        };
+        expect(faultsOf(drawn(session, size, close)), `${context}, with words`).toEqual([]);
       }
     }
     session.free();

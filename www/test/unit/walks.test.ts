@@ -112,7 +112,7 @@ const withSortedAttributes = (tag: string) =>
   tag.replace(/( [\w-]+="[^"]*")+/, (all) => (all.match(/ [\w-]+="[^"]*"/g) ?? []).sort().join(''));
 
 /** These depend on what the viewer has tried before. */
-const HINTS = /Click a message, .*?\.|Choose (one|an answer).*?\./;
+const HINTS = /(Click a message|Crash the leader), (or|start).*?\.|Choose (one|an answer).*?\./;
 
 /** Every diagram, shape by shape, and every text about the run. */
 function drawn({ root }: DrawnPage) {

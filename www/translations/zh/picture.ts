@@ -1,6 +1,8 @@
 // The accessible names and tooltips of the cluster and the logs (model-translated).
 
 export const PICTURE_LABELS = {
+  '# refuses #': '# 拒绝 #',
+  'still leader?': '仍是 Leader？',
   '#: its clock is wrong: #': '#：时钟不准：#',
   'its process is paused': '进程已暂停',
   older: '较早的',

@@ -1,0 +1,212 @@
+// Says what the arrows are: a request once for all its receivers, the votes for a candidate, each refusal, and each loss.
+
+import { svg, type TemplateResult } from 'lit-html';
+import { KINDS, MESSAGES, type PacketKind } from '../../generated/engine.ts';
+import { labelOf, nameOf } from '../appearance.ts';
+import { type Box, clamp, overlap, round } from '../geometry.ts';
+import type { Arrow } from '../message-rows.ts';
+import { grown } from '../segments.ts';
+import { textWidth } from '../text-size.ts';
+import { messageColour, type SpaceTimeData, type Ui } from '../types.ts';
+import { type DrawnArrow, isLost, TIP_RADIUS } from './arrows.ts';
+import type { Band } from './bands.ts';
+import { costOf, isFree, type Surroundings } from './labels.ts';
+import { baselineOf, FONT_SIZE, textBox } from './layout.ts';
+
+/** The messages that share a label. */
+export interface NamedArrows {
+  readonly arrows: readonly DrawnArrow[];
+  /** The ways to write its label, the fullest first. */
+  readonly texts: readonly string[];
+}
+
+export interface MessageLabel {
+  readonly text: string;
+  readonly box: Box;
+  readonly look: string;
+}
+
+/** With more of them in the window, the labels would hide the arrows. */
+const MOST_NAMED = 40;
+
+const kindOf = ({ kind }: Arrow): PacketKind => KINDS[kind] as PacketKind;
+
+const isGrantedVote = (arrow: Arrow): boolean =>
+  !arrow.refused && /^(Request|Pre)VoteReply$/.test(kindOf(arrow));
+
+export function namedArrows(arrows: readonly DrawnArrow[], data: SpaceTimeData, ui: Ui): NamedArrows[] {
+  const { wordsOf, frame } = data;
+  if (!wordsOf) return [];
+  const groups = new Map<string, DrawnArrow[]>();
+  for (const drawn of arrows) {
+    const { from, to, sentUs, kind, entries, refused, copy, term, id } = drawn.arrow;
+    let key = `${from} ${sentUs} ${kind} ${entries}`;
+    if (refused) key = `refusal ${id}`;
+    else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term}`;
+    else if (MESSAGES[kindOf(drawn.arrow)].isReply) continue;
+    if (!copy) groups.set(key, [...(groups.get(key) ?? []), drawn]);
+  }
+  if (groups.size > MOST_NAMED) return [];
+  const named: { arrows: DrawnArrow[]; texts: readonly string[] }[] = [];
+  for (const group of groups.values()) {
+    const { arrow } = group[0] as DrawnArrow;
+    const texts = wordsOf(arrow.seq);
+    // A leader sends an entry to each follower when that one is ready.
+    const same = named.findLast(
+      ({ arrows: [first], texts: [text] }) =>
+        text === texts[0] && first?.arrow.from === arrow.from && arrow.sentUs <= first.arrow.endUs,
+    );
+    if (same && !MESSAGES[kindOf(arrow)].isReply) same.arrows.push(...group);
+    else if (texts.length > 0) named.push({ arrows: group, texts });
+  }
+  const nameOfLane = (lane: number): string =>
+    nameOf(ui, [...frame.servers, ...frame.clients][lane]?.id ?? '');
+  return named.map((group) => ({ ...group, texts: withEnds(group, nameOfLane, ui) }));
+}
+
+/** Among other arrows, a label must say whose it is: who has voted, or which single server is asked. */
+function withEnds(
+  { arrows, texts }: NamedArrows,
+  nameOfLane: (lane: number) => string,
+  ui: Ui,
+): readonly string[] {
+  const { arrow } = arrows[0] as DrawnArrow;
+  const [text = ''] = texts;
+  if (arrow.refused) return texts;
+  if (isGrantedVote(arrow)) {
+    const voters = arrows.map((one) => one.arrow.from).sort((a, b) => a - b);
+    return [labelOf(ui, '#: #', voters.map(nameOfLane).join(', '), text), text];
+  }
+  if (arrows.every((one) => isLost(one.arrow))) return [labelOf(ui, '#: #', text, labelOf(ui, 'lost')), text];
+  return arrows.length === 1 ? [`${text} → ${nameOfLane(arrow.to)}`, text] : texts;
+}
+
+/** A request with a label does not recede, even if it is a heartbeat. Nor do the replies to it, or what is refused. */
+export function withNamedInFront(arrows: readonly DrawnArrow[], named: readonly NamedArrows[]): DrawnArrow[] {
+  const asked = new Set(named.flatMap((group) => group.arrows));
+  const arrivals = new Set(
+    [...asked].flatMap(({ arrow }) =>
+      MESSAGES[kindOf(arrow)].isReply ? [] : `${arrow.to} ${arrow.from} ${arrow.endUs}`,
+    ),
+  );
+  const refusals = new Set(
+    arrows.flatMap(({ arrow }) => (arrow.refused ? `${arrow.to} ${arrow.from} ${arrow.sentUs}` : [])),
+  );
+  const isInvolved = ({ from, to, sentUs, endUs }: Arrow): boolean =>
+    arrivals.has(`${from} ${to} ${sentUs}`) || refusals.has(`${from} ${to} ${endUs}`);
+  return arrows.map((one) =>
+    one.isCalm && (asked.has(one) || isInvolved(one.arrow)) ? { ...one, isCalm: false } : one,
+  );
+}
+
+/** What it costs to stand one lane further from the sender, and to use a shorter text. */
+const COST = { further: 5, shorter: 24 };
+
+/** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
+export function placeMessageLabels(
+  named: readonly NamedArrows[],
+  around: Surroundings,
+  bands: readonly Band[],
+  ui: Ui,
+): MessageLabel[] {
+  const solids = [...around.solids];
+  const room = { ...around, solids };
+  const labels: MessageLabel[] = [];
+  function place(texts: readonly string[], look: string, placesFor: (width: number) => Box[][]): boolean {
+    let best: MessageLabel | undefined;
+    let least = Infinity;
+    for (const [shorter, text] of texts.entries())
+      for (const [further, boxes] of placesFor(textWidth(text, FONT_SIZE, true)).entries())
+        for (const box of boxes.filter((one) => isFree(one, room))) {
+          const cost = costOf(box, room.arrows) + further * COST.further + shorter * COST.shorter;
+          if (cost < least) [best, least] = [{ text, box, look }, cost];
+        }
+    if (best) add(best);
+    return best !== undefined;
+  }
+  function add(label: MessageLabel): void {
+    labels.push(label);
+    solids.push(grown(label.box, 2));
+  }
+  /** Between close lanes, the only room is in a server's own band. */
+  function placeInBand(text: string, look: string, lane: number, x: number): boolean {
+    const band = bands.find((one) => one.lane === lane && one.box.x <= x && x <= one.box.x + one.box.width);
+    if (!band) return false;
+    const width = textWidth(text, FONT_SIZE, true);
+    const boxes = [x + 6, x - width - 6, x + 24].map((left) =>
+      textBox(left, room.layout.lanes[lane] ?? 0, width),
+    );
+    const fits = (box: Box) =>
+      box.x >= band.box.x &&
+      box.x + width <= Math.min(band.box.x + band.box.width, room.layout.scale.right) &&
+      !solids.some(
+        (solid) =>
+          !bands.some((one) => one.box === solid) &&
+          solid.height >= FONT_SIZE &&
+          overlap(grown(box, 2), solid),
+      );
+    const box = boxes.find(fits);
+    if (box) add({ text, box, look: band.span.up ? `${look} in-${band.span.role}` : look });
+    return box !== undefined;
+  }
+  const rank = ({ arrows: [first] }: NamedArrows): number =>
+    first && isGrantedVote(first.arrow) ? 2 : Number(first?.arrow.refused);
+  for (const group of named.toSorted((a, b) => rank(a) - rank(b))) {
+    const first = group.arrows[0] as DrawnArrow;
+    const { arrow } = first;
+    const look = arrow.refused ? 'refused' : messageColour({ kind: kindOf(arrow), term: arrow.term });
+    if (!place(group.texts, look, (width) => alongArrows(group.arrows, width, room)))
+      group.texts.some((text) => placeInBand(text, look, arrow.from, first.ends[0]));
+  }
+  for (const { arrows } of named) {
+    const lost = arrows.filter(({ arrow }) => isLost(arrow));
+    const [first] = lost;
+    if (!first || lost.length === arrows.length) continue; // then its own label says so
+    const text = labelOf(ui, 'lost');
+    if (!place([text], 'lost', (width) => [besideCrosses(lost, width)]))
+      placeInBand(text, 'lost', first.arrow.to, first.ends[2]);
+  }
+  return labels;
+}
+
+/** The height of a line of text, and the distance of two lanes that have room for three. */
+const [LINE, THREE_LINES] = [15, 56];
+
+/** The places that touch one of the arrows between two lanes, by their distance from the sender. Then comes the far side of its lane. */
+function alongArrows(arrows: readonly DrawnArrow[], width: number, { layout }: Surroundings): Box[][] {
+  const places: Box[][] = [[]];
+  for (const { arrow, ends } of arrows) {
+    const [x1, y1, x2, y2] = ends;
+    const down = Math.sign(arrow.to - arrow.from);
+    for (let gap = 0; gap < Math.abs(arrow.to - arrow.from); gap++) {
+      const lane = arrow.from + down * gap;
+      const [near, far] = [layout.lanes[lane] ?? 0, layout.lanes[lane + down] ?? 0];
+      // It stands in the middle of what the bands of the two lanes leave free.
+      const middle = (near + far + down * (layout.edgeAt(lane, x1) - layout.edgeAt(lane + down, x1))) / 2;
+      if (gap > 0 && down * (middle - y2) > 0) break;
+      const xAt = (y: number) => x1 + (x2 - x1) * clamp((y - y1) / (y2 - y1 || 1), 0, 1);
+      for (const y of layout.pitch < THREE_LINES ? [middle] : [middle, middle - LINE, middle + LINE]) {
+        const [before, after] = [xAt(y - (down * FONT_SIZE) / 2), xAt(y + (down * FONT_SIZE) / 2)];
+        const beside = [textBox(before - width - 4, y, width), textBox(after + 4, y, width)];
+        places[gap] = [...(places[gap] ?? []), ...beside];
+      }
+    }
+  }
+  const { arrow, ends } = arrows[0] as DrawnArrow;
+  const [x, y] = [ends[0] - width / 2, layout.lanes[arrow.from] ?? 0];
+  const rise = layout.edgeAt(arrow.from, ends[0]) + FONT_SIZE / 2 + 3;
+  return [...places, [textBox(x, y - rise, width), textBox(x, y + rise, width)]];
+}
+
+function besideCrosses(lost: readonly DrawnArrow[], width: number): Box[] {
+  const distance = 2 * TIP_RADIUS;
+  return lost.flatMap(({ ends: [, , x, y] }) =>
+    [0, -distance, distance].map((down) => textBox(x + distance, y + down, width)),
+  );
+}
+
+export const drawMessageLabels = (labels: readonly MessageLabel[]): TemplateResult[] =>
+  labels.map(
+    ({ text, box, look }) =>
+      svg`<text class="message-label ${look}" x=${round(box.x + box.width / 2)} y=${baselineOf(box)}>${text}</text>`,
+  );

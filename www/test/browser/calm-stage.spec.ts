@@ -1,0 +1,90 @@
+// The free stage starts with few controls, and draws each fact once.
+
+import type { Page } from '@playwright/test';
+import { expect, openDrawer, openIntro, rendered, test } from './page.ts';
+import { visibleTexts } from './small-text.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const START =
+  '#raft+1/set+storage+write-first/set+client-retry+never/set+client-window+100/0ms+timeout+S3/70ms+C1+put+x=1+via+S3';
+const PLAIN_MOVES = `${START}/224ms+crash+S3/700ms+C1+put+x=2+via+S2/900ms+restart+S3/view=stage/at=1300ms`;
+const THREE_MOVES = [
+  START,
+  '224174us+crash+S3',
+  '842988us+clients+2/842988us+partition+S1+S4+S5+C2+.b+S2+S3+C1',
+  '1390074us+C1+put+x=2+via+S2/1390074us+C2+put+x=3+via+S1',
+  'view=stage/at=1800ms',
+].join('/');
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const messageRows = (page: Page) => page.locator('.move-lines .flow-rule');
+
+test('before the first move, the stage has at most 15 controls, and the others move nothing aside', async ({
+  page,
+}) => {
+  await openIntro(page);
+  await button(page, 'Skip').click();
+  await expect(page.locator('.move-title')).toHaveText(['Start']);
+  await expect(page.locator('.analysis-line')).toBeVisible();
+  const controls = page.locator('.stage-main :is(button:not(.link, .page-tools *), select):visible');
+  expect(await controls.count(), (await controls.allTextContents()).join('|')).toBeLessThanOrEqual(15);
+  await expect(messageRows(page)).toHaveCount(0);
+  await expect(button(page, /undo/i)).toHaveCount(0);
+
+  const places = () =>
+    Promise.all([/^(Play|Pause)$/, 'More…'].map((name) => button(page, name).boundingBox()));
+  const before = await places();
+  await button(page, 'Write x=2').click();
+  await expect(button(page, /^Undo/)).toBeVisible();
+  await expect(button(page, 'Start over')).toBeVisible();
+  expect(await places()).toEqual(before);
+  for (let stops = 0; stops < 3; stops++) await page.keyboard.press('ArrowRight');
+  await expect(messageRows(page)).not.toHaveCount(0);
+});
+
+/** The words below the top bar, which ends with *Options*. A number such as 1 400 is one word. */
+async function wordsOn(page: Page): Promise<string[]> {
+  const words = (await visibleTexts(page)).flatMap(
+    ({ text }) => text.replaceAll('\u202f', '').match(/\S*[\p{L}\d]\S*/gu) ?? [],
+  );
+  return words.slice(words.indexOf('Options') + 1);
+}
+
+for (const [name, link, labels] of [
+  ['a crash, a write and a restart', PLAIN_MOVES, [/./]],
+  ['a crash, a split and two writes', THREE_MOVES, ['x=3', 'x=2: lost']],
+] as const)
+  test(`after ${name}, the list folds its messages beside the diagram, and the words stay few`, async ({
+    page,
+  }) => {
+    await page.goto(`./${link}`);
+    await expect(messageRows(page)).not.toHaveCount(0);
+    const drawer = await openDrawer(page, 'Space-time');
+    await expect(drawer.locator('.message-label')).toContainText([...labels]);
+    await expect(messageRows(page)).toHaveCount(0);
+    await rendered(page);
+    const words = await wordsOn(page);
+    expect(words.length, words.join(' ')).toBeLessThanOrEqual(230);
+  });
+
+test('the timeline says what it has under the pointer, and at the playhead while it has the focus', async ({
+  page,
+}) => {
+  await page.goto(`./${THREE_MOVES}`);
+  const [timeline, tip] = [page.getByRole('slider', { name: 'Time' }), page.locator('.timeline-tip')];
+  await expect(page.locator('.move-title').last()).toHaveText('Write on each side');
+  const ticks = await timeline.locator('.commands').getAttribute('d');
+  const [, crashX = 0] = Array.from(ticks?.matchAll(/M(\d+)/g) ?? [], ([, x]) => Number(x));
+  await expect(async () => {
+    await timeline.hover({ position: { x: crashX + 1, y: 12 } });
+    await expect(tip).toContainText('Crash the leader, S3', { timeout: 1000 });
+  }).toPass();
+  await timeline.hover({ position: { x: crashX + 20, y: 12 } });
+  await expect(tip).toHaveText(/^no leader for \d+ ms$/);
+  await page.mouse.move(300, 100);
+  await expect(tip).toBeHidden();
+  await page.keyboard.press('Tab');
+  await timeline.focus();
+  await expect(tip).toHaveText('S1 leads, term 3 · S2: stale leader');
+});
