@@ -248,15 +248,17 @@ fn a_post_that_is_not_in_utf_8_stays_untouched() {
         .collect();
     write(folder.file("post.md"), "Größe\n").expect("a writable folder");
     assert_eq!(folder.markdown(&["post.md", "--home", ""]), "Größe\n");
-    for bytes in [b"Gr\xf6\xdfe\n".as_slice(), &utf_16] {
+    for (bytes, message) in [
+        (
+            b"Gr\xf6\xdfe\n".as_slice(),
+            "line 1 has another encoding: save it as UTF-8",
+        ),
+        (&utf_16, "this is not a text file in UTF-8"),
+    ] {
         write(folder.file("post.md"), bytes).expect("a writable folder");
         let output = raft(&folder.0, &["markdown", "post.md", "--home", ""]);
         assert_eq!(output.status.code(), Some(2));
-        assert!(
-            stderr(&output).contains("save it as UTF-8"),
-            "{}",
-            stderr(&output)
-        );
+        assert!(stderr(&output).contains(message), "{}", stderr(&output));
         assert_eq!(std::fs::read(folder.file("post.md")).expect("the post"), bytes);
     }
 }
