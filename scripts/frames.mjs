@@ -206,7 +206,8 @@ async function measureIdleAndZoom() {
   await page.evaluate(() => window.scrollTo(0, 0));
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await open(HOUR);
-  for (let n = 0; n < 100 && !(await page.locator('.clock').textContent()).startsWith('3\u202f600'); n += 1) {
+  const timeMs = () => page.locator('raft-playground').evaluate((element) => element.currentTime);
+  for (let n = 0; n < 100 && Math.floor(await timeMs()) !== 3600; n += 1) {
     await page.keyboard.press('End');
     await page.waitForTimeout(100);
   }

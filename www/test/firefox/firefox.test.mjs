@@ -84,7 +84,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.press('PageDown');
     await app.press('F5');
     await until(page, () => document.fullscreenElement);
-    assert.match(await app.text('h1'), /^1 crash S1/);
+    assert.match(await app.text('h1'), /^1 Crash the leader, S1/);
     // Firefox may keep the Escape that ends full screen to itself. The page then sees only the change.
     await page.evaluate(() => document.exitFullscreen());
     await app.find('text', /Press Esc again/);
@@ -242,10 +242,10 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     await app.press('Escape');
     const copied = await app.clipboardText();
     assert.match(copied, /^http\S+#raft\+1\/by=[\d.]+\/is=\w{8}\/\S+\/at=[\d.]+ms\/since=0ms/);
-    const at = await app.text('.clock');
+    const at = await app.timeMs();
     await app.visit(copied);
     await app.find('button', LEADER);
-    assert.equal(await app.text('.clock'), at);
+    assert.equal(await app.timeMs(), at);
     await app.press('x');
     for (const [name, file] of [
       [/^Cluster: SVG$/, 'cluster\\.svg'],
@@ -374,11 +374,11 @@ test('a link made in one browser gives the same run in the other and on the comm
     await app.click('button', /^Crash$/);
     await app.find('button', /^S\d, .*crashed/);
     await until(app.page, () => /\/is=.*crash\+S\d/.test(location.hash));
-    return { link: await app.page.evaluate(() => location.href), clock: await app.text('.clock') };
+    return { link: await app.page.evaluate(() => location.href), clock: await app.timeMs() };
   });
   await inBrowser(FIREFOX, link, async (app) => {
     await app.find('button', /^S\d, .*crashed/);
-    assert.equal(await app.text('.clock'), clock);
+    assert.equal(await app.timeMs(), clock);
     await until(app.page, (was) => location.href !== was || performance.now() > 4000, link);
     assert.equal(
       await app.page.evaluate(() => location.href),

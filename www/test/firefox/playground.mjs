@@ -228,4 +228,9 @@ export class Playground {
       selector,
     );
   }
+
+  /** The time of the playhead. */
+  timeMs() {
+    return this.page.evaluate(() => document.querySelector('raft-playground').currentTime);
+  }
 }
