@@ -79,7 +79,7 @@ export function speedList({ state, dispatch }: PageProps): TemplateResult {
     const { value } = event.target as HTMLSelectElement;
     dispatch({ type: 'speedChanged', speed: value === '' ? null : Number(value) });
   };
-  // Automatic speed means `view=stage`, which has less of an embed without all controls.
+  // Choosing automatic speed switches to `view=stage`, which would hide parts of an embed that lacks `controls=all`.
   const offersAuto = view === 'stage' || (view === 'workbench' && controls === 'all');
   const automatic = state.layout === 'wide' || state.isEmbedded ? t('Auto speed') : t('Auto');
   return html`<select class="speed-list stage-speed" aria-label=${t('Speed')} title=${t('Speed (+ and −): how fast simulated time passes')} @change=${choose}>

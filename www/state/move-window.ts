@@ -10,7 +10,7 @@ import { movesOf } from '../moves/run-moves.ts';
 
 /** A message needs this many pixels for its label. */
 const LEAST_FLIGHT = 26;
-/** These lengths are in flights of a message: the shortest window, the pause that ends a burst, and how far to look back. */
+/** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
 const FLIGHTS = { shortest: 5, pause: 2, back: 150 };
 /** A window grows in steps of this factor, so that it holds still while a burst goes on. */
 const GROWTH = 1.3;

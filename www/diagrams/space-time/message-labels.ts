@@ -26,7 +26,7 @@ export interface MessageLabel {
   readonly look: string;
 }
 
-/** With more of them in the window, the labels would hide the arrows. */
+/** The most groups of messages that are labelled. More labels would hide the arrows. */
 const MOST_NAMED = 40;
 
 const kindOf = ({ kind }: Arrow): PacketKind => KINDS[kind] as PacketKind;
@@ -181,7 +181,7 @@ function alongArrows(arrows: readonly DrawnArrow[], width: number, { layout }: S
     for (let gap = 0; gap < Math.abs(arrow.to - arrow.from); gap++) {
       const lane = arrow.from + down * gap;
       const [near, far] = [layout.lanes[lane] ?? 0, layout.lanes[lane + down] ?? 0];
-      // It stands in the middle of what the bands of the two lanes leave free.
+      // The label is centred in the space between the bands of the two lanes.
       const middle = (near + far + down * (layout.edgeAt(lane, x1) - layout.edgeAt(lane + down, x1))) / 2;
       if (gap > 0 && down * (middle - y2) > 0) break;
       const xAt = (y: number) => x1 + (x2 - x1) * clamp((y - y1) / (y2 - y1 || 1), 0, 1);

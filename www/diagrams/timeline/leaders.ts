@@ -61,7 +61,7 @@ export function staleLeaders(data: TimelineLanes): LaneSpan[] {
   return stale;
 }
 
-/** Each is a thin bar above the lane. */
+/** Draws each stale leader as a thin bar above the lane. */
 export function drawStaleLeaders(sheet: Sheet, row: Row, data: TimelineLanes): void {
   for (const span of staleLeaders(data).filter((one) => sheet.shows(one)))
     sheet.band(sheet.box(span, { y: row.y - 4, height: 3 }), {

@@ -25,7 +25,7 @@ export function moveOfStep(step: string): Move | null {
   return null;
 }
 
-/** An author can leave it to the leader, whom every move names. */
+/** The wording of steps that omit the server and so mean the current leader, such as `put x=1 to nobody`. */
 const BY_LEADER: readonly (readonly [RegExp, ListLabel])[] = [
   [/^(?:C\d )?put (\S+) to nobody$/, 'write #, which reaches no follower'],
   [/^(?:C\d )?put (\S+) to ([S\d ]+)$/, 'write #, which reaches only #'],

@@ -63,7 +63,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   });
 }
 
-/** A control shows when it has a use. It keeps its place meanwhile, so that its coming moves nothing aside. */
+/** Classes that hide controls until they are useful. A hidden control keeps its space, so the layout does not shift. */
 function calmLook({ viewModel, state }: PageProps): string {
   if (!isUntouched(viewModel, state)) return '';
   return `untouched ${state.scene.playing ? 'runs' : ''} ${state.scene.speed === null ? 'auto-speed' : ''}`;

@@ -205,7 +205,7 @@ export class PuzzleController implements Controller {
     }
     if (!moves) return;
     if (this.#isFigure) {
-      // Its reader makes them one by one.
+      // A figure restarts, so that the reader can make the solution's moves one by one.
       this.#startFigureOver(standing);
       this.#change({ isSolutionShown: true });
       return;
