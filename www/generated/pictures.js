@@ -17906,7 +17906,7 @@ ${[...lines, ...below].join("\n")}
 		init_run_moves();
 		/** A message needs this many pixels for its label. */
 		LEAST_FLIGHT = 26;
-		/** These lengths are in flights of a message: the shortest window, the pause that ends a burst, and how far to look back. */
+		/** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
 		FLIGHTS = {
 			shortest: 5,
 			pause: 2,
@@ -20841,7 +20841,7 @@ ${[...lines, ...below].join("\n")}
 	init_segments();
 	init_text_size();
 	init_types();
-	/** With more of them in the window, the labels would hide the arrows. */
+	/** The most groups of messages that are labelled. More labels would hide the arrows. */
 	var MOST_NAMED$4 = 40;
 	var kindOf$2 = ({ kind }) => KINDS[kind];
 	var isGrantedVote = (arrow) => !arrow.refused && /^(Request|Pre)VoteReply$/.test(kindOf$2(arrow));
@@ -22457,7 +22457,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return stale;
 	}
-	/** Each is a thin bar above the lane. */
+	/** Draws each stale leader as a thin bar above the lane. */
 	function drawStaleLeaders(sheet, row, data) {
 		for (const span of staleLeaders(data).filter((one) => sheet.shows(one))) sheet.band(sheet.box(span, {
 			y: row.y - 4,
@@ -32101,7 +32101,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		return null;
 	}
-	/** An author can leave it to the leader, whom every move names. */
+	/** The wording of steps that omit the server and so mean the current leader, such as `put x=1 to nobody`. */
 	var BY_LEADER = [
 		[/^(?:C\d )?put (\S+) to nobody$/, "write #, which reaches no follower"],
 		[/^(?:C\d )?put (\S+) to ([S\d ]+)$/, "write #, which reaches only #"],
