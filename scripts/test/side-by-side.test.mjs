@@ -3,9 +3,9 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 let clone = '';
@@ -30,12 +30,15 @@ const begun = (step, times = 1) => until(() => expect(count(step)).toBe(times));
 
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'side by side '));
-  for (const path of ['scripts/run.mjs', 'scripts/lib', 'Cargo.toml'])
+  for (const path of ['scripts/run.mjs', 'scripts/lib', 'www/scenario/escape-html.ts', 'Cargo.toml'])
     cpSync(path, join(clone, path), { recursive: true });
   for (const tool of ['npm', 'cargo', 'rustc', 'cc'])
     cpSync('scripts/test/fake-tool.sh', join(clone, 'bin', tool));
   write('bin/libcore-wasm.rlib');
   write('steps');
+  // The server needs the real package `send`. The fake npm replaces only the `node_modules` at the root.
+  mkdirSync(join(clone, 'scripts/node_modules'));
+  symlinkSync(resolve('node_modules/send'), join(clone, 'scripts/node_modules/send'));
   // These import npm packages.
   write(
     'scripts/lib/question-pages.mjs',

@@ -71,7 +71,7 @@ test.each([
   page.dispatch({ type: 'scrubbed', atUs: page.scene().atUs + 3_000_000 });
   await page.settle();
   expect(textsOf(page, '.stage-text').join()).toMatch(
-    /^(S\d is the leader|Now it is your turn).* Click a message/,
+    /^S\d is the leader.* Click a message|^Now it is your turn.* Crash the leader/,
   );
 });
 
