@@ -11,8 +11,8 @@ import {
 import { firstPicture } from './scripts/lib/first-picture.ts';
 import { thirdPartyNotices } from './scripts/lib/notices.mjs';
 import { projectAddress } from './scripts/lib/project-address.mjs';
+import { topicLists } from './scripts/lib/topic-lists.mjs';
 import {
-  answerTitles,
   barePresets,
   compressedEngine,
   engineFile,
@@ -260,7 +260,7 @@ const BUILDS: Readonly<Record<string, UserConfig>> = {
 
 export default defineConfig(({ mode }) => ({
   ...(BUILDS[mode] ?? page),
-  plugins: [(BUILDS[mode] ?? page).plugins, answerTitles, barePresets],
+  plugins: [(BUILDS[mode] ?? page).plugins, topicLists, barePresets],
   optimizeDeps: { entries: ['index.html'] }, // not the examples, nor a website that another command is writing
   server: {
     host: '127.0.0.1',

@@ -2,7 +2,7 @@
 // Where an answer leads: related questions, its lesson and scenario, and its rule.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { lessons, scenarioGroups } from './catalog.mjs';
+import { itemsOf, lessonGroups, scenarioGroups } from './catalog.mjs';
 import { Stop } from './shell.mjs';
 
 /** @import { Answer } from './answers.mjs' */
@@ -29,8 +29,8 @@ const BROKEN_BY_LUCK = ['one-vote', 'count-voters-once'];
 export function linksOfAnswers(answers, rules, repository) {
   const targets = {
     answer: answers.map(({ slug, title }) => ({ name: slug, title })),
-    lesson: lessons(),
-    scenario: scenarioGroups().flatMap(({ entries }) => entries),
+    lesson: itemsOf(lessonGroups()),
+    scenario: itemsOf(scenarioGroups()),
   };
   const places = placesOfRules();
   const all = new Map();
@@ -40,7 +40,7 @@ export function linksOfAnswers(answers, rules, repository) {
       const target = targets[kind].find((one) => one.name === name);
       const line = fieldLines[kind === 'answer' ? 'related' : kind];
       if (!target) throw new Stop(`questions/${slug}.md:${line}: there is no ${kind} "${name}".`);
-      return target.title.replace(/^\d+\. /, '');
+      return target.title;
     };
     /** @type {LinkGroup[]} */
     const groups = [

@@ -1,7 +1,8 @@
 // @ts-check
 // The page of one answer. It is complete without scripts; www/questions/answer.ts adds *Play* and *Share*.
 
-import { anchorOf, storyTextOf } from '../../www/scenario/answer-file.mjs';
+import { storyTextOf } from '../../www/scenario/answer-file.mjs';
+import { topicUrl } from '../../www/scenario/topics.ts';
 import { notesHtml, proseHtml } from './answer-prose.mjs';
 import { escaped } from './html.mjs';
 import { editorUrl } from './live-figures.mjs';
@@ -13,9 +14,9 @@ import { editorUrl } from './live-figures.mjs';
 
 /** @type {(answer: Answer, story: DrawnStory | undefined, links: LinkGroup[], drawer: Drawer) => string} */
 export function answerHtml(answer, story, links, { headerHtml }) {
-  const { slug, subject, title, lead } = answer;
+  const { slug, topic, title, lead } = answer;
   const text = storyTextOf(answer);
-  const trail = `<a href="./">Questions</a> › <a href="./#${anchorOf(subject)}">${escaped(subject)}</a>`;
+  const trail = `<a href="./">Questions</a> › <a href="../${topicUrl(topic.slug)}">${escaped(topic.title)}</a>`;
   const data = { slug, title, alt: story?.alt ?? title, ...story?.sharing };
   const attributes = Object.entries(data).map(([name, value]) => `data-${name}="${escaped(String(value))}"`);
   return `<main class="answer">

@@ -22,6 +22,13 @@ export function proseHtml(text) {
 }
 
 /**
+ * Markdown without its links and emphasis, for a page's description.
+ *
+ * @type {(text: string) => string}
+ */
+export const plainText = (text) => text.replace(/\[([^\]]+)\]\([^)]*\)/g, '$1').replace(/[*`]/g, '');
+
+/**
  * The text below the story, with its follow-up questions.
  *
  * @type {(answer: import('./answers.mjs').Answer) => string}

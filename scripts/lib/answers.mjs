@@ -1,33 +1,28 @@
 // @ts-check
 // Reads the answers in `questions/`.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { parseAnswerFile, parseOrder } from '../../www/scenario/answer-file.mjs';
+import { readFileSync } from 'node:fs';
+import { parseAnswerFile } from '../../www/scenario/answer-file.mjs';
+import { answerGroups } from './catalog.mjs';
 import { Stop } from './shell.mjs';
 
 /** @import { AnswerFile } from '../../www/scenario/answer-file.mjs' */
-/** @typedef {AnswerFile & { subject: string }} Answer `subject` is its heading in `questions/order`. */
-
-/** @param {string} file */
-export const readOrder = (file) => parseOrder(readFileSync(file, 'utf8'));
+/** @import { Topic } from '../../www/scenario/topics.ts' */
+/** @typedef {AnswerFile & { topic: Topic }} Answer */
 
 /** @returns {Answer[]} in the order of the index */
 export function readAnswers() {
   const answers = [];
-  for (const { heading, slugs } of readOrder('questions/order')) {
-    for (const slug of slugs) {
-      const file = `questions/${slug}.md`;
-      if (!existsSync(file)) throw new Stop(`questions/order lists "${slug}", but ${file} does not exist.`);
-      answers.push(parseAnswer(readFileSync(file, 'utf8'), slug, heading));
-    }
-  }
+  for (const { items, ...topic } of answerGroups())
+    for (const slug of items)
+      answers.push(parseAnswer(readFileSync(`questions/${slug}.md`, 'utf8'), slug, topic));
   return answers;
 }
 
-/** @type {(markdown: string, slug: string, subject: string) => Answer} */
-export function parseAnswer(markdown, slug, subject) {
+/** @type {(markdown: string, slug: string, topic: Topic) => Answer} */
+export function parseAnswer(markdown, slug, topic) {
   try {
-    return { ...parseAnswerFile(markdown, slug), subject };
+    return { ...parseAnswerFile(markdown, slug), topic };
   } catch (cause) {
     throw new Stop(/** @type {Error} */ (cause).message);
   }

@@ -82,6 +82,7 @@ const PAGE = [
   'lessons',
   'puzzles',
   'questions',
+  'topics',
   'vite.config.ts',
   'package-lock.json',
   'scripts/lib',

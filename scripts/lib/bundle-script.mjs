@@ -2,6 +2,7 @@
 // Bundles a script of the website that is not part of the playground's bundle.
 
 import { thirdPartyNotices } from './notices.mjs';
+import { topicLists } from './topic-lists.mjs';
 
 /**
  * @param {string} site the directory of the website
@@ -13,7 +14,7 @@ export async function bundleScript(site, input, output, define = {}) {
   await bundle({
     base: './',
     define,
-    plugins: [thirdPartyNotices()],
+    plugins: [thirdPartyNotices(), topicLists],
     build: {
       outDir: site,
       emptyOutDir: false,
@@ -30,7 +31,7 @@ export async function bundleScript(site, input, output, define = {}) {
  */
 export async function importBundled(input, mode) {
   const { output } = await bundle({
-    ...(mode && { configFile: 'vite.config.ts', mode }),
+    ...(mode ? { configFile: 'vite.config.ts', mode } : { plugins: [topicLists] }),
     logLevel: 'error',
     build: {
       write: false,

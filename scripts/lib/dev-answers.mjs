@@ -73,7 +73,7 @@ async function answerPage(slug, drawer) {
   try {
     const answers = readAnswers();
     const answer = answers.find((one) => one.slug === slug);
-    if (!answer) throw new Stop(`questions/order does not list "${slug}".`);
+    if (!answer) throw new Stop(`Add the line "answer ${slug}" to topics/order, below its topic.`);
     const links = linksOfAnswers(answers, drawer.RULES, null).get(slug) ?? [];
     mistakes = await drawer.mistakesIn(answer);
     await writeAnswer(SITE, answer, links, drawer, {});

@@ -4,7 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFi
 import { basename, dirname, posix } from 'node:path';
 import { Marked, Renderer } from 'marked';
 import { bundleScript } from './bundle-script.mjs';
-import { CONTENTS } from './docs-contents.mjs';
+import { CONTENTS, CONTRIBUTORS } from './docs-contents.mjs';
 import { withOutline } from './docs-outline.mjs';
 import { EDITIONS } from './front-page.mjs';
 import { highlighted } from './highlight.mjs';
@@ -270,7 +270,10 @@ function navigation(pages, path) {
       const current = page === path ? ' aria-current="page"' : '';
       return `<li><a href="${relative(path, page)}"${current}>${escaped(title)}</a></li>`;
     });
-    return `<h2>${group}</h2>\n<ul>${links.join('\n')}</ul>\n`;
+    const list = `<ul>${links.join('\n')}</ul>\n`;
+    if (group !== CONTRIBUTORS) return `<h2>${group}</h2>\n${list}`;
+    const isOpen = Object.keys(titles).some((source) => pages.get(source) === path);
+    return `<details${isOpen ? ' open' : ''}><summary>${group}</summary>\n${list}</details>`;
   });
   const notices = `<a href="${relative(path, NOTICES_FILE)}">Third-party licences</a>`;
   return `<nav id="pages" aria-label="Docs">\n${groups.join('')}${notices}\n</nav>`;

@@ -4,7 +4,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { marked } from 'marked';
-import { lessons, scenarioGroups } from './catalog.mjs';
+import { topicUrl } from '../../www/scenario/topics.ts';
+import { plainText } from './answer-prose.mjs';
+import { lessonGroups, scenarioGroups } from './catalog.mjs';
 import { escaped, htmlPage, summary, upFrom } from './html.mjs';
 import { HEIGHT, openEngine, pngOf, runToDraw, svgOf, WIDTH } from './run-picture.mjs';
 
@@ -55,14 +57,16 @@ export async function writeLinkPages(site, address) {
     if (address !== undefined) writeFileSync(`${file}.png`, await pngOf(run));
   };
   for (const part of PARTS) write(partPage(part));
-  for (const { entries } of scenarioGroups())
-    for (const { name, title } of entries) {
+  for (const topic of scenarioGroups())
+    for (const { name, title } of topic.items) {
       if (name.startsWith('broken/')) continue; // the rule's answer is its page
       const text = readFileSync(`scenarios/${name}.raft`, 'utf8');
       await draw(name, title, text);
-      write(scenarioPage(name, title, text));
+      write(scenarioPage(name, title, text, topic));
     }
-  const all = lessons();
+  const all = lessonGroups()
+    .flatMap((topic) => topic.items.map((lesson) => ({ ...lesson, topic })))
+    .map((lesson, n) => ({ ...lesson, title: `${n + 1}. ${lesson.title}` }));
   for (const [n, lesson] of all.entries()) {
     const scenario = readFileSync(`lessons/${lesson.name}/scenario.raft`, 'utf8');
     await draw(`lessons/${lesson.name}`, lesson.title, scenario, true);
@@ -82,11 +86,13 @@ function partPage({ name, title, text }) {
   return { title, description: text, path: `start/${name}.html`, picture, pictureAlt, body };
 }
 
-function scenarioPage(name, title, scenario) {
+const topicButton = ({ slug, title }) => [topicUrl(slug), `Topic: ${title}`];
+
+function scenarioPage(name, title, scenario, topic) {
   const [comment] = /^(?:#.*\n)+/.exec(scenario) ?? [''];
   const text = comment.replace(/^# ?/gm, '').replace(/\s+/g, ' ').trim();
   const path = `start/scenarios/${name}.html`;
-  const links = [[`?scenario=${name}`, 'Play it']];
+  const links = [[`?scenario=${name}`, 'Play it'], topicButton(topic)];
   const body = about(
     { path, title, text: `<p class="lead">${escaped(text)}</p>` },
     runImage(path, name),
@@ -106,7 +112,7 @@ function scenarioPage(name, title, scenario) {
 /** The options of a question, up to the end of its step. */
 const ASKS = /\n\nask (outcome|servers|entries)\b.*/s;
 
-function lessonPage({ name, title, length }, next) {
+function lessonPage({ name, title, minutes, steps: count, topic }, next) {
   const lesson = readFileSync(`lessons/${name}/lesson.md`, 'utf8');
   const [, ...steps] = lesson.split(/^## /m);
   // A step is its title, its text, and perhaps the condition for the next step or the options of a question.
@@ -121,7 +127,8 @@ function lessonPage({ name, title, length }, next) {
   const path = `start/lessons/${name}.html`;
   const text = `<div class="lead">${marked.parse(first.join('\n\n'))}</div>`;
   const body = about({ path, title, text }, runImage(path, `lessons/${name}`), [
-    [`?lesson=${name}`, `Start the lesson (${length})`],
+    [`?lesson=${name}`, `Start the lesson (${minutes} min, ${count} steps)`],
+    topicButton(topic),
   ]);
   // The titles of the steps after the first question could answer it.
   const titles = steps
@@ -132,12 +139,7 @@ function lessonPage({ name, title, length }, next) {
     : '';
   return {
     title,
-    description: summary(
-      first
-        .join(' ')
-        .replace(/\[([^\]]+)\]\([^)]*\)/g, '$1')
-        .replace(/[*`]/g, ''),
-    ),
+    description: summary(plainText(first.join(' '))),
     path,
     picture: `start/pictures/lessons/${name}.png`,
     pictureAlt: RUN_ALT,

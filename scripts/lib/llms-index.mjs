@@ -41,9 +41,9 @@ export function writeLlmsIndex(site, homepage, cheatSheet, resolve) {
 
   mkdirSync(`${site}/questions`, { recursive: true });
   let section = '';
-  for (const { slug, subject, title, lead, story, notes, followUps } of readAnswers()) {
-    if (subject !== section) lines.push(`\n## ${subject}\n`);
-    section = subject;
+  for (const { slug, topic, title, lead, story, notes, followUps } of readAnswers()) {
+    if (topic.title !== section) lines.push(`\n## ${topic.title}\n`);
+    section = topic.title;
     const parts = [`# ${title}`, lead, `\`\`\`raft\n${story}\`\`\``];
     if (notes) parts.push(notes);
     for (const followUp of followUps) parts.push(`## ${followUp.title}`, followUp.text);

@@ -1,11 +1,13 @@
 // @ts-check
-// Writes `questions/`: a page for each answer, its pictures, and the index.
+// Writes `questions/`: a page for each answer, its pictures, and the index. The pages of course-pages.mjs are drawn with them.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { linksOfAnswers } from './answer-links.mjs';
 import { answerHtml } from './answer-page.mjs';
+import { plainText } from './answer-prose.mjs';
 import { readAnswers } from './answers.mjs';
 import { bundleScript, importBundled } from './bundle-script.mjs';
+import { writeCoursePages } from './course-pages.mjs';
 import { GENERAL_PREVIEW, htmlPage, summary } from './html.mjs';
 import { canDrawText, previewOf } from './link-preview.mjs';
 import { projectAddress } from './project-address.mjs';
@@ -20,7 +22,7 @@ import { Stop, warn } from './shell.mjs';
 
 /**
  * @typedef {object} Options
- * @property {string[] | undefined} [only] the answers to draw. The others get a page without pictures.
+ * @property {string[] | undefined} [only] the slugs of the answers to draw, and the paths of other pages. The rest get a page without pictures.
  * @property {boolean} [hasPreviews] whether to draw the pictures that chats show beside a link
  * @property {{ homepage: string, repository: string | null } | null} [address]
  */
@@ -58,15 +60,10 @@ export async function writeQuestions(site, drawer, { address = projectAddress(),
   }
   const answers = readAnswers();
   const links = linksOfAnswers(answers, drawer.RULES, address?.repository ?? null);
-  /** @type {Map<string, DrawnStill>} */
-  const decisive = new Map();
-  for (const answer of answers) {
-    const still = await writeAnswer(site, answer, links.get(answer.slug) ?? [], drawer, {
-      ...options,
-      address,
-    });
-    if (still) decisive.set(answer.slug, still);
-  }
+  const settings = { ...options, address };
+  for (const answer of answers)
+    await writeAnswer(site, answer, links.get(answer.slug) ?? [], drawer, settings);
+  const stills = await writeCoursePages(site, answers, drawer, settings);
   const index = {
     title: 'Questions about Raft',
     description: ABOUT,
@@ -74,7 +71,7 @@ export async function writeQuestions(site, drawer, { address = projectAddress(),
     ...GENERAL_PREVIEW,
     current: 'questions',
     head: styles('index', drawer),
-    body: indexHtml(answers, drawer.RULES, decisive),
+    body: indexHtml(answers, drawer.RULES, stills),
   };
   writeFileSync(`${site}/questions/index.html`, htmlPage(index, address?.homepage));
   writeAnswerStyles(site, drawer);
@@ -82,9 +79,9 @@ export async function writeQuestions(site, drawer, { address = projectAddress(),
 }
 
 /**
- * Writes the page and the pictures of one answer. Returns its decisive panel, if it was drawn.
+ * Writes the page and the pictures of one answer.
  *
- * @type {(site: string, answer: Answer, links: LinkGroup[], drawer: Drawer, options: Options) => Promise<DrawnStill | undefined>}
+ * @type {(site: string, answer: Answer, links: LinkGroup[], drawer: Drawer, options: Options) => Promise<void>}
  */
 export async function writeAnswer(site, answer, links, drawer, { only, hasPreviews, address }) {
   const { slug, title, lead } = answer;
@@ -104,7 +101,7 @@ export async function writeAnswer(site, answer, links, drawer, { only, hasPrevie
   }
   const page = {
     title,
-    description: summary(lead.replace(/\[([^\]]+)\]\([^)]*\)/g, '$1').replace(/[*`]/g, ''), 300),
+    description: summary(plainText(lead), 300),
     path: `questions/${slug}.html`,
     ...preview,
     current: 'questions',
@@ -112,7 +109,6 @@ export async function writeAnswer(site, answer, links, drawer, { only, hasPrevie
     body: answerHtml(answer, story, links, drawer),
   };
   writeFileSync(`${site}/${page.path}`, htmlPage(page, address?.homepage));
-  return still;
 }
 
 /**

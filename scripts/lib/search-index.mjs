@@ -3,10 +3,13 @@
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { marked } from 'marked';
+import { topicUrl } from '../../www/scenario/topics.ts';
 import { readAnswers } from './answers.mjs';
 import { bundleScript, importBundled } from './bundle-script.mjs';
-import { CONTENTS } from './docs-contents.mjs';
+import { answerGroups, readTopics } from './catalog.mjs';
+import { CONTENTS, CONTRIBUTORS } from './docs-contents.mjs';
 import { EDITIONS } from './front-page.mjs';
+import { FIRST_ANSWERS } from './question-index.mjs';
 
 /** @import { SearchEntry } from '../../www/search/entry.ts' */
 /** @typedef {{ source: string, path: string, title: string, html: string }} ManualPage */
@@ -21,6 +24,7 @@ export async function writeSearch(site, manual) {
   const { puzzles } = await importBundled('www/puzzles/search-entries.ts');
   const kinds = {
     answers: answerEntries(),
+    topics: topicEntries(),
     article,
     lessons,
     scenarios,
@@ -37,20 +41,34 @@ export async function writeSearch(site, manual) {
 export const writeSearchScript = (site) =>
   bundleScript(site, 'www/static-page.ts', { entryFileNames: 'search/field.js' });
 
-export const answerEntries = () =>
-  readAnswers().flatMap((answer) => [answerEntry(answer), ...followUpEntries(answer)]);
+/** @returns {SearchEntry[]} */
+export const topicEntries = () =>
+  readTopics().map(({ slug, title, lead, keywords }) => ({
+    name: slug,
+    url: topicUrl(slug),
+    title,
+    keywords,
+    passages: [{ text: plain(lead) }],
+  }));
+
+export function answerEntries() {
+  const general = answerGroups().flatMap(({ items }) => items.slice(0, FIRST_ANSWERS));
+  return readAnswers().flatMap((answer) => [
+    { ...answerEntry(answer), weight: weightOf(answer.slug, general) },
+    ...followUpEntries(answer),
+  ]);
+}
 
 /** @type {(answer: import('./answers.mjs').Answer) => SearchEntry} */
-function answerEntry({ slug, subject, title, lead, story, notes, keywords }) {
+function answerEntry({ slug, topic, title, lead, story, notes, keywords }) {
   const captions = Array.from(story.matchAll(/^(?:@\S+ +)?(?:say|case) "(.*)"/gm), ([, text = '']) => text);
   return {
     name: slug,
     url: `questions/${slug}.html`,
     title: plain(title),
     keywords,
-    weight: weightOf(slug),
     passages: [{ text: plain(lead) }],
-    context: [subject, ...captions, plain(notes)],
+    context: [topic.title, ...captions, plain(notes)],
   };
 }
 
@@ -68,18 +86,17 @@ const followUpEntries = ({ slug, title, followUps }) =>
 /**
  * Many answers share a term such as “split brain”. Whoever types only that wants the general one, and not a rule that few ask about.
  *
- * @param {string} slug
+ * @type {(slug: string, general: string[]) => number}
  */
-function weightOf(slug) {
-  if (readFileSync('questions/most-asked', 'utf8').split(/\s+/).includes(slug)) return 1.25;
+function weightOf(slug, general) {
+  if (general.includes(slug)) return 1.25;
   return existsSync(`scenarios/broken/${slug}.raft`) ? 0.85 : 1;
 }
 
 /** @type {(page: ManualPage) => SearchEntry[]} */
 function manualEntries({ source, path, title, html }) {
   // The changelog, the presets and the contributors' pages mention everything, but are seldom the answer.
-  const isPrimary =
-    !/CHANGELOG|presets/.test(source) && source in { ...CONTENTS.Guides, ...CONTENTS.Reference };
+  const isPrimary = !/CHANGELOG|presets|decisions/.test(source) && !CONTENTS[CONTRIBUTORS]?.[source];
   return sectionsOf(html, path).map((section) => ({
     ...section,
     label: section.title === title ? '' : title,

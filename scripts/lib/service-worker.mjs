@@ -21,6 +21,7 @@ const STORED = [
   'start/*/*.html',
   'start/pictures/**/*.svg',
   'docs/**/*.{html,svg,js}',
+  'learn/*.{html,css}',
   '{questions/*.{html,css,js},questions/pictures/**/*.svg,search/*}',
 ];
 

@@ -3,6 +3,7 @@
 import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { readAnswers } from './answers.mjs';
+import { coursePaths } from './course-pages.mjs';
 import { writeDocs } from './docs-pages.mjs';
 import { writeFrontPage } from './front-page.mjs';
 import { canonicalUrl, notFoundPage } from './html.mjs';
@@ -37,7 +38,11 @@ function writeSitemap(site, homepage) {
       .sort()
       .map((name) => `${folder}/${name}`),
   );
-  pages.push('questions/index.html', ...readAnswers().map(({ slug }) => `questions/${slug}.html`));
+  pages.push(
+    'questions/index.html',
+    ...readAnswers().map(({ slug }) => `questions/${slug}.html`),
+    ...coursePaths(),
+  );
   const addresses = ['', ...pages].map((page) => `<url><loc>${canonicalUrl(page, homepage)}</loc></url>`);
   writeFileSync(
     `${site}/sitemap.xml`,

@@ -51,7 +51,7 @@ export async function start() {
     if (late.some(({ name }) => path === `/assets/${name}`)) return modules;
     if (path.startsWith('/embed/') || path === '/raft-playground.html') return embeds;
     if (/^\/(docs|start|search)\//.test(path)) return site;
-    if (path.startsWith('/questions/') || path === '/sw.js') return all;
+    if (/^\/(questions\/|learn\/|puzzles\/|sw\.js$)/.test(path)) return all;
     return undefined;
   }
   builtBy = async (path) => {

@@ -12,13 +12,15 @@ import { requireRust } from './rust.mjs';
 import { allSettled } from './shell.mjs';
 import { chromiumTests, compileRustTests, rustTests, unitTests, withoutStd } from './suites.mjs';
 
-/** Drawing all answers would take too long. These have different pictures. */
+/** Drawing all answers, topics and puzzles would take too long. These have different pictures. */
 export const SAMPLE_ANSWERS = [
   'up-to-date-vote',
   'own-term-commit',
   'how-write-works',
   'failover-time',
   'joint-consensus',
+  'learn/reads.html',
+  'puzzles/lost-write.html',
 ];
 
 /** Installs what the tests need, runs them, prints the total, and fails if a test failed. */

@@ -1,10 +1,8 @@
 // Vite plugins for what Vite does not do by itself.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { parseAnswerFile } from '../../www/scenario/answer-file.mjs';
 import { bar } from './bar.mjs';
 import { PUBLISHED } from './builds.mjs';
 import { elementsManifest } from './elements-manifest.ts';
@@ -253,20 +251,6 @@ export const npmPackage: Plugin = {
     for (const name of ['README.md', 'raft-playground.d.ts', 'server.js', ...types])
       add(name, readFileSync(`www/embed/${name}`));
     for (const name of ['LICENSE-MIT', 'LICENSE-APACHE']) add(name, readFileSync(name));
-  },
-};
-
-/** Imports only the question of an answer: `questions/partition.md?title`. */
-export const answerTitles: Plugin = {
-  name: 'answer-titles',
-  enforce: 'pre',
-  load: {
-    filter: { id: /\.md\?(.*&)?title\b/ },
-    handler(id) {
-      const [file = ''] = id.split('?');
-      const { title } = parseAnswerFile(readFileSync(file, 'utf8'), basename(file, '.md'));
-      return `export default ${JSON.stringify(title)};`;
-    },
   },
 };
 

@@ -1,6 +1,6 @@
 // The form of the answers. crates/raft-session/tests/answers.rs plays their stories, and site.test.mjs follows their links.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
 import { RULES_WITHOUT_CHALLENGE } from '../../www/pages/break/solution.ts';
@@ -11,12 +11,7 @@ import { indexHtml } from '../lib/question-index.mjs';
 
 const answers = readAnswers();
 const MODEL = readFileSync('questions/up-to-date-vote.md', 'utf8');
-const parsed = (markdown) => parseAnswer(markdown, 'mine', 'Elections');
-
-test('the order has each file once', () => {
-  const files = readdirSync('questions').filter((name) => name.endsWith('.md') && name !== 'README.md');
-  expect(answers.map(({ slug }) => `${slug}.md`).sort()).toEqual(files.sort());
-});
+const parsed = (markdown) => parseAnswer(markdown, 'mine', { slug: 'elections', title: 'Elections' });
 
 test.each(answers)('$slug is a question with a citation and a short story', (answer) => {
   const { slug, title, lead, story, related } = answer;

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { withSpaces } from '../../www/explain/violations.ts';
 import { RULES } from '../../www/generated/rules.ts';
 import { SHORTCUTS } from '../../www/panels/help.ts';
-import { RULE_CHAPTERS } from '../../www/scenario/rules.ts';
+import { RULE_GROUPS } from '../../www/scenario/rules.ts';
 import { cargoTarget } from '../lib/cargo-target.mjs';
 import { CONTENTS } from '../lib/docs-contents.mjs';
 import { checkGenerated } from '../lib/generated.mjs';
@@ -158,15 +158,15 @@ function rules() {
   const parts = [
     'Each rule of the protocol can be switched off, to see which [property](../VERIFICATION.md) it protects. Its link explains it, `raft rules` prints its definition, and `raft run broken/RULE` runs its counterexample. Sections refer to [the paper and the thesis](../../CONTRIBUTING.md#citations).',
   ];
-  for (const chapter of RULE_CHAPTERS) {
-    const rows = RULES.filter(([name]) => chapter.rules.some((rule) => rule.name === name)).map(
+  for (const topic of RULE_GROUPS) {
+    const rows = RULES.filter(([name]) => topic.items.some((rule) => rule.name === name)).map(
       ([name, section, property]) => [
         `[${code(name)}](../../questions/${name}.md)`,
         withSpaces(property),
         section,
       ],
     );
-    parts.push(`## ${chapter.title}`, table(['rule', 'protects', 'section'], rows));
+    parts.push(`## ${topic.title}`, table(['rule', 'protects', 'section'], rows));
   }
   return parts;
 }

@@ -29,7 +29,9 @@ const OPENS = {
   puzzles: (value) => value === '',
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
   logs: (name) => name === '' || Object.hasOwn(FIGURES, name),
-  experiments: (name) => name === '',
+  experiments: (name) => name === '' || existsSync(`scenarios/experiments/${name}.raft`),
+  view: (name) => name === 'stage',
+  present: (value) => value === '1',
   editor: (name) => name === '' || exampleText(name) !== undefined || existsSync(`${name}.md`),
   challenge: (value) => value === '',
   shortest: (value) => value === '',
@@ -264,6 +266,18 @@ test('the sidebar lists every page of the manual', () => {
   expect(files.filter((name) => !listed.includes(`docs/${name}`))).toEqual([]);
 });
 
+test('no page or search entry gives a twin away', () => {
+  const twins = readdirSync('puzzles').flatMap(
+    (file) => /^twin: (.+)$/m.exec(readFileSync(`puzzles/${file}`, 'utf8'))?.[1] ?? [],
+  );
+  const texts = pagesOf(sites.published).map(({ path, html }) => path + html);
+  texts.push(readFileSync(join(sites.published, 'search/puzzles.json'), 'utf8'));
+  expect(twins.length).toBeGreaterThan(3);
+  const isMentioned = (twin) => texts.some((text) => new RegExp(`puzzle(=|s/)${twin}\\b`).test(text));
+  expect(twins.filter(isMentioned)).toEqual([]);
+  expect(isMentioned('lost-write')).toBe(true);
+});
+
 test('each released answer still has its page', () => {
   const folder = 'crates/raft-session/tests/released';
   const names = readdirSync(folder).flatMap(
@@ -323,6 +337,8 @@ test('the search finds flags, rules, half-typed and misspelt words, and has no d
       query,
     ).toContain(`docs/reference/${url}`);
   }
+  const puzzles = whole.find('lease').groups.find(({ kind }) => kind === 'puzzles').results;
+  expect(puzzles.map(({ url }) => url)).toContain('?puzzle=sleeping-leader');
   const first = (query, options) => whole.find(query, options).groups[0].results[0].url;
   for (const query of ['what is raft', 'how does the Raft consensus algorithm work?'])
     expect(first(query)).toBe('start/');

@@ -1,4 +1,4 @@
-// The answers (questions/order) to which sentences and read modes link.
+// The answers (in `questions/`) to which sentences and read modes link.
 
 import type { Refusal } from '../generated/engine.ts';
 

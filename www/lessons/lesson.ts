@@ -1,6 +1,6 @@
 // The guided course: the list of its lessons, and a parser for their texts. lessons/README.md describes the format.
 
-import order from '../../lessons/order?raw';
+import groups from 'virtual:topics/lessons';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
 import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
 import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
@@ -15,14 +15,10 @@ export interface LessonSummary {
   readonly steps: number;
 }
 
+export const LESSON_GROUPS = groups;
+
 /** All lessons, in order. */
-export const LESSONS: readonly LessonSummary[] = order
-  .trimEnd()
-  .split('\n')
-  .map((line) => {
-    const [name = '', minutes, steps, ...title] = line.split(/ +/);
-    return { name, title: title.join(' '), minutes: Number(minutes), steps: Number(steps) };
-  });
+export const LESSONS: readonly LessonSummary[] = groups.flatMap(({ items }) => items);
 
 /** The condition that ends a step. */
 export interface Goal extends ParsedCondition {

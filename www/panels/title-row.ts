@@ -63,7 +63,7 @@ export const scenariosButton = ({ dispatch }: PageProps): TemplateResult =>
 /** The title of the scenario, and the button that opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
   if (props.state.isQuestionSet || isSolving(props.state)) return runTitle(props);
-  return html`<div class="scenario-title">${runTitle(props)}${scenariosButton(props)}</div>`;
+  return html`<div class="scenario-title">${runTitle(props)}${scenariosButton(props)}${PARTS.tools.value?.runTopic(props)}</div>`;
 }
 
 /** Where the playground is no page of its own website, it has no bar. Then this row leads to the lessons and shares. */

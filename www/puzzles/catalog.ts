@@ -1,7 +1,7 @@
 // The built-in puzzles in `puzzles/`, whose README describes the files. Load this on demand.
 
-import order from '../../puzzles/order?raw';
-import { parseOrder } from '../scenario/answer-file.mjs';
+import groups from 'virtual:topics/puzzles';
+import type { Topic, TopicGroup } from '../scenario/topics.ts';
 import { type Puzzle, puzzleErrorText, readPuzzleText } from './puzzle.ts';
 
 export interface BuiltInPuzzle {
@@ -10,23 +10,18 @@ export interface BuiltInPuzzle {
   readonly title: string;
   /** The scenario, with the fields as `#|` lines. */
   readonly text: string;
-  /** The heading of its set, and its place there, from 1. A twin has those of its impossible puzzle. */
-  readonly set: string;
+  readonly topic: Topic;
+  /** Its place among the topic's puzzles, from 1, or 0 if it is unlisted. A twin has the place of its impossible puzzle. */
   readonly place: number;
   /** The slug of the answer that explains it. */
   readonly answer: string;
   /** The fewest moves, as proved by `www/test/unit/puzzle-search.test.ts`. `null` if the search cannot go that far. */
   readonly par: number | null;
-  /** The same puzzle without the rule that makes it impossible. Twins are not in `PUZZLE_SETS`. */
+  /** The same puzzle without the rule that makes it impossible. Twins are not in `PUZZLE_GROUPS`. */
   readonly twin: string | null;
   readonly twinOf: string | null;
   /** The puzzle that follows in the list. */
   readonly next: string | null;
-}
-
-export interface PuzzleSet {
-  readonly heading: string;
-  readonly puzzles: readonly BuiltInPuzzle[];
 }
 
 const FILES = import.meta.glob<string>(['../../puzzles/*.md', '!**/README.md'], {
@@ -37,7 +32,7 @@ const FILES = import.meta.glob<string>(['../../puzzles/*.md', '!**/README.md'], 
 
 const FILE = /^---\n(?<header>.*?)\n---\n+# (?<title>[^\n]+)\n+```raft\n(?<text>.*?\n)```\s*$/s;
 
-type Placing = Pick<BuiltInPuzzle, 'set' | 'place' | 'next' | 'twinOf'>;
+type Placing = Pick<BuiltInPuzzle, 'topic' | 'place' | 'next' | 'twinOf'>;
 
 function parseFile(name: string, placing: Placing): BuiltInPuzzle {
   const file = FILES[`../../puzzles/${name}.md`]?.replaceAll('\r', '') ?? '';
@@ -51,28 +46,28 @@ function parseFile(name: string, placing: Placing): BuiltInPuzzle {
   return { name, title, text, answer, par: Number(field('par')) || null, twin: field('twin'), ...placing };
 }
 
-const GROUPS = parseOrder(order);
-const NAMES = GROUPS.flatMap(({ slugs }) => slugs);
+const listedIn = ({ items }: (typeof groups)[number]): string[] =>
+  items.filter(({ isListed }) => isListed).map(({ name }) => name);
+const LISTED = groups.flatMap(listedIn);
 
-export const PUZZLE_SETS: readonly PuzzleSet[] = GROUPS.map(({ heading, slugs }) => ({
-  heading,
-  puzzles: slugs.map((name, i) =>
-    parseFile(name, {
-      set: heading,
-      place: i + 1,
-      next: NAMES[NAMES.indexOf(name) + 1] ?? null,
-      twinOf: null,
-    }),
-  ),
+function withTwin(name: string, group: (typeof groups)[number]): BuiltInPuzzle[] {
+  const topic = { slug: group.slug, title: group.title };
+  const place = listedIn(group).indexOf(name) + 1;
+  const next = place === 0 ? null : (LISTED[LISTED.indexOf(name) + 1] ?? null);
+  const puzzle = parseFile(name, { topic, place, next, twinOf: null });
+  return puzzle.twin ? [puzzle, parseFile(puzzle.twin, { topic, place, next, twinOf: name })] : [puzzle];
+}
+
+/** All that open by name, in the order of the list. Each is followed by its twin. */
+export const BUILT_IN_PUZZLES: readonly BuiltInPuzzle[] = groups.flatMap((group) =>
+  group.items.flatMap(({ name }) => withTwin(name, group)),
+);
+
+/** The listed puzzles. A twin would reveal that its puzzle is impossible, so it is in no list. */
+export const PUZZLE_GROUPS: readonly TopicGroup<BuiltInPuzzle>[] = groups.map((group) => ({
+  ...group,
+  items: BUILT_IN_PUZZLES.filter(({ name }) => listedIn(group).includes(name)),
 }));
-
-/** In the order of the list, each followed by its twin. */
-export const BUILT_IN_PUZZLES: readonly BuiltInPuzzle[] = PUZZLE_SETS.flatMap(
-  ({ puzzles }) => puzzles,
-).flatMap((puzzle) => {
-  const { name, twin, set, place, next } = puzzle;
-  return twin ? [puzzle, parseFile(twin, { set, place, next, twinOf: name })] : [puzzle];
-});
 
 export const builtInPuzzle = (name: string): BuiltInPuzzle | undefined =>
   BUILT_IN_PUZZLES.find((puzzle) => puzzle.name === name);

@@ -2,16 +2,15 @@
 
 import { readFigureText } from '../scene/figure-text.ts';
 import type { SearchEntry } from '../search/entry.ts';
-import { PUZZLE_SETS } from './catalog.ts';
+import { PUZZLE_GROUPS } from './catalog.ts';
 
-export const puzzles: readonly SearchEntry[] = PUZZLE_SETS.flatMap((set) => set.puzzles).map(
-  ({ name, title, text, set }) => ({
+export const puzzles: readonly SearchEntry[] = PUZZLE_GROUPS.flatMap(({ items }) => items).map(
+  ({ name, title, text, topic }) => ({
     name,
     url: `?puzzle=${name}`,
     title,
-    label: set,
+    label: topic.title,
     keywords: ['puzzle', 'exercise'],
     passages: [{ text: readFigureText(text).fields.get('task') ?? '' }],
-    context: [set],
   }),
 );

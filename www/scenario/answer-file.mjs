@@ -1,5 +1,5 @@
 // @ts-check
-// Parses the files in `questions/`, which its README describes. It is JavaScript, because Node runs it too.
+// Parses the files in `questions/` and `topics/`, which their READMEs describe. It is JavaScript, because Node runs it too.
 
 /**
  * @typedef {object} AnswerFile
@@ -26,17 +26,18 @@
  * @property {string} text its answer, as Markdown
  */
 
+/** @typedef {Pick<AnswerFile, 'slug' | 'title' | 'lead' | 'story' | 'storyLine' | 'keywords'>} TopicFile */
+
 const FILE =
   /^(?<top>\s*---\n(?<header>.*?)\n---\n+# (?<title>[^\n]+)\n+(?<lead>\S.*?)\n+```raft\n)(?<story>.*?\n)```(?<rest>.*)$/s;
 const FOLLOW_UP =
   /^(?<title>[^\n]+\?)\n+(?:<!-- keywords: (?<keywords>[^\n]+) -->\n+)?(?<text>(?!<!--)\S.*)$/s;
 const REQUIRED_FIELDS = ['keywords', 'related', 'lesson', 'scenario'];
-const FIELDS = [...REQUIRED_FIELDS, 'preview'];
 /** With more, the page no longer answers one question. */
 const MAX_FOLLOW_UPS = 4;
 
 /** @type {(text: string) => string} */
-const normalized = (text) => text.replace(/^\ufeff|[ \t\r]+$/gm, '');
+export const normalized = (text) => text.replace(/^\ufeff|[ \t\r]+$/gm, '');
 
 /** @type {(text: string | undefined) => string[]} */
 const listOf = (text) => text?.split(/\s*[,，]\s*/) ?? [];
@@ -45,29 +46,11 @@ const listOf = (text) => text?.split(/\s*[,，]\s*/) ?? [];
 export const anchorOf = (heading) =>
   (heading.toLowerCase().replace(/['’]/g, '').match(/\w+/g) ?? []).join('-');
 
-/**
- * Parses a list of slugs under `#` headings.
- *
- * @type {(text: string) => { heading: string, slugs: string[] }[]}
- */
-export function parseOrder(text) {
-  const [, ...groups] = normalized(text).split(/^# /m);
-  return groups.map((group) => {
-    const [heading = '', ...slugs] = group.trim().split(/\n+/);
-    return { heading, slugs };
-  });
-}
-
 /** @type {(markdown: string, slug: string) => AnswerFile} */
 export function parseAnswerFile(markdown, slug) {
   const file = `questions/${slug}.md`;
-  const parts = FILE.exec(normalized(markdown))?.groups;
-  if (!parts)
-    throw new Error(
-      `${file}: expected fields between "---" lines, a "# " title, the answer and a raft block.`,
-    );
-  const { top = '', header = '', title = '', lead = '', story = '', rest = '' } = parts;
-  const { fields, fieldLines } = parseHeader(header, file);
+  const { title, lead, story, storyLine, header, rest } = partsOf(markdown, file);
+  const { fields, fieldLines } = parseHeader(header, file, REQUIRED_FIELDS, ['preview']);
   const { keywords, related, lesson = '', scenario = '', preview } = fields;
   const [notes = '', ...sections] = rest.split(/^## /m);
   return {
@@ -75,7 +58,7 @@ export function parseAnswerFile(markdown, slug) {
     title,
     lead,
     story,
-    storyLine: top.split('\n').length,
+    storyLine,
     fieldLines,
     notes: notes.trim(),
     followUps: parseFollowUps(sections, file),
@@ -87,6 +70,26 @@ export function parseAnswerFile(markdown, slug) {
   };
 }
 
+/** @type {(markdown: string, slug: string) => TopicFile} */
+export function parseTopicFile(markdown, slug) {
+  const file = `topics/${slug}.md`;
+  const { title, lead, story, storyLine, header, rest } = partsOf(markdown, file);
+  if (rest.trim() !== '') throw new Error(`${file}: expected no text after the raft block.`);
+  const { fields } = parseHeader(header, file, ['keywords'], []);
+  return { slug, title, lead, story, storyLine, keywords: listOf(fields.keywords) };
+}
+
+/** @param {string} markdown @param {string} file */
+function partsOf(markdown, file) {
+  const parts = FILE.exec(normalized(markdown))?.groups;
+  if (!parts)
+    throw new Error(
+      `${file}: expected fields between "---" lines, a "# " title, the answer and a raft block.`,
+    );
+  const { top = '', header = '', title = '', lead = '', story = '', rest = '' } = parts;
+  return { header, title, lead, story, storyLine: top.split('\n').length, rest };
+}
+
 /**
  * An answer's story for use outside its page. It lacks the answer itself, which an edit could make false.
  *
@@ -95,8 +98,9 @@ export function parseAnswerFile(markdown, slug) {
 export const storyTextOf = ({ slug, title, story }) =>
   `raft 1\ntitle ${title}\n#| story: true\n#| source: ${slug}\n${story.replace(/^raft 1\n/m, '')}`;
 
-/** @type {(header: string, file: string) => { fields: Record<string, string>, fieldLines: Record<string, number> }} */
-function parseHeader(header, file) {
+/** @type {(header: string, file: string, required: string[], optional: string[]) => { fields: Record<string, string>, fieldLines: Record<string, number> }} */
+function parseHeader(header, file, required, optional) {
+  const names = [...required, ...optional];
   /** @type {Record<string, string>} */
   const fields = {};
   /** @type {Record<string, number>} */
@@ -104,14 +108,12 @@ function parseHeader(header, file) {
   for (const [i, line] of header.split('\n').entries()) {
     if (line === '') continue;
     const [, name = '', value = ''] = /^(\w+):\s*(.+)$/.exec(line) ?? [];
-    if (!FIELDS.includes(name))
-      throw new Error(
-        `${file}:${i + 2}: expected "name: value", with one of the names ${FIELDS.join(', ')}.`,
-      );
+    if (!names.includes(name))
+      throw new Error(`${file}:${i + 2}: expected "name: value", with one of the names ${names.join(', ')}.`);
     fields[name] = value;
     fieldLines[name] = i + 2;
   }
-  for (const name of REQUIRED_FIELDS)
+  for (const name of required)
     if (!(name in fields)) throw new Error(`${file}:1: the field "${name}" is missing.`);
   return { fields, fieldLines };
 }

@@ -1,6 +1,5 @@
 // Which answers there are.
 
-import order from '../../questions/order?raw';
+import slugs from 'virtual:topics/answer-slugs';
 
-export const isAnswer = (slug: string): boolean =>
-  /^[\w-]+$/.test(slug) && order.split(/\r?\n/).includes(slug);
+export const isAnswer = (slug: string): boolean => slugs.includes(slug);

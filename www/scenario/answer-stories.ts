@@ -1,7 +1,7 @@
 // The stories of the answers in `questions/`, for the editor and Break Raft. The website's build validates these files.
 
-import order from '../../questions/order?raw';
-import { parseAnswerFile, parseOrder, storyTextOf } from './answer-file.mjs';
+import groups from 'virtual:topics/answers';
+import { parseAnswerFile, storyTextOf } from './answer-file.mjs';
 
 export interface AnswerStory {
   /** A rule's slug is its name. */
@@ -23,8 +23,7 @@ export function answerStory(slug: string): AnswerStory | undefined {
   return { slug, question: answer.title, text: storyTextOf(answer) };
 }
 
-/** In the order of the index. */
-export const SUBJECTS = parseOrder(order).map(({ heading, slugs }) => ({
-  heading,
-  stories: slugs.flatMap((slug) => answerStory(slug) ?? []),
+export const STORY_GROUPS = groups.map(({ title, items }) => ({
+  title,
+  stories: items.flatMap((slug) => answerStory(slug) ?? []),
 }));

@@ -1,9 +1,5 @@
-// The question of each answer, without its story. scripts/lib/vite-plugins.ts implements `?title`.
+// The question of each answer, without its story.
 
-const TITLES = import.meta.glob<string>(['../../questions/*.md', '!**/README.md'], {
-  query: '?title',
-  import: 'default',
-  eager: true,
-});
+import titles from 'virtual:topics/answer-titles';
 
-export const answerTitle = (slug: string): string | undefined => TITLES[`../../questions/${slug}.md`];
+export const answerTitle = (slug: string): string | undefined => titles[slug];

@@ -2,6 +2,7 @@
 
 import { TEXTS } from './catalog-files.ts';
 import { type CatalogEntry, SCENARIO_GROUPS } from './catalog-titles.ts';
+import type { TopicGroup } from './topics.ts';
 
 export interface DescribedScenario extends CatalogEntry {
   /** The comment at the top of its file. */
@@ -13,22 +14,11 @@ function described(entry: CatalogEntry): DescribedScenario {
   return { ...entry, about: comment.replace(/^# ?/gm, '').replace(/\s+/g, ' ').trim() };
 }
 
-export interface DescribedGroup {
-  readonly question: string;
-  readonly scenarios: readonly DescribedScenario[];
-}
+const groupsOf = (isWanted: (entry: CatalogEntry) => boolean): TopicGroup<DescribedScenario>[] =>
+  SCENARIO_GROUPS.map((group) => ({ ...group, items: group.items.filter(isWanted).map(described) }));
 
-const ALL_GROUPS = SCENARIO_GROUPS.map(
-  ({ question, scenarios }): DescribedGroup => ({
-    question,
-    scenarios: scenarios.map(described),
-  }),
-);
+/** The scenarios of the gallery. */
+export const GROUPS = groupsOf(({ isListed }) => isListed);
 
 /** The scenarios with a rule off. The gallery leaves them out, because the answers explain the rules. */
-export const BROKEN_GROUPS = ALL_GROUPS.filter(({ question }) =>
-  question.startsWith('What breaks if a rule is off?'),
-);
-
-/** The other scenarios, by the question that they answer. */
-export const GROUPS = ALL_GROUPS.filter((group) => !BROKEN_GROUPS.includes(group));
+export const BROKEN_GROUPS = groupsOf(({ name }) => name.startsWith('broken/'));

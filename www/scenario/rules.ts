@@ -1,10 +1,12 @@
 // The rules of the protocol, each with a label and a description.
 
+import groups from 'virtual:topics/rules';
 import { ruleText } from '../explain/rule-sentences.ts';
-import { SWITCH_LABELS } from '../explain/switch-labels.ts';
+import { type SWITCH_LABELS, switchLabel } from '../explain/switch-labels.ts';
 import { withSpaces } from '../explain/violations.ts';
 import { RULES as ENGINE_RULES } from '../generated/rules.ts';
 import { t, withLabels } from '../translations/t.ts';
+import type { TopicGroup } from './topics.ts';
 
 export interface Rule {
   readonly name: string;
@@ -13,22 +15,19 @@ export interface Rule {
   readonly description: string;
 }
 
-type Chapters = typeof SWITCH_LABELS;
-type Labelled = { [Title in keyof Chapters]: keyof Chapters[Title] }[keyof Chapters];
-
 // A rule of the engine without a label does not compile.
-const rules = new Map(ENGINE_RULES.map((rule) => [rule[0] satisfies Labelled as string, rule]));
+const rules = new Map(
+  ENGINE_RULES.map((rule) => [rule[0] satisfies keyof typeof SWITCH_LABELS as string, rule]),
+);
 
-/** All rules, by chapter. */
-export const RULE_CHAPTERS: readonly { readonly title: string; readonly rules: readonly Rule[] }[] =
-  Object.entries(SWITCH_LABELS).map(([title, labels]) => ({
-    title,
-    rules: Object.entries(labels).map(([name, label]) => ({
-      name,
-      label,
-      description: withLabels(undefined, () => descriptionOf(name)),
-    })),
-  }));
+export const RULE_GROUPS: readonly TopicGroup<Rule>[] = groups.map((group) => ({
+  ...group,
+  items: group.items.map((name) => ({
+    name,
+    label: switchLabel(name),
+    description: withLabels(undefined, () => descriptionOf(name)),
+  })),
+}));
 
 export { switchLabel as labelOf } from '../explain/switch-labels.ts';
 

@@ -1,10 +1,11 @@
 // The lessons and scenarios as entries of the search.
 
 import { LESSONS, parseLesson } from '../lessons/lesson.ts';
-import { BROKEN_GROUPS, type DescribedGroup, GROUPS } from '../scenario/catalog-descriptions.ts';
+import { BROKEN_GROUPS, type DescribedScenario, GROUPS } from '../scenario/catalog-descriptions.ts';
 import { labelOf } from '../scenario/rules.ts';
+import type { TopicGroup } from '../scenario/topics.ts';
 import type { SearchEntry } from './entry.ts';
-import { TOPICS } from './topics.ts';
+import { KEYWORDS } from './keywords.ts';
 
 const LESSON_TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../lessons/*/lesson.md', {
   query: '?raw',
@@ -12,7 +13,7 @@ const LESSON_TEXTS: Readonly<Record<string, string>> = import.meta.glob('../../l
   eager: true,
 });
 
-const keywordsOf = (name: string): string[] => TOPICS[name]?.split(', ') ?? [];
+const keywordsOf = (name: string): string[] => KEYWORDS[name]?.split(', ') ?? [];
 
 export const lessons = LESSONS.map(({ name, title }, i): SearchEntry => {
   const { steps } = parseLesson(LESSON_TEXTS[`../../lessons/${name}/lesson.md`] ?? '');
@@ -34,14 +35,14 @@ export const lessons = LESSONS.map(({ name, title }, i): SearchEntry => {
   };
 });
 
-const entriesOf = ({ question, scenarios }: DescribedGroup) =>
-  scenarios.map(({ name, title, about }) => ({
+const entriesOf = (topic: TopicGroup<DescribedScenario>) =>
+  topic.items.map(({ name, title, about }) => ({
     name,
     url: `?scenario=${name}`,
     title,
     keywords: keywordsOf(name),
     passages: [{ text: about }],
-    context: [question],
+    context: [topic.title],
   }));
 
 export const scenarios: readonly SearchEntry[] = GROUPS.flatMap(entriesOf);

@@ -7,7 +7,7 @@ import { parseQuery } from './query.ts';
 import { Spelling } from './spelling.ts';
 import { isChinese } from './words.ts';
 
-export const KINDS = ['answers', 'article', 'lessons', 'scenarios', 'puzzles', 'manual'] as const;
+export const KINDS = ['answers', 'topics', 'article', 'lessons', 'scenarios', 'puzzles', 'manual'] as const;
 export type EntryKind = (typeof KINDS)[number];
 
 export interface SearchResult {
@@ -34,8 +34,10 @@ const LEAST_COVERAGE = 0.45;
 
 export class SiteSearch {
   readonly #spelling = new Spelling();
+  readonly #topicTitles = new Set<string>();
   readonly #collections: Record<EntryKind, Collection> = {
     answers: new Collection(),
+    topics: new Collection({ leastShare: 0.5 }),
     article: new Collection(),
     lessons: new Collection(),
     scenarios: new Collection(),
@@ -46,6 +48,7 @@ export class SiteSearch {
   add(kind: EntryKind, entry: SearchEntry): void {
     this.#collections[kind].add(entry);
     this.#spelling.add(entry);
+    if (kind === 'topics') this.#topicTitles.add(entry.title.toLowerCase());
   }
 
   find(text: string, { isInManual = false } = {}): SearchResults {
@@ -54,6 +57,7 @@ export class SiteSearch {
     const found = KINDS.map((kind) => ({ kind, matches: this.#collections[kind].find(query) }));
     const bestOf = (wanted: EntryKind) => found.find(({ kind }) => kind === wanted)?.matches[0];
     let askedFor: EntryKind | null = query.isGeneral ? 'article' : null;
+    if (this.#topicTitles.has(text.trim().toLowerCase())) askedFor = 'topics';
     if (/\bpuzzles?\b/i.test(text)) askedFor = 'puzzles';
     if (isLookUp(text, bestOf('manual'), isInManual)) askedFor = 'manual';
     const most = Math.max(...found.map(({ matches }) => wordsMatched(matches.slice(0, 1))));
@@ -106,5 +110,9 @@ function resultOf(
 ): SearchResult {
   const url = position ? `${entry.url}&step=${position.step + 1}&screen=${position.screen + 1}` : entry.url;
   // An answer begins with its verdict, so that is never cut off.
-  return { entry, url, excerpt: () => marked(kind === 'answers' ? text : excerptOf(text, query), query) };
+  return {
+    entry,
+    url,
+    excerpt: () => marked(kind === 'answers' || kind === 'topics' ? text : excerptOf(text, query), query),
+  };
 }

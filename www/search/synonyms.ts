@@ -1,6 +1,6 @@
 // The words that the search takes as the same, and those that it ignores. The form of a word does not matter: “crash” includes “crashed”.
 
-/** For each of the playground's words: the paper's, etcd's and everyday words for the same. Words that are only related belong in topics.ts. */
+/** For each of the playground's words: the paper's, etcd's and everyday words for the same. Words that are only related belong in keywords.ts. */
 export const SYNONYMS: Readonly<Record<string, string>> = {
   // Servers and their roles.
   server: 'node, machine, peer, replica, instance, host, computer',

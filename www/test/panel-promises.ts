@@ -14,7 +14,7 @@ import { MOVE_ITEMS } from '../panels/more/moves.ts';
 import { SETTING_ITEMS } from '../panels/more/settings.ts';
 import { RULE_TEXTS, SIZES } from '../panels/stage/tools.ts';
 import { SETTINGS, type SettingWord } from '../scenario/language.ts';
-import { RULE_CHAPTERS } from '../scenario/rules.ts';
+import { RULE_GROUPS } from '../scenario/rules.ts';
 import { sliderSteps, VALUE_FIELDS } from '../scenario/slider-steps.ts';
 import { hasAll, systemPresets } from '../scenario/system-presets.ts';
 import { PANES } from '../scene/fields.ts';
@@ -708,7 +708,7 @@ const START: Readonly<Record<string, readonly PanelAction[]>> = {
   ),
 };
 
-const RULES = RULE_CHAPTERS.flatMap(({ rules }) => rules).map(({ name, label }) => [
+const RULES = RULE_GROUPS.flatMap(({ items }) => items).map(({ name, label }) => [
   label,
   [
     does(label, ({ now }) => expect(isOn(now().settings, name)).toBe(false)),

@@ -14,5 +14,5 @@ const isBroken = ({ name }: CatalogEntry): boolean => name.startsWith('broken/')
 /** The scenarios that show how Raft works, in the order of their list. */
 export const scenarioTexts = (): readonly ScenarioText[] => ALL.filter((entry) => !isBroken(entry));
 
-/** The scenarios that show what breaks if a rule is off. They follow the others in the list. */
+/** The scenarios that show what breaks if a rule is off. */
 export const brokenScenarioTexts = (): readonly ScenarioText[] => ALL.filter(isBroken);

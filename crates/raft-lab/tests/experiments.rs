@@ -32,27 +32,17 @@ fn with_timeouts(experiment: &str, range: &str) -> String {
 }
 
 #[test]
-fn every_experiment_is_listed_and_begins_with_a_question() {
-    let order = text("order");
-    let mut files = fs::read_dir(concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../scenarios/experiments"
-    ))
-    .expect("a folder");
-    let count = files
-        .by_ref()
-        .flatten()
-        .filter(|file| file.path().extension().is_some_and(|end| end == "raft"));
-    assert_eq!(count.count(), order.lines().count());
-    for line in order.lines() {
-        let (name, title) = line.split_once(' ').expect("a name and a title");
-        let text = text(&format!("{name}.raft"));
+fn every_experiment_begins_with_a_question() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/experiments");
+    for file in fs::read_dir(folder).expect("a folder") {
+        let name = file.expect("a file").file_name().into_string().expect("a name");
+        let text = text(&name);
         let question = text.lines().next().unwrap_or_default();
         assert!(
             question.starts_with("# ") && question.ends_with('?'),
             "{name}: {question}"
         );
-        assert_eq!(Scenario::parse(&text).expect("a scenario").title, title.trim());
+        Scenario::parse(&text).expect("a scenario");
     }
 }
 

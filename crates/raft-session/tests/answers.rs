@@ -1,4 +1,4 @@
-//! The stories of the answers in `questions/` are true, and each rule has one that shows why it is needed.
+//! The stories of the answers in `questions/` and of the topics are true, and each rule has one that shows why it is needed.
 
 use raft_core::Rule;
 use raft_scenario::{Expected, Scenario, StepAction, ToldStep};
@@ -9,16 +9,20 @@ use std::path::PathBuf;
 
 /// The `raft` block of each answer, by its slug.
 pub(crate) fn stories() -> BTreeMap<String, String> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../questions");
-    let order = fs::read_to_string(folder.join("order")).expect("the order of the questions");
+    stories_in("questions")
+}
+
+fn stories_in(folder: &str) -> BTreeMap<String, String> {
     let mut stories = BTreeMap::new();
-    for slug in order
-        .lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
-    {
-        let text = fs::read_to_string(folder.join(format!("{slug}.md"))).expect(slug);
+    for slug in crate::built_in::names_in(folder, ".md") {
+        if slug == "README" {
+            continue;
+        }
+        let file = format!("{}/../../{folder}/{slug}.md", env!("CARGO_MANIFEST_DIR"));
+        let text = fs::read_to_string(file).expect(&slug);
         let block = text.split("```").find_map(|part| part.strip_prefix("raft"));
-        stories.insert(slug.to_owned(), block.expect(slug).to_owned());
+        let block = block.expect(&slug).to_owned();
+        stories.insert(slug, block);
     }
     stories
 }
@@ -86,7 +90,7 @@ fn check_rule(text: &str, rule: &str) -> Result<(), String> {
 
 #[test]
 fn every_story_is_true() {
-    for (slug, text) in stories() {
+    for (slug, text) in stories().into_iter().chain(stories_in("topics")) {
         assert_eq!(check_story(&text), Ok(()), "{slug}");
     }
 }

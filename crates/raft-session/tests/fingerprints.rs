@@ -18,11 +18,9 @@ fn every_scenario_has_its_committed_fingerprint() {
 fn fingerprints() -> String {
     let mut lines = String::new();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
-    let order = fs::read_to_string(folder.join("order")).expect("the list of scenarios is there");
-    let entries = order.lines().filter(|line| !line.starts_with('#'));
-    for name in entries.filter_map(|line| line.split_whitespace().next()) {
+    for name in crate::built_in::scenario_names() {
         let text =
-            fs::read_to_string(folder.join(name).with_extension("raft")).expect("the scenario is there");
+            fs::read_to_string(folder.join(&name).with_extension("raft")).expect("the scenario is there");
         let mut session = Session::parse(&text).expect("a scenario");
         let end = session.scenario().ends_at();
         session.play_to(end);

@@ -4,6 +4,7 @@
 //! computed for each of them: the name, then fingerprint and number of events for each case. It holds only the texts that were new or
 //! changed in that release. These files never change. `today.txt` has what the current engine computes for the same texts.
 
+use crate::built_in::{names_in, scenario_names};
 use raft_scenario::Scenario;
 use raft_session::{Run, resolve_steps};
 use raft_trace::Protocol;
@@ -130,26 +131,21 @@ fn a_run_of_the_last_release_changes_only_with_a_new_version() {
 #[ignore = "run it to make a release"]
 fn record_this_release() {
     assert!(!releases().contains(&VERSION.into()), "{VERSION} is released");
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut names = Vec::new();
-    for kind in ["lessons", "scenarios"] {
-        let order = fs::read_to_string(root.join(kind).join("order")).expect("the list is there");
-        let entries = order.lines().filter(|line| !line.starts_with('#'));
-        let listed = entries.filter_map(|line| line.split_whitespace().next());
-        names.extend(listed.map(|name| format!("{kind}/{name}")));
+    for lesson in names_in("lessons", "") {
+        if lesson != "README.md" {
+            names.push(format!("lessons/{lesson}"));
+        }
     }
-    let mut stories = Vec::new();
-    for file in fs::read_dir(root.join("examples/steps")).expect("the folder is there") {
-        let name = file.expect("a file").file_name().into_string().expect("a name");
-        stories.extend(
-            name.strip_suffix(".raft")
-                .map(|name| format!("examples/steps/{name}")),
-        );
+    for scenario in scenario_names() {
+        names.push(format!("scenarios/{scenario}"));
     }
-    stories.sort();
+    for story in names_in("examples/steps", ".raft") {
+        names.push(format!("examples/steps/{story}"));
+    }
     fs::create_dir(folder(VERSION)).expect("a new folder");
     let mut lines = String::new();
-    let files = names.into_iter().chain(stories).map(|name| {
+    let files = names.into_iter().map(|name| {
         let text = fs::read_to_string(current(&name)).expect("the scenario is there");
         (name, text)
     });

@@ -1,4 +1,4 @@
-// Draws the story of an answer while the website is built: as HTML for its page, and as files.
+// Draws the story of an answer while the website is built: as HTML for its page, and as files. A topic and a puzzle get a single panel.
 
 import { html, type TemplateResult } from 'lit-html';
 import { balanced } from '../../diagrams/text-size.ts';
@@ -15,7 +15,10 @@ import { storyHeader } from '../../figure/story.ts';
 import { storyHeight } from '../../figure/story-height.ts';
 import { type StoryPicture, svgOf } from '../../figure/story-pictures.ts';
 import { storyAlt } from '../../figure/story-text.ts';
-import { type AnswerFile, storyTextOf } from '../../scenario/answer-file.mjs';
+import { builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
+import { type AnswerFile, storyTextOf, type TopicFile } from '../../scenario/answer-file.mjs';
+import type { Topic } from '../../scenario/topics.ts';
+import { withFields } from '../../scene/edit-figure-text.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
 import { momentOf } from '../../state/moment.ts';
@@ -39,10 +42,12 @@ export interface DrawnStory {
   readonly files: Readonly<Record<keyof typeof IMAGE_WIDTHS, string>>;
 }
 
-/** One panel that stands for its answer, in the index or in a link preview. */
+/** One panel that stands for a whole page, in the index or in a link preview. */
 export interface DrawnStill {
   readonly caption: string;
-  /** An SVG element, which needs {@link styleSheet}. */
+  /** What the picture shows, for screen readers. */
+  readonly description: string;
+  /** An SVG element that fits a phone. It needs {@link styleSheet}. */
   inline(): string;
   file(): string;
 }
@@ -98,13 +103,46 @@ export async function drawStory(answer: Pick<AnswerFile, 'slug' | 'title' | 'sto
         ...(await linkChecks(storyTextOf(answer))),
         height: storyHeight(plan, moment, { ...figure.scene, source: answer.slug }, narrow),
       },
-      stills: panels.map((panel) => stillOf(figure.plan, panel, wide.get(panel) as StoryPicture)),
+      stills: panels.map((panel) =>
+        stillOf(figure.plan, panel, wide.get(panel) as StoryPicture, narrow.get(panel) as StoryPicture),
+      ),
       files: { wide: fileAt(IMAGE_WIDTHS.wide), narrow: fileAt(IMAGE_WIDTHS.narrow) },
     };
   } finally {
     plan?.free();
     session.free();
   }
+}
+
+export async function drawTopic(topic: Pick<TopicFile, 'slug' | 'title' | 'story'>): Promise<DrawnStill> {
+  const [still, ...others] = (await drawStory(topic)).stills;
+  if (!still || others.length > 0) throw new Error('Expected one “say”, for the caption of the picture.');
+  return still;
+}
+
+interface PuzzleIntroduction {
+  readonly task: string;
+  readonly topic: Topic;
+  /** Draws the position, with the task as its caption. */
+  draw(): Promise<DrawnStill>;
+}
+
+/** What the page of a built-in puzzle shows. Nothing of it tells whether the puzzle is impossible. */
+export function puzzleIntroduction(name: string): PuzzleIntroduction {
+  const puzzle = builtInPuzzle(name);
+  if (!puzzle) throw new Error(`There is no puzzle “${name}”.`);
+  const task = readFigureText(puzzle.text).fields.get('task') ?? '';
+  const draw = async () => {
+    await engine();
+    const position = readBuiltIn(puzzle).position.replace(/^(start|move-by-move)\n/gm, '');
+    const fields = new Map([
+      ['show', 'cluster logs'],
+      ['hide', 'timers heartbeats arrows legend'],
+    ]);
+    const story = withFields(`${position}start\nsay "The position"\n`, fields);
+    return { ...(await drawTopic({ slug: name, title: puzzle.title, story })), caption: task };
+  };
+  return { task, topic: puzzle.topic, draw };
 }
 
 async function linkChecks(text: string): Promise<{ release: string; fingerprint: string }> {
@@ -118,14 +156,20 @@ async function linkChecks(text: string): Promise<{ release: string; fingerprint:
   }
 }
 
-function stillOf({ headings }: FigurePlan, panel: FigurePanel, picture: StoryPicture): DrawnStill {
+function stillOf(
+  { headings }: FigurePlan,
+  panel: FigurePanel,
+  picture: StoryPicture,
+  narrow: StoryPicture,
+): DrawnStill {
   const text = panel.caption?.text ?? '';
   // Without the label of its case, a harmful ending would seem to be what Raft does.
   const caption = panel.caseIndex === null ? text : `${headings[panel.caseIndex]?.label}: ${text}`;
   const texts = { title: caption, description: picture.description };
   return {
     caption,
-    inline: () => inline(picture),
+    description: picture.description,
+    inline: () => inline(narrow),
     file: () => new PictureRenderer('light', fileCanvas).picture(svgOf(picture), texts),
   };
 }

@@ -6,7 +6,8 @@ import { headline } from '../../explain/harm.ts';
 import { RULES } from '../../generated/rules.ts';
 import type { AnswerStory } from '../../scenario/answer-stories.ts';
 import { answerUrl } from '../../scenario/answer-url.ts';
-import { labelOf, RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { labelOf, RULE_GROUPS } from '../../scenario/rules.ts';
+import { topicOf, topicUrl } from '../../scenario/topics.ts';
 import { pictures } from '../../shell/storyboard-view.ts';
 import type { Storyboard } from './rescue.ts';
 import type { RunLinks } from './run-links.ts';
@@ -80,14 +81,14 @@ function ruleList(view: BreakView, actions: BreakActions): TemplateResult {
     <label class="chooser"><span>Disabled rule</span>
       <select class="field" @change=${choose}>
         <option value="" .selected=${live(off === null)}>None</option>
-        ${RULE_CHAPTERS.map(
-          ({ title, rules }) =>
-            html`<optgroup label=${title}>${rules.map(({ name, label }) => html`<option value=${name} .selected=${live(name === off)}>${label}</option>`)}</optgroup>`,
+        ${RULE_GROUPS.map(
+          ({ title, items }) =>
+            html`<optgroup label=${title}>${items.map(({ name, label }) => html`<option value=${name} .selected=${live(name === off)}>${label}</option>`)}</optgroup>`,
         )}
       </select></label>
-    <div class="switches" @keydown=${moveFocus}>${RULE_CHAPTERS.map(
-      ({ title, rules }) =>
-        html`<h2>${title}</h2>${rules.map(({ name }) => ruleSwitch(name, view, actions))}`,
+    <div class="switches" @keydown=${moveFocus}>${RULE_GROUPS.map(
+      ({ title, items }) =>
+        html`<h2>${title}</h2>${items.map(({ name }) => ruleSwitch(name, view, actions))}`,
     )}</div>
     <footer>
       <span role="status">${broken === 0 ? `${RULES.length} rules` : html`<b>${broken} of ${RULES.length}</b> broken`}</span>
@@ -106,7 +107,7 @@ function ruleSwitch(rule: string, view: BreakView, actions: BreakActions): Templ
   const isOn = rule !== view.off;
   const best = view.reports.get(rule)?.best;
   const found = best ? commandCount(best.commands) : view.isSearching(rule) ? 'searching…' : '';
-  const isFirst = view.off === null && rule === RULES[0]?.[0];
+  const isFirst = view.off === null && rule === RULE_GROUPS[0]?.items[0]?.name;
   return html`<button type="button" class="rule ${isOn ? '' : 'off'}" role="switch" aria-checked=${isOn} tabindex=${!isOn || isFirst ? 0 : -1}
     @click=${() => actions.choose(isOn ? rule : null)}>
     <span class="switch" aria-hidden="true"></span>
@@ -136,12 +137,14 @@ function result(view: BreakView, rule: string, actions: BreakActions): TemplateR
     return html`<section class="card hint" role="alert"><h2>The search has stopped</h2><p>${failure}</p>
       <button type="button" class="button primary" @click=${actions.search}>Try again</button></section>`;
   const [, section = '', , sentence = ''] = entry(rule) ?? [];
+  const topic = topicOf(RULE_GROUPS, rule);
   return html`<section class="card found" aria-labelledby="harm">
       <div class="top">${story ? storyHeader(story, view.playsStory, actions) : searchHeader(view, rule, actions)}</div>
       <p class="choices">
         <button type="button" class="link" @click=${story ? actions.search : () => actions.choose(rule)}>${story ? 'Search for the shortest counterexample' : 'Back to the example'}</button>
         ${challenge(rule)}
-        <a class="link" href=${answerUrl(rule)}>Read the explanation</a></p>
+        <a class="link" href=${answerUrl(rule)}>Read the explanation</a>
+        ${topic ? html`<a class="link" href=${topicUrl(topic.slug)}>Topic: ${topic.title}</a>` : nothing}</p>
       <p class="missing"><b>Switched off:</b> <span>${sentence}</span> <span class="soft">${section}</span></p>
       ${story ? storyFigure(story.text, view.playsStory) : board(shown)}
     </section>

@@ -106,9 +106,9 @@ function answerList(open: (story: AnswerStory) => void): unknown {
     return html`<p class="soft">${failures > 0 ? 'The other examples could not be loaded. Are you offline?' : 'Loading more examples…'}</p>`;
   const item = (story: AnswerStory) =>
     html`<li><button type="button" @click=${() => open(story)}>${story.question}</button></li>`;
-  return value.SUBJECTS.map(
-    ({ heading, stories }) =>
-      html`<section class="answer-stories"><h3>${heading}</h3><ul>${stories.map(item)}</ul></section>`,
+  return value.STORY_GROUPS.map(
+    ({ title, stories }) =>
+      html`<section class="answer-stories"><h3>${title}</h3><ul>${stories.map(item)}</ul></section>`,
   );
 }
 

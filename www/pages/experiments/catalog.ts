@@ -1,6 +1,7 @@
-// The built-in experiments: the files in `scenarios/experiments/`, where `order` lists them.
+// The built-in experiments: the files in `scenarios/experiments/`.
 
-import order from '../../../scenarios/experiments/order?raw';
+import groups from 'virtual:topics/experiments';
+import type { TopicGroup } from '../../scenario/topics.ts';
 import { introduction } from './text.ts';
 
 export interface BuiltIn {
@@ -19,12 +20,12 @@ const FILES: Readonly<Record<string, string>> = import.meta.glob('../../../scena
   eager: true,
 });
 
-/** The experiments in the order of the list. */
-export const BUILT_IN: readonly BuiltIn[] = order
-  .trim()
-  .split('\n')
-  .flatMap((line) => {
-    const [, name = '', title = ''] = /^(\S+)\s+(.+)$/.exec(line) ?? [];
-    const text = FILES[`../../../scenarios/experiments/${name}.raft`];
-    return text === undefined ? [] : [{ name, title, ...introduction(text), text }];
-  });
+export const EXPERIMENT_GROUPS: readonly TopicGroup<BuiltIn>[] = groups.map((group) => ({
+  ...group,
+  items: group.items.map(({ name, title }) => {
+    const text = FILES[`../../../scenarios/experiments/${name}.raft`] ?? '';
+    return { name, title, ...introduction(text), text };
+  }),
+}));
+
+export const BUILT_IN: readonly BuiltIn[] = EXPERIMENT_GROUPS.flatMap(({ items }) => items);

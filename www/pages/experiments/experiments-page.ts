@@ -214,7 +214,6 @@ class ExperimentsPage extends Page {
 
   protected view(): TemplateResult {
     const view: ExperimentsView = {
-      builtIn: BUILT_IN,
       chosen: this.#chosen,
       draft: this.#draft,
       error: this.#error,

@@ -7,8 +7,9 @@ import { whole } from '../../diagrams/chart/quantities.ts';
 import type { Arrow, Form, Mark } from '../../diagrams/chart/types.ts';
 import type { ParseErrorFrame } from '../../generated/engine.ts';
 import { withCode } from '../../panels/with-code.ts';
+import { topicOf, topicUrl } from '../../scenario/topics.ts';
 import { opensHere } from '../../shell/history.ts';
-import type { BuiltIn } from './catalog.ts';
+import { type BuiltIn, EXPERIMENT_GROUPS } from './catalog.ts';
 import { type Draft, editor } from './editor.ts';
 import type { Format } from './files.ts';
 import type { Publication } from './published.ts';
@@ -16,7 +17,6 @@ import type { Row } from './rows.ts';
 
 /** What the page shows. */
 export interface ExperimentsView {
-  readonly builtIn: readonly BuiltIn[];
   /** The built-in experiment that runs; `null` for any other text. */
   readonly chosen: BuiltIn | null;
   readonly draft: Draft;
@@ -83,24 +83,24 @@ const heading = ({ chosen, outcome }: ExperimentsView): TemplateResult => {
 };
 
 /** The built-in experiments. A narrow page has a list to choose from instead. */
-function list({ builtIn, chosen }: ExperimentsView, actions: ExperimentsActions): TemplateResult {
+function list({ chosen }: ExperimentsView, actions: ExperimentsActions): TemplateResult {
   const change = (event: Event) => actions.choose((event.target as HTMLSelectElement).value);
   const click = (event: MouseEvent, name: string) => {
     if (!opensHere(event)) return;
     event.preventDefault();
     actions.choose(name);
   };
+  const option = ({ name, title }: BuiltIn) =>
+    html`<option value=${name} .selected=${live(name === chosen?.name)}>${title}</option>`;
+  const item = ({ name, title }: BuiltIn) =>
+    html`<li><a href="?experiments=${name}" aria-current=${name === chosen?.name ? 'page' : nothing} @click=${(event: MouseEvent) => click(event, name)}>${title}</a></li>`;
   return html`<nav class="card try" aria-label="Experiments">
-    <h2>What to try</h2>
     <label class="chooser"><span class="visually-hidden">Experiment</span>
       <select class="field" @change=${change}>
         ${chosen === null ? html`<option value="" selected>Your own</option>` : nothing}
-        ${builtIn.map(({ name, title }) => html`<option value=${name} .selected=${live(name === chosen?.name)}>${title}</option>`)}
+        ${EXPERIMENT_GROUPS.map(({ title, items }) => html`<optgroup label=${title}>${items.map(option)}</optgroup>`)}
       </select></label>
-    <ul>${builtIn.map(
-      ({ name, title }) =>
-        html`<li><a href="?experiments=${name}" aria-current=${name === chosen?.name ? 'page' : nothing} @click=${(event: MouseEvent) => click(event, name)}>${title}</a></li>`,
-    )}</ul>
+    ${EXPERIMENT_GROUPS.map(({ title, items }) => html`<h2>${title}</h2><ul>${items.map(item)}</ul>`)}
   </nav>`;
 }
 
@@ -143,10 +143,15 @@ function results(view: ExperimentsView, actions: ExperimentsActions): TemplateRe
     return html`<section class="card hint" role="alert"><h2>The experiment has stopped</h2><p>${failure}</p>
       <button type="button" class="button primary" @click=${actions.run}>Try again</button></section>`;
   return html`<section class="card figure" aria-labelledby="figure">
-      ${chosen === null ? nothing : html`<p class="look-for">${chosen.lookFor}</p>`}
+      ${chosen === null ? nothing : html`<p class="look-for">${chosen.lookFor}<br />${topicLink(chosen)}</p>`}
       ${outcome === null ? html`<div class="plot waiting" aria-busy="true"></div>` : figure(outcome, actions)}
     </section>
     ${outcome === null ? nothing : table(outcome)}`;
+}
+
+function topicLink({ name }: BuiltIn): TemplateResult | typeof nothing {
+  const topic = topicOf(EXPERIMENT_GROUPS, name);
+  return topic ? html`<a class="link" href=${topicUrl(topic.slug)}>Topic: ${topic.title}</a>` : nothing;
 }
 
 const FORMS: Readonly<Record<Form, string>> = {

@@ -263,13 +263,14 @@ export class LinkOpener {
   ): Promise<Field<unknown>[]> {
     const { apply } = this.#store;
     const run = this.#run;
-    // A run that is played move by move waits for the next move, or in a talk for the first one.
+    // A run that is played move by move waits for the next move. A talk and a built-in scenario wait for the first one.
     const waits =
       text !== undefined &&
       isMoveByMove(run.scenario) &&
       !isFigure(withDefaults(given)) &&
       given.atUs === undefined;
-    const waitsUs = given.isPresenting ? (run.scenario.fork?.atUs ?? 0) : AT_END;
+    const isPrepared = given.isPresenting || this.#store.state.preset !== null;
+    const waitsUs = isPrepared ? (run.scenario.fork?.atUs ?? 0) : AT_END;
     const timed = withEndOf(
       waits ? { ...given, atUs: waitsUs, playing: false } : given,
       () => run.session?.scenario().endUs ?? 0,

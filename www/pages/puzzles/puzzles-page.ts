@@ -2,7 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { icons } from '../../panels/icons.ts';
-import { BUILT_IN_PUZZLES, type BuiltInPuzzle, PUZZLE_SETS, type PuzzleSet } from '../../puzzles/catalog.ts';
+import { topicLink } from '../../panels/topic-link.ts';
+import { type BuiltInPuzzle, builtInPuzzle, PUZZLE_GROUPS } from '../../puzzles/catalog.ts';
+import type { TopicGroup } from '../../scenario/topics.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
 import { createPage, Page } from '../../shell/page.ts';
 import { type PuzzleResult, solvedPuzzles } from '../../shell/solved-puzzles.ts';
@@ -17,9 +19,7 @@ import puzzlesSheet from './puzzles.css?inline';
 
 type Results = ReadonlyMap<string, PuzzleResult>;
 
-/** A twin appears once its puzzle is answered. Before that, it would reveal that the puzzle is impossible. */
-const listed = (results: Results): BuiltInPuzzle[] =>
-  BUILT_IN_PUZZLES.filter(({ twinOf }) => twinOf === null || results.has(twinOf));
+const PUZZLES = PUZZLE_GROUPS.flatMap(({ items }) => items);
 
 export const create = (): HTMLElement => createPage('raft-puzzles', PuzzlesPage);
 
@@ -39,7 +39,7 @@ class PuzzlesPage extends Page {
   }
 
   async #drawPictures(signal: AbortSignal): Promise<void> {
-    for (const puzzle of new Set([...listed(solvedPuzzles()), ...BUILT_IN_PUZZLES])) {
+    for (const puzzle of PUZZLES) {
       if (signal.aborted) return;
       this.#pictures.set(puzzle.name, await drawPosition(puzzle));
       this.requestRender();
@@ -53,31 +53,41 @@ class PuzzlesPage extends Page {
 
   protected view(): TemplateResult {
     const results = solvedPuzzles();
-    const next = listed(results).find(({ name }) => !results.has(name));
-    const label = next === BUILT_IN_PUZZLES[0] ? 'Start with the first one' : 'Continue';
+    const next = PUZZLES.find(({ name }) => !results.has(name));
+    const label = next === PUZZLES[0] ? 'Start with the first one' : 'Continue';
     return html`<div class="side-page puzzles"><main>
       <h1>${t('Puzzles')}</h1>
       <div class="puzzle-lead">
         <p>${t('Get a Raft cluster to do something surprising, in as few moves as you can. Some of these tasks cannot be done. Then your job is to name the rule that prevents it.')}</p>
         ${next ? html`<a class="button primary" href="?puzzle=${next.name}">${t(label)}</a>` : nothing}
       </div>
-      ${PUZZLE_SETS.map((set) => this.#set(set, results))}
+      ${PUZZLE_GROUPS.map((topic) => this.#topic(topic, results))}
     </main></div>`;
   }
 
-  #set({ heading }: PuzzleSet, results: Results): TemplateResult {
-    const puzzles = listed(results).filter(({ set }) => set === heading);
-    const solved = puzzles.filter(({ name }) => results.has(name)).length;
-    return html`<h2>${t(heading)} ${solved > 0 ? html`<span>${t('# of # solved', solved, puzzles.length)}</span>` : nothing}</h2>
-      <ul class="puzzle-set">${puzzles.map((puzzle) => this.#card(puzzle, results.get(puzzle.name)))}</ul>`;
+  #topic(topic: TopicGroup<BuiltInPuzzle>, results: Results): TemplateResult {
+    const { items } = topic;
+    const solved = items.filter(({ name }) => results.has(name)).length;
+    return html`<h2>${topicLink({ home: './' }, topic)} ${solved > 0 ? html`<span>${t('# of # solved', solved, items.length)}</span>` : nothing}</h2>
+      <ul class="puzzle-set">${items.map((puzzle) => this.#card(puzzle, results))}</ul>`;
   }
 
-  #card({ name, title, text }: BuiltInPuzzle, result: PuzzleResult | undefined): TemplateResult {
-    const mark = html`<span class="puzzle-result">${icons.good}${t(result === 'helped' ? 'Solved with help' : 'Solved')}</span>`;
+  #card({ name, title, text, twin }: BuiltInPuzzle, results: Results): TemplateResult {
+    // Before the puzzle is answered, its twin would reveal that it is impossible.
+    const shownTwin = twin !== null && results.has(name) ? builtInPuzzle(twin) : undefined;
     return html`<li>
-      <h3><a href="?puzzle=${name}">${t(title)}</a> ${result ? mark : nothing}</h3>
+      <h3><a href="?puzzle=${name}">${t(title)}</a> ${mark(results.get(name))}</h3>
       <p>${t(readFigureText(text).fields.get('task') ?? '')}</p>
       <div class="puzzle-position" inert aria-hidden="true">${this.#pictures.get(name)}</div>
+      ${shownTwin ? twinLine(shownTwin, results) : nothing}
     </li>`;
   }
+}
+
+const twinLine = ({ name, title }: BuiltInPuzzle, results: Results): TemplateResult =>
+  html`<div class="puzzle-twin"><a class="link" href="?puzzle=${name}">${t('Without the rule: #', t(title))}</a> ${mark(results.get(name))}</div>`;
+
+function mark(result: PuzzleResult | undefined): TemplateResult | typeof nothing {
+  if (!result) return nothing;
+  return html`<span class="puzzle-result">${icons.good}${t(result === 'helped' ? 'Solved with help' : 'Solved')}</span>`;
 }

@@ -3,17 +3,18 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { isOn } from '../../engine/settings.ts';
 import { set } from '../../scenario/commands.ts';
-import { descriptionOf, RULE_CHAPTERS, type Rule } from '../../scenario/rules.ts';
+import { descriptionOf, RULE_GROUPS, type Rule } from '../../scenario/rules.ts';
 import { t } from '../../translations/t.ts';
 import { breakLink } from '../break-link.ts';
+import { topicLink } from '../topic-link.ts';
 import { type ControlsProps, withExplanation } from './panel.ts';
 import { toggle } from './setting.ts';
 
-/** All rules by chapter. */
+/** All rules by topic. */
 export const rules = (panel: ControlsProps): readonly TemplateResult[] =>
-  RULE_CHAPTERS.flatMap(({ title, rules }) => [
-    html`<h3>${t(title)}</h3>`,
-    ...rules.map((rule) => ruleRow(rule, panel)),
+  RULE_GROUPS.flatMap((topic) => [
+    html`<h3>${topicLink(panel.state, topic)}</h3>`,
+    ...topic.items.map((rule) => ruleRow(rule, panel)),
   ]);
 
 export function ruleRow(rule: Rule, panel: ControlsProps): TemplateResult {

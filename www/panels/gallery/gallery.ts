@@ -1,4 +1,4 @@
-// The gallery: eight pictures, and the scenarios by the question that they answer. Where the website's bar is missing, it has the search.
+// The gallery: eight pictures, and the scenarios of each topic. Where the website's bar is missing, it has the search.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
@@ -12,6 +12,7 @@ import { labelsOf } from '../../state/language.ts';
 import { t, tParts } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { websiteOf } from '../share/website.ts';
+import { topicLink } from '../topic-link.ts';
 import { FEATURED, type Featured } from './featured.ts';
 import type { Results } from './find.ts';
 import { recentRunList } from './recent.ts';
@@ -92,13 +93,10 @@ function overview(props: PageProps): TemplateResult {
   const line = ({ name, title, about }: DescribedScenario) =>
     html`<li><button type="button" aria-label=${t(title)} title=${labelsOf(props.state) ? nothing : about} aria-current=${name === props.state.preset}
       @click=${() => play(name, props)}>${t(title)}</button></li>`;
-  // A picture that has the scenario's title needs no line besides.
-  const needsLine = ({ name, title }: DescribedScenario): boolean =>
-    !FEATURED.some((one) => one.name === name && one.question.startsWith(title));
-  const section = ({ question, scenarios }: (typeof GROUPS)[number]) =>
-    html`<section><h3>${t(question)}</h3><ul>${scenarios.filter(needsLine).map(line)}</ul></section>`;
+  const section = (topic: (typeof GROUPS)[number]) =>
+    html`<section><h3>${topicLink(props.state, topic)}</h3><ul>${topic.items.map(line)}</ul></section>`;
   return html`${recentRunList(props)}${ownCaseLink(props)}<ul class="featured" aria-label=${t('Begin with one of these')}>${FEATURED.map(picture)}</ul>
-    <div class="questions">${GROUPS.map(section)}</div>`;
+    <div class="topics">${GROUPS.map(section)}</div>`;
 }
 
 function ownCaseLink({ state }: PageProps): unknown {

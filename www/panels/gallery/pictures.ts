@@ -1,7 +1,6 @@
 // The eight pictures with which the gallery begins. The engine runs each scenario to its telling moment, and the stage's diagrams draw it.
 
 import type { TemplateResult } from 'lit-html';
-import type { Styled } from '../../diagrams/appearance.ts';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { VALUES } from '../../diagrams/logs/asides.ts';
 import { BESIDE_CLUSTER, type LogsLook, stageLogs } from '../../diagrams/logs/stage-logs.ts';
@@ -14,15 +13,10 @@ import { FEATURED, type Featured } from './featured.ts';
 const SIZE: Size = { width: 324, height: 220 };
 
 /** A small picture of a scenario at one moment. */
-export async function drawThumbnail(
-  text: string,
-  { atMs, shows }: Pick<Featured, 'atMs' | 'shows'>,
-  style: Styled = {},
-): Promise<TemplateResult> {
+async function drawThumbnail(text: string, { atMs, shows }: Featured): Promise<TemplateResult> {
   const moment = await momentOf(text, { atUs: atMs * 1000 });
   const ui: Ui = {
     ...moment.ui,
-    ...style,
     size: { ...moment.ui.size, cluster: SIZE, logs: SIZE },
     isEnlarged: true,
   };

@@ -1,16 +1,14 @@
-// The dialog with all lessons: the short path, and the chapters.
+// The dialog with all lessons: the short path, and the lessons of each topic.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { Lazy } from '../../engine/lazy.ts';
 import { list } from '../../explain/format.ts';
-import { CHAPTERS, lessonsOf, SHORT_PATH } from '../../lessons/course.ts';
-import { LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
+import { SHORT_PATH } from '../../lessons/course.ts';
+import { LESSON_GROUPS, LESSONS, type LessonSummary } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonScore } from '../../lessons/progress.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
+import { topicLink } from '../topic-link.ts';
 import { importButton, unsavedNotice } from './results-file.ts';
-
-const pictures = new Lazy(async () => (await import('./chapter-pictures.ts')).drawChapters());
 
 export function lessonList({ state, dispatch }: PageProps): TemplateResult {
   const { completed = [], scores = {}, error = null } = state.lessonProgress ?? {};
@@ -34,12 +32,9 @@ export function lessonList({ state, dispatch }: PageProps): TemplateResult {
     ${unsavedNotice(state.lessonProgress)}
     ${mode.type !== 'lesson' ? nothing : html`<button type="button" class="button" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`}
     ${shortPath(completed, act)}
-    <div class="lesson-chapters">${CHAPTERS.map(
-      (chapter, i) => html`<section>
-        <div class="still" inert aria-hidden="true">${pictures.request()?.[i] ?? nothing}</div>
-        <h3>${chapter.title}</h3>
-        <ol>${lessonsOf(chapter).map(item)}</ol>
-      </section>`,
+    <div class="lesson-topics">${LESSON_GROUPS.map(
+      (topic) =>
+        html`<section><h3>${topicLink(state, topic)}</h3><ol>${topic.items.map(item)}</ol></section>`,
     )}</div>
     ${importButton(act)}
   </div>`;

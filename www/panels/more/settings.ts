@@ -4,7 +4,7 @@ import { html, nothing } from 'lit-html';
 import type { SettingName } from '../../engine/settings.ts';
 import type { Entered } from '../../scenario/entered.ts';
 import { HEADERS, SETTINGS, type SettingWord } from '../../scenario/language.ts';
-import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { RULE_GROUPS } from '../../scenario/rules.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import { t } from '../../translations/t.ts';
 import { linkRow } from '../controls/links.ts';
@@ -92,7 +92,7 @@ function setting(word: SettingWord): Findable {
   };
 }
 
-const RULES: readonly Findable[] = RULE_CHAPTERS.flatMap(({ rules }) => rules).map((rule) => {
+const RULES: readonly Findable[] = RULE_GROUPS.flatMap(({ items }) => items).map((rule) => {
   const isWellKnown = rule.label in WORDS;
   return {
     title: rule.label,

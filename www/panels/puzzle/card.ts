@@ -12,9 +12,10 @@ import { answerUrl } from '../../scenario/answer-url.ts';
 import { NO_PUZZLE } from '../../scene/scene.ts';
 import type { PuzzleCommand } from '../../state/puzzle.ts';
 import type { State } from '../../state/state.ts';
-import { t } from '../../translations/t.ts';
+import { t, tParts } from '../../translations/t.ts';
 import type { MoveWording } from '../../what-if/wording.ts';
 import type { PageProps } from '../card.ts';
+import { topicLink } from '../topic-link.ts';
 import type { SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
@@ -32,10 +33,10 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
       isWrong: wrongRules.includes(rule),
     }));
   const isIntroductory =
-    !isChoosingRule && CATALOG.value?.PUZZLE_SETS[0]?.puzzles.some((one) => one === builtIn);
+    !isChoosingRule && CATALOG.value?.BUILT_IN_PUZZLES.slice(0, 5).some((one) => one === builtIn);
   const claimed = () => rules().find(({ name }) => name === state.scene.claim)?.label;
   return {
-    place: placeOf(standing),
+    place: placeOf(standing, state),
     task: task ?? t('Reach this goal:'),
     parts,
     moves: shown.moves.length,
@@ -51,11 +52,12 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
   };
 }
 
-function placeOf({ builtIn }: Standing): TemplateResult | string {
+function placeOf({ builtIn }: Standing, state: State): TemplateResult | string {
   if (!builtIn) return t('Puzzle');
-  const count =
-    CATALOG.value?.PUZZLE_SETS.find(({ heading }) => heading === builtIn.set)?.puzzles.length ?? 0;
-  return html`<a class="link" href="?puzzles">${t('Puzzles')}</a> › ${t('#, # of #', t(builtIn.set), builtIn.place, count)}`;
+  const { topic, place } = builtIn;
+  const count = CATALOG.value?.PUZZLE_GROUPS.find(({ slug }) => slug === topic.slug)?.items.length ?? 0;
+  const link = topicLink(state, topic);
+  return html`<a class="link" href="?puzzles">${t('Puzzles')}</a> › ${place === 0 ? link : tParts('#, # of #', link, place, count)}`;
 }
 
 const knownCounts = memo<number | undefined>();

@@ -2,24 +2,28 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
+import { Lazy } from '../../engine/lazy.ts';
 import { isMoveByMove } from '../../engine/scenario.ts';
 import { disabledRules } from '../../explain/disabled-rules.ts';
 import { departureFromPaper } from '../../moves/paper.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
 import { addServer } from '../../scenario/add-server.ts';
+import { OPENING } from '../../scenario/catalog.ts';
+import { topicOf } from '../../scenario/topics.ts';
 import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { canChangeMembers, canSwitch, isSolving, playsAnswer, type State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { t } from '../../translations/t.ts';
+import { t, translatable } from '../../translations/t.ts';
 import type { StageLabel } from '../../translations/zh/stage.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
 import { shareButton } from '../share-button.ts';
 import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
+import { topicLink } from '../topic-link.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 
 type Content = TemplateResult | typeof nothing;
@@ -47,8 +51,17 @@ export function columnTools(
   return html`<div class="stage-setup" role="region" aria-label=${t('Tools')}>
     <div class="page-tools">${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, nothing)}</div>
     <div class="run-row">${title}${moveSwitch(props)}</div>
-    ${isSolving(props.state) ? nothing : html`<div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}</div>`}
+    ${isSolving(props.state) ? nothing : html`<div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}${runTopic(props)}</div>`}
   </div>`;
+}
+
+const TITLES = new Lazy(() => import('../../scenario/catalog-titles.ts'));
+
+/** A link to the topic of a built-in scenario. The opening comes before all topics. */
+export function runTopic({ state }: PageProps): unknown {
+  if (state.home === '' || state.preset === null || state.preset === OPENING) return nothing;
+  const topic = topicOf(TITLES.request()?.SCENARIO_GROUPS ?? [], state.preset);
+  return topic ? topicLink(state, topic, translatable('Topic')) : nothing;
 }
 
 /** An answer about logs and a puzzle have their own cluster and rules. */

@@ -1,7 +1,7 @@
 // No text is covered, crossed or cut off: on the stage, in the lessons and in embeds.
 
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { itemsOf, lessonGroups } from '../../../scripts/lib/catalog.mjs';
 import { REFUSED_VOTE } from '../refused-vote.ts';
 import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';
@@ -19,7 +19,7 @@ const WINDOWS = [
 /** The default heights of an embed, in the column of an article and on a phone. */
 const columns = (height: number) => [680, 320].map((width) => ({ width, height }));
 
-const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
+const LESSONS = itemsOf(lessonGroups()).map(({ name }) => name);
 
 /** Presses of the five controls. After each, the story goes on to its end. */
 const SEQUENCES = [

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
+import { itemsOf, lessonGroups } from '../../../scripts/lib/catalog.mjs';
 import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
 import {
   accessibilityProblems,
@@ -19,7 +20,7 @@ import {
 } from './page.ts';
 import { smallTexts } from './small-text.ts';
 
-const LESSONS = readFileSync('lessons/order', 'utf8').match(/^\S+/gm) ?? [];
+const LESSONS = itemsOf(lessonGroups()).map(({ name }) => name);
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 /** What the lesson says, and what a screen reader hears. */

@@ -1,6 +1,7 @@
 // Preset scenarios, the reader's own ones, and a failing engine.
 
 import { readFileSync } from 'node:fs';
+import { itemsOf, scenarioGroups } from '../../../scripts/lib/catalog.mjs';
 import {
   chooseControls,
   chooseMore,
@@ -51,14 +52,13 @@ test('preset scenarios have the recorded fingerprint @slow', async ({ page }) =>
   test.slow();
   const known = readFileSync('crates/raft-session/tests/fingerprints.txt', 'utf8').trim().split('\n');
   await open(page);
-  const order = readFileSync('scenarios/order', 'utf8').replace(/^# What breaks.*/ms, '');
-  const listed = known.filter((line) => order.includes(`\n${line.split(' ')[0]} `));
+  const listed = itemsOf(scenarioGroups()).filter(({ isListed }) => isListed);
   // A short polling interval, because each result appears within a few milliseconds.
   const soon = { intervals: [5] };
   // The unit tests compare all scenarios with the same module.
-  for (const line of sample(listed, 18)) {
-    const [name = '', fingerprint = '', events = ''] = line.split(' ');
-    await chooseScenario(page, new RegExp(`^${name} +(.*)`, 'm').exec(order)?.[1] ?? '');
+  for (const { name, title } of sample(listed, 18)) {
+    const [, fingerprint, events] = known.find((line) => line.startsWith(`${name} `))?.split(' ') ?? [];
+    await chooseScenario(page, title);
     await page.keyboard.press('End');
     const checks = await openDrawer(page, 'Checks');
     const told = `${events} events with the fingerprint ${fingerprint}`;

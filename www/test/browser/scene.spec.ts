@@ -79,7 +79,7 @@ test('the attributes lesson, edit, tab, dock and select can change', async ({ pa
   await page.goto('./?embed&lesson=01-consensus');
   await expect(page.locator('.title')).toContainText('Lesson 1');
   await element(page).evaluate((player) => player.setAttribute('lesson', '02-elections'));
-  await expect(page.locator('.title')).toContainText('Lesson 2');
+  await expect(page.locator('.title')).toContainText('Terms and leader election');
   await element(page).evaluate((player) => player.removeAttribute('lesson'));
   await expect(page.locator('.title')).toContainText('Electing a leader');
   for (const count of [1, 0]) {

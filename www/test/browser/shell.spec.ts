@@ -76,7 +76,7 @@ test('Back and Forward lead through the stage, lessons and other pages, and keep
   await expect(current(page)).toHaveText('Docs');
 
   await page.goBack();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Terms and leader election');
   await page.goBack();
   await expect(lessons).toBeVisible();
   await page.goBack();
@@ -85,7 +85,7 @@ test('Back and Forward lead through the stage, lessons and other pages, and keep
   await expect(crashed).toBeVisible();
   await expect(current(page)).toHaveText('Play');
   for (let n = 0; n < 2; n += 1) await page.goForward();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Terms and leader election');
   await expect(current(page)).toHaveText('Lessons');
 
   await goToPage(page, 'Play');
@@ -107,7 +107,7 @@ test('Play returns to the run after each of the other pages', async ({ page }) =
     }
     if (pages.includes('Lessons')) {
       await page.getByRole('link', { name: /^Terms and leader election/ }).click();
-      await expect(page.getByRole('heading', { level: 1 })).toContainText('Lesson 2');
+      await expect(page.getByRole('heading', { level: 1 })).toContainText('Terms and leader election');
     }
     await goToPage(page, 'Play');
     await expect(server(page, /^S3, .*crashed/), pages.join()).toBeVisible();

@@ -438,7 +438,7 @@ function followerWaits({ event, witness, n: [id = 0, index = 0] }: Scene): boole
 
 /** The parts of a rule that say whose event it is about. The sentence must have one of them. */
 // biome-ignore format: a table
-const SUBJECTS: readonly RegExp[] = [
+const STORY_GROUPS: readonly RegExp[] = [
   /(?:, |: )(S\d+) (?:got|is the only voter)(?! \d+(?:,| and|\.))/, /: (S\d+) moves to/, /so (S\d+) starts an election only/,
   /and (S\d+) had not done so/, /and only (C\d) can send/, /so (S\d+) has no vote left for (S\d+)/, /higher term: (S\d+) led/,
   /so (S\d+) deletes its own/, /: (S\d+) checks for entry \d+, which (S\d+)/, /and (S\d+) needs some of those/,
@@ -447,7 +447,7 @@ const SUBJECTS: readonly RegExp[] = [
 
 /** Whether a rule is about another server, term or write than its sentence. A sentence can count servers instead of naming them. */
 function isAboutSomethingElse(text: string, explains: string): boolean {
-  const subjects = SUBJECTS.flatMap((pattern) => pattern.exec(text)?.slice(1) ?? []);
+  const subjects = STORY_GROUPS.flatMap((pattern) => pattern.exec(text)?.slice(1) ?? []);
   const named: readonly string[] = explains.match(/\b[SC]\d+\b/g) ?? [];
   const isCounted =
     /\d+ (servers|others)|S\d+ to S\d+|’s write|forwarded/.test(explains) || named.length === 0;

@@ -2,11 +2,11 @@
 
 // The links from the stage to the answers.
 
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { ANSWER_SLUGS } from '../../explain/answer-slugs.ts';
 import { RULES } from '../../generated/rules.ts';
 import { fetchLesson, LESSONS } from '../../lessons/lesson.ts';
+import { isAnswer } from '../../scenario/answer-list.ts';
 import { answerStory } from '../../scenario/answer-stories.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { REFUSED_VOTE } from '../refused-vote.ts';
@@ -21,9 +21,8 @@ async function slugsIn(page: DrawnPage, part: string, home = 'start/') {
 }
 
 test('every slug that the stage links to has an answer', () => {
-  const known = readFileSync('questions/order', 'utf8').split('\n');
   const used = [...ANSWER_SLUGS, ...RULES.map(([name]) => name)];
-  expect(used.filter((slug) => !known.includes(slug))).toEqual([]);
+  expect(used.filter((slug) => !isAnswer(slug))).toEqual([]);
 });
 
 test('each lesson links to answers by their questions', async () => {

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { allowedText } from '../../puzzles/allowed.ts';
-import { BUILT_IN_PUZZLES, PUZZLE_SETS, readBuiltIn } from '../../puzzles/catalog.ts';
+import { BUILT_IN_PUZZLES, PUZZLE_GROUPS, readBuiltIn } from '../../puzzles/catalog.ts';
 import { ruleChoices } from '../../puzzles/claims.ts';
 import { positionLines } from '../../puzzles/played-steps.ts';
 import { solutionOf, twinOf } from '../../puzzles/solution.ts';
@@ -14,7 +14,7 @@ import { startEngine } from '../engine.ts';
 beforeAll(startEngine);
 
 test('each file is in the list, or is a twin', () => {
-  const files = readdirSync('puzzles').filter((file) => file !== 'order' && file !== 'README.md');
+  const files = readdirSync('puzzles').filter((file) => file !== 'README.md');
   expect(BUILT_IN_PUZZLES.map(({ name }) => `${name}.md`).sort()).toEqual(files.sort());
 });
 
@@ -35,7 +35,7 @@ test.each(BUILT_IN_PUZZLES)('$name is complete', (entry) => {
 const IMPOSSIBLE = BUILT_IN_PUZZLES.filter(({ twin }) => twin !== null);
 
 test('about a quarter of the listed puzzles are impossible', () => {
-  const share = IMPOSSIBLE.length / PUZZLE_SETS.flatMap(({ puzzles }) => puzzles).length;
+  const share = IMPOSSIBLE.length / PUZZLE_GROUPS.flatMap(({ items }) => items).length;
   expect(share).toBeCloseTo(0.25, 1);
 });
 

@@ -17,7 +17,7 @@ import { figureSnippet, publishedText } from '../../pages/editor/publish.ts';
 import { readingOf } from '../../pages/editor/reading.ts';
 import { resultsOf, withIdleRules } from '../../pages/editor/results.ts';
 import { annotationsAt, annotationsOf } from '../../scenario/annotations.ts';
-import { SUBJECTS } from '../../scenario/answer-stories.ts';
+import { STORY_GROUPS } from '../../scenario/answer-stories.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withReadersSteps } from '../../state/figure/variation.ts';
 import { warningsOf } from '../../state/figure/warnings.ts';
@@ -166,7 +166,7 @@ function markedCaptions(text: string, storyboard: boolean): Promise<string[]> {
 }
 
 test('after a change of one step of an answer, exactly the false captions are marked', async () => {
-  const answers = SUBJECTS.flatMap(({ stories }) => stories).filter(({ text }) =>
+  const answers = STORY_GROUPS.flatMap(({ stories }) => stories).filter(({ text }) =>
     outlineOf(text).statements.some(({ kind }) => kind === 'step'),
   );
   let count = 0;

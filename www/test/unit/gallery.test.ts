@@ -1,33 +1,27 @@
 // The gallery's list and its search.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FEATURED } from '../../panels/gallery/featured.ts';
 import { find } from '../../panels/gallery/find.ts';
 import { BROKEN_GROUPS, GROUPS } from '../../scenario/catalog-descriptions.ts';
+import { KEYWORDS } from '../../search/keywords.ts';
 import { brokenRules, lessons, scenarios } from '../../search/playground-entries.ts';
-import { TOPICS } from '../../search/topics.ts';
 import { QUERIES } from '../queries.ts';
 
 const ENTRIES = [...lessons, ...scenarios, ...brokenRules];
 
 const names = (query: string) => find(query).results.map(({ entry }) => entry.name);
 
-test('the catalogue has every scenario but the replaced ones, each with a description', () => {
-  const scenarios = [...GROUPS, ...BROKEN_GROUPS].flatMap((group) => group.scenarios);
-  expect([
-    ...scenarios.map(({ name }) => name),
-    'figure-8-overwritten',
-    'figure-8-committed',
-    'figure-8',
-    'figure-8-e',
-  ]).toEqual(readFileSync('crates/raft-session/tests/fingerprints.txt', 'utf8').match(/^\S+/gm));
+test('the gallery has one Figure 8, and each scenario has a description', () => {
+  const listed = GROUPS.flatMap(({ items }) => items);
+  expect(listed.filter(({ title }) => title.startsWith('Figure 8'))).toHaveLength(1);
+  const scenarios = [...listed, ...BROKEN_GROUPS.flatMap(({ items }) => items)];
   expect(scenarios.filter(({ about }) => about.length < 20)).toEqual([]);
 });
 
-test('pictures and topics name only lessons and scenarios that exist', () => {
+test('pictures and keywords name only lessons and scenarios that exist', () => {
   const known = new Set(ENTRIES.map(({ name }) => name));
-  const named = [...FEATURED.map(({ name }) => name), ...Object.keys(TOPICS)];
+  const named = [...FEATURED.map(({ name }) => name), ...Object.keys(KEYWORDS)];
   expect(named.filter((name) => !known.has(name))).toEqual([]);
 });
 

@@ -7,13 +7,13 @@ import { layerDrawings } from '../../diagrams/appearance/layers.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { parseCondition } from '../../lessons/conditions.ts';
-import { CHAPTERS, lessonsOf, nextLesson, SHORT_PATH } from '../../lessons/course.ts';
+import { nextLesson, SHORT_PATH } from '../../lessons/course.ts';
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
 import { StepEvents } from '../../pages/lessons/step-events.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
-import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { RULE_GROUPS } from '../../scenario/rules.ts';
 import { layersAfter } from '../../state/figure/painters.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aLog } from '../frames.ts';
@@ -37,16 +37,15 @@ test('the list agrees with the text of every lesson', async () => {
   }
 });
 
-test('the chapters list each lesson once, and the short path takes about 25 minutes', () => {
-  expect(CHAPTERS.flatMap(lessonsOf)).toEqual(LESSONS);
+test('the short path takes about 25 minutes', () => {
   expect(Math.abs(SHORT_PATH.reduce((sum, { minutes }) => sum + minutes, 0) - 25)).toBeLessThan(4);
   expect(nextLesson({ name: '02-elections', isOnShortPath: false })?.name).toBe('03-split-votes');
-  expect(nextLesson({ name: '02-elections', isOnShortPath: true })?.name).toBe('04-commitment');
-  expect(nextLesson({ name: '07-partitions', isOnShortPath: true })).toBeUndefined();
+  expect(nextLesson({ name: '02-elections', isOnShortPath: true })?.name).toBe('07-partitions');
+  expect(nextLesson({ name: '09-quorums', isOnShortPath: true })).toBeUndefined();
 });
 
 test('who may be elected is on the short path, and comes before Figure 8', () => {
-  expect(nextLesson({ name: '04-commitment', isOnShortPath: true })?.name).toBe('09-quorums');
+  expect(nextLesson({ name: '07-partitions', isOnShortPath: true })?.name).toBe('09-quorums');
   const names = LESSONS.map(({ name }) => name);
   expect(names.indexOf('09-quorums')).toBeLessThan(names.indexOf('06-figure-8'));
 });
@@ -97,7 +96,7 @@ test('each paragraph of a step about elections has a picture of its own', async 
 });
 
 test('lessons name rules by the labels that the page shows', async () => {
-  const labels = RULE_CHAPTERS.flatMap(({ rules }) => rules.map(({ label }) => label));
+  const labels = RULE_GROUPS.flatMap(({ items }) => items.map(({ label }) => label));
   for (const { name } of LESSONS) {
     const { lesson } = await fetchLesson(name);
     const quoted = lesson.steps

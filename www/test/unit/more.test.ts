@@ -9,7 +9,7 @@ import { find, ITEMS } from '../../panels/more/find.ts';
 import { result } from '../../panels/more/result.ts';
 import { ControlSearch } from '../../panels/more/search.ts';
 import { COMMANDS, HEADERS, SETTINGS } from '../../scenario/language.ts';
-import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { RULE_GROUPS } from '../../scenario/rules.ts';
 import { isAvailable } from '../../scenario/vocabulary.ts';
 import { LABELS } from '../../state/chinese.ts';
 import { withLabels } from '../../translations/t.ts';
@@ -29,7 +29,7 @@ test('every command, setting, rule and line of the header is found by its name a
     ...COMMANDS.filter(({ label }) => label !== ''),
     ...SETTINGS,
     ...HEADERS.filter(({ name }) => name !== 'begin').map((word) => ({ ...word, label: word.name })),
-    ...RULE_CHAPTERS.flatMap(({ rules }) => rules),
+    ...RULE_GROUPS.flatMap(({ items }) => items),
     ...partitions([], '').map(({ name }) => ({ name, label: name })),
     ...['put', 'get', 'del', 'presets'].map((name) => ({ name, label: name })),
   ];

@@ -2,13 +2,14 @@
 // oracle. The oracle must catch planted mistakes.
 
 import { readFileSync } from 'node:fs';
+import SLUGS from 'virtual:topics/answer-slugs';
 import { beforeAll, expect, test } from 'vitest';
 import { isResult, withAside } from '../../explain/caption.ts';
 import { ruleSentence } from '../../explain/rule-behind.ts';
 import type { RuleFact } from '../../explain/rule-fact.ts';
 import { rulesOfMove } from '../../moves/list/move-rules.ts';
 import { movesOf } from '../../moves/run-moves.ts';
-import { parseAnswerFile, parseOrder, storyTextOf } from '../../scenario/answer-file.mjs';
+import { parseAnswerFile, storyTextOf } from '../../scenario/answer-file.mjs';
 import { allInChinese } from '../../state/figure/wording.ts';
 import { ruleAbout, ruleAt } from '../../trace-queries/rule-at.ts';
 import { startEngine } from '../engine.ts';
@@ -84,8 +85,6 @@ function check(text: string): void {
 }
 
 test.each(sample([...scenarioTexts(), ...brokenScenarioTexts()], 12))('$name', ({ text }) => check(text));
-
-const SLUGS = parseOrder(readFileSync('questions/order', 'utf8')).flatMap(({ slugs }) => slugs);
 
 test.each(sample(SLUGS, 12))('the story of %s', (slug) => {
   const answer = parseAnswerFile(readFileSync(`questions/${slug}.md`, 'utf8'), slug);

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { RULES } from '../../generated/rules.ts';
 import { initSync, Session } from '../../pkg/raft_wasm.js';
 import { scenarioText } from '../../scenario/catalog.ts';
-import { RULE_CHAPTERS } from '../../scenario/rules.ts';
+import { RULE_GROUPS } from '../../scenario/rules.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
 
-const rules = RULE_CHAPTERS.flatMap((chapter) => chapter.rules);
+const rules = RULE_GROUPS.flatMap((topic) => topic.items);
 
 test('every rule of the engine has a label, an explanation, and a scenario that shows what breaks without it', async () => {
   expect(rules.map(({ name }) => name).sort()).toEqual(RULES.map(([name]) => name as string).sort());

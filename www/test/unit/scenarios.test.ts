@@ -9,19 +9,15 @@ import {
   OPENING,
   scenarioText,
 } from '../../scenario/catalog.ts';
-import { SCENARIO_GROUPS, SCENARIOS } from '../../scenario/catalog-titles.ts';
+import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../scenarios.ts';
 
-test('every scenario is listed once, under a question and with its own title, and begins with a comment', () => {
+test('every scenario is listed once, with its own title, and begins with a comment', () => {
   const files = readdirSync('scenarios', { recursive: true })
     .map(String)
     .filter((name) => name.endsWith('.raft') && !/^(systems|experiments|own)\b/.test(name));
   expect(SCENARIOS.map(({ name }) => `${name}.raft`).sort()).toEqual(files.sort());
   expect(new Set(SCENARIOS.map(({ title }) => title)).size).toBe(SCENARIOS.length);
-  for (const { question, scenarios } of SCENARIO_GROUPS) {
-    expect(question).toContain('?');
-    expect(scenarios.length, question).toBeGreaterThan(1);
-  }
   for (const { title, text } of [...scenarioTexts(), ...brokenScenarioTexts()]) {
     expect(text).toContain(`\ntitle ${title}\n`);
     expect(text).toMatch(/^# \S/);
@@ -29,7 +25,11 @@ test('every scenario is listed once, under a question and with its own title, an
 });
 
 test('the default scenario is available at once, the others after they are loaded', async () => {
-  expect(SCENARIOS.slice(0, 2).map(({ name }) => name)).toEqual([OPENING, DEFAULT_SCENARIO]);
+  expect(
+    scenarioTexts()
+      .slice(0, 2)
+      .map(({ name }) => name),
+  ).toEqual([OPENING, DEFAULT_SCENARIO]);
   const [opening, first, ...others] = scenarioTexts();
   const second = others.find(({ name }) => name === 'three-commands');
   expect(loadedText(OPENING)).toBe(opening?.text);
@@ -42,7 +42,7 @@ test('the default scenario is available at once, the others after they are loade
 });
 
 test('an unknown name gives no scenario', async () => {
-  for (const name of ['', 'no-such', 'order', '../README', '__proto__']) {
+  for (const name of ['', 'no-such', '../README', '__proto__']) {
     await expect(scenarioText(name)).resolves.toBeNull();
   }
 });

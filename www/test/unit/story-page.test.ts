@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 // A story is the same on an answer's page, behind a link, in a post and in an image.
 
-import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { answerHtml } from '../../../scripts/lib/answer-page.mjs';
+import { readAnswers } from '../../../scripts/lib/answers.mjs';
 import * as drawer from '../../embed/ahead/answer.ts';
 import { firstPicture } from '../../embed/ahead/first-picture.ts';
 import { parseScenario } from '../../engine/engine.ts';
@@ -12,7 +12,6 @@ import { withAddress } from '../../export/svg-text.ts';
 import { pastedEntry } from '../../pages/editor/arrival.ts';
 import { figureSnippet } from '../../pages/editor/publish.ts';
 import { codeBlock, livePictureLine } from '../../panels/share/snippets.ts';
-import { parseAnswerFile, parseOrder } from '../../scenario/answer-file.mjs';
 import { fieldWarnings } from '../../state/figure/field-warnings.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
@@ -20,9 +19,7 @@ import { sample } from '../sample.ts';
 
 beforeAll(loadPage);
 
-const ANSWERS = parseOrder(readFileSync('questions/order', 'utf8')).flatMap(({ heading: subject, slugs }) =>
-  slugs.map((slug) => ({ ...parseAnswerFile(readFileSync(`questions/${slug}.md`, 'utf8'), slug), subject })),
-);
+const ANSWERS = readAnswers();
 const HEAD = 'raft 1\nservers A B C\nleader A\nstart\n';
 const FORKED = `${HEAD}crash C\nsay "One."\ncase "Up"\nrestart C\nsay "Two."\nput x=1\nsay "Three."\ncase "Down"\ncrash B\nsay "Four."\ncrash A\nsay "Five."`;
 

@@ -19,7 +19,6 @@ import { SCENARIO_GROUPS, SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { COMMANDS } from '../../scenario/language.ts';
 import { publicTitle } from '../../scenario/public-title.ts';
-import { RULE_CHAPTERS } from '../../scenario/rules.ts';
 import { systemNotes } from '../../scenario/system-notes.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
@@ -83,9 +82,9 @@ const BAR_TEXTS = Array.from(
   ([, text, attribute]) => text ?? attribute ?? '',
 ).map((text) => (text === 'Play' ? 'Play|page' : text));
 
-const PUZZLE_TEXTS = BUILT_IN_PUZZLES.flatMap(({ set, title, text }) => {
+const PUZZLE_TEXTS = BUILT_IN_PUZZLES.flatMap(({ title, text }) => {
   const { fields } = readFigureText(text);
-  return [set, title, ...['task', 'clue', 'point'].map((name) => fields.get(name) ?? '')];
+  return [title, ...['task', 'clue', 'point'].map((name) => fields.get(name) ?? '')];
 });
 
 const RULE_TEXTS = RULES.map(([, , , sentence]) => sentence);
@@ -97,9 +96,8 @@ const TABLED = [
     .map(({ description }) => description.replace(/ With “all”.*/, '')),
   ...COMMANDS.map(({ label }) => label).filter(Boolean),
   publicTitle(parseScenario(FRESH_RUN).title),
-  ...RULE_CHAPTERS.map(({ title }) => title),
   ...Object.values(MESSAGES).map(({ does }) => does),
-  ...SCENARIO_GROUPS.map(({ question }) => question).filter((text) => !text.startsWith('What breaks')),
+  ...SCENARIO_GROUPS.map(({ title }) => title),
   ...SCENARIOS.map(({ title }) => title),
   ...systemPresets().map((system) => systemNotes(system).summary),
   ...systemPresets().flatMap(({ name }) => (/ [a-z]/.test(name) ? name : [])),

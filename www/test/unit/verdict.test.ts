@@ -7,7 +7,7 @@ import { isRead } from '../../explain/operation.ts';
 import { allPainters } from '../../export/headless/figure.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { WORDING } from '../../pictures/load.ts';
-import { SUBJECTS } from '../../scenario/answer-stories.ts';
+import { STORY_GROUPS } from '../../scenario/answer-stories.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { withDefaults } from '../../scene/scene.ts';
 import { planFigure } from '../../state/figure/plan.ts';
@@ -188,7 +188,7 @@ test('at the panels of the answers, nine in ten keep their verdict, and have bot
   const [kept, buttons]: [boolean[], boolean[]] = [[], []];
   const reasons: Record<string, number> = {};
   const seen = new Set<string>();
-  for (const { text } of SUBJECTS.flatMap(({ stories }) => stories))
+  for (const { text } of STORY_GROUPS.flatMap(({ stories }) => stories))
     for (const [caseIndex, { scenario, stops }] of runsOf(text, withDefaults(figureSceneOf(text))).entries())
       for (const { atUs } of hasSteps(scenario) ? stops : []) {
         const cut = cutStory(text, { caseIndex, atUs });

@@ -10,7 +10,7 @@ import { allPainters } from '../../export/headless/figure.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { lineOf, type Move } from '../../moves/typed/kinds.ts';
 import { WORDING } from '../../pictures/load.ts';
-import { answerStory, SUBJECTS } from '../../scenario/answer-stories.ts';
+import { answerStory, STORY_GROUPS } from '../../scenario/answer-stories.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { INITIAL_SCENE, withDefaults } from '../../scene/scene.ts';
 import { fieldWarnings } from '../../state/figure/field-warnings.ts';
@@ -42,7 +42,7 @@ const EXAMPLES = ['examples/steps', 'examples/figures'].flatMap((folder) =>
     .filter((name) => name.endsWith('.raft'))
     .map((slug) => ({ slug, text: readFileSync(`${folder}/${slug}`, 'utf8') })),
 );
-const ANSWERS = SUBJECTS.flatMap(({ stories }) => stories);
+const ANSWERS = STORY_GROUPS.flatMap(({ stories }) => stories);
 const STORIES = [...ANSWERS, ...EXAMPLES];
 
 /** The panels of a text as its story page has them. */

@@ -1,11 +1,7 @@
-// The sets, titles, tasks, hints and points of the puzzles in `puzzles/` (model-translated).
+// The titles, tasks, hints and points of the puzzles in `puzzles/` (model-translated).
 
 export const BUILT_IN_PUZZLE_LABELS = {
-  'First moves': '入门',
-  'Votes and logs': '投票与日志',
-  Commitment: '提交',
-  'Clients and members': '客户端与成员',
-  'The long way': '多步难题',
+  'Without the rule: #': '去掉这条规则：#',
 
   'A new leader': '新的 Leader',
   'S1 and S2 are down. Give the cluster a new leader.': 'S1 和 S2 已宕机。为集群选出一个新的 Leader。',

@@ -1,12 +1,6 @@
 // The rules that can be turned off (model-translated).
 
 export const RULE_NAMES_LABELS = {
-  Elections: '选举',
-  'Stable storage': '持久化',
-  Replication: '日志复制',
-  Snapshots: '快照',
-  Membership: '成员变更',
-  'Leadership transfer': '领导权移交',
   'Vote only for an up-to-date log': '只投给日志足够新的节点',
   'A later term beats a longer log': '先比任期，再比长度',
   'One vote per term': '每个任期只投一票',

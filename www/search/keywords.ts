@@ -2,7 +2,7 @@
 // Titles say what happens in a run. Learners ask for the concept, often by its name in the paper or in etcd.
 
 /** By the name of a lesson or of a scenario. */
-export const TOPICS: Readonly<Record<string, string>> = {
+export const KEYWORDS: Readonly<Record<string, string>> = {
   '01-consensus':
     'introduction, replicated state machine, distributed system, log entry, agreement, Paxos, §2, single server',
   '02-elections':
@@ -35,7 +35,6 @@ export const TOPICS: Readonly<Record<string, string>> = {
   '18-two-phase-commit': 'two-phase commit, difference, distributed transaction, atomic commit, coordinator',
 
   'two-may-crash': 'introduction',
-  'five-servers': 'introduction',
   'first-value': 'normal operation, happy path, startup, bootstrap, first leader',
   'split-vote': 'two candidates, same time, simultaneous candidates, nobody wins',
   'late-vote': 'delayed vote',
@@ -57,7 +56,8 @@ export const TOPICS: Readonly<Record<string, string>> = {
   'restart-remembers': 'votedFor, server restarts, remember the vote',
   'power-failure':
     'power failure, all servers crash, whole cluster restarts, data centre outage, restart all servers',
-  'power-failure-unsynced': 'data loss, lose data, without fsync, disable fsync, unsafe-no-fsync',
+  'power-failure-unsynced':
+    'data loss, lose data, without fsync, disable fsync, unsafe-no-fsync, lazy fsync, periodic fsync',
   'minority-partition': 'split brain, network partition, minority, leader is cut off, partition heals',
   'even-cluster':
     'odd number, even number, four servers, two servers, three servers, five servers, many servers, cluster size, half',
@@ -68,13 +68,11 @@ export const TOPICS: Readonly<Record<string, string>> = {
   'thin-link': 'bandwidth, slow follower, replication lag, flow control',
   'slow-disk': 'disk latency, slow fsync, fsync duration',
   'fsync-stall': 'parallel disk write, asynchronous storage',
-  'slow-disk-leader': 'etcd leader changes, missed heartbeats',
-  'rarely-slow-disk': 'tail latency, p99, spike',
+  'slow-disk-leader': 'etcd leader changes, missed heartbeats, tail latency, p99, spike',
   'full-disk': 'disk space, quota',
   'torn-write': 'disk corruption, checksum, CRC, partial write, broken disk, disk fails, hardware fault',
   'lying-disk': 'Byzantine, malicious, write cache',
   'restored-backup': 'restore from a backup, amnesia, wiped disk, lost disk',
-  'late-sync': 'lazy fsync, periodic fsync',
   'drifting-clock': 'clock drift',
   once: 'exactly once, idempotent, duplicate request, retry a request, serial number, sequence number, request ID, duplicate command',
   'unknown-but-done': 'request timed out, write timed out, unknown outcome, indeterminate, ambiguous',
