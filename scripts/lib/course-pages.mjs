@@ -43,7 +43,8 @@ export async function writeCoursePages(site, answers, drawer, options) {
     const still = isDrawn(path) ? await drawn(drawer.drawTopic(topic), `topics/${slug}.md`) : undefined;
     if (still) stills.set(slug, still);
     const body = topicHtml(topic, topics, shelves, still);
-    await write(site, { title, description: plainText(lead), path, body, still }, drawer, options);
+    const page = { title: `Topic: ${title}`, description: plainText(lead), path, body, still };
+    await write(site, page, drawer, options);
   }
   for (const { name, title } of listedPuzzles()) {
     const path = `puzzles/${name}.html`;

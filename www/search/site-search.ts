@@ -34,7 +34,6 @@ const LEAST_COVERAGE = 0.45;
 
 export class SiteSearch {
   readonly #spelling = new Spelling();
-  readonly #topicTitles = new Set<string>();
   readonly #collections: Record<EntryKind, Collection> = {
     answers: new Collection(),
     topics: new Collection({ leastShare: 0.5 }),
@@ -48,7 +47,6 @@ export class SiteSearch {
   add(kind: EntryKind, entry: SearchEntry): void {
     this.#collections[kind].add(entry);
     this.#spelling.add(entry);
-    if (kind === 'topics') this.#topicTitles.add(entry.title.toLowerCase());
   }
 
   find(text: string, { isInManual = false } = {}): SearchResults {
@@ -57,7 +55,14 @@ export class SiteSearch {
     const found = KINDS.map((kind) => ({ kind, matches: this.#collections[kind].find(query) }));
     const bestOf = (wanted: EntryKind) => found.find(({ kind }) => kind === wanted)?.matches[0];
     let askedFor: EntryKind | null = query.isGeneral ? 'article' : null;
-    if (this.#topicTitles.has(text.trim().toLowerCase())) askedFor = 'topics';
+    const topics = found.find(({ kind }) => kind === 'topics');
+    const named = topics?.matches.find(
+      ({ entry }) => entry.title.toLowerCase() === text.trim().toLowerCase(),
+    );
+    if (topics && named) {
+      askedFor = 'topics';
+      topics.matches = [named];
+    }
     if (/\bpuzzles?\b/i.test(text)) askedFor = 'puzzles';
     if (isLookUp(text, bestOf('manual'), isInManual)) askedFor = 'manual';
     const most = Math.max(...found.map(({ matches }) => wordsMatched(matches.slice(0, 1))));
