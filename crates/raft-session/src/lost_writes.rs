@@ -18,6 +18,11 @@ impl LostWrites {
         self.positions.observe(event);
     }
 
+    /// What the snapshots so far have replaced.
+    pub(crate) fn positions(&self) -> &LogPositions {
+        &self.positions
+    }
+
     /// The acknowledged writes that the leader lacks. If no majority follows one, the most up-to-date log counts.
     /// `servers` are the states after the last event.
     #[must_use]

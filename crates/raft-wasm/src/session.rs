@@ -204,6 +204,12 @@ impl Session {
         to_object(&self.0.disk_logs())
     }
 
+    /// All entries that a server has at the playhead, including those that its snapshot has replaced.
+    #[wasm_bindgen(js_name = wholeLog, unchecked_return_type = "LogCell[]")]
+    pub fn whole_log(&self, server: u32) -> JsValue {
+        to_object(&self.0.whole_log(NodeId(server)))
+    }
+
     /// What becomes of the entry that a server has at the playhead. `null` if it has no such entry.
     #[wasm_bindgen(js_name = entryFate, unchecked_return_type = "EntryFate | null")]
     pub fn entry_fate(&self, server: u32, index: u32) -> JsValue {

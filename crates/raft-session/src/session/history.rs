@@ -8,7 +8,7 @@ use raft_scenario::{Command, Scenario, Timed};
 use raft_sim::{SettingChange, World};
 use raft_trace::linearizability::Verdict;
 use raft_trace::{Fingerprint, Monitor, OpId, Seq, Trace, TraceEvent, Violation, WorldTime};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, RefCell, RefMut};
 
 /// The largest number of events in a history. An hour of five servers with ten writes per second has 3.4 million events and takes less
 /// than 50 MB, so the largest such history takes less than 100 MB.
@@ -36,7 +36,7 @@ pub(crate) struct History {
     pub(super) skipped_end: Option<(Seq, WorldTime)>,
     /// The fingerprint that was computed last, and its position.
     last_fingerprint: Cell<(Seq, Fingerprint)>,
-    /// How far lost writes have been looked for. Most histories never need that.
+    /// How far the logs have been followed, to find lost writes or the entries of a snapshot. Most histories never need that.
     last_search: RefCell<Option<Box<(ClusterAt, LostWrites)>>>,
 }
 
@@ -190,21 +190,28 @@ impl History {
         fingerprint
     }
 
-    /// The acknowledged writes that are lost before a position. Like the fingerprint, it continues from the last call.
+    /// The acknowledged writes that are lost before a position.
     pub(crate) fn lost_writes(&self, position: Seq) -> Vec<OpId> {
         // Following every log takes time, and most runs cannot lose a write.
         if self.violations().is_empty() && !self.timeline().may_lose_writes {
             return Vec::new();
         }
+        let (state, writes) = &*self.followed_logs(position);
+        writes.among(&state.cluster.servers)
+    }
+
+    /// Follows every log up to a position. Like the fingerprint, it continues from the last call.
+    pub(crate) fn followed_logs(&self, position: Seq) -> RefMut<'_, (ClusterAt, LostWrites)> {
         let mut last = self.last_search.borrow_mut();
         last.take_if(|last| last.0.seq > position);
-        let (state, writes) = &mut **last.get_or_insert_default();
+        let mut followed = RefMut::map(last, |last| &mut **last.get_or_insert_default());
+        let (state, writes) = &mut *followed;
         let missing = position.0 - state.seq.0;
         for event in self.trace.iter_from(state.seq).take(missing as usize) {
             state.apply(&event);
             writes.observe(&event);
         }
-        writes.among(&state.cluster.servers)
+        followed
     }
 
     /// The index of the trace for diagrams.

@@ -3,12 +3,12 @@
 use super::Session;
 use crate::expected::is_true;
 use crate::view::facts::Facts;
-use crate::view::frame::{Frame, LaneMark, Lanes, TimelineLanes, ViolationContext};
-use crate::view::{MessageFacts, View};
+use crate::view::frame::{Frame, LaneMark, Lanes, LogCell, TimelineLanes, ViolationContext};
+use crate::view::{MessageFacts, View, cell};
 use raft_core::{Index, NodeId, Term};
 use raft_outlook::DiskLogs;
 use raft_scenario::Setting;
-use raft_trace::{ClientId, OpId, Seq, WordedOperation, WorldTime};
+use raft_trace::{ClientId, LogPositions, OpId, Seq, WordedOperation, WorldTime};
 
 impl Session {
     pub(super) fn view(&self) -> View<'_> {
@@ -152,6 +152,28 @@ impl Session {
     #[must_use]
     pub fn disk_logs(&self) -> DiskLogs {
         self.view().moment().disk_logs(None)
+    }
+
+    /// All entries that a server has at the playhead, including those that its snapshot has replaced. If the server is down, these are
+    /// the entries with which it would restart.
+    #[must_use]
+    pub fn whole_log(&self, id: NodeId) -> Vec<LogCell> {
+        let Some(server) = self.state.cluster.server(id) else {
+            return Vec::new();
+        };
+        let cells_of = |positions: &LogPositions| {
+            let mut cells = Vec::new();
+            for entry in positions.entries(server) {
+                cells.push(cell(entry, self.history.words()));
+            }
+            cells
+        };
+        // Following the logs takes time, and only a snapshot needs it.
+        if server.snapshot.is_none() {
+            return cells_of(&LogPositions::default());
+        }
+        let (_, logs) = &*self.history.followed_logs(self.seq());
+        cells_of(logs.positions())
     }
 
     /// The operation with this number.

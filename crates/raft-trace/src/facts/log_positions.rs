@@ -2,9 +2,9 @@
 
 use crate::hash::{mix, mix_bytes};
 use crate::{ClusterState, Event, OpId, Request, ServerState, TraceEvent};
-use raft_core::{Index, NodeId, Payload, Snapshot, SortedMap};
+use raft_core::{Entry, Index, NodeId, Payload, Snapshot, SortedMap};
 
-/// Remembers which operations each snapshot covers. The snapshot itself cannot tell: it has only the last operation of each session, and
+/// Remembers which entries each snapshot covers. The snapshot itself cannot tell: it has only the last operation of each session, and
 /// an earlier one may have been lost.
 #[derive(Clone, Debug, Default)]
 pub struct LogPositions {
@@ -18,7 +18,7 @@ pub struct LogPositions {
 #[derive(Clone, Debug)]
 struct Compacted {
     previous_snapshot: Option<u64>,
-    entries: Vec<(OpId, Index)>,
+    entries: Vec<(Index, Entry)>,
 }
 
 impl LogPositions {
@@ -47,14 +47,33 @@ impl LogPositions {
         self.cluster.apply(event);
     }
 
+    /// The entries that this server has in its snapshot and its log, in the order of the log.
+    #[must_use]
+    pub fn entries<'a>(&'a self, server: &'a ServerState) -> Vec<(Index, &'a Entry)> {
+        let mut entries = Vec::new();
+        let mut snapshot = server.snapshot.as_deref().map(identity);
+        // The latest snapshot leads to the earlier ones, so this collects their entries backwards.
+        while let Some(compacted) = snapshot.and_then(|key| self.covered.get(&key)) {
+            for (index, entry) in compacted.entries.iter().rev() {
+                entries.push((*index, entry));
+            }
+            snapshot = compacted.previous_snapshot;
+        }
+        entries.reverse();
+        entries.extend(in_log(server, server.log.last_index()));
+        entries
+    }
+
     /// The operations that this server has in its snapshot and its log, sorted by id. A retried one can have several indexes.
     #[must_use]
     pub fn of(&self, server: &ServerState) -> Vec<(OpId, Index)> {
-        let mut positions = in_log(server, server.log.last_index());
-        let mut snapshot = server.snapshot.as_deref().map(identity);
-        while let Some(compacted) = snapshot.and_then(|key| self.covered.get(&key)) {
-            positions.extend(&compacted.entries);
-            snapshot = compacted.previous_snapshot;
+        let mut positions = Vec::new();
+        for (index, entry) in self.entries(server) {
+            if let Payload::Command(command) = &entry.payload
+                && let Some((_, op, _)) = Request::decode_origin(command)
+            {
+                positions.push((op, index));
+            }
         }
         positions.sort_unstable();
         positions
@@ -65,7 +84,9 @@ impl LogPositions {
         if let Some(server) = self.cluster.server(id) {
             self.covered.or_insert_with(&identity(snapshot), || Compacted {
                 previous_snapshot: server.snapshot.as_deref().map(identity),
-                entries: in_log(server, snapshot.last_index),
+                entries: in_log(server, snapshot.last_index)
+                    .map(|(index, entry)| (index, entry.clone()))
+                    .collect(),
             });
         }
     }
@@ -77,15 +98,7 @@ fn identity(snapshot: &Snapshot) -> u64 {
     mix_bytes(position, &snapshot.data)
 }
 
-fn in_log(server: &ServerState, through: Index) -> Vec<(OpId, Index)> {
+fn in_log(server: &ServerState, through: Index) -> impl Iterator<Item = (Index, &Entry)> {
     let first = server.log.base().0.next();
-    let mut positions = Vec::new();
-    for (index, entry) in (first.0..=through.0).zip(server.log.iter_from(first)) {
-        if let Payload::Command(command) = &entry.payload
-            && let Some((_, op, _)) = Request::decode_origin(command)
-        {
-            positions.push((op, Index(index)));
-        }
-    }
-    positions
+    (first.0..=through.0).map(Index).zip(server.log.iter_from(first))
 }
