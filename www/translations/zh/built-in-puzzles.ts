@@ -10,6 +10,30 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'With only three servers left, all three must agree, so only the most up-to-date of their logs can win.':
     '只剩三个节点时，一票都不能少，所以只有其中日志最新的节点才能当选。',
 
+  'No copy to spare': '一个副本也不多',
+  'Only S1 has x=1, and it sends nothing until you tell it to. Get C1 its answer, with x=1 in exactly three logs.':
+    '只有 S1 有 x=1，而且你不下令，它就不发送任何消息。让 C1 得到回复，并且 x=1 恰好在三个日志中。',
+  'Choose which servers get the log of S1. Its own copy counts too.':
+    '选择哪些节点收到 S1 的日志。它自己的副本也算一份。',
+  'A leader commits its new entry once a majority has it, including itself. It does not wait for the others.':
+    '只要包括自己在内的多数派有了新条目，Leader 就提交它，不必等待其余节点。',
+
+  'A quiet election': '悄悄的选举',
+  'No timer runs out here: you decide who runs for leader. Make S3 the leader, while S1 and S2 stay in term 0.':
+    '这里的计时器不会到期：由你决定谁发起选举。让 S3 成为 Leader，而 S1 和 S2 仍停留在任期 0。',
+  'A server enters a term when it is asked for its vote. Whom does S3 have to ask?':
+    '节点收到投票请求时，就会进入该任期。S3 必须向谁请求投票？',
+  'Three of five votes elect a leader, including its own. The other servers learn of the new term only from a message.':
+    '五票中得到三票（包括自己的一票）即可当选。其他节点只能从消息中得知新的任期。',
+
+  'A late message': '迟到的消息',
+  'S1 crashed before it could answer C1, and its message with x=1 to S2 is delayed. Get S2 to apply x=1.':
+    'S1 还没来得及回复 C1 就宕机了，它发给 S2 的带有 x=1 的消息被延迟了。让 S2 应用 x=1。',
+  'A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?':
+    '节点会拒绝任期比自己低的 Leader 发来的条目。这条消息应该在选举之前还是之后到达？',
+  'A write without an answer can still take effect, even after its leader has crashed. But a late message counts only until its receiver hears of a later term.':
+    '没有得到回复的写入仍可能生效，即使它的 Leader 已经宕机。但接收方一旦得知更高的任期，迟到的消息就不再有效。',
+
   'A write disappears': '消失的写入',
   'x=1 has reached only S1 and S2. Get it out of every log.': 'x=1 只到达了 S1 和 S2。让它从所有日志中消失。',
   'A leader makes the other logs match its own. Which servers would make a leader without x=1?':
