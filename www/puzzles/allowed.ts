@@ -1,6 +1,8 @@
-// The field `allow`: which kinds of moves a puzzle has, for which servers, and how often.
+// The field `allow`: which kinds of moves a puzzle has, for which servers, with which value, and how often.
 
+import { parseValue, valueText } from '../engine/engine.ts';
 import { Refusal } from '../engine/refusal.ts';
+import type { ReadMode } from '../generated/engine.ts';
 import { type ServerNames, serverId } from '../scenario/server-names.ts';
 
 /** Named after their steps, except that `write` is `put` and `read` is `get`. */
@@ -17,9 +19,16 @@ export interface Allowance {
   /** The servers that can make the move, or to which it can happen. `null` for all. */
   readonly servers: readonly string[] | null;
   readonly isOnce: boolean;
+  /** The length of a `wait` or the mode of a `read`, as in a canonical step. `null` for the default. */
+  readonly value: string | null;
 }
 
-const WITHOUT_SERVERS: readonly AllowedKind[] = ['retry', 'heal', 'wait'];
+export const READ_MODES: readonly ReadMode[] = ['stale', 'leader-local', 'read-index', 'lease'];
+
+/** The page simulates a move at once, so a longer wait would freeze it. */
+const LONGEST_WAIT_US = 60_000_000;
+
+const WITHOUT_SERVERS: readonly AllowedKind[] = ['retry', 'heal'];
 
 /** The servers of a puzzle's position. */
 export interface PuzzleCluster {
@@ -34,7 +43,7 @@ export function serverIn({ ids, names }: PuzzleCluster, word: string): string {
   throw new Refusal(`Expected a server such as ${names[0] ?? 'S1'}, found “${word}”.`);
 }
 
-/** Parses `elect, crash A B once`. Throws a refusal. */
+/** Parses `elect, crash A B once, wait 1s`. Throws a refusal. */
 export function parseAllowed(text: string, cluster: PuzzleCluster): Allowance[] {
   const allowed: Allowance[] = [];
   for (const item of text.split(/[,，、\n]/)) {
@@ -44,22 +53,43 @@ export function parseAllowed(text: string, cluster: PuzzleCluster): Allowance[] 
     if (!kind) throw new Refusal(`There is no move “${word}”. Expected one of ${ALLOWED_KINDS.join(', ')}.`);
     if (allowed.some((other) => other.kind === kind))
       throw new Refusal(`“${kind}” is there twice. List all its servers in one place.`);
-    const servers = words.filter((one) => one !== 'once').map((one) => serverIn(cluster, one));
-    if (servers.length > 0 && WITHOUT_SERVERS.includes(kind))
-      throw new Refusal(`“${kind}” takes no servers.`);
-    allowed.push({
-      kind,
-      servers: servers.length > 0 ? cluster.ids.filter((id) => servers.includes(id)) : null,
-      isOnce: words.includes('once'),
-    });
+    allowed.push(parseAllowance(kind, words, cluster));
   }
   if (allowed.length === 0) throw new Refusal('Expected the allowed moves, such as “elect, replicate”.');
   return allowed;
 }
 
-/** The same text for all ways to write the same moves. */
+function parseAllowance(kind: AllowedKind, words: readonly string[], cluster: PuzzleCluster): Allowance {
+  const isOnce = words.includes('once');
+  const rest = words.filter((word) => word !== 'once');
+  if (kind === 'wait' && rest.length > 0) return { kind, servers: null, isOnce, value: parseWait(rest) };
+  if (rest.length > 0 && WITHOUT_SERVERS.includes(kind)) throw new Refusal(`“${kind}” takes no servers.`);
+  const servers: string[] = [];
+  let value: string | null = null;
+  for (const word of rest) {
+    const isServer = cluster.ids.includes(serverId(word, cluster.names));
+    if (isServer || kind !== 'read') servers.push(serverIn(cluster, word));
+    else if (value === null && READ_MODES.some((mode) => mode === word)) value = word;
+    else
+      throw new Refusal(`Expected servers and one of the modes ${READ_MODES.join(', ')}, found “${word}”.`);
+  }
+  const named = cluster.ids.filter((id) => servers.includes(id));
+  return { kind, servers: named.length > 0 ? named : null, isOnce, value };
+}
+
+function parseWait(words: readonly string[]): string {
+  const text = words.join(' ');
+  const us = parseValue('time', text);
+  if (typeof us !== 'number' || us <= 0 || us > LONGEST_WAIT_US)
+    throw new Refusal(`Expected a wait of up to 60s, such as “wait 1s”, found “${text}”.`);
+  return valueText('time', us);
+}
+
+/** The same text for all ways to write the same moves. The puzzle's ID depends on this text. */
 export const allowedText = (allowed: readonly Allowance[]): string =>
   allowed
-    .map(({ kind, servers, isOnce }) => [kind, ...(servers ?? []), ...(isOnce ? ['once'] : [])].join(' '))
+    .map(({ kind, servers, isOnce, value }) =>
+      [kind, value, ...(servers ?? []), isOnce && 'once'].filter(Boolean).join(' '),
+    )
     .sort()
     .join(', ');

@@ -1,5 +1,6 @@
 // *It cannot be done*: the rules among which the reader chooses, and whether their choice is right.
 
+import groups from 'virtual:topics/rules';
 import { parseScenario } from '../engine/engine.ts';
 import { timedSettings } from '../engine/scenario.ts';
 import type { Rule } from '../generated/engine.ts';
@@ -13,6 +14,8 @@ export interface RuleChoice {
   readonly rule: Rule;
   /** A whole sentence, with its full stop. */
   readonly words: Phrase;
+  /** The English title of its topic, if the reader chooses among all rules. */
+  readonly topic?: string;
 }
 
 const CHOICES = 4;
@@ -56,7 +59,9 @@ const GENERAL: readonly Rule[] = [
 ];
 
 /** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
-export function ruleChoices({ allowed, position, impossible }: Puzzle): RuleChoice[] {
+export function ruleChoices({ allowed, position, impossible, fields }: Puzzle): RuleChoice[] {
+  // A puzzle without its solution does not know the right rule, so any shorter list could lack it.
+  if (impossible === null && fields.solve === null) return allRules();
   const off = timedSettings(parseScenario(position)).flatMap(({ setting: { name, scope, value } }) =>
     name === 'rule' && value === 'off' ? scope : [],
   );
@@ -67,10 +72,19 @@ export function ruleChoices({ allowed, position, impossible }: Puzzle): RuleChoi
     .filter((rule) => !off.includes(rule))
     .slice(0, CHOICES);
   if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
-  return RULES.filter(([rule]) => chosen.includes(rule)).map(([rule, , , text]) => ({
-    rule,
-    words: [SENTENCES[rule] ?? text, []],
-  }));
+  return RULES.filter(([rule]) => chosen.includes(rule)).map(choiceOf);
+}
+
+const choiceOf = ([rule, , , text]: (typeof RULES)[number]): RuleChoice => ({
+  rule,
+  words: [SENTENCES[rule] ?? text, []],
+});
+
+function allRules(): RuleChoice[] {
+  const choices: RuleChoice[] = [];
+  for (const { title, items } of groups)
+    for (const row of RULES) if (items.includes(row[0])) choices.push({ ...choiceOf(row), topic: title });
+  return choices;
 }
 
 /** `unknown` if the puzzle has neither a solution nor a rule, as when a lecturer has left both out. */

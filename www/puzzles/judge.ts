@@ -1,13 +1,16 @@
 // Judges a run of a puzzle. Each step after the fork must be one of the offers, and the goal is checked after each.
+// Only what the goal forbids with `never` is also checked during a step.
 
 import type { Session } from '../engine/engine.ts';
 import type { Frame, Scenario, ToldStepFrame } from '../generated/engine.ts';
-import { Since } from '../lessons/since.ts';
 import { openAfter, type SharedPast } from '../moves/typed/append.ts';
 import { type Move, printed } from '../moves/typed/kinds.ts';
 import type { Phrase } from '../translations/phrase.ts';
-import type { PuzzleLabel } from '../translations/puzzles.ts';
 import type { AllowedKind } from './allowed.ts';
+import { type GoalPart, writesIn } from './goal.ts';
+import { type GoalContext, heldWrites } from './goal-conditions.ts';
+import { frameOf, GoalWatch } from './goal-watch.ts';
+import { puzzlePhrase as phrase } from './goal-words.ts';
 import { type PuzzleOffer, puzzleOffers } from './offers.ts';
 import {
   changesRules,
@@ -16,12 +19,14 @@ import {
   offerFor,
   positionLines,
   singleSteps,
+  withoutTry,
 } from './played-steps.ts';
 import type { Puzzle } from './puzzle.ts';
 
 export interface TickedPart {
   /** A clause. The first part of a later stage begins with “then”. */
   readonly words: Phrase;
+  /** A part with `never` is met until its condition holds. */
   readonly isMet: boolean;
 }
 
@@ -29,10 +34,16 @@ export interface FreePlay {
   readonly reason: 'move' | 'rules' | 'position';
   /** A clause, such as `“wipe S1” is not an allowed move`. */
   readonly words: Phrase;
+  /** The step that is not offered. */
+  readonly step?: string;
 }
 
 export interface PuzzleProgress {
   readonly parts: readonly TickedPart[];
+  /** How many stages of the goal are complete. */
+  readonly stages: number;
+  /** The parts with `never` whose condition has held. After that, no move is possible, and only *Undo* helps. */
+  readonly broken: readonly GoalPart[];
   /** The moves that count. Those after the solving move, or from a forbidden one on, do not. */
   readonly moves: readonly Move[];
   /** A solved puzzle stays solved, whatever follows. */
@@ -58,26 +69,24 @@ export interface JudgedRun {
 
 /** What is known after some steps, and after the further steps that have been tried from there. */
 interface Checkpoint extends PuzzleProgress {
-  /** How many stages of the goal are complete. */
-  readonly stages: number;
   readonly used: readonly AllowedKind[];
   readonly next: Map<string, Checkpoint>;
 }
 
-/** More than the logs of any puzzle that fits on a screen. */
-const MOST_ENTRIES = 64;
-
-const phrase = (label: PuzzleLabel, ...values: Phrase[]): Phrase => [label, values];
+type Played = Pick<Checkpoint, 'moves' | 'used'>;
 
 /** Keep one judge for a puzzle. It remembers the steps that it has seen, so a new move costs one frame, and *Undo* nothing. */
 export class PuzzleJudge {
   readonly puzzle: Puzzle;
   readonly #position: readonly string[];
+  readonly #forbidden: readonly GoalPart[];
   #start: Checkpoint | undefined;
+  #goalWrites: readonly string[] = [];
 
   constructor(puzzle: Puzzle) {
     this.puzzle = puzzle;
     this.#position = positionLines(puzzle.position);
+    this.#forbidden = puzzle.goal.flat().filter(({ isNever }) => isNever);
   }
 
   /** Returns the same object for the same steps. */
@@ -96,7 +105,8 @@ export class PuzzleJudge {
       let point = this.#start;
       for (const [place, step] of steps.entries()) {
         if (place <= fork.step || !isMove(step)) continue;
-        if (point.isSolved || point.freePlay || !step.result || step.result.toUs > untilUs) break;
+        if (point.isSolved || point.freePlay || point.broken.length > 0) break;
+        if (!step.result || step.result.toUs > untilUs) break;
         const { toUs } = step.result;
         const next = point.next.get(step.text) ?? this.#after(point, () => at(toUs), scenario, place);
         point.next.set(step.text, next);
@@ -111,76 +121,99 @@ export class PuzzleJudge {
   #changedStart(lines: readonly string[]): PuzzleProgress {
     const withoutRules = (all: readonly string[]) => all.filter((line) => !changesRules(line)).join('\n');
     const freePlay = withoutRules(lines) === withoutRules(this.#position) ? OTHER_RULES : OTHER_POSITION;
-    return { parts: this.#parts(0), moves: [], isSolved: false, freePlay, offers: [], frame: null };
+    const parts = this.#parts(0, [], []);
+    return { parts, stages: 0, broken: [], moves: [], isSolved: false, freePlay, offers: [], frame: null };
   }
 
   #first(session: Session, scenario: Scenario, place: number): Checkpoint {
-    const frame = session.frame(1, MOST_ENTRIES);
-    return {
-      parts: this.#parts(0, this.#met(0, session, frame, frame)),
-      moves: [],
-      isSolved: false,
-      freePlay: null,
-      offers: puzzleOffers(this.puzzle.allowed, { frame, scenario: upTo(scenario, place, frame) }, []),
-      frame,
-      stages: 0,
-      used: [],
-      next: new Map(),
-    };
+    const { goal } = this.puzzle;
+    const start = frameOf(session);
+    const context = new GoalWatch(session, start, []).at(start.atUs);
+    const held = heldWrites(context);
+    this.#goalWrites = writesIn(goal).filter((write) => !held.some((writes) => writes.has(write)));
+    const broken = this.#forbidden.filter((part) => part.holds(context));
+    return this.#checkpoint({ moves: [], used: [] }, 0, broken, context, upTo(scenario, place, start));
   }
 
   #after(point: Checkpoint, play: () => Session, scenario: Scenario, place: number): Checkpoint {
-    const { goal, allowed } = this.puzzle;
-    const step = scenario.steps[place]?.text ?? '';
-    const ended = (freePlay: FreePlay): Checkpoint => ({ ...point, freePlay, offers: [], next: new Map() });
-    if (changesRules(step)) return ended(OTHER_RULES);
-    const [moves, used] = [[...point.moves], [...point.used]];
-    for (const single of singleSteps(step)) {
-      const offer = offerFor(single, point.offers);
-      if (offer?.isOnce && used.includes(offer.kind))
-        return ended({ reason: 'move', words: phrase('“#” is allowed only once', offer.kind) });
-      const move = offer && point.frame && offeredMove(single, offer, point.frame);
-      if (!move)
-        return ended({ reason: 'move', words: phrase('“#” is not an allowed move', printed(single)) });
-      moves.push(move);
-      used.push(offer.kind);
-    }
+    const played = withStep(point, scenario.steps[place]?.text ?? '');
+    if ('reason' in played) return { ...point, freePlay: played, offers: [], next: new Map() };
     const session = play();
-    const frame = session.frame(1, MOST_ENTRIES);
-    const met = this.#met(point.stages, session, frame, this.#start?.frame ?? frame);
-    const isComplete = met.every(Boolean);
-    const stages = point.stages + Number(isComplete);
+    const toUs = session.atUs();
+    const before = point.frame ?? frameOf(session);
+    const checked = [...(this.puzzle.goal[point.stages] ?? []), ...this.#forbidden];
+    const watch = new GoalWatch(session, this.#start?.frame ?? before, checked);
+    const broken = watch.heldDuring(this.#forbidden, before, toUs);
+    const context = watch.at(toUs);
+    return this.#checkpoint(played, point.stages, broken, context, upTo(scenario, place, context.frame));
+  }
+
+  /** Checks `stage`, the first that was not complete before `context`. */
+  #checkpoint(
+    { moves, used }: Played,
+    stage: number,
+    broken: readonly GoalPart[],
+    context: GoalContext,
+    scenario: Scenario,
+  ): Checkpoint {
+    const { goal, allowed } = this.puzzle;
+    const { frame } = context;
+    const wanted = goal[stage]?.filter(({ isNever }) => !isNever) ?? [];
+    const met = wanted.filter((part) => part.holds(context));
+    // The position can complete a first stage, but only a move solves a puzzle.
+    const canComplete = broken.length === 0 && (moves.length > 0 || goal.length > 1);
+    const stages = canComplete && met.length === wanted.length ? stage + 1 : stage;
     const isSolved = stages === goal.length;
-    return {
-      parts: this.#parts(stages, isComplete ? [] : met),
-      moves,
-      isSolved,
-      freePlay: null,
-      offers: isSolved ? [] : puzzleOffers(allowed, { frame, scenario: upTo(scenario, place, frame) }, used),
-      frame,
-      stages,
-      used,
-      next: new Map(),
-    };
+    let offers = isSolved
+      ? []
+      : puzzleOffers(allowed, { frame, scenario, goalWrites: this.#goalWrites }, used);
+    if (broken.length > 0) offers = offers.map((offer) => ({ ...offer, pick: null }));
+    const parts = this.#parts(stages, met, broken);
+    return { parts, stages, broken, moves, isSolved, freePlay: null, offers, frame, used, next: new Map() };
   }
 
-  #met(stage: number, session: Session, frame: Frame, start: Frame): boolean[] {
-    const parts = this.puzzle.goal[stage] ?? [];
-    const since = new Since(start);
-    if (parts.some(({ needsEvents }) => needsEvents))
-      for (const event of session.events(start.seq, frame.seq - start.seq)) since.add(event);
-    return parts.map((part) => part.holds({ session, frame, start, since }));
+  /** `met` are the parts that hold in the stage that was checked last. */
+  #parts(stages: number, met: readonly GoalPart[], broken: readonly GoalPart[]): TickedPart[] {
+    const ticked: TickedPart[] = [];
+    for (const [stage, parts] of this.puzzle.goal.entries()) {
+      for (const [i, part] of parts.entries()) {
+        if (part.isNever) continue;
+        const isFirst = parts.slice(0, i).every(({ isNever }) => isNever);
+        const words = stage > 0 && isFirst ? phrase('then #', part.words) : part.words;
+        ticked.push({ words, isMet: stage < stages || met.includes(part) });
+      }
+    }
+    // These come last, because they belong to no stage.
+    for (const part of this.#forbidden) {
+      const isMet = !broken.includes(part);
+      ticked.push({
+        words: phrase(isMet ? 'at no time: #' : 'forbidden, but it has happened: #', part.words),
+        isMet,
+      });
+    }
+    return ticked;
   }
+}
 
-  /** `met` is for the first stage that is not complete. */
-  #parts(stages: number, met: readonly boolean[] = []): TickedPart[] {
-    return this.puzzle.goal.flatMap((parts, stage) =>
-      parts.map(({ words }, i) => ({
-        words: stage > 0 && i === 0 ? phrase('then #', words) : words,
-        isMet: stage < stages || (stage === stages && met[i] === true),
-      })),
-    );
+/** Adds the moves that a step makes, or says why it ends the puzzle. */
+function withStep(point: Checkpoint, step: string): Played | FreePlay {
+  if (changesRules(step)) return OTHER_RULES;
+  const { offers, frame } = point;
+  const [moves, used] = [[...point.moves], [...point.used]];
+  const whole = withoutTry(step);
+  const offer = offerFor(whole, offers);
+  const moveOf = (line: string) => offer && frame && offeredMove(line, offer, frame);
+  const wholeMove = moveOf(whole);
+  for (const line of wholeMove ? [whole] : singleSteps(step)) {
+    if (offer?.isOnce && used.includes(offer.kind))
+      return { reason: 'move', words: phrase('“#” is allowed only once', offer.kind) };
+    const move = wholeMove ?? moveOf(line);
+    if (!offer || !move)
+      return { reason: 'move', words: phrase('“#” is not an allowed move', printed(line)), step: whole };
+    moves.push(move);
+    used.push(offer.kind);
   }
+  return { moves, used };
 }
 
 const OTHER_RULES: FreePlay = { reason: 'rules', words: phrase('the rules have been changed') };

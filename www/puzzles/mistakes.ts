@@ -2,12 +2,16 @@
 
 import { isRefusal, parseScenario } from '../engine/engine.ts';
 import type { LineWarning } from '../generated/engine.ts';
+import { printed } from '../moves/typed/kinds.ts';
 import { fieldEntries } from '../scene/field-entries.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import { builtInPuzzle } from './catalog.ts';
+import { EVENT_NAMES, nearestEventName } from './event-names.ts';
+import type { GoalPart } from './goal.ts';
 import { PuzzleJudge } from './judge.ts';
+import { adviceOnStep } from './nearest-step.ts';
 import { type Puzzle, type PuzzleError, readPuzzleText } from './puzzle.ts';
-import { solutionOf, twinOf } from './solution.ts';
+import { inAuthorsWords, playedSteps, solutionSteps, twinOf, whyUnsolved } from './solution.ts';
 
 /** Each is on the line of its field, or on that of the goal if the field is missing. `text` must be a valid scenario. */
 export function puzzleMistakes(text: string): LineWarning[] {
@@ -32,14 +36,23 @@ function errorsInPlay(puzzle: Puzzle, text: string): PuzzleError[] {
       'The steps after “move-by-move” would be the reader’s moves. Put a solution into “solve”.';
     return [{ field: 'goal', message }];
   }
+  for (const part of puzzle.goal.flat()) {
+    const message = faultOfCondition(part, puzzle);
+    if (message) return [{ field: 'goal', message }];
+  }
   const start = new PuzzleJudge(puzzle).progress({ text: position, scenario: parseScenario(position) });
+  const [forbidden] = start.broken;
+  if (forbidden) {
+    const message = `In the position, ${inAuthorsWords(forbidden.words, puzzle)}, which the goal forbids.`;
+    return [{ field: 'goal', message }];
+  }
   if (start.parts.every(({ isMet }) => isMet))
     return [{ field: 'goal', message: 'The position already meets this goal, before the first move.' }];
   if (start.offers.every(({ pick }) => pick === null))
     return [{ field: 'allow', message: 'None of these moves is possible in the position.' }];
   const { impossible, fields } = puzzle;
   if (fields.solve === null) return [];
-  const fault = faultOfSolution({ ...puzzle, impossible: null });
+  const fault = faultOfSolution(puzzle);
   if (impossible === null) return fault === null ? [] : [{ field: 'solve', message: fault }];
   if (fault === null) {
     const message = `The puzzle is possible: the solution reaches the goal even with “${impossible}”.`;
@@ -50,10 +63,30 @@ function errorsInPlay(puzzle: Puzzle, text: string): PuzzleError[] {
   return message === null ? [] : [{ field: 'solve', message }];
 }
 
+/** A link with such a condition still opens, as it did when it was made. */
+function faultOfCondition({ condition, isWorded }: GoalPart, puzzle: Puzzle): string | null {
+  const [, event] = /^seen (\S+)/.exec(condition) ?? [];
+  if (event && !EVENT_NAMES.includes(event)) {
+    const meant = nearestEventName(event);
+    const advice = meant
+      ? `Did you mean “${meant}”?`
+      : 'Expected one such as Truncated, VoteRefused or InstallSnapshot.';
+    return `There is no event “${event}”. ${advice}`;
+  }
+  if (isWorded) return null;
+  const written = inAuthorsWords(printed(condition), puzzle);
+  return `“${written}” is not a condition. Expected one such as “entry x=1 on S1”, “term 2+” or “seen Truncated on S1”.`;
+}
+
 function faultOfSolution(puzzle: Puzzle): string | null {
   try {
-    solutionOf(puzzle);
-    return null;
+    const judge = new PuzzleJudge(puzzle);
+    const steps = solutionSteps(puzzle);
+    const progress = playedSteps(judge, steps);
+    if (progress.isSolved) return null;
+    const refused = progress.freePlay?.step;
+    const fault = whyUnsolved('solution', progress, puzzle);
+    return refused ? `${fault} ${adviceOnStep(refused, steps, judge)}`.trim() : fault;
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return thrown.message;

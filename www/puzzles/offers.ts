@@ -2,7 +2,7 @@
 // it fails or does not help, so that the offers give no answer away. The judge and the solver know no other moves.
 
 import { leaderOf, reachedBy } from '../explain/quorum.ts';
-import type { Frame } from '../generated/engine.ts';
+import type { Frame, ReadMode } from '../generated/engine.ts';
 import { letItRun } from '../moves/typed/append.ts';
 import { type Move, type MoveKind, serverSet } from '../moves/typed/kinds.ts';
 import { isQuestion, type ServerPick } from '../moves/typed/menu.ts';
@@ -11,7 +11,7 @@ import type { PossibleActions } from '../scenario/possible-actions.ts';
 import type { WhatIfLabel } from '../translations/what-if.ts';
 import { blockedLinks, clientsFor, operandsOf, type Situation } from '../what-if/offers.ts';
 import type { MoveWording } from '../what-if/wording.ts';
-import type { Allowance, AllowedKind } from './allowed.ts';
+import { type Allowance, type AllowedKind, READ_MODES } from './allowed.ts';
 
 export interface PuzzleOffer extends Allowance {
   /** The text of its button. */
@@ -22,9 +22,12 @@ export interface PuzzleOffer extends Allowance {
   readonly pick: ServerPick | null;
 }
 
-export type PuzzleSituation = Pick<Situation, 'frame' | 'scenario'>;
+export interface PuzzleSituation extends Pick<Situation, 'frame' | 'scenario'> {
+  /** The writes that the goal names, and that no log has in the position. */
+  readonly goalWrites?: readonly string[];
+}
 
-interface Choosing extends PuzzleSituation {
+interface Choosing extends PuzzleSituation, Allowance {
   /** Keeps the servers that `allow` names. */
   only(ids: readonly string[]): string[];
 }
@@ -73,6 +76,22 @@ function ofOneServer(question: WhatIfLabel, action: keyof PossibleActions, kind:
   return ({ frame, only }) => one(question, only(candidatesFor(frame, action)), (id) => made(kind, id));
 }
 
+/** One move can affect several servers. A move that is allowed once affects only one, or `crash once` would limit nothing. */
+function ofServers(
+  [ofOne, ofSeveral]: readonly [WhatIfLabel, WhatIfLabel],
+  kind: 'timeout' | 'crash' | 'restart',
+): Picker {
+  return ({ frame, only, isOnce }) => {
+    const candidates = only(candidatesFor(frame, kind));
+    if (isOnce || candidates.length < 2) return one(ofOne, candidates, (id) => made(kind, id));
+    function movesFor(chosen: readonly string[]): Move[] {
+      if (chosen.length === 0) return [];
+      return [[chosen.length === 1 ? kind : `${kind}All`, serverSet(chosen)]];
+    }
+    return { question: ofSeveral, candidates, movesFor, offersAll: true };
+  };
+}
+
 function ofLink(first: WhatIfLabel, second: WhatIfLabel, kind: MoveKind): Picker {
   return ({ frame, only }) =>
     one(first, only(candidatesFor(frame, 'any')), (from) => ({
@@ -101,26 +120,45 @@ const replicate: Picker = ({ frame, only }) =>
     }),
   );
 
+/** A write that has been sent is not offered again. A second x=1 would meet a goal that is about the first. */
+function offeredWrites(situation: PuzzleSituation): string[] {
+  const writes = new Set(situation.goalWrites);
+  for (const { command } of situation.scenario.script)
+    if ('operation' in command && command.operation.type === 'Put')
+      writes.delete(`${command.operation.key}=${command.operation.value}`);
+  return [...writes.add(operandsOf(situation).write)];
+}
+
 const write: Picker = (choosing) => {
   const { frame, only } = choosing;
-  const pair = operandsOf(choosing).write;
+  const writes = offeredWrites(choosing);
   return one('Which leader gets the write?', only(candidatesFor(frame, 'replicate')), (id) => {
-    const values = [clientsFor(frame, id).writer, pair, id];
-    return withPeers(frame, id, 'Which servers get the write, besides #?', {
-      all: ['writeTo', ...values],
-      some: ['writeReaching', ...values],
-      none: ['append', ...values],
-    });
+    function follow(pair: string): ServerPick {
+      const values = [clientsFor(frame, id).writer, pair, id];
+      return withPeers(frame, id, 'Which servers get the write, besides #?', {
+        all: ['writeTo', ...values],
+        some: ['writeReaching', ...values],
+        none: ['append', ...values],
+      });
+    }
+    const [first = '', second] = writes;
+    return second
+      ? { question: 'Which write does # get?', subject: id, candidates: writes, follow }
+      : follow(first);
   });
 };
 
 const read: Picker = (choosing) => {
-  const { frame, only } = choosing;
+  const { frame, only, value } = choosing;
   const { key } = operandsOf(choosing);
+  const kind = READ_MODES.find((mode) => mode === value) ?? 'readFrom';
   return one('Which server gets the read?', only(candidatesFor(frame, 'receive')), (id) =>
-    made('readFrom', clientsFor(frame, id).reader, key, id),
+    made(kind, clientsFor(frame, id).reader, key, id),
   );
 };
+
+const wait: Picker = ({ frame, value }) =>
+  value === null ? letItRun(frame.settings, frame.servers.length) : made('run', value);
 
 const retry: Picker = ({ frame }) => {
   const client = frame.clients.find(({ current, last }) => current || last?.outcome === 'failed');
@@ -160,15 +198,15 @@ const transfer: Picker = ({ frame, only }) => {
 
 const KINDS: Readonly<Record<AllowedKind, readonly [WhatIfLabel, Picker]>> = {
   elect: ['Run for leader…', elect],
-  timeout: ['Time out…', ofOneServer('Which server times out?', 'timeout', 'timeout')],
+  timeout: ['Time out…', ofServers(['Which server times out?', 'Which servers time out?'], 'timeout')],
   replicate: ['Replicate…', replicate],
   write: ['Write…', write],
   read: ['Read…', read],
   retry: ['Retry the request', retry],
-  crash: ['Crash…', ofOneServer('Which server crashes?', 'crash', 'crash')],
+  crash: ['Crash…', ofServers(['Which server crashes?', 'Which servers crash?'], 'crash')],
   'power-off': ['Cut the power…', ofOneServer('Which server loses power?', 'powerOff', 'powerOff')],
   wipe: ['Wipe a disk…', ofOneServer('Which server loses its disk?', 'wipe', 'wipe')],
-  restart: ['Restart…', ofOneServer('Which server restarts?', 'restart', 'restart')],
+  restart: ['Restart…', ofServers(['Which server restarts?', 'Which servers restart?'], 'restart')],
   pause: ['Pause…', ofOneServer('Which server pauses, while its clock keeps running?', 'pause', 'pause')],
   freeze: ['Freeze…', ofOneServer('Which server freezes, so that its clock stops too?', 'pause', 'freeze')],
   resume: ['Resume…', ofOneServer('Which server resumes?', 'resume', 'resume')],
@@ -184,13 +222,13 @@ const KINDS: Readonly<Record<AllowedKind, readonly [WhatIfLabel, Picker]>> = {
   remove: ['Remove a server…', ofOneServer('Which server is removed?', 'remove', 'remove')],
   transfer: ['Hand over…', transfer],
   snapshot: ['Take a snapshot…', ofOneServer('Which server takes a snapshot?', 'snapshot', 'snapshot')],
-  wait: ['Let time pass', ({ frame }) => letItRun(frame.settings, frame.servers.length)],
+  wait: ['Let time pass', wait],
 };
 
 /** In the order of `allow`. `used` has the kind of each move so far. */
 export function puzzleOffers(
   allowed: readonly Allowance[],
-  { frame, scenario }: PuzzleSituation,
+  situation: PuzzleSituation,
   used: readonly AllowedKind[],
 ): PuzzleOffer[] {
   return allowed.map((allowance) => {
@@ -198,16 +236,29 @@ export function puzzleOffers(
     const [label, picker] = KINDS[kind];
     const isUsedUp = isOnce && used.includes(kind);
     const only = (ids: readonly string[]) => ids.filter((id) => servers?.includes(id) ?? true);
-    let pick = isUsedUp ? null : picker({ frame, scenario, only });
+    let pick = isUsedUp ? null : picker({ ...situation, ...allowance, only });
     // If `allow` has narrowed the choice, a skipped question would look as if no other server could make the move.
     if (servers === null) pick = withoutSoleAnswer(pick);
     return { ...allowance, label, isUsedUp, pick };
   });
 }
 
-/** What a button shows after its label, such as “only S2, S3”. Empty if all servers can make the move. */
-export function serverLimit({ servers }: Allowance, wording: Pick<MoveWording, 'label' | 'name'>): string {
-  return servers ? wording.label('only #', servers.map((id) => wording.name(id)).join(', ')) : '';
+const MODE_LABELS: Readonly<Record<ReadMode, WhatIfLabel>> = {
+  stale: 'from any server’s own state',
+  'leader-local': 'from a leader’s own state',
+  'read-index': 'with ReadIndex',
+  lease: 'under a lease',
+};
+
+/** What a button shows after its label, such as “only S2, S3” or the length of a wait. Empty if `allow` has only the move's name. */
+export function serverLimit(
+  { servers, value }: Allowance,
+  wording: Pick<MoveWording, 'label' | 'name'>,
+): string {
+  const mode = READ_MODES.find((one) => one === value);
+  const names = servers?.map((id) => wording.name(id)).join(', ');
+  const limits = [mode ? wording.label(MODE_LABELS[mode]) : value, names && wording.label('only #', names)];
+  return limits.filter(Boolean).join(' · ');
 }
 
 /** Every move that a pick can lead to. */

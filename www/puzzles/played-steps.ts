@@ -27,23 +27,25 @@ export const withLastStep = (position: string, step: string): string =>
 /** A move of a solution may fail, as an election does in a split vote. */
 export const withTry = (step: string): string => (/^(?:try|wait) /.test(step) ? step : `try ${step}`);
 
-const withoutTry = (step: string): string => step.replace(/^try /, '');
+export const withoutTry = (step: string): string => step.replace(/^try /, '');
 
 /** Adding a client changes nothing by itself. */
 export const isPreparation = (step: string): boolean => /^clients \d$/.test(withoutTry(step));
 
 export const changesRules = (line: string): boolean => /^(?:set|off|on) /.test(withoutTry(line));
 
-/** A step for each move: `crash S1 S3` is two crashes. The step must be in its canonical spelling. */
+/** A step for each server: `wipe S1 S3` is two moves, because only one disk at a time is offered. The step must be canonical. */
 export function singleSteps(step: string): string[] {
   const [, verb, servers] = FAULT_OF_SEVERAL.exec(withoutTry(step)) ?? [];
   return servers?.match(/S\d+/g)?.map((id) => `${verb} ${id}`) ?? [withoutTry(step)];
 }
 
 /** The same text for all ways to write a step: it names its leader, and its servers in order unless all take part. */
-function normalForm(step: string, frame: Frame): string {
+export function normalForm(step: string, frame: Frame): string {
   const line = step.replace(/^C1 /, '').replace(TO_LEADER, `$1 via ${leaderOf(frame)?.id}`);
-  if (line.startsWith('isolate ')) return `isolate ${serverSet(line.split(' ').slice(1))}`;
+  // `timeout` keeps its order, which decides whose requests arrive first.
+  const [verb = '', ...servers] = line.split(' ');
+  if (['isolate', 'crash', 'restart'].includes(verb)) return `${verb} ${serverSet(servers)}`;
   const [, start = line, actor, peers] = WITH_PEERS.exec(line) ?? [];
   if (!actor || !peers) return line;
   const set = serverSet(peers.trim().split(' '));
@@ -52,11 +54,15 @@ function normalForm(step: string, frame: Frame): string {
 
 const KIND_OF_VERB: Readonly<Record<string, AllowedKind>> = { put: 'write', get: 'read' };
 
-/** The offer for the kind of a single step, if that kind is allowed. */
-export function offerFor(step: string, offers: readonly PuzzleOffer[]): PuzzleOffer | undefined {
+/** The word that `allow` has for a step, if it has any. */
+export function kindOfStep(step: string): string {
   const [verb = ''] = step.replace(/^C\d /, '').split(' ');
-  return offers.find(({ kind }) => kind === verb || kind === KIND_OF_VERB[verb]);
+  return KIND_OF_VERB[verb] ?? verb;
 }
+
+/** The offer for the kind of a single step, if that kind is allowed. */
+export const offerFor = (step: string, offers: readonly PuzzleOffer[]): PuzzleOffer | undefined =>
+  offers.find(({ kind }) => kind === kindOfStep(step));
 
 export function offeredMove(step: string, { pick }: PuzzleOffer, frame: Frame): Move | undefined {
   const wanted = normalForm(step, frame);

@@ -6,8 +6,8 @@ import type { Frame } from '../generated/engine.ts';
 import { endOf } from '../moves/typed/append.ts';
 import type { Move } from '../moves/typed/kinds.ts';
 import { withSettings } from '../scenario/with-settings.ts';
-import { plainText, rendered } from '../translations/phrase.ts';
-import { PuzzleJudge } from './judge.ts';
+import { type Phrase, plainText, rendered } from '../translations/phrase.ts';
+import { PuzzleJudge, type PuzzleProgress } from './judge.ts';
 import { withLastStep, withTry } from './played-steps.ts';
 import { type Puzzle, readPuzzle } from './puzzle.ts';
 
@@ -18,20 +18,41 @@ const MOST_STEPS = 20;
  * there is none. Throws a refusal if the solution is not allowed, or does not reach the goal.
  */
 export function solutionOf(puzzle: Puzzle): readonly Move[] | null {
-  const { position, impossible, fields, cluster } = puzzle;
-  if (impossible !== null || fields.solve === null) return null;
-  const lines = fields.solve.split(/[;；\n]/).flatMap((line) => line.trim() || []);
-  if (lines.length > MOST_STEPS) throw new Refusal(`A solution can have at most ${MOST_STEPS} steps.`);
-  const text = editScenario(position, { steps: [...stepsIn(position), ...lines.map(withTry)] });
-  const { isSolved, freePlay, parts, moves } = new PuzzleJudge(puzzle).progress({
-    text,
-    scenario: parseScenario(text),
-  });
-  if (isSolved) return moves;
+  if (puzzle.impossible !== null || puzzle.fields.solve === null) return null;
+  const progress = playedSteps(new PuzzleJudge(puzzle), solutionSteps(puzzle));
+  if (progress.isSolved) return progress.moves;
+  throw new Refusal(whyUnsolved('solution', progress, puzzle));
+}
+
+/** The steps of the field `solve`. Throws a refusal if there are too many. */
+export function solutionSteps({ fields }: Puzzle): string[] {
+  const steps = (fields.solve ?? '').split(/[;；\n]/).flatMap((line) => line.trim() || []);
+  if (steps.length > MOST_STEPS) throw new Refusal(`A solution can have at most ${MOST_STEPS} steps.`);
+  return steps;
+}
+
+/** Plays steps from the puzzle's position. Throws a refusal if one cannot be parsed. */
+export function playedSteps(judge: PuzzleJudge, steps: readonly string[]): PuzzleProgress {
+  const { position } = judge.puzzle;
+  const text = editScenario(position, { steps: [...stepsIn(position), ...steps.map(withTry)] });
+  return judge.progress({ text, scenario: parseScenario(text) });
+}
+
+/** A clause in English, with the author's names for the servers. */
+export function inAuthorsWords(words: Phrase, { cluster }: Puzzle): string {
   const names = new Map(cluster.names.map((name, i) => [`S${i + 1}`, name]));
-  const words = freePlay?.words ?? parts.find(({ isMet }) => !isMet)?.words ?? '';
-  const clause = plainText(rendered([words], { names }, true));
-  throw new Refusal(freePlay ? `In the solution, ${clause}.` : `The solution does not reach “${clause}”.`);
+  return plainText(rendered([words], { names }, true));
+}
+
+/** A sentence that says why the moves of a solution or an answer do not solve their puzzle. */
+export function whyUnsolved(what: 'solution' | 'answer', progress: PuzzleProgress, puzzle: Puzzle): string {
+  const { freePlay, broken, parts, moves } = progress;
+  if (freePlay) return `In the ${what}, ${inAuthorsWords(freePlay.words, puzzle)}.`;
+  const [forbidden] = broken;
+  if (forbidden)
+    return `In move ${moves.length} of the ${what}, ${inAuthorsWords(forbidden.words, puzzle)}, which the goal forbids.`;
+  const missed = parts.find(({ isMet }) => !isMet)?.words ?? '';
+  return `The ${what} does not reach “${inAuthorsWords(missed, puzzle)}”.`;
 }
 
 /** `undefined` without a solution that works. A wrong one is reported when the reader asks for it, and not when they succeed. */

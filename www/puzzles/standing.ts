@@ -83,5 +83,13 @@ export function standingOf(state: State, run: Omit<JudgedRun, 'untilUs'>): Stand
 export const isSolved = ({ shown, next, claim }: Standing): boolean =>
   !next.freePlay && (shown.isSolved || claim === 'right');
 
+/**
+ * The ID to show with an answer. Anybody can add `impossible` to a link, and the ID does not cover that field. So a verdict that rests
+ * on it gets no ID, which would vouch for it.
+ */
+export function vouchedCode({ puzzle, builtIn, shown, claim }: Standing): string | undefined {
+  return claim === 'right' && !builtIn && !shown.isSolved ? undefined : puzzle.code;
+}
+
 /** The key of its result in storage. */
 export const resultName = ({ puzzle, builtIn }: StagePuzzle): string => builtIn?.name ?? puzzle.code;

@@ -56,13 +56,6 @@ function stateOf({ frame, parts, offers }: PuzzleProgress, past: readonly string
   return withoutTimes([{ ...frame, settings: null }, parts.map(({ isMet }) => isMet), usedUp, past]);
 }
 
-/** Each stage of a goal needs a move of its own, so an unsolved puzzle needs at least this many more. */
-function stagesLeft({ goal }: Puzzle, { parts }: PuzzleProgress): number {
-  const firstOpen = parts.findIndex(({ isMet }) => !isMet);
-  const stage = goal.flatMap((conditions, i) => conditions.map(() => i))[firstOpen];
-  return stage === undefined ? 1 : goal.length - stage;
-}
-
 const offeredAt = ({ offers }: PuzzleProgress): Move[] => offers.flatMap(({ pick }) => movesOf(pick));
 
 /** Tries every sequence of up to `depth` moves. Of those that lead to the same state, it continues one, unless time matters. */
@@ -89,7 +82,8 @@ export function searchPuzzle(puzzle: Puzzle, depth: number): SearchResult {
           tried++;
           if (progress.freePlay || !progress.frame) throw new Error(`The judge refuses ${moves.join('; ')}.`);
           if (progress.isSolved) return { solution: moves, tried };
-          if (length + stagesLeft(puzzle, progress) > depth) continue;
+          // Each stage of a goal needs a move of its own.
+          if (length + puzzle.goal.length - progress.stages > depth) continue;
           const past = pastAfter(from.past, progress.frame);
           const state = merges ? stateOf(progress, past) : text;
           if (!seen.has(state)) next.push({ text, moves, offered: offeredAt(progress), past });

@@ -26,7 +26,7 @@ pub(crate) struct Arguments {
 const AFTER_HELP: &str = "\
 Directories are searched recursively for .raft files. Name a Markdown file to check the blocks that a page would draw.
 Each case is checked on its own. If a scenario cannot be read, the others are still checked, and the status is 2.
-In a puzzle, the solution must be allowed and reach the goal.
+In a puzzle, the solution must be allowed and reach the goal. In a link to a puzzle, the answer must be right.
 Prints a sentence for each expectation that does not hold, and then exits with status 1.
 A run stops after 20,000,000 events, and expectations about later times then fail.
 
@@ -168,12 +168,18 @@ fn check_fields(named: &Named) -> Result<(), String> {
 
 /// `None` unless the scenario has a goal, or names a built-in puzzle.
 fn puzzle_check(named: &Named) -> Result<Option<PuzzleCheck>, String> {
+    const FIELDS: [&str; 2] = ["goal", "puzzle"];
     let figure = Figure::read(&named.text, None)?;
-    if figure.value("goal").is_none() && figure.value("puzzle").is_none() {
-        return Ok(None);
-    }
-    let check = picture::check_puzzle(&named.text).map_err(|error| format!("{}: {error}", named.name))?;
-    Ok(Some(check))
+    let check = match &named.link {
+        Some(link) if FIELDS.iter().any(|name| link.note(name).is_some()) => {
+            picture::check_answer(&named.text, &link.notes)
+        }
+        _ if FIELDS.iter().any(|name| figure.value(name).is_some()) => picture::check_puzzle(&named.text),
+        _ => return Ok(None),
+    };
+    check
+        .map(Some)
+        .map_err(|error| format!("{}: {error}", named.name))
 }
 
 /// For each `expect` line: the sentence that says why it does not hold. A step at which the run stops counts as one more.

@@ -7,7 +7,7 @@ mod script;
 
 pub(crate) use figure::SceneText;
 pub(crate) use figure_text::{Figure, Kind, Problem};
-pub(crate) use script::{PuzzleCheck, SCRIPT, check_puzzle};
+pub(crate) use script::{PuzzleCheck, SCRIPT, check_answer, check_puzzle};
 
 use crate::input::{self, Files, time};
 use crate::mistakes;

@@ -1,7 +1,10 @@
-// Checks a puzzle for `raft check`, with the checks of the editor.
+// Checks a puzzle for `raft check`, with the checks of the editor, and judges the answer in a link.
 
+import { judgeAnswer } from '../../puzzles/answer.ts';
 import { puzzleMistakes } from '../../puzzles/mistakes.ts';
 import { readPuzzleText } from '../../puzzles/puzzle.ts';
+import { unescaped } from '../../scenario/link-escapes.ts';
+import { readScene, withDefaults } from '../../scene/scene.ts';
 import { type Ask, connect } from './engine.ts';
 
 /** Returns the JSON of `PuzzleCheck` in raft-cli/src/picture/script.rs. */
@@ -9,6 +12,15 @@ export function checkPuzzle(ask: Ask, text: string): string {
   connect(ask);
   const mistakes = puzzleMistakes(text).map(({ line, message }) => `line ${line}: ${message}`);
   return JSON.stringify({ mistakes, note: mistakes.length === 0 ? uncheckedPart(text) : null });
+}
+
+/** `json` has the text and the notes of a link. Returns the same JSON as `checkPuzzle`. */
+export function checkAnswer(ask: Ask, json: string): string {
+  connect(ask);
+  const { text, notes }: { text: string; notes: [name: string, value: string][] } = JSON.parse(json);
+  const { stated } = readScene(new Map(notes.map(([name, value]) => [name, unescaped(value)])));
+  const { isRight, sentence } = judgeAnswer(withDefaults(stated), text);
+  return JSON.stringify(isRight ? { mistakes: [], note: sentence } : { mistakes: [sentence], note: null });
 }
 
 function uncheckedPart(text: string): string | null {

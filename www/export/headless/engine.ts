@@ -19,7 +19,7 @@ export function connect(ask: Ask): SessionView {
 }
 
 /** A session that the script has opened also takes commands, and judges conditions. */
-type OwnSession = SessionView & Pick<Session, 'command' | 'holds'>;
+type OwnSession = SessionView & Pick<Session, 'command' | 'holds' | 'wholeLog'>;
 
 function sessionWith(id: number): OwnSession {
   const ask = (question: keyof OwnSession, ...args: (number | string)[]) =>
@@ -31,6 +31,7 @@ function sessionWith(id: number): OwnSession {
     branchWith: (commands) => ask('branchWith', JSON.stringify(commands)),
     command: (lines) => ask('command', lines),
     holds: (expectation) => ask('holds', expectation),
+    wholeLog: (server) => ask('wholeLog', server),
     seek: (atUs) => ask('seek', atUs),
     lookAhead: (untilUs) => ask('lookAhead', untilUs),
     stepBack: () => ask('stepBack'),

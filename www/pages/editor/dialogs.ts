@@ -22,7 +22,7 @@ import type { LiveText } from './live-text.ts';
 import { exclusive } from './options/choices.ts';
 import { asKind, type Kind, kindLabel, kindOf, kindsOf } from './options/kinds.ts';
 import { optionValues } from './options/panel.ts';
-import { figureFileStem, figureSnippet, linkToPlayhead } from './publish.ts';
+import { figureFileStem, figureSnippet, hasOwnSolution, linkToPlayhead } from './publish.ts';
 import { momentAfter, type Reading } from './reading.ts';
 import { FigureSaver } from './saver.ts';
 import { overviewOf, Thumbnails } from './thumbnails.ts';
@@ -169,16 +169,24 @@ export function exportDialog(
     seen = isOn && here ? { seenUs: here.seenUs } : undefined;
     redraw();
   };
+  let hasSolution = false;
+  const leaveOutSolution = (isOn: boolean) => {
+    hasSolution = !isOn;
+    redraw();
+  };
   const copyBox = new CopyBox(redraw);
   const copying = (isEmbedded: boolean) => [
     copyBox.render({
-      key: isEmbedded || (seen ?? false),
+      key: isEmbedded || `${seen?.seenUs} ${hasSolution}`,
       formats: isEmbedded ? ['block', 'tag', 'frame'] : ['link', 'markdown'],
       ifTooLong: TOO_LONG,
       playgroundUrl: null,
       snippet: (withFingerprint) =>
-        figureSnippet(text, isEmbedded, withFingerprint, isEmbedded ? undefined : seen),
+        figureSnippet(text, isEmbedded, withFingerprint, isEmbedded ? undefined : seen, hasSolution),
     }),
+    hasOwnSolution(reading.scene) && !isEmbedded
+      ? checkbox('Without the solution', !hasSolution, leaveOutSolution)
+      : nothing,
     here && !isEmbedded ? checkbox(`Open at ${here.label}`, seen !== undefined, openHere) : nothing,
   ];
   const view =

@@ -57,7 +57,7 @@ import optionsStyle from './options/options.css?inline';
 import { OptionsPanel } from './options/panel.ts';
 import { PhoneBar } from './phone-bar.ts';
 import { depart, departureOf } from './play-from-here.ts';
-import { figureSnippet, linkToPlayhead, puzzleLink } from './publish.ts';
+import { figureSnippet, hasOwnSolution, linkToPlayhead, puzzleLink } from './publish.ts';
 import { formsBar, RunForms } from './run-forms.ts';
 import type { TextChange } from './text-pane.ts';
 
@@ -304,7 +304,7 @@ class EditorPage extends Page {
     if (!reading || !entry) return;
     const { line } = pane;
     const loaded = await engine();
-    const puzzle = puzzleLink(reading.text);
+    const puzzle = puzzleLink(reading.text, true);
     const url = puzzle && (await urlOf(puzzle, new LinkMaker(loaded), true));
     const fragment =
       url?.fragment ?? depart(loaded, departureOf(reading, line, preview.atUs), { ...entry, line });
@@ -353,7 +353,9 @@ class EditorPage extends Page {
     let opens = here ? `at ${isAtPlayhead ? here.label : 'the beginning'}` : 'this figure';
     if (!isAtPlayhead && figureSceneOf(linkedText(this.#live.reading?.text ?? '')).story)
       opens = 'the whole story';
-    if (hasPuzzle(this.#live.reading?.scene ?? {})) opens = 'this puzzle on the stage';
+    const scene = this.#live.reading?.scene ?? {};
+    if (hasPuzzle(scene)) opens = 'this puzzle on the stage';
+    if (hasOwnSolution(scene)) opens += ', without its solution';
     return html`Copied. The link opens ${opens}.
       ${isLocalUrl(page) ? 'It works only on this computer, where the playground is running.' : nothing}
       ${here && !isAtPlayhead ? html`<button type="button" class="link" @click=${() => this.#copy('link', linkToPlayhead(this.#live)?.seenUs)}>Copy a link to ${here.label}</button>` : nothing}`;

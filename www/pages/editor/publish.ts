@@ -14,7 +14,7 @@ import { snippetOf } from '../../panels/share/link-snippet.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
 import { builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
 import { withNamedPuzzle } from '../../puzzles/named.ts';
-import { readPuzzleText } from '../../puzzles/puzzle.ts';
+import { readPuzzleText, withoutSolution } from '../../puzzles/puzzle.ts';
 import { asFigureText } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
@@ -70,25 +70,33 @@ export function linkToPlayhead({
 }
 
 /** Opens a text's puzzle on the stage. `null` if it has none. */
-export function puzzleLink(text: string): SceneLink | null {
+export function puzzleLink(text: string, hasSolution: boolean): SceneLink | null {
   const scene = figureSceneOf(text);
   const builtIn = builtInPuzzle(scene.puzzleName ?? '');
   const puzzle = builtIn ? readBuiltIn(builtIn) : readPuzzleText(text).puzzle;
-  return puzzle && puzzleOnStage(puzzle, scene);
+  return puzzle && puzzleOnStage(hasSolution ? puzzle : withoutSolution(puzzle), scene);
 }
 
-/** With `isEmbedded`, it is for another page. Otherwise its link keeps all sentences, because it also serves to go on editing. */
+/** Whether a puzzle's link can leave something out. A built-in puzzle's link has only its name. */
+export const hasOwnSolution = ({ goal, solve, impossible }: StatedScene): boolean =>
+  Boolean(goal && (solve || impossible));
+
+/**
+ * With `isEmbedded`, it is for another page. Otherwise its link keeps all sentences, because it also serves to go on editing.
+ * Anybody can read a URL, so the link to a puzzle has its solution only with `hasSolution`.
+ */
 export async function figureSnippet(
   whole: string,
   isEmbedded: boolean,
   withFingerprint: boolean,
   changes?: StatedScene['history'],
+  hasSolution = false,
 ): Promise<Snippet> {
   if (isEmbedded) {
     const figureText = publishedText(whole);
     return { ...(await embedSnippet(withNamedPuzzle(figureText), withFingerprint, changes)), figureText };
   }
-  const onStage = puzzleLink(whole);
+  const onStage = puzzleLink(whole, hasSolution);
   if (onStage) return snippetOf(onStage, titleOf(whole), withFingerprint);
   // A link to one stop opens the player there.
   return linkSnippet(changes ? whole : linkedText(whole), withFingerprint, changes);

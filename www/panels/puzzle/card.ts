@@ -6,7 +6,7 @@ import { CATALOG } from '../../puzzles/catalog-code.ts';
 import { type RuleChoice, ruleChoices } from '../../puzzles/claims.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { authorsMoves } from '../../puzzles/solution.ts';
-import { isSolved, type Standing } from '../../puzzles/standing.ts';
+import { isSolved, type Standing, vouchedCode } from '../../puzzles/standing.ts';
 import { textsOf } from '../../puzzles/texts.ts';
 import { answerUrl } from '../../scenario/answer-url.ts';
 import { NO_PUZZLE } from '../../scene/scene.ts';
@@ -27,9 +27,10 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
   const { isHintShown, isChoosingRule, wrongRules = [] } = state.puzzle ?? {};
   const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
   const rules = () =>
-    rulesOf(puzzle).map(({ rule, words }) => ({
+    rulesOf(puzzle).map(({ rule, words, topic }) => ({
       name: rule,
-      label: wording.phrase(words),
+      label: t(wording.phrase(words)), // `wording` knows only the sentences that were written for puzzles
+      topic: topic && t(topic),
       isWrong: wrongRules.includes(rule),
     }));
   const isIntroductory =
@@ -62,7 +63,8 @@ function placeOf({ builtIn }: Standing, state: State): TemplateResult | string {
 
 const knownCounts = memo<number | undefined>();
 
-function solvedTask({ puzzle, builtIn }: Standing, state: State): SolvedTask {
+function solvedTask(standing: Standing, state: State): SolvedTask {
+  const { puzzle, builtIn } = standing;
   const { scene, home } = state;
   const moves = builtIn?.par ?? knownCounts(puzzle, [], () => authorsMoves(puzzle));
   return {
@@ -71,7 +73,7 @@ function solvedTask({ puzzle, builtIn }: Standing, state: State): SolvedTask {
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
     best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
-    code: puzzle.code,
+    code: vouchedCode(standing),
   };
 }
 

@@ -5,11 +5,14 @@ import { isChinese } from '../../translations/language.ts';
 import type { Vocabulary } from '../../translations/phrase.ts';
 
 const CHINESE = new Lazy(async () => {
-  const [{ TASK_LABELS }, { BUILT_IN_PUZZLE_LABELS }] = await Promise.all([
+  const files = await Promise.all([
     import('../../translations/zh/task-card.ts'),
     import('../../translations/zh/built-in-puzzles.ts'),
+    import('../../translations/zh/scenarios.ts'), // the titles of the topics
+    import('../../translations/zh/rule-sentences.ts'),
   ]);
-  return new Map(Object.entries({ ...TASK_LABELS, ...BUILT_IN_PUZZLE_LABELS }));
+  const tables = files.flatMap((file) => Object.values<Record<string, string>>(file));
+  return new Map(tables.flatMap((table) => Object.entries(table)));
 });
 
 export const puzzleLabels = (lang: string | null): Vocabulary['labels'] =>

@@ -30,7 +30,7 @@ export function allowedMoves({ viewModel, state }: PageProps, { next }: Standing
     if (pick.subject) choices.push({ ...pick, label, server: pick.subject });
     else
       for (const server of pick.candidates) {
-        const result = pick.follow?.(server) ?? pick;
+        const result = pick.follow?.(server) ?? pick.movesFor?.([server])[0] ?? pick;
         if (isQuestion(result)) choices.push({ ...result, label, server });
         else offers.push({ move: result, server, rank: 0 });
       }

@@ -38,6 +38,8 @@ export interface TaskCard {
 export interface OfferedRule {
   readonly name: string;
   readonly label: string;
+  /** The heading of its group, in a long list. */
+  readonly topic?: string | undefined;
   /** Whether the visitor has chosen it, and was wrong. */
   readonly isWrong: boolean;
 }
@@ -182,6 +184,11 @@ function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions):
   const question = t('Which rule prevents it, from the starting position?');
   const option = ({ name, label, isWrong }: OfferedRule) =>
     html`<button type="button" class="button" aria-disabled=${isWrong || nothing} @click=${() => isWrong || chooseRule?.(name)}>${label}</button>`;
+  const groups = [...Map.groupBy(rules, ({ topic }) => topic)].map(([topic, group]) =>
+    topic
+      ? html`<details name="rule-topic"><summary>${topic}</summary><div class="task-rules">${group.map(option)}</div></details>`
+      : group.map(option),
+  );
   const wrong = rules.filter(({ isWrong }) => isWrong).length;
   // A screen reader repeats the sentence only if its element is new.
   const answers = Array.from(
@@ -190,5 +197,5 @@ function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions):
       html`<span ?hidden=${i < wrong - 1}>${t('That rule does not prevent it from the starting position.')}</span>`,
   );
   return html`<div class="task-rules" role="group" aria-label=${question}>
-    <p><b>${question}</b></p>${rules.map(option)}<p class="task-wrong" role="status">${answers}</p></div>`;
+    <p><b>${question}</b></p>${groups}<p class="task-wrong" role="status">${answers}</p></div>`;
 }

@@ -5,7 +5,8 @@ import { parseScenario } from '../../engine/engine.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { fileStemOf } from '../../export/download.ts';
 import { IMAGE_WIDTHS } from '../../export/story.ts';
-import type { Standing } from '../../puzzles/standing.ts';
+import { withoutSolution } from '../../puzzles/puzzle.ts';
+import { type Standing, vouchedCode } from '../../puzzles/standing.ts';
 import { textsOf } from '../../puzzles/texts.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
 import { type Scene, type StatedScene, writeScene } from '../../scene/scene.ts';
@@ -41,13 +42,16 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
   const standing = standingOn(props);
   if (!standing) return null;
   const { state } = props;
-  const { puzzle, next } = standing;
+  const { puzzle, builtIn, next } = standing;
   const title = state.puzzle?.title ?? '';
   const canAnswer = next.moves.length > 0 || state.scene.claim !== null;
+  const code = vouchedCode(standing);
   const knowsSolution = puzzle.fields.solve !== null || puzzle.impossible !== null;
 
   function optionsOf(chosen: Chosen<Options>): Options {
-    const { tab, hasAnswer = false, hasSolution = true, presents = false } = chosen;
+    const { tab, hasAnswer = false, presents = false } = chosen;
+    // Anybody can read a solution in a URL. But a built-in puzzle's link has only its name, and a talk or a post shows the solution.
+    const { hasSolution = builtIn !== undefined || tab !== 'link' || presents } = chosen;
     return { hasAnswer: hasAnswer && tab === 'link', hasSolution, presents: presents && tab === 'link' };
   }
 
@@ -77,15 +81,17 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
       if (chosen.tab === 'image') return nothing;
       const { hasAnswer, hasSolution } = optionsOf(chosen);
       const withAnswer = checkbox(t('With my answer'), hasAnswer, (hasAnswer) => choose({ hasAnswer }));
-      const withoutSolution = checkbox(t('Without the solution'), !hasSolution, (isOn) =>
+      const leaveOut = checkbox(t('Without the solution'), !hasSolution, (isOn) =>
         choose({ hasSolution: !isOn }),
       );
-      const homework = t(
-        'Answers to this puzzle show the ID #. The link does not say whether it can be solved, so it suits homework.',
-        puzzle.code,
-      );
-      return html`<div class="share-choices">${canAnswer && chosen.tab === 'link' ? withAnswer : nothing}${knowsSolution ? withoutSolution : nothing}</div>
-        ${hasAnswer || (hasSolution && knowsSolution) ? nothing : html`<p class="soft">${homework}</p>`}`;
+      const homework =
+        code &&
+        t(
+          'Answers to this puzzle show the ID #. The link does not say whether it can be solved, so it suits homework.',
+          code,
+        );
+      return html`<div class="share-choices">${canAnswer && chosen.tab === 'link' ? withAnswer : nothing}${knowsSolution ? leaveOut : nothing}</div>
+        ${!homework || hasAnswer || (hasSolution && knowsSolution) ? nothing : html`<p class="soft">${homework}</p>`}`;
     },
     options: (chosen, choose) =>
       chosen.tab === 'link'
@@ -104,9 +110,7 @@ function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PageProp
   const { scene } = props.state;
   // A built-in puzzle's name leads to its solution, and the point gives the idea away.
   const { task = null, clue = null } = textsOf(puzzle, builtIn);
-  const fields = hasSolution
-    ? puzzle.fields
-    : { ...puzzle.fields, task, clue, solve: null, impossible: null, point: null };
+  const fields = hasSolution ? puzzle.fields : { ...withoutSolution(puzzle).fields, task, clue };
   const link = puzzleOnStage(
     { ...puzzle, fields },
     {

@@ -28,7 +28,8 @@ test.each(BUILT_IN_PUZZLES)('$name is complete', (entry) => {
     expect([text, text.replace(/^not /, 'it is not true that ')]).not.toContain(t(words));
   expect(isAnswer(entry.answer)).toBe(true);
   expect(entry.twin !== null).toBe(puzzle.impossible !== null);
-  if (entry.twin) expect(ruleChoices(puzzle)).toEqual(ruleChoices({ ...puzzle, impossible: null }));
+  const asIfPossible = { ...puzzle, impossible: null, fields: { ...puzzle.fields, solve: 'heal' } };
+  if (entry.twin) expect(ruleChoices(puzzle)).toEqual(ruleChoices(asIfPossible));
   else expect(solutionOf(puzzle)).toHaveLength(entry.par ?? puzzle.fields.solve?.split(';').length ?? 0);
 });
 

@@ -115,7 +115,7 @@ test('a wrong solution fails the build of a post, on its line', async () => {
 });
 
 test('the editor links to the stage, even if the text has fields of figures', () => {
-  const link = puzzleLink(EXAMPLE.replace('#| task', '#| names: C1=Ann\n#| task'));
+  const link = puzzleLink(EXAMPLE.replace('#| task', '#| names: C1=Ann\n#| task'), true);
   const scene = withDefaults(link?.scene ?? {});
   expect(isFigure(scene)).toBe(false);
   expect(scene).toMatchObject({ view: 'stage', goal: 'copies x=1 0', mode: { clientNames: { C1: 'Ann' } } });

@@ -52,17 +52,27 @@ pub(super) fn draw(
 /// What `www/export/headless/check-puzzle.ts` finds.
 #[derive(Deserialize)]
 pub(crate) struct PuzzleCheck {
-    /// Each begins with its line.
+    /// Those of a text begin with their line.
     pub(crate) mistakes: Vec<String>,
-    /// What could not be checked.
+    /// What could not be checked, or the verdict on an answer.
     pub(crate) note: Option<String>,
 }
 
 /// Checks the fields and the solution of the puzzle in a text.
 pub(crate) fn check_puzzle(text: &str) -> Result<PuzzleCheck, String> {
+    puzzle_check_by("checkPuzzle", text.into())
+}
+
+/// Judges the answer in a link to a puzzle. `text` and `notes` are those of the link.
+pub(crate) fn check_answer(text: &str, notes: &[(String, String)]) -> Result<PuzzleCheck, String> {
+    let request = serde_json::json!({ "text": text, "notes": notes });
+    puzzle_check_by("checkAnswer", request.to_string())
+}
+
+fn puzzle_check_by(function: &str, request: String) -> Result<PuzzleCheck, String> {
     // Session 0 is reserved for the run that is drawn, and a check draws none.
     let sessions = Rc::new(RefCell::new(vec![None]));
-    call_with_engine("checkPuzzle", &sessions, None, text.into())
+    call_with_engine(function, &sessions, None, request)
         .and_then(|answer| serde_json::from_str(&answer).map_err(|error| error.to_string()))
         .map_err(|error| format!("the puzzle cannot be checked: {error}"))
 }
@@ -140,6 +150,7 @@ fn answer(
         "stepBack" => json(&session.step_back()),
         "isOver" => json(&session.is_over()),
         "holds" => json(&session.holds(&arguments.concat())),
+        "wholeLog" => json(&session.whole_log(server(0)?)),
         "seq" => json(&session.seq()),
         "atUs" => json(&session.at()),
         "scenario" => json(&ScenarioFrame::from(session.scenario())),
