@@ -1,7 +1,7 @@
 // Completes the values of a puzzle's fields: the conditions of its goal, its allowed moves, the steps of its solution, and its rule.
 
 import { RULES } from '../generated/rules.ts';
-import { ALLOWED_KINDS } from '../puzzles/allowed.ts';
+import { ALLOWED_KINDS, READ_MODES } from '../puzzles/allowed.ts';
 import type { ServerNames } from '../scenario/server-names.ts';
 import { FIELDS, type Field } from '../scene/fields.ts';
 import { completionsAt, type ScenarioContext } from './grammar.ts';
@@ -33,6 +33,7 @@ const CONDITIONS: readonly (readonly [label: string, example: string, descriptio
   ['up', 'on S1', 'These servers are running.'],
   ['some', 'state x=1', 'The condition holds on at least one server.'],
   ['not', 'leader S1', 'The condition does not hold.'],
+  ['never', 'leaders 2', 'The condition must not hold at any moment.'],
 ];
 const JOINERS: readonly PuzzleWord[] = [
   { label: 'and', apply: 'and ', description: 'Both conditions must hold after the same move.' },
@@ -73,7 +74,9 @@ function goalWords(
   inScenario: (line: string) => PuzzleWords,
 ): PuzzleWords {
   const all = wordsIn(before);
-  const words = all.slice(all.findLastIndex((word) => ['and', 'then', 'not', 'some'].includes(word)) + 1);
+  const words = all.slice(
+    all.findLastIndex((word) => ['and', 'then', 'not', 'never', 'some'].includes(word)) + 1,
+  );
   const expected = inScenario(`expect ${words.map((word) => `${word} `).join('')}`);
   if (words.length === 0) {
     const own = CONDITIONS.map(([label, detail, description]) => ({
@@ -99,7 +102,8 @@ function allowWords(before: string, servers: readonly string[]): PuzzleWords {
   const items = before.split(/[,，、]/).map(wordsIn);
   const words = items.at(-1) ?? [];
   if (words.length > 0) {
-    const options = [...plain(servers), ONCE].filter(({ label }) => !words.includes(label));
+    const values = words[0] === 'wait' ? ['1s'] : [...servers, ...(words[0] === 'read' ? READ_MODES : [])];
+    const options = [...plain(values), ONCE].filter(({ label }) => !words.includes(label));
     return { options, isRequired: false };
   }
   const unused = ALLOWED_KINDS.filter((kind) => !items.some(([first]) => first === kind));

@@ -176,9 +176,9 @@ export interface RaftPlaygroundAttributes {
   puzzle?: string;
   /** What the reader has to do, in up to 200 characters. */
   task?: string;
-  /** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. */
+  /** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. `never` forbids one. */
   goal?: string;
-  /** The allowed kinds of moves, each with optional servers and `once`, such as `elect, replicate, crash S1 S2 once`. */
+  /** The allowed kinds of moves, each with optional servers and `once`, such as `elect, crash S1 S2 once, wait 1s`. */
   allow?: string;
   /** A hint of up to 200 characters. */
   clue?: string;

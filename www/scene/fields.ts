@@ -225,9 +225,9 @@ export const FIELDS = {
     puzzleName: optional('puzzle', IDENTIFIER),
     /** What the reader has to do, in up to 200 characters. */
     task: optional('task', QUESTION),
-    /** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. */
+    /** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. `never` forbids one. */
     goal: optional('goal', PUZZLE_TEXT),
-    /** The allowed kinds of moves, each with optional servers and `once`, such as `elect, replicate, crash S1 S2 once`. */
+    /** The allowed kinds of moves, each with optional servers and `once`, such as `elect, crash S1 S2 once, wait 1s`. */
     allow: optional('allow', { ...PUZZLE_TEXT, separator: ',' }),
     /** A hint of up to 200 characters. */
     clue: optional('clue', QUESTION),

@@ -82,3 +82,73 @@ fn a_note_says_what_was_not_checked() {
         assert!(output.contains(note), "{output}");
     }
 }
+
+#[test]
+fn a_link_passes_only_with_an_answer_that_is_right() {
+    let position = "#raft+1/servers+5/leader+S1/put+x=1+to+S2/start/move-by-move";
+    let own = "/goal=copies+x=1+0/allow=elect.x2cx+replicate";
+    for (moves, fields, expected, sentence) in [
+        (
+            "/elect+S3/replicate+via+S3",
+            own,
+            0,
+            "Solved in 2 moves. The puzzle’s ID is 767B-A37B.",
+        ),
+        (
+            "/elect+S3/replicate+via+S3",
+            "/puzzle=lost-write",
+            0,
+            "Solved in 2 moves.",
+        ),
+        (
+            "/elect+S3",
+            own,
+            1,
+            "The answer does not reach “x=1 is in no log”.",
+        ),
+        ("", "/puzzle=lost-write", 1, "no answer"),
+        (
+            "/claim=log-check/impossible=log-check",
+            own,
+            1,
+            "Only the puzzle’s author can judge that.",
+        ),
+    ] {
+        let (status, output, errors) = raft(&["check", &format!("{position}{moves}{fields}")]);
+        assert_eq!(status, expected, "{output}{errors}");
+        assert!(output.contains(sentence), "{output}");
+        assert_eq!(output.contains('✓'), expected == 0, "{output}");
+    }
+}
+
+/// The script needs the engine's whole logs for this, and has only the APIs of QuickJS.
+#[test]
+fn snapshots_and_never_are_judged_and_a_wrong_step_gets_advice() {
+    let folder = Folder::new("check-puzzle-conditions");
+    for (fields, expected, sentence) in [
+        (
+            "goal: not some entry x=1\n#| solve: snapshot A; snapshot B; snapshot C",
+            1,
+            "does not reach",
+        ),
+        (
+            "goal: snapshot 1+ on A and never copies x=1 2\n#| solve: snapshot A",
+            0,
+            "1 of 1 hold",
+        ),
+        ("goal: not seen Truncatd", 1, "Did you mean “Truncated”?"),
+        (
+            "goal: new-leader\n#| solve: wait 2s",
+            1,
+            "The nearest allowed move is “wait 1s”.",
+        ),
+    ] {
+        let path = folder.0.join("puzzle.raft");
+        let position = "servers A B C; leader A; put x=1; replicate; move-by-move";
+        let text = format!("raft 1\n#| allow: snapshot, wait 1s\n#| {fields}\n{position}");
+        std::fs::write(&path, text).unwrap();
+        let (status, output, errors) = raft(&["check", &path.display().to_string()]);
+        assert_eq!(status, expected, "{output}{errors}");
+        assert!(output.contains(sentence), "{output}");
+    }
+}
