@@ -21,6 +21,8 @@ export interface Allowance {
   readonly isOnce: boolean;
   /** The length of a `wait` or the mode of a `read`, as in a canonical step. `null` for the default. */
   readonly value: string | null;
+  /** Whether no election timer fires during a `wait`. */
+  readonly holdsElections?: boolean;
 }
 
 export const READ_MODES: readonly ReadMode[] = ['stale', 'leader-local', 'read-index', 'lease'];
@@ -62,7 +64,8 @@ export function parseAllowed(text: string, cluster: PuzzleCluster): Allowance[] 
 function parseAllowance(kind: AllowedKind, words: readonly string[], cluster: PuzzleCluster): Allowance {
   const isOnce = words.includes('once');
   const rest = words.filter((word) => word !== 'once');
-  if (kind === 'wait' && rest.length > 0) return { kind, servers: null, isOnce, value: parseWait(rest) };
+  if (kind === 'wait' && rest.length > 0)
+    return { kind, servers: null, isOnce, ...parseWait(rest.join(' ')) };
   if (rest.length > 0 && WITHOUT_SERVERS.includes(kind)) throw new Refusal(`“${kind}” takes no servers.`);
   const servers: string[] = [];
   let value: string | null = null;
@@ -77,19 +80,19 @@ function parseAllowance(kind: AllowedKind, words: readonly string[], cluster: Pu
   return { kind, servers: named.length > 0 ? named : null, isOnce, value };
 }
 
-function parseWait(words: readonly string[]): string {
-  const text = words.join(' ');
-  const us = parseValue('time', text);
+function parseWait(text: string): Pick<Allowance, 'value' | 'holdsElections'> {
+  const length = text.replace(/ without elections$/, '');
+  const us = parseValue('time', length);
   if (typeof us !== 'number' || us <= 0 || us > LONGEST_WAIT_US)
     throw new Refusal(`Expected a wait of up to 60s, such as “wait 1s”, found “${text}”.`);
-  return valueText('time', us);
+  return { value: valueText('time', us), holdsElections: length !== text };
 }
 
 /** The same text for all ways to write the same moves. The puzzle's ID depends on this text. */
 export const allowedText = (allowed: readonly Allowance[]): string =>
-  allowed
-    .map(({ kind, servers, isOnce, value }) =>
-      [kind, value, ...(servers ?? []), isOnce && 'once'].filter(Boolean).join(' '),
-    )
-    .sort()
-    .join(', ');
+  allowed.map(allowanceText).sort().join(', ');
+
+function allowanceText({ kind, servers, isOnce, value, holdsElections }: Allowance): string {
+  const words = [kind, value, holdsElections && 'without elections', ...(servers ?? []), isOnce && 'once'];
+  return words.filter(Boolean).join(' ');
+}

@@ -1,6 +1,6 @@
 // Tells an author what to write in place of a step that their puzzle does not offer.
 
-import { diffArrays } from 'diff';
+import { diffArrays } from 'diff/lib/diff/array.js';
 import type { Frame } from '../generated/engine.ts';
 import { lineOf, printed } from '../moves/typed/kinds.ts';
 import { ALLOWED_KINDS, type AllowedKind, READ_MODES } from './allowed.ts';
@@ -57,8 +57,8 @@ function howToAllow(step: string, offers: readonly PuzzleOffer[]): string {
   if (!ALLOWED_KINDS.some((known) => known === kind)) return '';
   const words = step.split(' ');
   const mode = READ_MODES.find((one) => kind === 'read' && words.includes(one));
-  const value = kind === 'wait' && words.length === 2 ? words[1] : mode;
+  const value = kind === 'wait' ? words.slice(1).join(' ') : mode;
   const offer = offerFor(step, offers);
-  if (offer && (value === undefined || value === offer.value)) return '';
+  if (offer && kind !== 'wait' && (mode === undefined || mode === offer.value)) return '';
   return `To allow this ${offer ? 'one instead' : 'kind of move'}, write “${value ? `${kind} ${value}` : kind}” in “allow”.`;
 }

@@ -157,8 +157,10 @@ const read: Picker = (choosing) => {
   );
 };
 
-const wait: Picker = ({ frame, value }) =>
-  value === null ? letItRun(frame.settings, frame.servers.length) : made('run', value);
+const wait: Picker = ({ frame, value, holdsElections }) => {
+  if (value === null) return letItRun(frame.settings, frame.servers.length);
+  return made(holdsElections ? 'runWithoutElections' : 'run', value);
+};
 
 const retry: Picker = ({ frame }) => {
   const client = frame.clients.find(({ current, last }) => current || last?.outcome === 'failed');
@@ -252,12 +254,16 @@ const MODE_LABELS: Readonly<Record<ReadMode, WhatIfLabel>> = {
 
 /** What a button shows after its label, such as “only S2, S3” or the length of a wait. Empty if `allow` has only the move's name. */
 export function serverLimit(
-  { servers, value }: Allowance,
+  { servers, value, holdsElections }: Allowance,
   wording: Pick<MoveWording, 'label' | 'name'>,
 ): string {
   const mode = READ_MODES.find((one) => one === value);
   const names = servers?.map((id) => wording.name(id)).join(', ');
-  const limits = [mode ? wording.label(MODE_LABELS[mode]) : value, names && wording.label('only #', names)];
+  const limits = [
+    mode ? wording.label(MODE_LABELS[mode]) : value,
+    holdsElections && wording.label('without elections'),
+    names && wording.label('only #', names),
+  ];
   return limits.filter(Boolean).join(' · ');
 }
 

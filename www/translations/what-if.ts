@@ -3,6 +3,7 @@
 export const WHAT_IF_LABELS = {
   // Moves. Each is a button, and can be a clause of the title.
   'let it run': '继续运行',
+  'wait # without elections': '等待 #，期间不发起选举',
   '# crashes': '# 宕机',
   '# crash': '# 宕机',
   '# loses power': '# 断电',
@@ -185,6 +186,7 @@ export const WHAT_IF_LABELS = {
   'Which server takes over from #?': '哪个节点接替 #？',
   'Take a snapshot…': '生成快照…',
   'Which server takes a snapshot?': '哪个节点生成快照？',
+  'without elections': '不发起选举',
   'Let time pass': '让时间流逝',
 
   // Your own case.

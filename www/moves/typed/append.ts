@@ -29,7 +29,7 @@ export function endOf(text: string, base?: SharedPast): { scenario: Scenario; fr
 
 /** None of these steps stops the run if it fails. `clients` is a number of clients that certainly exist. */
 export function stepsOf(move: Move, frameOf: () => Frame, clients = 0): string[] {
-  if (move[0] === 'run') return [lineOf(move)];
+  if (move[0] === 'run' || move[0] === 'runWithoutElections') return [lineOf(move)];
   return [...preparationOf(move, clients, frameOf), lineOf(move)].map((line) => `try ${line}`);
 }
 

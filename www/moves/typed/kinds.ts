@@ -169,6 +169,7 @@ export const TIMED_MOVES = {
 /** Only steps can make these moves, for example because they decide who gets a message. The stage names them by their labels. */
 const STEP_MOVES = {
   run: step('let it run', ['time'], (time) => `wait ${time}`),
+  runWithoutElections: step('wait # without elections', ['time'], (time) => `wait ${time} without elections`),
   delay: fault('#’s messages to # are delayed', ['server', 'server'], (from, to) =>
     allMessagesLine('hold', from, to),
   ),

@@ -157,7 +157,7 @@ const TYPED: readonly Move[] = [
   'write C1 x=2', 'writeTo C1 x=2 S1', 'append C1 x=2 S3', 'writeReaching C1 x=2 S3 S1.S2', 'writeReachingOne C1 x=2 S3 S1',
   'writeStored C1 x=2 S3', 'writeCommitted C1 x=2 S3', 'retry C1', 'read C1 x', 'readFrom C1 x S1', 'logRead C1 x S3', 'stale C1 x S1',
   'leader-local C1 x S3', 'read-index C1 x S3', 'lease C1 x S3', 'replicateTo S3 S1.S2', 'timeoutAll S1.S2', 'writeUnanswered C1 x=2 S3', 'loseReply S3 C1',
-  'otherWrite C2 x=2',
+  'otherWrite C2 x=2', 'runWithoutElections 1s',
 ].map((words) => words.split(' ') as unknown as Move);
 
 const FORKED = `${FRESH_RUN}@300ms move-by-move`;

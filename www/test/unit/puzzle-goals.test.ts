@@ -86,6 +86,13 @@ test.each([
     'replicate',
     'replicate',
   ],
+  [
+    'a wait can hold the elections',
+    'servers A B C; set check-quorum on; leader A',
+    'role follower on A and term 1',
+    'isolate, wait 1s without elections',
+    'isolate A; wait 1s without elections',
+  ],
   ['two disks are wiped in one step', WRITTEN, 'copies x=1 1', 'wipe', 'wipe A B'],
 ])('%s', (_, position, goal, allow, solve) => {
   expect(mistakesOf(position, goal, allow, solve)).toEqual([]);
@@ -174,6 +181,7 @@ test.each([
     'crash A; wait 1s',
     'The nearest allowed move is “wait 1500ms”. To allow this one instead, write “wait 1s” in “allow”.',
   ],
+  ['at 1000ms', 'wait', 'wait 1s without elections', 'write “wait 1s without elections” in “allow”.'],
   ['entries 2', 'write', 'put y=9 to B C', 'The nearest allowed move is “put x=1 via A”.'],
   ['leader B', 'elect, crash', 'leader B', 'The nearest allowed move is “elect B”.'],
   ['leader B', 'elect, isolate', 'partition A | B C; elect B', 'The nearest allowed move is “isolate B C”.'],
