@@ -187,7 +187,7 @@ export class PuzzleJudge {
     for (const part of this.#forbidden) {
       const isMet = !broken.includes(part);
       ticked.push({
-        words: phrase(isMet ? 'at no time: #' : 'forbidden, but it has happened: #', part.words),
+        words: phrase(isMet ? 'never: #' : 'forbidden, but it has happened: #', part.words),
         isMet,
       });
     }

@@ -143,7 +143,13 @@ const write: Picker = (choosing) => {
     }
     const [first = '', second] = writes;
     return second
-      ? { question: 'Which write does # get?', subject: id, candidates: writes, follow }
+      ? {
+          question: 'Which write does # get?',
+          subject: id,
+          candidates: writes,
+          follow,
+          note: 'Choose one of these writes.',
+        }
       : follow(first);
   });
 };
@@ -246,8 +252,8 @@ export function puzzleOffers(
 }
 
 const MODE_LABELS: Readonly<Record<ReadMode, WhatIfLabel>> = {
-  stale: 'from any server’s own state',
-  'leader-local': 'from a leader’s own state',
+  stale: 'any server alone',
+  'leader-local': 'leader alone',
   'read-index': 'with ReadIndex',
   lease: 'under a lease',
 };

@@ -54,7 +54,7 @@ export const PUZZLE_LABELS = {
   'two servers have applied different entries at the same index': '两个节点在同一索引处应用了不同的条目',
   'a read returns an outdated value': '读取返回了旧值',
   'a write takes effect twice': '一次写入生效了两次',
-  'at no time: #': '任何时刻都不能出现：#',
+  'never: #': '任何时刻都不能出现：#',
   'forbidden, but it has happened: #': '已出现被禁止的情况：#',
   '# or more': '至少 #',
   'a server': '某个节点',
