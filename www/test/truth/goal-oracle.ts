@@ -1,7 +1,7 @@
 // Decides the conditions of a goal from the trace alone. It shares no code with the judge, and asks the engine nothing but the events.
 // It keeps each server's log from index 1, and learns what a snapshot contains from the server that took or sent it.
 
-import type { Entry, Event, TraceEvent, Write } from '../../generated/engine.ts';
+import type { Entry, Event, Role, TraceEvent, Write } from '../../generated/engine.ts';
 
 interface Stored {
   readonly term: number;
@@ -11,7 +11,7 @@ interface Stored {
 
 export interface OracleServer extends Stored {
   readonly isUp: boolean;
-  readonly isLeader: boolean;
+  readonly role: Role;
   /** The applied value of each key. */
   readonly state: ReadonlyMap<string, string>;
 }
@@ -54,7 +54,7 @@ function withWrite(
 
 class Machine {
   isUp = true;
-  isLeader = false;
+  role: Role = 'follower';
   state = new Map<string, string>();
   synced = EMPTY;
   pending: PendingWrite[] = [];
@@ -74,7 +74,7 @@ class Machine {
 
   stop(): void {
     this.isUp = false;
-    this.isLeader = false;
+    this.role = 'follower';
     this.state = new Map();
   }
 
@@ -119,7 +119,7 @@ class Machine {
         if (event.order.type === 'Snapshot') this.received = null;
         break;
       case 'Noted':
-        if (event.note.type === 'Became') this.isLeader = event.note.role === 'leader';
+        if (event.note.type === 'Became') this.role = event.note.role;
         break;
       case 'Restored':
         this.state = new Map();
@@ -157,10 +157,10 @@ export function momentsOf(events: readonly TraceEvent[], servers: number): Oracl
     if (write) acknowledged = [...acknowledged, write];
 
     if (events[i + 1]?.atUs === atUs) continue;
-    const states = machines.map(({ stored, isUp, isLeader, state }) => ({
+    const states = machines.map(({ stored, isUp, role, state }) => ({
       ...stored,
       isUp,
-      isLeader,
+      role,
       state,
     }));
     moments.push({ atUs, servers: states, acknowledged, truncations, snapshotsSent: snapshots.size });
@@ -176,7 +176,7 @@ export function decide(condition: string, now: OracleMoment, start: OracleMoment
   const has = (write: string) => (server: OracleServer) =>
     server.log.some((entry) => writeOf(entry) === write);
   const named = now.servers.filter((_, i) => condition.split(' on ')[1]?.includes(`S${i + 1}`));
-  const leaders = now.servers.filter(({ isLeader }) => isLeader);
+  const leaders = now.servers.filter(({ role }) => role === 'leader');
   switch (name) {
     case 'copies':
       return fits(now.servers.filter(has(value)).length, amount);
@@ -200,8 +200,8 @@ export function decide(condition: string, now: OracleMoment, start: OracleMoment
       return named.every(({ hasSnapshot }) => hasSnapshot);
     case 'leaders':
       return fits(leaders.length, value);
-    case 'role': // `role leader`
-      return named.every(({ isLeader }) => isLeader);
+    case 'role':
+      return named.every(({ isUp, role }) => isUp && role === value);
     case 'term':
       return named.every(({ term }) => fits(term, value));
     case 'crashed':

@@ -62,6 +62,7 @@ function randomPart(moments: readonly OracleMoment[], pick: Pick): Part {
   const condition = pick([
     `copies ${write} ${count}`, `copies ${write} ${count}`, `entry ${write} ${on}`, `some entry ${write}`, `state ${write} ${on}`,
     `log ${terms.join(' ') || 'empty'} ${on}`, 'lost-write', 'written', `snapshot 1+ ${on}`, `leaders ${count}`, `role leader ${on}`,
+    `role candidate ${on}`,
     `term ${count} ${on}`, `crashed ${count}`, 'seen Truncated', 'seen InstallSnapshot',
   ]);
   return { condition, isNegated: pick([false, false, true]) };
@@ -96,7 +97,7 @@ function expectedTicks(
   return ticks;
 }
 
-const SEEDS = Array.from({ length: process.env.SWEEP ? 300 : 4 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: process.env.SWEEP ? 300 : 6 }, (_, i) => i + 1);
 
 test(
   'the judge agrees with the oracle',
@@ -130,7 +131,9 @@ test(
         const parts = (length: number) => Array.from({ length }, () => randomPart(moments, pick));
         const stages = Array.from({ length: pick([1, 2, 2, 3]) }, () => parts(pick([1, 1, 2])));
         stages[0]?.push({ condition: NAMES_WRITE.slice(4), isNegated: true });
-        const never = parts(pick([0, 1]));
+        // A candidate that wins has that role only within its move.
+        const candidate = { condition: `role candidate on S${pick([1, 2, 3])}`, isNegated: false };
+        const never = pick([[], [], parts(1), parts(1), [candidate]]);
         const joined = stages.map((stage) => stage.map(textOf).join(' and ')).join(' then ');
         const goal = [joined, ...never.map((part) => `never ${textOf(part)}`)].join(' and ');
         const judge = new PuzzleJudge(puzzleOf(position, goal));
