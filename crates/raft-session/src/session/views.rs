@@ -5,7 +5,7 @@ use crate::expected::is_true;
 use crate::view::facts::Facts;
 use crate::view::frame::{Frame, LaneMark, Lanes, LogCell, TimelineLanes, ViolationContext};
 use crate::view::{MessageFacts, View, cell};
-use raft_core::{Index, NodeId, Term};
+use raft_core::{Entry, Index, NodeId, Term};
 use raft_outlook::DiskLogs;
 use raft_scenario::Setting;
 use raft_trace::{ClientId, LogPositions, OpId, Seq, WordedOperation, WorldTime};
@@ -161,19 +161,17 @@ impl Session {
         let Some(server) = self.state.cluster.server(id) else {
             return Vec::new();
         };
-        let cells_of = |positions: &LogPositions| {
-            let mut cells = Vec::new();
-            for entry in positions.entries(server) {
-                cells.push(cell(entry, self.history.words()));
-            }
-            cells
-        };
+        let mut cells = Vec::new();
+        let add = &mut |index, entry: &Entry| cells.push(cell((index, entry), self.history.words()));
         // Following the logs takes time, and only a snapshot needs it.
-        if server.snapshot.is_none() {
-            return cells_of(&LogPositions::default());
+        if server.snapshot.is_some() {
+            let (_, logs) = &*self.history.followed_logs(self.seq());
+            logs.positions().visit_backwards(server, add);
+        } else {
+            LogPositions::default().visit_backwards(server, add);
         }
-        let (_, logs) = &*self.history.followed_logs(self.seq());
-        cells_of(logs.positions())
+        cells.reverse();
+        cells
     }
 
     /// The operation with this number.

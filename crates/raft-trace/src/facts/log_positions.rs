@@ -2,7 +2,7 @@
 
 use crate::hash::{mix, mix_bytes};
 use crate::{ClusterState, Event, OpId, Request, ServerState, TraceEvent};
-use raft_core::{Entry, Index, NodeId, Payload, Snapshot, SortedMap};
+use raft_core::{Entry, Index, Log, NodeId, Payload, Snapshot, SortedMap};
 
 /// Remembers which entries each snapshot covers. The snapshot itself cannot tell: it has only the last operation of each session, and
 /// an earlier one may have been lost.
@@ -18,7 +18,9 @@ pub struct LogPositions {
 #[derive(Clone, Debug)]
 struct Compacted {
     previous_snapshot: Option<u64>,
-    entries: Vec<(Index, Entry)>,
+    /// The log from which the snapshot was taken. It shares its entries with the server's.
+    log: Log,
+    through: Index,
 }
 
 impl LogPositions {
@@ -47,34 +49,34 @@ impl LogPositions {
         self.cluster.apply(event);
     }
 
-    /// The entries that this server has in its snapshot and its log, in the order of the log.
-    #[must_use]
-    pub fn entries<'a>(&'a self, server: &'a ServerState) -> Vec<(Index, &'a Entry)> {
-        let mut entries = Vec::new();
+    /// Visits the entries that this server has in its log and its snapshot, from the last to the first.
+    pub fn visit_backwards(&self, server: &ServerState, visit: &mut dyn FnMut(Index, &Entry)) {
+        let (mut log, mut through) = (&server.log, server.log.last_index());
         let mut snapshot = server.snapshot.as_deref().map(identity);
-        // The latest snapshot leads to the earlier ones, so this collects their entries backwards.
-        while let Some(compacted) = snapshot.and_then(|key| self.covered.get(&key)) {
-            for (index, entry) in compacted.entries.iter().rev() {
-                entries.push((*index, entry));
+        loop {
+            for index in (log.base().0.next().0..through.next().0).rev().map(Index) {
+                if let Some(entry) = log.get(index) {
+                    visit(index, entry);
+                }
             }
-            snapshot = compacted.previous_snapshot;
+            let Some(compacted) = snapshot.and_then(|key| self.covered.get(&key)) else {
+                return;
+            };
+            (log, through, snapshot) = (&compacted.log, compacted.through, compacted.previous_snapshot);
         }
-        entries.reverse();
-        entries.extend(in_log(server, server.log.last_index()));
-        entries
     }
 
     /// The operations that this server has in its snapshot and its log, sorted by id. A retried one can have several indexes.
     #[must_use]
     pub fn of(&self, server: &ServerState) -> Vec<(OpId, Index)> {
         let mut positions = Vec::new();
-        for (index, entry) in self.entries(server) {
+        self.visit_backwards(server, &mut |index, entry| {
             if let Payload::Command(command) = &entry.payload
                 && let Some((_, op, _)) = Request::decode_origin(command)
             {
                 positions.push((op, index));
             }
-        }
+        });
         positions.sort_unstable();
         positions
     }
@@ -84,9 +86,8 @@ impl LogPositions {
         if let Some(server) = self.cluster.server(id) {
             self.covered.or_insert_with(&identity(snapshot), || Compacted {
                 previous_snapshot: server.snapshot.as_deref().map(identity),
-                entries: in_log(server, snapshot.last_index)
-                    .map(|(index, entry)| (index, entry.clone()))
-                    .collect(),
+                log: server.log.clone(),
+                through: snapshot.last_index,
             });
         }
     }
@@ -96,9 +97,4 @@ impl LogPositions {
 fn identity(snapshot: &Snapshot) -> u64 {
     let position = mix(mix(0, snapshot.last_index.0), snapshot.last_term.0);
     mix_bytes(position, &snapshot.data)
-}
-
-fn in_log(server: &ServerState, through: Index) -> impl Iterator<Item = (Index, &Entry)> {
-    let first = server.log.base().0.next();
-    (first.0..=through.0).map(Index).zip(server.log.iter_from(first))
 }
