@@ -39,7 +39,7 @@ import { progressDots } from './parts.ts';
 const FIRST_BROKEN = 'one-vote';
 
 const FIRST_LESSON = '01-consensus';
-export const FIRST_PUZZLE = 'same-term';
+export const FIRST_PUZZLE = 'three-copies';
 
 export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { viewModel, state } = props;
