@@ -20,7 +20,7 @@ const ELEMENT = 'embed/raft-playground.js';
 const HASHED_FOLDERS = ['assets', 'embed/assets'];
 const HASHED_FILE = /^(embed\/)?assets\/[\w-][\w.-]*$/;
 
-/** A build has less than 10 MB of hashed files, and this many outlast any cache, even on a day of many deploys. */
+/** A build has less than 20 MB of hashed files, and this many outlast any cache, even on a day of many deploys. */
 export const KEPT_BUILDS = 10;
 
 /** The limit of GitHub Pages. */

@@ -1,10 +1,7 @@
 // `npm test` tries a sample of the cases of long tests. `npm run test:slow` sets SWEEP, and tries all of them.
-// The version chooses the sample: every commit of a release tests the same cases, and the next release moves on by one.
 
-import { readFileSync } from 'node:fs';
-
-const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
-const MINOR_VERSION = Number(version.split('.')[1]);
+/** Chooses the sample, so that every commit tests the same cases. */
+const SEED = 15;
 
 /** Every `n`th of these cases, counted from `first` and around the end, so that `first` does not change how many there are. */
 export function everyNth<T>(all: readonly T[], n: number, first: number): T[] {
@@ -14,11 +11,11 @@ export function everyNth<T>(all: readonly T[], n: number, first: number): T[] {
 
 /** Every `n`th of these cases, or all with SWEEP. */
 export const sample = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : everyNth(all, n, MINOR_VERSION);
+  process.env.SWEEP ? [...all] : everyNth(all, n, SEED);
 
 /** One of these cases, another one for each `n`, or all with SWEEP. */
 export const inTurn = <T>(all: readonly T[], n: number): T[] =>
-  process.env.SWEEP ? [...all] : everyNth(all, all.length, MINOR_VERSION + n);
+  process.env.SWEEP ? [...all] : everyNth(all, all.length, SEED + n);
 
 export type Pick = <T>(all: readonly T[]) => T;
 

@@ -113,7 +113,10 @@ function positionsIn(label: string): number[] {
 }
 
 test('each label has a translation', () => {
-  expect(calls.length).toBeGreaterThan(5);
+  // A scanner that has stopped finding calls would let every label pass.
+  const written = source.match(new RegExp(`(?<![\\w.])(${ROUTE.join('|')})\\('`, 'g')) ?? [];
+  expect(written.length).toBeGreaterThan(500);
+  expect(calls.length).toBeGreaterThanOrEqual(written.length);
   const missing = calls.filter(({ label }) => !LABELS.has(label) && /[a-z]/i.test(label));
   expect(missing.map(({ file, label }) => `${file}: ${label}`)).toEqual([]);
   expect(TABLED.filter((label) => !LABELS.has(label))).toEqual([]);
