@@ -27,6 +27,10 @@ export function reachedBy({ reach, servers }: Frame, name: string): readonly str
   return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
 }
 
+/** The other running servers that a server reaches in both directions. */
+export const peersOf = (frame: Frame, id: string): string[] =>
+  reachedBy(frame, id).filter((other) => other !== id);
+
 /** Whether the network is partitioned or a link is cut, so that it can heal. */
 export const isPartitioned = ({ groups, cuts }: Frame): boolean => groups !== null || cuts.length > 0;
 

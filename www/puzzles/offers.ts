@@ -1,7 +1,7 @@
 // The moves of a puzzle: one offer for each allowed kind, and the servers to pick for it. Nothing is ranked, and a move is offered even if
 // it fails or does not help, so that the offers give no answer away. The judge and the solver know no other moves.
 
-import { leaderOf, reachedBy } from '../explain/quorum.ts';
+import { leaderOf, peersOf } from '../explain/quorum.ts';
 import type { Frame, ReadMode } from '../generated/engine.ts';
 import { letItRun } from '../moves/typed/append.ts';
 import { type Move, type MoveKind, serverSet } from '../moves/typed/kinds.ts';
@@ -52,9 +52,6 @@ function withoutSoleAnswer(pick: ServerPick | null): ServerPick | null {
   const next = pick.follow?.(pick.candidates[0] ?? '');
   return next && isQuestion(next) ? next : pick;
 }
-
-export const peersOf = (frame: Frame, id: string): string[] =>
-  reachedBy(frame, id).filter((other) => other !== id);
 
 /** Asks which servers take part in a move of `id`. `none` is the move without any, if there is one. */
 function withPeers(

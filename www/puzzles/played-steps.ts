@@ -1,11 +1,11 @@
 // Reads the canonical lines of a puzzle's run: which belong to its position, and which offered move a step makes. Only steps count,
 // because anybody can edit a link, and the words of a `move` line are unchecked.
 
-import { leaderOf } from '../explain/quorum.ts';
+import { leaderOf, peersOf } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import { lineOf, type Move, serverSet } from '../moves/typed/kinds.ts';
 import type { AllowedKind } from './allowed.ts';
-import { movesOf, type PuzzleOffer, peersOf } from './offers.ts';
+import { movesOf, type PuzzleOffer } from './offers.ts';
 
 const FAULT_OF_SEVERAL = /^(crash|power-off|wipe|restart|pause|freeze|resume)((?: S\d+)+)$/;
 const WITH_PEERS = /^(.* (S\d+)) (?:by|to)((?: S\d+)+)$/;

@@ -1,12 +1,11 @@
 // Decides which parts of the page are updated in a frame.
 //
-// While time stands still, and in the frame after each action of the reader, all parts are updated. While time runs, the page renders up
-// to 60 frames per second, and updating everything would take too long. So each part has its own frames: the cluster, the logs and the
-// space-time diagram are updated every 4th frame, the others less often, and no two parts share a frame. Messages and playheads are not
-// part of the schedule: they move in every frame.
+// While time stands still, and in the frame after each action of the reader, all parts are updated. While time runs, the stage renders
+// only when something has changed (still-until.ts). In the frames between, it only moves its messages and playheads. With the drawer open
+// or at a fixed pace, it renders at most every 5th or 10th frame.
 //
-// The stage skips the frames between two events (still-until.ts), so each of its renders must be complete. With the drawer
-// open or at a fixed pace, it renders at most every 5th or 10th frame.
+// Each render updates the cluster, the logs and the card. Parts that cost more or matter less can wait for a later one: the two
+// schedules below say how often each is due.
 
 import { drawerOf, screenOf, shownTabOf } from '../scene/screen.ts';
 import { speedAt } from '../scene/speed.ts';

@@ -1,7 +1,7 @@
 // The moves for which a reader first chooses servers. A button for each combination would take hundreds of buttons.
 
 import { settingValue } from '../engine/settings.ts';
-import { leaderOf, reachedBy } from '../explain/quorum.ts';
+import { leaderOf, peersOf, reachedBy } from '../explain/quorum.ts';
 import type { Frame } from '../generated/engine.ts';
 import { type Move, serverSet } from '../moves/typed/kinds.ts';
 import type { ServerQuestion } from '../moves/typed/menu.ts';
@@ -187,5 +187,3 @@ function replacements(frame: Frame): ServerChoice[] {
     },
   ];
 }
-
-const peersOf = (frame: Frame, id: string): string[] => reachedBy(frame, id).filter((other) => other !== id);
