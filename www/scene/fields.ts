@@ -24,6 +24,7 @@ import {
   READ,
   SELECTION,
   SPEED,
+  TALK,
   TEXT,
   TIME,
   TIME_RANGE,
@@ -304,7 +305,7 @@ export const FIELDS = {
     /** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
     others: optional('others', TEXT),
     /** In *Present*, which variation the talk begins with, and which ones were made during it. */
-    talk: optional('talk', TEXT),
+    talk: optional('talk', TALK),
     /** The name of the current variation. */
     branchName: optional('branch', TEXT),
     /** The compared variation, as its difference from the scenario. */

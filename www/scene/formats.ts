@@ -91,6 +91,13 @@ export const COUNT: Format<number> = {
   write: (count) => String(Math.round(count)),
 };
 
+/** The variations of a talk, as `talkField` writes them. */
+export const TALK: Format<string> = {
+  ...IDENTIFIER,
+  expected: 'numbers of variations, such as -1_0',
+  read: (text) => (/^(?=.)(-?\d{1,9})?(_-?\d{1,9})*$/.test(text) ? text : undefined),
+};
+
 /** People count from 1, and arrays from 0. */
 export const POSITION: Format<number> = {
   expected: 'a positive integer',

@@ -4,6 +4,7 @@ import type { Name } from '../diagrams/types.ts';
 import { INITIAL_SCENE, modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
+import { withoutTalk } from './history/talk.ts';
 import { withPauses } from './running.ts';
 import { type Fields, INITIAL_STATE, type State, type Talk, UNSENT_SETTING } from './state.ts';
 import { sceneChanges } from './update-scene.ts';
@@ -59,6 +60,7 @@ export function update(state: State, action: Action | Report): State {
   if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
   if (leavesPosition(state, next, action)) next.moveMenu = INITIAL_STATE.moveMenu;
   if (scene.isPresenting) next.talk = talkAfter(state, next, action);
+  else if (state.scene.isPresenting) next.history = withoutTalk(next.history);
   return withPauses(state, next, action);
 }
 

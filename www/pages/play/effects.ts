@@ -263,7 +263,8 @@ export class Effects {
         this.#openReadMode(action);
         break;
       case 'sceneChanged':
-        if ('isPresenting' in action.changes) run.recorder.history = withoutTalk(run.recorder.history);
+        // A link can bring the marks of another talk.
+        if (action.changes.isPresenting) run.recorder.history = withoutTalk(run.recorder.history);
         break;
       case 'pauseAtViolationToggled':
         run.forgetViolations();

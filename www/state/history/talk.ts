@@ -37,8 +37,12 @@ export function asDetour(before: Version, after: Version): Version {
 export function withoutTalk({ present, undo, redo }: RunHistory): RunHistory {
   function unmarked(version: Version): Version {
     const current = { ...version.current, inTalk: undefined };
+    // Outside a talk, a move after the last one would have extended the prepared variation, and not copied it.
     const isExtended = (one: Variation) =>
-      version.current.inTalk === 'detour' && one.name === null && isContained(one, [current]);
+      version.current.inTalk === 'detour' &&
+      one.inTalk !== 'detour' &&
+      one.name === null &&
+      isContained(one, [current]);
     const others = version.others.filter((one) => !isExtended(one));
     return { ...version, current, others: others.map((one) => ({ ...one, inTalk: undefined })) };
   }

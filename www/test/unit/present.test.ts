@@ -3,6 +3,7 @@
 // A lecturer's way through a prepared run: its stops, their arrows, and *Present*.
 
 import { beforeAll, expect, test } from 'vitest';
+import { variationsOf } from '../../state/history/history.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { FIVE_MOVES } from '../prepared-run.ts';
 
@@ -259,4 +260,34 @@ test('a detour stays one in the link of a talk, and is prepared in the next talk
   await page.click('Stop presenting');
   await page.click('Present');
   expect(back(page)).not.toContain('Back to the prepared moves Backspace');
+});
+
+const rolesInTalk = (page: DrawnPage) => variationsOf(page.state().history.present).map((one) => one.inTalk);
+
+test('opening the script ends the talk, and with it the detour', async () => {
+  const page = await drawnPage('?scenario=figure-8-moves&present=1');
+  for (const key of ['PageDown', 'PageDown', '4', 'c']) await page.press(key);
+  expect(rolesInTalk(page)).toContain('detour');
+  await page.press('e');
+  expect(page.scene().isPresenting).toBe(false);
+  expect(rolesInTalk(page)).toEqual([undefined, undefined, undefined]);
+});
+
+test('the end of a talk keeps a detour that the current one continues', async () => {
+  const page = await drawnPage(`${FIVE_MOVES}/present=1`);
+  for (const key of ['ArrowDown', '4', 'c']) await page.press(key);
+  const { history } = page.state();
+  const { current, others } = history.present;
+  const continued = { ...current, id: current.id + 1, text: `${current.text}@9s restart S4\n` };
+  const present = { ...history.present, current: continued, others: [...others, current] };
+  page.store.apply({ type: 'historyChanged', history: { ...history, present } });
+  await page.click('Stop presenting');
+  expect(page.state().history.present.others.map(({ id }) => id)).toContain(current.id);
+});
+
+test('a link with an invalid field “talk” says so', async () => {
+  const page = await drawnPage(`${FIVE_MOVES}/present=1/talk=first`);
+  expect(page.root.textContent).toContain(
+    '“talk” is invalid and was ignored. Expected numbers of variations',
+  );
 });
