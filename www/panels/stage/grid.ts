@@ -23,6 +23,7 @@ import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { puzzleViews } from '../puzzle/load.ts';
 import type { GridPlan } from './grid-plan.ts';
+import { stageKey } from './key.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
 import type { OpenPanel } from './panel.ts';
 import type { GridAttributes } from './parts.ts';
@@ -77,10 +78,11 @@ export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | n
     ${panel ? html`<div class="stage-aside">${panel.content}</div>` : nothing}
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
     ${view === 'logs' ? logsArea(props, ui, panel, logsLook(plan)) : nothing}
+    ${view === 'logs' && detail === null && !plan.hasList ? stageKey(props) : nothing}
     ${puzzleViews(state)?.stageTask(props, plan)}
     ${plan.analysis ? html`<div class="stage-analysis">${analysisView(props, plan)}</div>` : nothing}
     ${state.challengeCard && html`<div class="stage-task">${state.challengeCard(props.viewModel, detail !== null || (plan.isCompact && plan.tab !== 'logs'))}</div>`}
-    ${hasFlow ? html`<div class="stage-flow">${list(props)}</div>` : nothing}`;
+    ${hasFlow ? html`<div class="stage-flow">${list(props)}${plan.hasList ? stageKey(props) : nothing}</div>` : nothing}`;
   return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
 }
 

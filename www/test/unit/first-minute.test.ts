@@ -62,6 +62,14 @@ test.each<[string, (page: DrawnPage) => Promise<void>]>([
   expect(page.view().undoable).toBeNull();
 });
 
+test('after Skip, a key explains the picture until the first move', async () => {
+  const page = await opening();
+  await page.click('Skip');
+  expect(names(page, '.stage-key dt')).toEqual(['C1', 'A ring', 'A term', 'A no-op']);
+  await page.click('Crash');
+  expect(names(page, '.stage-key')).toEqual([]);
+});
+
 test('the first experiment of the manual adds only the visitor’s commands to the fresh run', () => {
   const { dispatch, press, session } = stage(loadedText(OPENING) ?? '', FIRST_PICTURE_US);
   dispatch({ type: 'jumpedToEnd' });
