@@ -1,6 +1,7 @@
 // Decodes the rows of numbers in which the engine lists messages.
 
 import { type Settings, settingValue } from '../engine/settings.ts';
+import { KINDS } from '../generated/engine.ts';
 
 /** A message, decoded from one row of `Session.arrows`. */
 export interface Arrow {
@@ -41,6 +42,12 @@ export const [REFUSED, COPY, HEARTBEAT] = [100, 200, 400];
  * hidden; below `any`, all messages.
  */
 export const MIN_ARROW_WIDTH = { routine: 4, any: 1 } as const;
+
+export const APPEND_REPLY = KINDS.indexOf('AppendEntriesReply');
+const EMPTY_APPEND = KINDS.indexOf('Heartbeat');
+
+/** Whether a message is a heartbeat, the reply to one, or another AppendEntries without entries, such as a probe. */
+export const isRoutine = ({ kind, isHeartbeat }: Arrow): boolean => isHeartbeat || kind === EMPTY_APPEND;
 
 export const arrowAt = (rows: Float64Array, row: number): Arrow => {
   const value = (column: number): number => rows[row * ROW_LENGTH + column] as number;

@@ -5,10 +5,11 @@ import { html, noChange, type TemplateResult } from 'lit-html';
 import { Directive, directive } from 'lit-html/directive.js';
 import { clamp, type Window } from '../diagrams/geometry.ts';
 import { moving } from '../diagrams/motion.ts';
+import { notesOf } from '../diagrams/timeline/faults.ts';
 import { pastOf } from '../diagrams/timeline/past.ts';
 import { drawRun, layOutRun, type RunLayout } from '../diagrams/timeline/run.ts';
 import { isWellInside, timeOnAxis, xOnAxis } from '../diagrams/timeline/run-axis.ts';
-import { bandsAt } from '../diagrams/timeline/run-marks.ts';
+import { bandsAt, laneAt } from '../diagrams/timeline/run-marks.ts';
 import type { RunRows } from '../diagrams/timeline/run-rows.ts';
 import type { Ui } from '../diagrams/types.ts';
 import { duration } from '../explain/format.ts';
@@ -167,10 +168,10 @@ class Timeline extends Directive {
     if (picture.matches(':focus-visible')) this.#explain(picture, xOnAxis(this.#layout.axis, this.#atUs));
   };
 
-  /** Shows above the timeline what it has at `x`. */
-  #explain(picture: Element, x: number | null): void {
+  /** Shows above the timeline what it has at `x`: in the lane at `y`, or without one in all lanes. */
+  #explain(picture: Element, x: number | null, y?: number): void {
     const tip = picture.nextElementSibling as HTMLElement;
-    const text = x === null ? '' : this.#marksAt(x).join(' · ');
+    const text = x === null ? '' : this.#linesAt(x, y).join('\n');
     if (text !== tip.textContent) tip.textContent = text;
     tip.togglePopover?.(text !== '');
     if (x === null || text === '') return;
@@ -179,29 +180,41 @@ class Timeline extends Directive {
     tip.style.translate = `${Math.round(tipLeft)}px ${Math.round(top - tip.offsetHeight - 4)}px`;
   }
 
-  #marksAt(x: number): string[] {
-    const { commandsUs, violationsUs, nameOfCommand, names, translations } = this.#props;
-    const { axis } = this.#layout;
+  /** The first line is about the cluster, and each other one about a server. */
+  #linesAt(x: number, y?: number): string[] {
+    const { commandsUs, violationsUs, nameOfCommand, names, translations, rows } = this.#props;
+    const { axis, lanes } = this.#layout;
+    const ui = { names, translations };
+    const line = (texts: readonly string[]) => texts.join(' · ');
     const isNear = (us: number) =>
       us > 0 && us <= this.#reachedUs && Math.abs(xOnAxis(axis, us) - x) <= TICK_REACH;
     const commands = new Set(commandsUs.filter(isNear).map((us) => nameOfCommand?.(us) ?? ''));
     const ticks = [...commands, violationsUs.some(isNear) ? t('A property is violated') : ''].filter(Boolean);
-    if (axis.before && x < axis.main.left) return [...ticks, t('Earlier, compressed')];
-    if (axis.after && x > axis.main.right) return [...ticks, t('Later, compressed')];
+    if (axis.before && x < axis.main.left) return [line([...ticks, t('Earlier, compressed')])];
+    if (axis.after && x > axis.main.right) return [line([...ticks, t('Later, compressed')])];
     const data = this.#data && pastOf(this.#data.lanes, this.#reachedUs);
     const us = Math.min(
       timeOnAxis(axis, x),
       x <= xOnAxis(axis, this.#reachedUs) + 1 ? this.#reachedUs : Infinity,
     );
+    if (data && lanes.length > 0)
+      for (const { atUs, texts } of notesOf(ui, data, axis.main))
+        if (isNear(atUs)) ticks.push(texts[0] ?? '');
     const { detailed } = this.#props;
     if (detailed && detailed.fromUs <= us && us <= detailed.toUs) ticks.push(t('Shown in Space-time'));
-    return [...ticks, ...bandsAt(us, { data, reachedUs: this.#reachedUs }, { names, translations })];
+    const lines = [line([...ticks, ...bandsAt(us, { data, reachedUs: this.#reachedUs }, ui)])];
+    for (const lane of lanes) {
+      const isPointedAt = y === undefined || (lane.y <= y && y < lane.y + rows.pitch);
+      if (data && isPointedAt) lines.push(line(laneAt(us, lane.name, data, ui)));
+    }
+    return lines.filter(Boolean);
   }
 
   readonly #dragged = (event: PointerEvent): void => {
     const press = this.#press;
     const picture = event.currentTarget as Element;
-    this.#explain(picture, event.clientX - picture.getBoundingClientRect().left);
+    const { left, top } = picture.getBoundingClientRect();
+    this.#explain(picture, event.clientX - left, event.clientY - top);
     if (!press) return;
     press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
     if (press.isDrag) this.#seekTo(event);

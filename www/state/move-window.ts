@@ -2,22 +2,24 @@
 // recipient of a link sees the same.
 
 import { clampWindow, type Window } from '../diagrams/geometry.ts';
-import { type Arrow, arrowAt, arrowCount } from '../diagrams/message-rows.ts';
+import { APPEND_REPLY, arrowAt, arrowCount, isRoutine } from '../diagrams/message-rows.ts';
 import type { SessionView } from '../engine/engine.ts';
-import { type Settings, settingValue } from '../engine/settings.ts';
-import { KINDS, type Scenario } from '../generated/engine.ts';
+import { settingValue } from '../engine/settings.ts';
+import { type Frame, KINDS, type Scenario } from '../generated/engine.ts';
 import { movesOf } from '../moves/run-moves.ts';
+import { longest } from './narration.ts';
 
 /** A message needs this many pixels for its label. */
 const LEAST_FLIGHT = 26;
 /** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
 const FLIGHTS = { shortest: 5, pause: 2, back: 150 };
+/** What a move causes is looked for during this many election timeouts. */
+const AFTERMATH_TIMEOUTS = 4;
 /** A window grows in steps of this factor, so that it holds still while a burst goes on. */
 const GROWTH = 1.3;
 /** The share of the window before the move, and after its last message. */
 const MARGIN = { before: 0.1, after: 0.08 };
 
-const [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf('Heartbeat'), KINDS.indexOf('AppendEntriesReply')];
 const REQUESTS = [KINDS.indexOf('Request'), KINDS.indexOf('Query')];
 
 /** The periods with messages that tell something new. A heartbeat does not, nor does what a leader keeps sending to a silent follower. */
@@ -25,8 +27,9 @@ function burstsOf(rows: Float64Array, range: Window, pauseUs: number): Window[] 
   const bursts: Window[] = [];
   const known = new Set<string>();
   for (let row = 0; row < arrowCount(rows); row++) {
-    const { from, to, kind, term, entries, refused, isHeartbeat, sentUs, endUs }: Arrow = arrowAt(rows, row);
-    if (isHeartbeat || kind === EMPTY_APPEND || sentUs < range.fromUs || sentUs > range.toUs) continue;
+    const arrow = arrowAt(rows, row);
+    const { from, to, kind, term, entries, refused, sentUs, endUs } = arrow;
+    if (isRoutine(arrow) || sentUs < range.fromUs || sentUs > range.toUs) continue;
     const key = `${from} ${to} ${kind} ${term} ${entries} ${refused}`;
     if (REQUESTS.includes(kind)) known.clear();
     if (known.has(key)) continue;
@@ -41,12 +44,8 @@ function burstsOf(rows: Float64Array, range: Window, pauseUs: number): Window[] 
   return bursts;
 }
 
-export function moveWindow(
-  session: SessionView,
-  scenario: Scenario,
-  { atUs, settings }: { atUs: number; settings: Settings },
-  width: number,
-): Window {
+export function moveWindow(session: SessionView, scenario: Scenario, frame: Frame, width: number): Window {
+  const { atUs, settings } = frame;
   const { minUs, maxUs } = settingValue(settings, 'latency');
   const flightUs = Math.max(1000, (minUs + maxUs) / 2);
   const moveUs = movesOf(scenario).moves.findLast((move) => move.atUs <= atUs)?.atUs ?? 0;
@@ -54,8 +53,11 @@ export function moveWindow(
     burstsOf(session.arrows(fromUs, toUs + 1, atUs), { fromUs, toUs }, FLIGHTS.pause * flightUs);
   const backUs = FLIGHTS.back * flightUs;
   let bursts = burstsIn(Math.max(moveUs, atUs - backUs), atUs);
-  if (bursts.length === 0 && atUs - backUs > moveUs)
-    bursts = burstsIn(moveUs, Math.min(atUs, moveUs + backUs));
+  if (bursts.length === 0 && atUs - backUs > moveUs) {
+    // On a fast network, an election begins many flights after its cause.
+    const aftermathUs = Math.max(backUs, AFTERMATH_TIMEOUTS * longest(frame, 'election-timeout'));
+    bursts = burstsIn(moveUs, Math.min(atUs, moveUs + aftermathUs));
+  }
 
   const used = 1 - MARGIN.before - MARGIN.after;
   const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);

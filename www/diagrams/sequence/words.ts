@@ -13,6 +13,7 @@ import type {
   Refusal,
   Reply,
   TwoPhaseBody,
+  TwoPhaseRefusal,
 } from '../../generated/engine.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { configurationTexts } from '../members.ts';
@@ -91,7 +92,7 @@ export function keyReadBy(request: Transmission | null): string | null {
   return verb === 'get' ? argument : null;
 }
 
-function replyText(ui: Styled, reply: Reply, key: string | null): string {
+export function replyText(ui: Styled, reply: Reply, key: string | null): string {
   switch (reply.type) {
     case 'Done': {
       const value = reply.value && shortened(reply.value, MAX_VALUE_LENGTH);
@@ -123,13 +124,8 @@ export function raftText(ui: Styled, { body }: Message, purpose: MessagePurpose)
     case 'AppendEntries': {
       if (purpose === 'commit') return labelOf(ui, 'commit #', body.leaderCommit);
       if (purpose === 'probe') return labelOf(ui, 'have entry #?', body.prevLogIndex);
-      const [first] = body.entries;
-      if (first === undefined) return labelOf(ui, 'heartbeat');
-      return labelOf(
-        ui,
-        'append #',
-        body.entries.length > 1 ? labelOf(ui, '# entries', body.entries.length) : entryText(ui, first),
-      );
+      const entries = entriesText(ui, body.entries);
+      return entries === null ? labelOf(ui, 'heartbeat') : labelOf(ui, 'append #', entries);
     }
     case 'AppendEntriesReply':
       return labelOf(ui, body.success ? 'ok' : 'no');
@@ -146,6 +142,12 @@ export function raftText(ui: Styled, { body }: Message, purpose: MessagePurpose)
   }
 }
 
+/** A single entry is named, and several are counted. `null` if there are none. */
+export function entriesText(ui: Styled, entries: readonly Entry[]): string | null {
+  if (entries.length > 1) return labelOf(ui, '# entries', entries.length);
+  return entries[0] ? entryText(ui, entries[0]) : null;
+}
+
 export function entryText(ui: Styled, { payload }: Entry): string {
   if (payload.type === 'noop') return labelOf(ui, 'no-op');
   if (payload.type === 'configuration') return configurationTexts(ui, payload.text)[0] ?? '';
@@ -153,16 +155,12 @@ export function entryText(ui: Styled, { payload }: Entry): string {
   return verb === 'put' ? argument : commandText(ui, payload.text);
 }
 
-function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
+export function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
   switch (body.type) {
     case 'Prepare':
       return labelOf(ui, 'prepare #', shortened(changeText(body.change), MAX_VALUE_LENGTH));
     case 'Vote':
-      if (body.refused === null) return labelOf(ui, 'yes');
-      return noBecause(
-        ui,
-        labelOf(ui, body.refused.type === 'Locked' ? 'the key is locked' : 'already decided'),
-      );
+      return body.refused === null ? labelOf(ui, 'yes') : noBecause(ui, noVoteText(ui, body.refused));
     case 'Decided':
       return labelOf(ui, body.decision);
     case 'Acknowledged':
@@ -173,6 +171,10 @@ function twoPhaseText(ui: Styled, body: TwoPhaseBody): string {
       return labelOf(ui, 'in doubt');
   }
 }
+
+/** Why a participant of two-phase commit votes no. */
+export const noVoteText = (ui: Styled, { type }: TwoPhaseRefusal): string =>
+  labelOf(ui, type === 'Locked' ? 'the key is locked' : 'already decided');
 
 /** `2 of 3`, or `2 of 3 new, 2 of 3 old` during joint consensus. */
 export function countText(ui: Styled, sets: readonly Majority[]): string {

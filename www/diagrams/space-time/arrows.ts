@@ -14,6 +14,7 @@ import {
   type SpaceTimeLayout,
 } from '../geometry.ts';
 import {
+  APPEND_REPLY,
   type Arrow,
   areArrowsVisible,
   arrowAt,
@@ -21,6 +22,7 @@ import {
   FLYING_FATE,
   GUESSED_FATE,
   HELD_FATE,
+  isRoutine,
   LOST_FATES,
   MIN_ARROW_WIDTH,
 } from '../message-rows.ts';
@@ -32,10 +34,6 @@ import { type Ends, lineAround, piecesAround } from './layout.ts';
 const [LOST, LOST_ON_ARRIVAL] = LOST_FATES;
 /** The largest number of arrows that a browser draws smoothly. */
 const MAX_ARROWS = 1500;
-
-const [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf('Heartbeat'), KINDS.indexOf('AppendEntriesReply')];
-/** Without a label, a commit or a probe is faint too. Otherwise it would seem to carry entries. */
-const isFaint = ({ kind, isHeartbeat }: Arrow): boolean => isHeartbeat || kind === EMPTY_APPEND;
 
 const ZOOM_HINT = 'zoom in to see messages';
 
@@ -51,7 +49,7 @@ export const visibleArrows = (
     return { arrows: all, hint: null };
   let informative = all.filter(({ isHeartbeat }) => !isHeartbeat);
   if (informative.length > MAX_ARROWS)
-    informative = informative.filter((one) => one.refused || !(isFaint(one) || one.kind === APPEND_REPLY));
+    informative = informative.filter((one) => one.refused || !(isRoutine(one) || one.kind === APPEND_REPLY));
   if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any)
     return { arrows: [], hint: ZOOM_HINT };
   return { arrows: informative, hint: informative.length < all.length ? 'zoom in to see heartbeats' : null };
@@ -94,8 +92,9 @@ export function drawnArrows({ arrows: rows, frame, lacksLatency }: SpaceTimeData
   const { left, right } = layout.scale;
   const shown = visibleArrows(rows, layout);
   const isWideEnough = lacksLatency || areArrowsVisible(layout.scale, right - left, frame.settings);
+  // Without a label, a commit or a probe is faint too. Otherwise it would seem to carry entries.
   const arrows = shown.arrows.map(
-    (arrow): DrawnArrow => ({ arrow, ends: arrowEnds(arrow, layout, frame.endUs), isCalm: isFaint(arrow) }),
+    (arrow): DrawnArrow => ({ arrow, ends: arrowEnds(arrow, layout, frame.endUs), isCalm: isRoutine(arrow) }),
   );
   return { arrows, hint: isWideEnough ? shown.hint : ZOOM_HINT };
 }

@@ -16,7 +16,7 @@ import { baselineOf, FONT_SIZE, textBox } from './layout.ts';
 /** The messages that share a label. */
 export interface NamedArrows {
   readonly arrows: readonly DrawnArrow[];
-  /** The ways to write its label, the fullest first. */
+  /** The ways to write its label, the fullest first. A text can have two lines. */
   readonly texts: readonly string[];
 }
 
@@ -32,21 +32,29 @@ const MOST_NAMED = 40;
 const kindOf = ({ kind }: Arrow): PacketKind => KINDS[kind] as PacketKind;
 
 const isGrantedVote = (arrow: Arrow): boolean =>
-  !arrow.refused && /^(Request|Pre)VoteReply$/.test(kindOf(arrow));
+  !arrow.refused && /^(RequestVoteReply|PreVoteReply|Vote)$/.test(kindOf(arrow));
 
-export function namedArrows(arrows: readonly DrawnArrow[], data: SpaceTimeData, ui: Ui): NamedArrows[] {
+/** `null` if there are too many to label. */
+export function namedArrows(
+  arrows: readonly DrawnArrow[],
+  data: SpaceTimeData,
+  ui: Ui,
+): NamedArrows[] | null {
   const { wordsOf, frame } = data;
   if (!wordsOf) return [];
   const groups = new Map<string, DrawnArrow[]>();
+  /** Two-phase commit has no terms, so each transaction's votes are told apart by the request before them. */
+  const preparedUs = new Map<number, number>();
   for (const drawn of arrows) {
     const { from, to, sentUs, kind, entries, refused, copy, term, id } = drawn.arrow;
+    if (kindOf(drawn.arrow) === 'Prepare') preparedUs.set(from, sentUs);
     let key = `${from} ${sentUs} ${kind} ${entries}`;
     if (refused) key = `refusal ${id}`;
-    else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term}`;
+    else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term} ${preparedUs.get(to)}`;
     else if (MESSAGES[kindOf(drawn.arrow)].isReply) continue;
     if (!copy) groups.set(key, [...(groups.get(key) ?? []), drawn]);
   }
-  if (groups.size > MOST_NAMED) return [];
+  if (groups.size > MOST_NAMED) return arrows.every(({ isCalm }) => isCalm) ? [] : null;
   const named: { arrows: DrawnArrow[]; texts: readonly string[] }[] = [];
   for (const group of groups.values()) {
     const { arrow } = group[0] as DrawnArrow;
@@ -74,7 +82,7 @@ function withEnds(
   const [text = ''] = texts;
   if (arrow.refused) return texts;
   if (isGrantedVote(arrow)) {
-    const voters = arrows.map((one) => one.arrow.from).sort((a, b) => a - b);
+    const voters = [...new Set(arrows.map((one) => one.arrow.from))].sort((a, b) => a - b);
     return [labelOf(ui, '#: #', voters.map(nameOfLane).join(', '), text), text];
   }
   if (arrows.every((one) => isLost(one.arrow))) return [labelOf(ui, '#: #', text, labelOf(ui, 'lost')), text];
@@ -99,8 +107,8 @@ export function withNamedInFront(arrows: readonly DrawnArrow[], named: readonly 
   );
 }
 
-/** What it costs to stand one lane further from the sender, and to use a shorter text. */
-const COST = { further: 5, shorter: 24 };
+/** What it costs to stand one lane further from the sender, to take two lines, and to use a shorter text. */
+const COST = { further: 5, wrapped: 2, shorter: 24 };
 
 /** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
 export function placeMessageLabels(
@@ -115,12 +123,18 @@ export function placeMessageLabels(
   function place(texts: readonly string[], look: string, placesFor: (width: number) => Box[][]): boolean {
     let best: MessageLabel | undefined;
     let least = Infinity;
-    for (const [shorter, text] of texts.entries())
-      for (const [further, boxes] of placesFor(textWidth(text, FONT_SIZE, true)).entries())
-        for (const box of boxes.filter((one) => isFree(one, room))) {
-          const cost = costOf(box, room.arrows) + further * COST.further + shorter * COST.shorter;
+    for (const [shorter, text] of texts.entries()) {
+      const lines = text.split('\n');
+      const costOfText = lines.length > 1 ? COST.wrapped : shorter * COST.shorter;
+      if (least <= costOfText) break;
+      const width = Math.max(...lines.map((line) => textWidth(line, FONT_SIZE, true)));
+      for (const [further, boxes] of placesFor(width).entries())
+        for (const box of boxes.map((one) => withLines(one, lines.length))) {
+          if (!isFree(box, room)) continue;
+          const cost = costOf(box, room.arrows) + further * COST.further + costOfText;
           if (cost < least) [best, least] = [{ text, box, look }, cost];
         }
+    }
     if (best) add(best);
     return best !== undefined;
   }
@@ -131,7 +145,7 @@ export function placeMessageLabels(
   /** Between close lanes, the only room is in a server's own band. */
   function placeInBand(text: string, look: string, lane: number, x: number): boolean {
     const band = bands.find((one) => one.lane === lane && one.box.x <= x && x <= one.box.x + one.box.width);
-    if (!band) return false;
+    if (!band || text.includes('\n')) return false;
     const width = textWidth(text, FONT_SIZE, true);
     const boxes = [x + 6, x - width - 6, x + 24].map((left) =>
       textBox(left, room.layout.lanes[lane] ?? 0, width),
@@ -155,8 +169,10 @@ export function placeMessageLabels(
     const first = group.arrows[0] as DrawnArrow;
     const { arrow } = first;
     const look = arrow.refused ? 'refused' : messageColour({ kind: kindOf(arrow), term: arrow.term });
-    if (!place(group.texts, look, (width) => alongArrows(group.arrows, width, room)))
-      group.texts.some((text) => placeInBand(text, look, arrow.from, first.ends[0]));
+    if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) continue;
+    // Votes have many senders, so they stand where they arrive.
+    const [lane, x] = isGrantedVote(arrow) ? [arrow.to, first.ends[2]] : [arrow.from, first.ends[0]];
+    group.texts.some((text) => placeInBand(text, look, lane, x));
   }
   for (const { arrows } of named) {
     const lost = arrows.filter(({ arrow }) => isLost(arrow));
@@ -172,8 +188,18 @@ export function placeMessageLabels(
 /** The height of a line of text, and the distance of two lanes that have room for three. */
 const [LINE, THREE_LINES] = [15, 56];
 
+/** The distance between the lines of one label. */
+const LEADING = 13;
+
+/** Makes the box of one line high enough for `count` lines, around the same middle. */
+function withLines(box: Box, count: number): Box {
+  const more = (count - 1) * LEADING;
+  return { ...box, y: box.y - more / 2, height: box.height + more };
+}
+
 /** The places that touch one of the arrows between two lanes, by their distance from the sender. Then comes the far side of its lane. */
 function alongArrows(arrows: readonly DrawnArrow[], width: number, { layout }: Surroundings): Box[][] {
+  const { left, right } = layout.scale;
   const places: Box[][] = [[]];
   for (const { arrow, ends } of arrows) {
     const [x1, y1, x2, y2] = ends;
@@ -195,7 +221,12 @@ function alongArrows(arrows: readonly DrawnArrow[], width: number, { layout }: S
   const { arrow, ends } = arrows[0] as DrawnArrow;
   const [x, y] = [ends[0] - width / 2, layout.lanes[arrow.from] ?? 0];
   const rise = layout.edgeAt(arrow.from, ends[0]) + FONT_SIZE / 2 + 3;
-  return [...places, [textBox(x, y - rise, width), textBox(x, y + rise, width)]];
+  // As a last resort, a label that would leave the window moves into it, and interrupts its arrow.
+  const movedIn = places
+    .flat()
+    .filter((box) => box.x < left || box.x + width > right)
+    .map((box) => ({ ...box, x: clamp(box.x, left, right - width) }));
+  return [...places, [textBox(x, y - rise, width), textBox(x, y + rise, width)], movedIn];
 }
 
 function besideCrosses(lost: readonly DrawnArrow[], width: number): Box[] {
@@ -206,7 +237,11 @@ function besideCrosses(lost: readonly DrawnArrow[], width: number): Box[] {
 }
 
 export const drawMessageLabels = (labels: readonly MessageLabel[]): TemplateResult[] =>
-  labels.map(
-    ({ text, box, look }) =>
-      svg`<text class="message-label ${look}" x=${round(box.x + box.width / 2)} y=${baselineOf(box)}>${text}</text>`,
+  labels.flatMap(({ text, box, look }) =>
+    text
+      .split('\n')
+      .map(
+        (line, n) =>
+          svg`<text class="message-label ${look}" x=${round(box.x + box.width / 2)} y=${round(baselineOf(box) + n * LEADING)}>${line}</text>`,
+      ),
   );

@@ -1,6 +1,7 @@
 // Decides where everything in the space-time diagram goes. The texts come first, because all lines leave gaps for them.
 
 import type { LaneMark } from '../../generated/engine.ts';
+import { translatable } from '../../translations/t.ts';
 import { translated } from '../appearance.ts';
 import { type Box, overlap, type SpaceTimeLayout } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';
@@ -30,14 +31,18 @@ const BEGIN_BANDS: readonly LaneMark['kind'][] = [
   'blocked',
 ];
 
+const LABELS_HINT = translatable('zoom in to see labels');
+
 const SIGN = { width: 2 * SIGN_RADIUS, height: 2 * SIGN_RADIUS };
 
 /** Only the events up to `toldUs` get texts. */
 export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, toldUs: number) {
   const bands = bandsOf(data, plain);
   const layout = withBands(plain, bands);
-  const { arrows: plainArrows, hint: hintText } = drawnArrows(data, layout);
-  const named = namedArrows(plainArrows, data, ui);
+  const { arrows: plainArrows, hint: arrowsHint } = drawnArrows(data, layout);
+  const allNamed = namedArrows(plainArrows, data, ui);
+  const named = allNamed ?? [];
+  const hintText = allNamed === null ? LABELS_HINT : arrowsHint;
   const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
   const signs = placeSigns(data, layout, ui);
   const rings = violationPlaces(data.frame, layout, ui.highlight);

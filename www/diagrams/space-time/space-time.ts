@@ -6,7 +6,8 @@ import { guard } from 'lit-html/directives/guard.js';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { time } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { editableName, nameOf } from '../appearance.ts';
+import { translatable } from '../../translations/t.ts';
+import { editableName, nameOf, translated } from '../appearance.ts';
 import { type Box, clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName } from '../large-clusters.ts';
 import { memo } from '../memo.ts';
@@ -72,13 +73,15 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
       toUs,
       nameWidth,
     );
-    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui, data.wordsOf !== undefined) };
+    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui, data) };
   });
   const { layout, texts, allTexts, times } = plan;
   const { left, right } = layout.scale;
   const listeners = gestureListeners(layout, data, ui, dispatch);
   const flag = ui.isStill ? null : flagOf(atUs, layout, ui, data.hasClock !== false);
-  const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
+  const pointer = !flag && data.hasClock === false ? pointerTo(atUs, layout, ui) : null;
+  const taken = flag ?? pointer;
+  const shownTimes = times.filter(({ from, to }) => !taken || to < taken.from - 4 || from > taken.to + 4);
   return svg`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
     <defs>
@@ -88,7 +91,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     <rect class="pan-area" x=${left} y="0" width=${right - left} height=${height} @pointerdown=${listeners.down} @pointermove=${listeners.move}
       @pointerup=${listeners.up} @pointercancel=${listeners.up} @dblclick=${listeners.twice} />
     <g class="inert">${guard([plan], () => svg`${drawPartitions(plan.partitions, texts)}${grid(plan)}${drawLanes(data, plan)}${drawMoments(plan)}${drawWrites(plan.writes, texts)}${messages(plan, data)}`)}
-      ${guard([plan, shownTimes.length, times.findIndex((one, i) => one !== shownTimes[i])], () => axis(shownTimes, layout))}</g>
+      ${guard([plan, shownTimes.length, times.findIndex((one, i) => one !== shownTimes[i])], () => axis(shownTimes, layout, data))}</g>
     ${guard([plan, ui.selection], () => {
       return svg`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, plan, ui, dispatch)}${drawViolationEvents(plan.rings, ui, dispatch)}</g>`;
@@ -98,6 +101,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     ${guard([plan, past], () => svg`${drawLabels(data, plan, atUs, dispatch)}${zoomHint(plan)}`)}
     ${guard([frame.servers.map((s) => shownName(s)).join(), ui.appearance, frame.clients.length, width, height, ui.selection], () => laneNames(frame, layout, ui, dispatch))}
     ${ui.appearance && ui.isOnStage ? nothing : guard([plan], () => zoomButtons(layout, ui, dispatch))}
+    ${pointer && svg`<text class="tick to-now" x=${pointer.x} y="14">${pointer.text}</text>`}
     ${ui.isStill ? nothing : playhead(flag, atUs, endUs, layout, allTexts, listeners)}
   </svg>`;
 };
@@ -115,16 +119,18 @@ interface Tick extends AxisText {
 }
 
 /** The round times in the window. One whose label would reach beyond the window has only its line. */
-function timesOf({ scale }: SpaceTimeLayout, ui: Ui, isSparse: boolean): Tick[] {
+function timesOf({ scale }: SpaceTimeLayout, ui: Ui, { wordsOf, hasClock }: SpaceTimeData): Tick[] {
   // Times that are a few µs apart but far from the start have long labels.
   const hasLongLabels = pixelsPerUs(scale) > 0.02 || scale.toUs >= 100_000_000;
   const { stepUs, at } = ticks(
     scale,
-    Math.max(hasLongLabels ? 112 : 84, isSparse ? (scale.right - scale.left) / 4 : 0),
+    Math.max(hasLongLabels ? 112 : 84, wordsOf ? (scale.right - scale.left) / 4 : 0),
   );
+  // The axis changes to seconds when the clock does. That of the stage's timeline does so earlier than the playhead's.
+  const isInSeconds = scale.toUs >= (hasClock === false ? 1_000_000 : 10_000_000);
   return at.map((us) => {
     const x = round(xOf(scale, us));
-    const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
+    const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, isInSeconds);
     const width = textWidth(text, FONT_SIZE);
     const from = Math.max(scale.left - 2, x - width / 2);
     return { us, x, text: from + width > scale.right + 10 ? '' : text, from, to: from + width };
@@ -138,11 +144,17 @@ const grid = ({ times, layout, texts }: Plan & { readonly times: readonly Tick[]
 const ORIGIN_DISTANCE = 8192;
 
 /** Draws the times at the top. They are placed relative to a common origin, so that only the group moves as time goes on. */
-function axis(times: readonly Tick[], { scale }: SpaceTimeLayout): TemplateResult {
+function axis(
+  times: readonly Tick[],
+  { scale }: SpaceTimeLayout,
+  { isOfMove }: SpaceTimeData,
+): TemplateResult {
   const origin = scale.left - ((scale.fromUs * pixelsPerUs(scale)) % ORIGIN_DISTANCE);
-  const label = ({ us, x, text, from, to }: Tick) => {
+  const label = ({ us, x, text, from, to }: Tick, index: number) => {
+    // A window that holds still needs its unit only once.
+    const shown = isOfMove && index > 0 ? text.replace(/ m?s$/, '') : text;
     const isMoved = from + to > 2 * x + 1;
-    return svg`<text class="tick" x=${round((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${text}</text>`;
+    return svg`<text class="tick" x=${round((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${shown}</text>`;
   };
   return svg`<g transform="translate(${round(origin)} 0)">${repeat(
     times.filter(({ text }) => text !== ''),
@@ -167,9 +179,9 @@ const lineLabel = (us: number, { lineAtStart = null }: Ui): string | null =>
 
 const THIN_SPACE = '\u202f';
 
-/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
-const tickLabel = (us: number, stepUs: number, toUs: number): string => {
-  const [unit, name] = toUs >= 10_000_000 ? [1_000_000, 's'] : [1000, 'ms'];
+/** Formats a time with as many digits as the steps need. */
+const tickLabel = (us: number, stepUs: number, isInSeconds: boolean): string => {
+  const [unit, name] = isInSeconds ? [1_000_000, 's'] : [1000, 'ms'];
   const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
   const [whole = '', rest] = (us / unit).toFixed(digits).split('.');
   return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ''} ${name}`;
@@ -245,6 +257,17 @@ function flagOf(atUs: number, { scale }: SpaceTimeLayout, ui: Ui, hasClock: bool
   const half = round(monospaceWidth(text, FONT_SIZE) / 2 + 7);
   const middle = clamp(x, scale.left - 6 + half, scale.right + 8 - half);
   return { x, text, from: middle - half, to: middle + half };
+}
+
+const NOW = { earlier: translatable('‹ now'), later: translatable('now ›') };
+
+/** Says at an end of the axis that the playhead lies beyond it. Otherwise the diagram would seem to contradict the page's clock. */
+function pointerTo(atUs: number, { scale }: SpaceTimeLayout, ui: Ui): AxisText {
+  const isLater = atUs > scale.toUs;
+  const text = translated(ui, isLater ? NOW.later : NOW.earlier);
+  const width = textWidth(text, FONT_SIZE, true);
+  const from = isLater ? scale.right + 8 - width : scale.left;
+  return { x: round(from + width / 2), text, from, to: from + width };
 }
 
 /** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */

@@ -1,9 +1,17 @@
 // The words on an arrow of the space-time diagram. They are those of the cluster, and a refusal has its reason.
 
 import { labelOf, nameOf, type Styled, translated } from '../../diagrams/appearance.ts';
-import { entryText, raftText, refusalText } from '../../diagrams/sequence/words.ts';
+import {
+  entriesText,
+  noVoteText,
+  raftText,
+  refusalText,
+  replyText,
+  twoPhaseText,
+} from '../../diagrams/sequence/words.ts';
 import type { SessionView } from '../../engine/engine.ts';
-import { serverName } from '../../explain/format.ts';
+import { clientName, serverName } from '../../explain/format.ts';
+import type { Message, MessageFacts } from '../../generated/engine.ts';
 import { filledIn } from '../../translations/phrase.ts';
 import { translatable } from '../../translations/t.ts';
 
@@ -16,19 +24,39 @@ export function wordsOfMessage(session: SessionView, seq: number, ui: Styled): s
   const [facts] = session.messages(seq, 1);
   if (event?.type !== 'Sent' || !facts) return [];
   const { packet } = event;
-  const { purpose, refusal } = facts;
-  if (packet.type === 'Response') return [labelOf(ui, 'no')];
-  if (packet.type !== 'Raft' || purpose === 'commit' || (purpose === 'heartbeat' && !refusal)) return [];
-  const { body, from, to } = packet.message;
-  if (refusal) {
-    // Refusals often cross each other, so each names its server.
-    const name = nameOf(ui, serverName(from));
-    const reason = refusalText(ui, refusal, serverName(from));
-    const refuses = filledIn(translated(ui, REFUSES), name, nameOf(ui, serverName(to)));
-    return [labelOf(ui, '#: #', refuses, reason), refuses, labelOf(ui, 'no')];
+  switch (packet.type) {
+    case 'Raft':
+      return raftWords(ui, packet.message, facts);
+    case 'TwoPhase': {
+      const { body, from, to } = packet.message;
+      if (body.type !== 'Vote' || body.refused === null) return [twoPhaseText(ui, body)];
+      return refusalWords(ui, serverName(from), serverName(to), noVoteText(ui, body.refused));
+    }
+    case 'Response':
+      return refusalWords(
+        ui,
+        serverName(packet.from),
+        clientName(packet.to),
+        replyText(ui, packet.reply, null),
+      );
+    default:
+      return [];
   }
+}
+
+function raftWords(ui: Styled, message: Message, { purpose, refusal }: MessageFacts): string[] {
+  const { body } = message;
+  const from = serverName(message.from);
+  if (refusal) return refusalWords(ui, from, serverName(message.to), refusalText(ui, refusal, from));
+  if (purpose === 'commit' || purpose === 'heartbeat') return [];
   if (purpose === 'readRound') return [translated(ui, CONFIRMS_LEADER)];
-  if (body.type !== 'AppendEntries' || !body.entries[0]) return [raftText(ui, packet.message, purpose)];
-  const { entries } = body;
-  return [entries.length > 1 ? labelOf(ui, '# entries', entries.length) : entryText(ui, body.entries[0])];
+  const entries = body.type === 'AppendEntries' ? entriesText(ui, body.entries) : null;
+  return [entries ?? raftText(ui, message, purpose)];
+}
+
+/** Refusals often cross each other, so each names its server. On a phone, the reason needs a line of its own. */
+function refusalWords(ui: Styled, from: string, to: string, reason: string): string[] {
+  const refuses = filledIn(translated(ui, REFUSES), nameOf(ui, from), nameOf(ui, to));
+  const colon = (words: string) => labelOf(ui, '#: #', refuses, words);
+  return [colon(reason), `${colon('').trim()}\n${reason}`, refuses, labelOf(ui, 'no')];
 }

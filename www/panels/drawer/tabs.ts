@@ -73,8 +73,8 @@ function spaceTimeTools({ viewModel, state, dispatch }: PageProps): TemplateResu
     'events',
     viewModel,
     () => html`${legend(seenPart(viewModel), frame, { ...ui, size })}
-      ${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
-      ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}
+      <span class="notable-events">${toolButton('Previous notable event', 'P', icons.earlier, { type: 'storyBack' }, dispatch)}
+      ${toolButton('Next notable event', 'N', icons.later, { type: 'storyForward' }, dispatch)}</span>
       ${toolButton('Show the whole run', '0', icons.whole, showWholeRunAction(reachedUs), dispatch)}`,
   );
 }

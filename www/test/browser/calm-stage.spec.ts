@@ -88,3 +88,35 @@ test('the timeline says what it has under the pointer, and at the playhead while
   await timeline.focus();
   await expect(tip).toHaveText('S1 leads, term 3 · S2: stale leader');
 });
+
+test('Timers says what is left on the timer under the pointer, and on all of them while it has the focus', async ({
+  page,
+}) => {
+  await page.goto(`./${THREE_MOVES}/drawer=timers`);
+  const [timers, tip] = [page.locator('.drawer .run-timeline'), page.locator('.drawer .timeline-tip')];
+  const wedge = await timers.locator('.time-left.expired').first().boundingBox();
+  if (!wedge) throw new Error('no timer has run out');
+  await page.mouse.move(wedge.x + wedge.width / 2, wedge.y + wedge.height / 2);
+  await expect(tip).toHaveText(/\nS1: follower, term 2 · \d+ ms left on its election timer, which runs out$/);
+  await page.mouse.move(300, 100);
+  await page.keyboard.press('Tab');
+  await timers.focus();
+  await expect(tip).toHaveText(/S1: leader, term 3\n.*\nS3: crashed\nS4: follower, term 3 · \d+ ms left/);
+});
+
+test('in a low window, the head of the drawer has one row', async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await page.goto(`./${PLAIN_MOVES}/drawer=space-time`);
+  await expect(page.getByRole('group', { name: 'Space-time diagram' })).toBeVisible();
+  const tops = [page.locator('.drawer-list'), button(page, 'Fill the stage')].map(
+    async (one) => (await one.boundingBox())?.y,
+  );
+  expect(new Set(await Promise.all(tops)).size).toBe(1);
+});
+
+test('on a phone, each refusal of a split vote has its reason', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const moves = '224ms+crash+S3/300ms+timeout+S1/300ms+timeout+S5';
+  await page.goto(`./${START}/${moves}/view=stage/at=345ms/drawer=space-time`);
+  await expect(page.locator('.message-label', { hasText: 'voted for' })).toHaveCount(4);
+});

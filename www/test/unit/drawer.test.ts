@@ -216,6 +216,26 @@ test.each([
   for (const label of labels) expect(texts).toContainEqual(expect.stringContaining(label));
 });
 
+const diagramTexts = ({ root }: DrawnPage, selector = '.message-label') =>
+  Array.from(root.querySelectorAll(`.drawer ${selector}`), (one) => one.textContent);
+const drawnDiagram = (run: string) => drawnPage(`#raft+1/${run}/view=stage/drawer=space-time`);
+
+test('the diagram of two-phase commit names the request, the votes and the decision', async () => {
+  const page = await drawnDiagram('protocol+two-phase-commit/servers+3/100ms+C1+put+x=1/at=200ms');
+  expect(diagramTexts(page)).toEqual(['prepare x=1', 'commit', 'S2 refuses C1: try S1', 'S2, S3: yes']);
+});
+
+test('on a fast network, the diagram finds the election that follows a crash, and says that it is past', async () => {
+  const page = await drawnDiagram('set+latency+1ms/0ms+timeout+S3/224ms+crash+S3/at=1000ms');
+  expect(diagramTexts(page)).toContain('vote?');
+  expect(diagramTexts(page, '.to-now')).toEqual(['now ›']);
+});
+
+test('a diagram with too many messages to label says so', async () => {
+  const run = 'set+client-window+100/0ms+timeout+S3/224ms+load+C1+put+every+5ms/at=600ms/zoom=300ms..600ms';
+  expect(diagramTexts(await drawnDiagram(run), '.zoom-hint')).toEqual(['zoom in to see labels']);
+});
+
 test('the time without a leader says that it is not the outage', async () => {
   const page = await drawnPage(`${SPLIT}/drawer=checks`);
   expect(textOf(page, '.drawer')).toContain('Time without any leader, even a cut-off one');

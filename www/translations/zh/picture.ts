@@ -2,6 +2,11 @@
 
 export const PICTURE_LABELS = {
   '# refuses #': '# 拒绝 #',
+  'zoom in to see labels': '放大以查看标签',
+  'now ›': '现在 ›',
+  '‹ now': '‹ 现在',
+  '# left on its election timer': '选举计时器还剩 #',
+  '# left on its election timer, which runs out': '选举计时器还剩 #，随后到期',
   'still leader?': '仍是 Leader？',
   '#: its clock is wrong: #': '#：时钟不准：#',
   'its process is paused': '进程已暂停',
