@@ -93,8 +93,14 @@ function overview(props: PageProps): TemplateResult {
   const line = ({ name, title, about }: DescribedScenario) =>
     html`<li><button type="button" aria-label=${t(title)} title=${labelsOf(props.state) ? nothing : about} aria-current=${name === props.state.preset}
       @click=${() => play(name, props)}>${t(title)}</button></li>`;
-  const section = (topic: (typeof GROUPS)[number]) =>
-    html`<section><h3>${topicLink(props.state, topic)}</h3><ul>${topic.items.map(line)}</ul></section>`;
+  // A picture that has the scenario's title needs no line besides.
+  const needsLine = ({ name, title }: DescribedScenario): boolean =>
+    !FEATURED.some((one) => one.name === name && one.question.startsWith(title));
+  const section = (topic: (typeof GROUPS)[number]) => {
+    const lines = topic.items.filter(needsLine).map(line);
+    if (lines.length === 0) return nothing;
+    return html`<section><h3>${topicLink(props.state, topic)}</h3><ul>${lines}</ul></section>`;
+  };
   return html`${recentRunList(props)}${ownCaseLink(props)}<ul class="featured" aria-label=${t('Begin with one of these')}>${FEATURED.map(picture)}</ul>
     <div class="topics">${GROUPS.map(section)}</div>`;
 }
