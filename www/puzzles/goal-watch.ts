@@ -12,6 +12,9 @@ const SHOWN_ENTRIES = 64;
 /** Most of a run consists of these events, and they change no server's state by themselves. */
 const ROUTINE: readonly Event['type'][] = ['Sent', 'Delivered', 'Lost', 'TimerSet', 'TimerFired'];
 
+/** A minute of nine servers has fewer. Checking each moment of a much longer move would freeze the page. */
+export const MOST_WATCHED_EVENTS = 100_000;
+
 export const frameOf = (session: Session): Frame => session.frame(1, SHOWN_ENTRIES);
 
 /** The watch moves the session's playhead, and only forwards. */

@@ -9,7 +9,7 @@ import type { Phrase } from '../translations/phrase.ts';
 import type { AllowedKind } from './allowed.ts';
 import { type GoalPart, writesIn } from './goal.ts';
 import { type GoalContext, heldWrites } from './goal-conditions.ts';
-import { frameOf, GoalWatch } from './goal-watch.ts';
+import { frameOf, GoalWatch, MOST_WATCHED_EVENTS } from './goal-watch.ts';
 import { puzzlePhrase as phrase } from './goal-words.ts';
 import { type PuzzleOffer, puzzleOffers } from './offers.ts';
 import {
@@ -137,10 +137,13 @@ export class PuzzleJudge {
 
   #after(point: Checkpoint, play: () => Session, scenario: Scenario, place: number): Checkpoint {
     const played = withStep(point, scenario.steps[place]?.text ?? '');
-    if ('reason' in played) return { ...point, freePlay: played, offers: [], next: new Map() };
+    const ended = (freePlay: FreePlay): Checkpoint => ({ ...point, freePlay, offers: [], next: new Map() });
+    if ('reason' in played) return ended(played);
     const session = play();
     const toUs = session.atUs();
     const before = point.frame ?? frameOf(session);
+    if (this.#forbidden.length > 0 && session.seq() - before.seq > MOST_WATCHED_EVENTS)
+      return ended(TOO_LONG);
     const checked = [...(this.puzzle.goal[point.stages] ?? []), ...this.#forbidden];
     const watch = new GoalWatch(session, this.#start?.frame ?? before, checked);
     const broken = watch.heldDuring(this.#forbidden, before, toUs);
@@ -217,6 +220,7 @@ function withStep(point: Checkpoint, step: string): Played | FreePlay {
 }
 
 const OTHER_RULES: FreePlay = { reason: 'rules', words: phrase('the rules have been changed') };
+const TOO_LONG: FreePlay = { reason: 'move', words: phrase('a move has too many events to check') };
 const OTHER_POSITION: FreePlay = { reason: 'position', words: phrase('this is not the puzzle’s position') };
 
 const isMove = ({ kind, text }: ToldStepFrame): boolean =>

@@ -145,6 +145,7 @@ export const PUZZLE_LABELS = {
   // Why a run is free play.
   '“#” is not an allowed move': '“#”不是允许的操作',
   '“#” is allowed only once': '“#”只允许使用一次',
+  'a move has too many events to check': '有一步操作的事件太多，无法检查',
   'the rules have been changed': '规则已被修改',
   'this is not the puzzle’s position': '这不是谜题的初始局面',
 

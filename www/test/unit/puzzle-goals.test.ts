@@ -137,6 +137,14 @@ describe('never', () => {
     expect(played(later, 'crash B; restart B').isSolved).toBe(true);
   });
 
+  test('checks a minute of nine servers, and refuses a move with far more events', () => {
+    const [goal, wait] = ['at 9000ms and never crashed 1', 'wait 60s'];
+    expect(mistakesOf('servers 9; leader S1', goal, wait, wait)).toEqual([]);
+    expect(mistakesOf('servers 9; set heartbeat 20ms; leader S1', goal, wait, wait)).toEqual([
+      'In the solution, a move has too many events to check.',
+    ]);
+  });
+
   test('is part of the ID', () => {
     const codes = ['never', 'not'].map((word) => puzzleOf(LED, `term 2 and ${word} crashed 1`, 'elect').code);
     expect(codes[0]).not.toBe(codes[1]);
