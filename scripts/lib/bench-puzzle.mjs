@@ -27,7 +27,7 @@ export async function benchPuzzle(row) {
       freeMs = Math.min(freeMs, await msPerMove(browser, `${address}#${POSITION}`, '.stage-analysis'));
       puzzleMs = Math.min(
         puzzleMs,
-        await msPerMove(browser, `${address}#${POSITION}${PUZZLE}`, '.task-goal'),
+        await msPerMove(browser, `${address}#${POSITION}${PUZZLE}/flow=1`, '.task-goal'),
       );
     }
   } finally {

@@ -47,6 +47,8 @@ export interface Spotlight {
   readonly quorums?: Quorums;
   /** Whether the rounds show their `withValue`, and their labels keep a distance from other texts. */
   readonly hasValuesOnArrows?: boolean;
+  /** Whether a server shows its other values beside that of `key`, if they fit. */
+  readonly hasAllKeys?: boolean;
   /** How far from its sender an arrow may start, to avoid a text. */
   readonly arrowReach?: number;
   /** Behind the servers that have changed. */

@@ -8,7 +8,7 @@ import type { Frame } from '../generated/engine.ts';
 import { drawerOf, hasMore, screenOf, singleViewOf } from '../scene/screen.ts';
 import { hasGrid, showsBoard } from '../state/flow.ts';
 import { holdsStill, isSmall } from '../state/page-shape.ts';
-import { stagePanelOf } from '../state/state.ts';
+import { hasTask, stagePanelOf } from '../state/state.ts';
 import { t } from '../translations/t.ts';
 import type { PageProps } from './card.ts';
 import { drawerButton } from './drawer/opener.ts';
@@ -36,9 +36,13 @@ export function bottomBar(props: PageProps, { playback, controls, hasTimeline }:
     return drawn ?? (PARTS.timeline.failures > 0 ? placeholder(PARTS.timeline) : html``);
   };
   return html`<div class="stage-footer">${controls}${playback}
-    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${hasTimeline && !(hasGrid(props.viewModel, props.state) && isSmall(props.state.page)) ? drawerButton(props) : nothing}</div>
+    <div class="timeline-row" .style=${hasTimeline ? `height:${rows.height}px` : nothing}>${diagramArea('timeline', props.viewModel.ui, draw)}${hasTimeline && hasDrawerButton(props) ? drawerButton(props) : nothing}</div>
   </div>`;
 }
+
+/** A task has this button in its title row, and a small grid has a tab instead. */
+const hasDrawerButton = ({ viewModel, state }: PageProps): boolean =>
+  !hasTask(state) && !(hasGrid(viewModel, state) && isSmall(state.page));
 
 /** More lanes than this would take too much from the cluster. */
 const MOST_LANES = 7;
@@ -57,7 +61,9 @@ function needsLanes({ viewModel, state }: PageProps): boolean {
   if (drawerOf(state) !== 'none') return false;
   const showsTimers = hasMainControls && stagePanelOf(state) === 'timeouts';
   if (singleViewOf(state) || !holdsStill(page)) return showsTimers && page.height >= TIMERS_FROM;
-  return hasRoomForLanes(page) && (showsTimers || !(scene.pictures || hasGrid(viewModel, state)));
+  return (
+    hasRoomForLanes(page) && (showsTimers || !(scene.pictures || hasTask(state) || hasGrid(viewModel, state)))
+  );
 }
 
 function rowsWith({ viewModel, state }: PageProps, hasLanes: boolean): RunRows {

@@ -5,6 +5,7 @@ import { sideOf } from '../diagrams/cluster/partition-sides.ts';
 import { siteWith } from '../diagrams/cluster/sites.ts';
 import { namesOrCount } from '../diagrams/large-clusters.ts';
 import type { Name } from '../diagrams/types.ts';
+import { isInitialEntry } from '../explain/operation.ts';
 import { isPartitioned, leaderOf } from '../explain/quorum.ts';
 import { suggestWrite } from '../explain/suggested-operations.ts';
 import { uncommittedEntry } from '../explain/uncommitted-entry.ts';
@@ -132,7 +133,11 @@ export function serverActions(server: ServerFrame, frame: Frame) {
       does: { type: 'siteChosen', names: siteWith(id, frame) },
     },
     askWhy: {
-      label: t('Why is # not known to be committed?', entry?.text ?? ''),
+      // The picture shows only the term of an entry that a `begin` line has made.
+      label:
+        entry && isInitialEntry(entry)
+          ? t('Why is entry # not known to be committed?', entry.index)
+          : t('Why is # not known to be committed?', entry?.text ?? ''),
       key: 'W',
       can: up && entry !== undefined && frame.protocol === 'raft',
       does: { type: 'entrySelected', server: id, index: entry?.index ?? 0 },

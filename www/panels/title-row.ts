@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { publicTitle } from '../scenario/public-title.ts';
 import type { Overlay } from '../scene/scene.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
-import { isSolving, type State } from '../state/state.ts';
+import type { State } from '../state/state.ts';
 import { t, tIfLabel } from '../translations/t.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
@@ -62,7 +62,7 @@ export const scenariosButton = ({ dispatch }: PageProps): TemplateResult =>
 
 /** The title of the scenario, and the button that opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
-  if (props.state.isQuestionSet || isSolving(props.state)) return runTitle(props);
+  if (props.state.isQuestionSet) return runTitle(props);
   return html`<div class="scenario-title">${runTitle(props)}${scenariosButton(props)}${PARTS.tools.value?.runTopic(props)}</div>`;
 }
 

@@ -35,6 +35,8 @@ export interface StageRequest extends PictureChoice {
   readonly viewModel: ViewModel;
   readonly dispatch: Dispatch;
   readonly isPlaying: boolean;
+  /** Whether the logs have only the marks of the opening and of puzzles, unless a layer adds more. */
+  readonly isLesson?: boolean;
   /** The operation or the time range that the scene or the lesson names. */
   readonly follow: ScreenLook['follow'] | { readonly seq: number };
   /** The parts of the page that a picture can consist of. They have menus and buttons, which the command line must not import. */

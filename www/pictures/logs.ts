@@ -57,8 +57,10 @@ export const logs: PictureDefinition = {
   styles,
   paint: (session, scene, request) => painting({}, session, scene, request),
   // As in a figure, a screen that chooses its details has to ask for the disks.
-  onStage: (request) =>
-    onStage({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request),
+  onStage(request) {
+    if (request.isLesson) return onStage({ isPlain: request.hasCluster }, request);
+    return onStage({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request);
+  },
 };
 
 export const terms: PictureDefinition = {

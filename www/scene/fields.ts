@@ -62,7 +62,16 @@ function optional<Value extends {}>(
 /** The parts of the stage that can be shown alone. */
 export const PANES = ['cluster', 'logs', 'space-time', 'events', 'reads', 'controls', 'scenario'] as const;
 export const VIEWS = ['workbench', ...PANES, 'stage'] as const;
-const DRAWERS = ['none', 'timers', 'space-time', 'events', 'logs', 'reads', 'checks', 'script'] as const;
+export const DRAWERS = [
+  'none',
+  'timers',
+  'space-time',
+  'events',
+  'logs',
+  'reads',
+  'checks',
+  'script',
+] as const;
 const WAYS = ['log', 'read-index', 'lease', 'leader-local', 'stale'] as const;
 const OPERATION: Format<number | (typeof WAYS)[number]> = {
   expected: 'an event number or a read mode',

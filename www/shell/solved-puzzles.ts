@@ -1,29 +1,48 @@
-// Stores which puzzles the visitor has solved. Results are only ever merged, so no tab undoes another's.
+// Stores which puzzles the visitor has solved, and for which they have taken help. Both are only ever merged, so no tab undoes another's.
 
-import { Stored } from './storage.ts';
+import { type StorageFailure, Stored } from './storage.ts';
 
 export type PuzzleResult = 'unaided' | 'helped';
+/** `other` is a solution, or a wrong rule after *It cannot be done*. */
+export type PuzzleHelp = 'hint' | 'other';
 
 export const SOLVED_PUZZLES = new Stored('raft-playground.solved-puzzles');
+const PUZZLE_HELP = new Stored('raft-playground.puzzle-help');
 
 /** Later releases can have more puzzles, so unknown names are kept too. Beyond this number, the oldest go. */
 const MOST_RESULTS = 500;
 const NAME = /^[\w-]{1,80}$/;
 
-/** The well-formed results in storage, oldest first. */
-export function solvedPuzzles(): Map<string, PuzzleResult> {
-  const results = new Map<string, PuzzleResult>();
-  const stored = SOLVED_PUZZLES.readJson();
-  if (typeof stored !== 'object' || Array.isArray(stored)) return results;
-  for (const [name, result] of Object.entries(stored ?? {}).slice(-MOST_RESULTS))
-    if (NAME.test(name) && (result === 'unaided' || result === 'helped')) results.set(name, result);
-  return results;
+/** A value for each puzzle. The first of the two is never replaced. */
+type Values<Value> = readonly [lasting: Value, other: Value];
+const RESULTS: Values<PuzzleResult> = ['unaided', 'helped'];
+const HELPS: Values<PuzzleHelp> = ['hint', 'other'];
+
+function read<Value>(from: Stored, values: Values<Value>): Map<string, Value> {
+  const marks = new Map<string, Value>();
+  const stored = from.readJson();
+  if (typeof stored !== 'object' || Array.isArray(stored)) return marks;
+  for (const [name, value] of Object.entries(stored ?? {}).slice(-MOST_RESULTS))
+    if (NAME.test(name) && values.includes(value as Value)) marks.set(name, value as Value);
+  return marks;
 }
 
-/** A puzzle that was once solved without help stays so. If storage is full or blocked, the list just lacks its mark. */
-export function markSolved(name: string, result: PuzzleResult): void {
-  const results = solvedPuzzles();
-  if (results.get(name) === 'unaided' || results.get(name) === result) return;
-  results.set(name, result);
-  SOLVED_PUZZLES.write(JSON.stringify(Object.fromEntries([...results].slice(-MOST_RESULTS))));
+function mark<Value>(into: Stored, values: Values<Value>, name: string, value: Value): StorageFailure | null {
+  const marks = read(into, values);
+  if (marks.get(name) === values[0] || marks.get(name) === value) return null;
+  marks.set(name, value);
+  return into.write(JSON.stringify(Object.fromEntries([...marks].slice(-MOST_RESULTS))));
+}
+
+/** The well-formed results in storage, oldest first. */
+export const solvedPuzzles = (): Map<string, PuzzleResult> => read(SOLVED_PUZZLES, RESULTS);
+
+/** A puzzle that was once solved without help stays so. Returns why the result could not be stored. */
+export const markSolved = (name: string, result: PuzzleResult): StorageFailure | null =>
+  mark(SOLVED_PUZZLES, RESULTS, name, result);
+
+export const helpTaken = (name: string): PuzzleHelp | undefined => read(PUZZLE_HELP, HELPS).get(name);
+
+export function markHelp(name: string, help: PuzzleHelp): void {
+  mark(PUZZLE_HELP, HELPS, name, help);
 }

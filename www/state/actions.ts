@@ -215,7 +215,7 @@ export type Action =
   | { readonly type: 'sceneChanged'; readonly changes: Partial<Scene> }
   /** Leaves a lesson or a figure, or closes *Ask the logs*. */
   | { readonly type: 'modeLeft' }
-  | { readonly type: 'shareRequested' }
+  | { readonly type: 'shareRequested'; readonly withAnswer?: boolean }
   /** Opens the figure or the run on the page *Editor*. */
   | { readonly type: 'editorRequested' }
   /** Plays how the moment of a link came about. */
@@ -256,6 +256,7 @@ export type Report =
       readonly mode: ModeOf<'lesson'> | null;
     }
   | { readonly type: 'puzzleChanged'; readonly puzzle: State['puzzle'] }
+  | { readonly type: 'puzzleLeft'; readonly left: State['leftPuzzle'] }
   | { readonly type: 'playheadMoved'; readonly atUs: number; readonly over: boolean }
   /** The events from this one on are no longer part of the run. */
   | { readonly type: 'eventsDiscarded'; readonly fromSeq: number }

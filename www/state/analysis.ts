@@ -4,7 +4,7 @@ import { offersFlow } from './flow.ts';
 import { hasTask, type State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
-/** Like the message flow, the analysis needs the built-in Raft and the playground's own stage. A puzzle has its task in that place. */
+/** Like the message flow, the analysis needs the built-in Raft and the playground's own stage. It would give a task's answer away. */
 export const offersAnalysis = (viewModel: ViewModel, state: State): boolean =>
   offersFlow(viewModel, state) && !hasTask(state);
 

@@ -1,5 +1,7 @@
 // What the page keeps about its puzzle. Whatever follows from the run is computed in puzzles/standing.ts.
 
+import type { Scene } from '../scene/scene.ts';
+
 export interface PuzzleState {
   readonly title: string;
   /** Both repeat the judge, for the parts of the stage that load without it. */
@@ -15,10 +17,23 @@ export interface PuzzleState {
   readonly isReceived: boolean;
   /** Whether *Now without that rule* has opened it. */
   readonly isTwin: boolean;
+  /** Whether its task says which rule is off, as that of a built-in twin does. */
+  readonly namesRuleOff: boolean;
+  /** Whether *Share* opens with the visitor's answer. */
+  readonly sharesAnswer: boolean;
+  /** Why the browser has not stored the result. */
+  readonly unsaved: 'full' | 'blocked' | null;
+}
+
+/** The puzzle as it was at *Play on freely*. */
+export interface LeftPuzzle {
+  readonly text: string;
+  readonly fields: Partial<Scene>;
+  readonly puzzle: PuzzleState;
 }
 
 export type PuzzleCommand =
-  | { readonly type: 'showHint' | 'toggleRules' | 'showSolution' | 'openTwin' | 'beginAgain' }
+  | { readonly type: 'showHint' | 'toggleRules' | 'showSolution' | 'openTwin' | 'beginAgain' | 'playOn' }
   /** Makes the solution the prepared run of a talk. */
   | { readonly type: 'presentSolution' }
   | { readonly type: 'openBuiltIn'; readonly name: string }

@@ -21,7 +21,7 @@ import { type Change, newVariation, type RunHistory } from './history/history.ts
 import type { Layout } from './layout.ts';
 import type { MoveNotes } from './move-notes.ts';
 import type { Problem } from './problems.ts';
-import type { PuzzleState } from './puzzle.ts';
+import type { LeftPuzzle, PuzzleState } from './puzzle.ts';
 import type { ScenarioText } from './scenario-text.ts';
 import type { StagePanels } from './stage-panels.ts';
 
@@ -85,8 +85,8 @@ export interface Host {
   readonly isScrubbing: boolean;
   /** What an embedded figure knows about the page around it. */
   readonly surroundings?: Surroundings;
-  /** Draws the task card of a challenge, which takes the place of the analysis. */
-  readonly challengeCard?: (run: { scenario: Scenario; frame: Frame }, isBrief: boolean) => unknown;
+  /** Draws the task of a challenge around the stage's sentence. */
+  readonly challengeCard?: (run: { scenario: Scenario; frame: Frame }, sentence: unknown) => unknown;
   /** How many of its hints the reader has asked for. */
   readonly challengeHints?: number;
 }
@@ -197,6 +197,7 @@ export interface State extends Host {
   readonly lessonProgress: LessonProgress | null;
   /** `null` without a puzzle, and until it has loaded. */
   readonly puzzle: PuzzleState | null;
+  readonly leftPuzzle: LeftPuzzle | null;
   /** How many rows the reader has added to the event list, before and after the usual ones. */
   readonly extraEvents: { readonly before: number; readonly after: number };
   readonly reads: ReadsState;
@@ -328,6 +329,7 @@ export const INITIAL_STATE: State = {
   targets: [],
   lessonProgress: null,
   puzzle: null,
+  leftPuzzle: null,
   extraEvents: { before: 0, after: 0 },
   reads: { table: null, running: false, pointUs: null },
   branches: { prompt: null, comparedWith: null },
@@ -416,5 +418,5 @@ export function uiOf(state: State): Omit<Ui, 'window' | 'atUs' | 'logFrom' | 'lo
 /** Whether an open drawer fills the stage. */
 export const isDrawerFull = ({ drawerShare }: State): boolean => drawerShare === 1;
 
-/** Whether a task card takes the place of the analysis. */
-export const hasTask = (state: State): boolean => state.challengeCard !== undefined || isPuzzle(state);
+/** Whether the stage sets a task: a puzzle, or a challenge of *Break Raft*. */
+export const hasTask = (state: State): boolean => state.challengeCard !== undefined || isSolving(state);

@@ -114,6 +114,7 @@ function otherChanges(state: State, action: Action | Report): Changes {
         pausedBy: null,
         asking: null,
         puzzle: null,
+        leftPuzzle: null,
         startUs: screenOf({ ...state, scene: action.scene }).isWholePage ? 0 : action.scene.atUs,
         sharing: null,
         recap: null,
@@ -260,6 +261,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { lessonProgress: action.progress };
     case 'puzzleChanged':
       return { puzzle: action.puzzle };
+    case 'puzzleLeft':
+      return { leftPuzzle: action.left };
     case 'logsAsked':
       return { covered: coveredMode(state), asking: null, problem: null, recap: null };
     case 'logsAnswered':
@@ -343,6 +346,7 @@ function afterOpening(
     replacing: null,
     hasOwnWindow: false,
     ...(written && { startUs: 0, figure: null, figureCase: null, finishedCases: [] }),
+    ...(written && preset !== null && { leftPuzzle: null }),
     ...(written && !isDraft && { questionDraft: null, commentDraft: null }),
     branches: keepsScene ? branches : INITIAL_STATE.branches,
   };

@@ -7,6 +7,7 @@ import compare from './compare.css?inline';
 import events from './events.css?inline';
 import exporting from './export.css?inline';
 import gallery from './gallery.css?inline';
+import guided from './guided.css?inline';
 import help from './help.css?inline';
 import inspector from './inspector.css?inline';
 import lessons from './lessons.css?inline';
@@ -33,7 +34,7 @@ const texts: Record<keyof typeof laterSheets, string> = {
   gallery,
   help,
   inspector,
-  lessons,
+  lessons: guided + lessons,
   overlays,
   panels,
   questions,

@@ -59,6 +59,7 @@ export const moreSheet = new CSSStyleSheet();
 export const stopSheet = new CSSStyleSheet();
 export const presentSheet = new CSSStyleSheet();
 export const taskSheet = new CSSStyleSheet();
+export const taskPageSheet = new CSSStyleSheet();
 export const puzzleSheet = new CSSStyleSheet();
 
 const cache = new Map<string, CSSStyleSheet>();
@@ -112,6 +113,7 @@ export const sheets: CSSStyleSheet[] = [
   stopSheet,
   presentSheet,
   taskSheet,
+  taskPageSheet,
   puzzleSheet,
   laterSheets.overlays,
 ];

@@ -46,9 +46,12 @@ export interface ServerLabels {
 /** A smaller circle has no room for a value below its name. */
 const SMALLEST_WITH_VALUE = 17;
 
-/** Whether the value stands in the circle, in place of the term. */
-export const hasValueInside = (ui: Styled, r: number): boolean =>
-  ui.spotlight?.key !== undefined && isHidden(ui, 'term-numbers') && r >= SMALLEST_WITH_VALUE;
+/** Whether the value stands in the circle, in place of the term. On the playground's own stage, it is always below. */
+export const hasValueInside = (ui: Styled & Pick<Ui, 'isEnlarged'>, r: number): boolean =>
+  ui.spotlight?.key !== undefined &&
+  !ui.isEnlarged &&
+  isHidden(ui, 'term-numbers') &&
+  r >= SMALLEST_WITH_VALUE;
 
 /** How many lines the spotlight needs below each server of this radius. */
 export const noteCount = (ui: Styled, r: number): number =>
@@ -205,6 +208,8 @@ function valueNote({ server: s, frame, layout, ui }: Subject, y: number): Note {
         `${value ?? labelOf(ui, 'none')} ✗`,
       ]
     : [said, value ?? labelOf(ui, 'none')];
+  if (!isOld && ui.spotlight?.hasAllKeys && s.state.length > 1)
+    ways.unshift(s.state.map((pair) => `${pair.key}=${pair.value}`).join(' '));
   const text = fitted(ways, textRoom(layout), 12, true);
   const drawn = svg`<text class=${classes('value', isOld && 'old')} y=${y}>${text}</text>`;
   return {

@@ -2,7 +2,7 @@
 
 import { nothing, svg } from 'lit-html';
 import { leaderOf } from '../../explain/quorum.ts';
-import type { Frame } from '../../generated/engine.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import { round } from '../geometry.ts';
 import { selectedLeader } from '../selectable.ts';
 import type { RemovedEntry } from '../spotlight.ts';
@@ -21,17 +21,16 @@ const RECENT = 2;
 const SHORT_LOG = 8;
 const LOWEST_MARKED_ROW = 24;
 
-/** `frame` has the rows that are drawn of `whole`. */
-export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
+/** `frame` has the rows that are drawn of `whole`. Guided logs have only the marks that the opening has taught, unless a leader is selected. */
+export function newsIn(whole: Frame, frame: Frame, ui: Ui, isGuided = false) {
   const removed = removedIn(frame, ui);
   const columns = removedColumns(removed, ui);
   const last = lastIndexOf(frame);
   const selected = selectedLeader(whole, ui);
   const leader = selected ?? leaderOf(whole);
-  const followers = frame.servers.filter(
-    (s) =>
-      selected || ui.spotlight?.nextIndexOf?.includes(s.id) || (leader && isBeingRepaired(s, leader, whole)),
-  );
+  const isNews = (s: ServerFrame) =>
+    ui.spotlight?.nextIndexOf?.includes(s.id) || (!isGuided && leader && isBeingRepaired(s, leader, whole));
+  const followers = frame.servers.filter((s) => selected || isNews(s));
   const marks = progressLayer(leader, (id) => followers.some((s) => s.id === id), { hasMatch: false });
   // A selected leader's nextIndex usually points just past the longest log.
   const lastIndex = Math.max(last, ...(selected?.progress ?? []).map(({ nextIndex }) => nextIndex));
@@ -46,10 +45,10 @@ export function newsIn(whole: Frame, frame: Frame, ui: Ui) {
     legend: () =>
       (marks.legend?.(frame, ui) ?? []).map((item) => ({ ...item, isShown: followers.length > 0 })),
   };
-  const settledIndex = settledIndexOf(whole);
+  const settledIndex = isGuided ? 0 : settledIndexOf(whole);
   return {
     settledIndex,
-    entries: { legend: () => legendInColour(frame, ui, settledIndex) },
+    entries: { legend: () => legendInColour(frame, ui, settledIndex, isGuided) },
     progress,
     lastIndex,
     removed,
@@ -74,7 +73,7 @@ const stripe = (look: string, share: number) =>
   svg`<g transform="translate(${round(6.5 * share)} 0) scale(${round(1 - share)} 1)">${sample(look)}</g>`;
 
 /** The legend of the entries, in the colours of their terms. Of several terms, a sample shows the last three. */
-function legendInColour(frame: Frame, ui: Ui, settledIndex: number): LegendItem[] {
+function legendInColour(frame: Frame, ui: Ui, settledIndex: number, isGuided: boolean): LegendItem[] {
   const [committed, open] = ENTRIES.legend?.(frame, ui) ?? [];
   if (!committed || !open || frame.protocol !== 'raft') return [...(ENTRIES.legend?.(frame, ui) ?? [])];
   const terms = { settled: new Set<number>(), committed: new Set<number>(), open: new Set<number>() };
@@ -86,14 +85,19 @@ function legendInColour(frame: Frame, ui: Ui, settledIndex: number): LegendItem[
       latest = Math.max(latest, term);
     }
   const lastOf = (all: Set<number>) => (all.size > 0 ? [...all].sort((a, b) => a - b).slice(-3) : [latest]);
+  const explaining = (all: Set<number>) => isGuided && { isShown: all.size > 0 };
   const stripes = (look: string, all: Set<number>) =>
     svg`${lastOf(all).map((term, i, { length }) => stripe(`${look} ${termClass(term)}`, i / length))}`;
   return [
-    { ...committed, mark: stripes('committed', terms.committed) },
+    { ...committed, mark: stripes('committed', terms.committed), ...explaining(terms.committed) },
     ...(terms.settled.size > 0
       ? [{ mark: stripes('committed settled', terms.settled), texts: ['older'] }]
       : []),
-    { ...open, mark: sample(`open ${termClass(lastOf(terms.open).at(-1) ?? latest)}`) },
+    {
+      ...open,
+      mark: sample(`open ${termClass(lastOf(terms.open).at(-1) ?? latest)}`),
+      ...explaining(terms.open),
+    },
   ];
 }
 

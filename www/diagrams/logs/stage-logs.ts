@@ -79,6 +79,8 @@ export interface LogsLook {
   readonly scrolls?: boolean;
   /** Whether old entries are pale, so that what is new stands out. Such logs grow from the left in columns of a constant width. */
   readonly showsNews?: boolean;
+  /** Whether the logs have few marks, and a legend of only those that are drawn. Without room below short logs, it stands beside them. */
+  readonly isGuided?: boolean;
   /** Whether short logs have larger entries, so that they fill their area. */
   readonly fills?: boolean;
   readonly narrowed?: Demands['narrowed'];
@@ -127,7 +129,7 @@ export function layOutLogs(whole: Frame, ui: Ui, look: LogsLook) {
   const frame = summarizeBySide(whole, ui);
   const notes = ui.annotations?.inLogs(frame, ui, look.hasCluster ?? false);
   const rows = rowsOf(frame, leaderOf(whole), ui, look, notes);
-  const news = look.showsNews ? newsIn(whole, frame, ui) : null;
+  const news = look.showsNews ? newsIn(whole, frame, ui, look.isGuided) : null;
   const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news);
   const { removedWidth = 0, lastIndex = lastIndexOf(frame) } = news ?? {};
   const planWith = (margin: number) =>
@@ -144,7 +146,8 @@ export function layOutLogs(whole: Frame, ui: Ui, look: LogsLook) {
 }
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
-  const { frame, notes, rows, news, layers, lastIndex, plan, counts } = layOutLogs(whole, ui, look);
+  const layout = layOutLogs(whole, ui, look);
+  const { frame, notes, rows, news, layers, lastIndex, plan, counts } = layout;
   const { aside } = look;
   const { isNarrow, width, height, right, asideWidth } = plan;
   const scroll = look.scrolls ? stageScroll(lastIndex, plan, ui, dispatch) : null;
@@ -185,12 +188,27 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
       ${look.title && grid.from === 1 ? label(look.title, { x: 0, y: 7 }, FONT_SIZE, 'log-index start') : nothing}
       ${aside ? label(fitted([labelOf(ui, aside.heading)], asideWidth), { x: right + (asideWidth + (aside.inset ?? 0)) / 2, y: 7 }, FONT_SIZE, 'log-index') : nothing}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
-      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? plan.legend.draw(translate({ x: plan.legendLeft, y: plan.legendTop })) : nothing}
+      ${lastIndexOf(frame) > 0 && isNamed('commits', ui.spotlight) ? legendOf(layout, ui, look) : nothing}
       ${notes?.draw({ grid, rows: rows.map(extentOf), left: -plan.x, bottom: plan.legendTop + plan.legend.height })}
     </g>`;
   return svg`<svg class=${classes('picture logs', scroll && 'scrolls')} width=${given.width} height=${given.height} viewBox="0 0 ${round(width)} ${round(height)}"
       role="group" aria-label=${t('Logs')} @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
       .glides=${glide(ui.glides ? arrangement : null)}>${content}</svg>`;
+}
+
+function legendOf(
+  { plan, items, lastIndex, news }: ReturnType<typeof layOutLogs>,
+  ui: Ui,
+  { isGuided }: LogsLook,
+): TemplateResult {
+  const { legend, legendLeft, legendTop, grid, width } = plan;
+  const below = translate({ x: legendLeft, y: legendTop });
+  if (!isGuided) return legend.draw(below);
+  const shown = styledLegend(items, ui).filter(({ isShown }) => isShown !== false);
+  if (legend.height > 0) return logLegend(shown, width, legend.height / LEGEND_LINE).draw(below);
+  const x = columnAt(lastIndex + 1, grid) + Math.max(COUNT_WIDTH, news?.removedWidth ?? 0) + GAP;
+  const beside = logLegend(shown, width - x, Math.floor((legendTop - HEADER_HEIGHT) / LEGEND_LINE));
+  return beside.draw(translate({ x: width - beside.width, y: legendTop - beside.height - GAP }));
 }
 
 /** What is drawn on top of the entries, and the legend. The marks of `news` come and go, so the rows keep no room for them. */
@@ -419,8 +437,8 @@ function stageRow(
 }
 
 /** A digit as its mark would be read as the value of the item before it. */
-const termItem = (ui: Ui, { isPlain, fills }: LogsLook): LegendItem => ({
+const termItem = (ui: Ui, { isPlain, fills, isGuided }: LogsLook): LegendItem => ({
   mark: svg`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label('n', { x: 0, y: -1 }, FONT_SIZE, 'term-sample soft strong')}`,
-  texts: isPlain && !fills ? ['term of the entry', 'term'] : ['term'],
+  texts: isPlain && !fills && !isGuided ? ['term of the entry', 'term'] : ['term'],
   isShown: !isHidden(ui, 'term-numbers'),
 });

@@ -78,7 +78,7 @@ function hintList(hints: readonly Hint[], { script }: Scenario, dispatch: Dispat
     html`<li>At <button type="button" class="link" title="Go to this time" @click=${() => goTo(atUs)}>${duration(atUs)}</button>: ${text}
       ${where ? html`<span class="task-where">(${where})</span>` : nothing}</li>`;
   return html`<p class="task-note"><b>Hints:</b> Click a time to go there, then give its command.</p>
-    <ol class="task-hints">${hints.map(row)}</ol>`;
+    <div class="task-hints"><ol>${hints.map(row)}</ol></div>`;
 }
 
 export function challengeCard(challenge: Challenge, progress: ChallengeProgress, hints: number): TaskCard {
@@ -88,9 +88,8 @@ export function challengeCard(challenge: Challenge, progress: ChallengeProgress,
     commands > beat ? `${commandCount(commands)} used` : `${commands} of ${commandCount(beat)} used`;
   return {
     place: html`<a class="link" href="?break=${rule}">Break Raft</a>${hasLeft ? nothing : ` › ${used}`}`,
-    task: 'One rule is off. Can you make this happen?',
+    task: 'One rule is off. With any commands, can you make this happen?',
     parts: [{ text: headline(solution), isMet: false }],
-    advice: commands === 0 ? 'Any command is allowed. Click a server to begin.' : undefined,
     hasMoreHints: hints < challenge.hints.length,
     freePlay: hasLeft ? 'Another scenario is open, or the rule is on again.' : undefined,
     solved: isDone
@@ -106,7 +105,7 @@ export function challengeCard(challenge: Challenge, progress: ChallengeProgress,
 interface CardState {
   /** How many hints the reader has asked for. */
   readonly hints: number;
-  readonly isBrief: boolean;
+  readonly sentence: unknown;
   readonly showHint: () => void;
   readonly dispatch: Dispatch;
 }
@@ -114,13 +113,13 @@ interface CardState {
 export function drawChallenge(
   challenge: Challenge,
   { scenario, frame }: { scenario: Scenario; frame: Frame },
-  { hints, isBrief, showHint, dispatch }: CardState,
+  { hints, sentence, showHint, dispatch }: CardState,
 ): TemplateResult {
   const { rule, beat } = challenge;
   const progress = progressIn(scenario, frame, challenge);
   const hint = hints > 0 ? hintList(challenge.hints.slice(0, hints), scenario, dispatch) : undefined;
   return taskCard(
-    { ...challengeCard(challenge, progress, hints), hint, isBrief },
+    { ...challengeCard(challenge, progress, hints), hint, middle: sentence },
     {
       showHint,
       showSolution: `?break=${rule}&plain`,

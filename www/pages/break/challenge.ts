@@ -4,20 +4,19 @@
 import { engine } from '../../engine/engine.ts';
 import { RULES } from '../../generated/rules.ts';
 import { PRESENT } from '../../panels/stage/present-code.ts';
+import { TASK_PAGE } from '../../panels/stage/task-code.ts';
 import { immediateLink } from '../../scenario/links.ts';
 import { COUNT, oneOf, TIME } from '../../scene/formats.ts';
 import { isPresenting } from '../../scene/screen.ts';
-import { lendBarEnd, offerShare } from '../../shell/bar.ts';
+import { offerShare } from '../../shell/bar.ts';
 import { PageHistory } from '../../shell/history.ts';
 import { createPage } from '../../shell/page.ts';
 import { readParameters, writeParameters } from '../../shell/parameters.ts';
-import { showsBoard } from '../../state/flow.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-import { sheetOf } from '../../style/sheets.ts';
-import style from '../../style/stage-task.css?inline';
 import { RaftPlayground } from '../play/element.ts';
 import type { Opening } from '../play/link-opener.ts';
+import { OpenDetails } from '../play/puzzle/details.ts';
 import { type Challenge, challengeOf, drawChallenge, progressIn } from './challenge-card.ts';
 import { type FoundRun, startSearch } from './search.ts';
 import { solutionOf, startOf } from './solution.ts';
@@ -34,17 +33,13 @@ const searchWithout = (rule: string): Promise<FoundRun | null> =>
 
 class ChallengeStage extends RaftPlayground {
   readonly #history = new PageHistory('break');
+  readonly #details = new OpenDetails();
   #challenge: Challenge | null = null;
   #preparing: Promise<void> | null = null;
   /** The reader's run; empty before their first command. */
   #fragment = location.hash.slice(1);
   /** What the URL was last written for. */
   #written = '';
-
-  constructor() {
-    super();
-    this.shadowRoot?.adoptedStyleSheets.push(sheetOf(style));
-  }
 
   get #hints(): number {
     return this.state.challengeHints ?? 0;
@@ -58,7 +53,6 @@ class ChallengeStage extends RaftPlayground {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    lendBarEnd(this, false);
     PRESENT.value?.presentOnScreen(this, null, this.act);
   }
 
@@ -75,7 +69,9 @@ class ChallengeStage extends RaftPlayground {
       hints: COUNT.read,
     });
     const rule = parameters.break ?? RULES[0][0];
-    const [loaded, solution] = await Promise.all([engine(), searchWithout(rule)]).catch(() => []);
+    const [loaded, solution] = await Promise.all([engine(), searchWithout(rule), TASK_PAGE.load()]).catch(
+      () => [],
+    );
     // That page says why the search has failed, or shows the harm for which there is no challenge.
     if (!loaded || !solution) return location.replace(`?break=${rule}&plain`);
     const challenge = challengeOf(loaded, rule, solution, parameters.challenge || undefined);
@@ -83,8 +79,8 @@ class ChallengeStage extends RaftPlayground {
     const showHint = () => this.setHost({ challengeHints: this.#hints + 1 });
     this.setHost({
       challengeHints: parameters.hints ?? 0,
-      challengeCard: (run, isBrief) =>
-        drawChallenge(challenge, run, { hints: this.#hints, isBrief, showHint, dispatch: this.act }),
+      challengeCard: (run, sentence) =>
+        drawChallenge(challenge, run, { hints: this.#hints, sentence, showHint, dispatch: this.act }),
     });
   }
 
@@ -100,7 +96,8 @@ class ChallengeStage extends RaftPlayground {
   }
 
   protected override shown(viewModel: ViewModel, state: State): void {
-    lendBarEnd(this, showsBoard(viewModel, state));
+    const details = this.#details.follow(state);
+    if (details) this.act({ type: 'sceneChanged', changes: details });
     PRESENT.value?.presentOnScreen(this, isPresenting(state) ? state.talk : null, this.act);
     void this.#writeUrl(viewModel);
   }

@@ -2,6 +2,7 @@
 
 import { Lazy } from '../../engine/lazy.ts';
 import { PUZZLE_VIEWS } from '../../panels/puzzle/load.ts';
+import { TASK_PAGE } from '../../panels/stage/task-code.ts';
 import { CATALOG } from '../../puzzles/catalog-code.ts';
 import { NO_FIGURE, NO_PUZZLE } from '../../scene/scene.ts';
 import { type ControllerName, screenOf } from '../../scene/screen.ts';
@@ -26,6 +27,7 @@ export const CONTROLLERS: Readonly<Record<ControllerName, Lazy<ControllerClass>>
     const [Loaded] = await Promise.all([
       PUZZLE_CONTROLLER.load(),
       PUZZLE_VIEWS.load(),
+      TASK_PAGE.load(),
       CATALOG.load(),
       MOVE_BY_MOVE.load(),
     ]);

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { whatBecomesOf } from '../../explain/entry-fate.ts';
 import { time } from '../../explain/format.ts';
 import { sentences } from '../../explain/in-language.ts';
+import { isInitialEntry } from '../../explain/operation.ts';
 import { membership } from '../../explain/quorum.ts';
 import { whyNotCommitted } from '../../explain/why-not.ts';
 import type { LogCell, ServerFrame } from '../../generated/engine.ts';
@@ -61,12 +62,13 @@ export function entryCard(entry: InspectedEntry, conclusion: TemplateResult, pro
     committedUs === null
       ? t('#, the leader, checks:', leader)
       : t('# committed it at #:', leader, time(committedUs));
+  const content = [
+    cell.kind === 'configuration' ? t('voters') : t('command'),
+    cell.kind === 'noop' ? t('no-op') : cell.text,
+  ] as const;
   const body = html`${conclusion}${tiles([
     [t('term'), cell.term],
-    [
-      cell.kind === 'configuration' ? t('voters') : t('command'),
-      cell.kind === 'noop' ? t('no-op') : cell.text,
-    ],
+    ...(isInitialEntry(cell) ? [] : [content]),
     [t('committed'), isCommitted ? yes() : no()],
     [t('applied'), index <= owner.lastApplied ? yes() : isKnown ? t('not yet|applied') : no()],
   ])}

@@ -5,6 +5,7 @@ import { PROGRESS_SHAPES } from '../../diagrams/logs/logs.ts';
 import { standing } from '../../explain/conclusions.ts';
 import { capitalized, duration } from '../../explain/format.ts';
 import { sentences, tList } from '../../explain/in-language.ts';
+import { isInitialEntry } from '../../explain/operation.ts';
 import { currentConfiguration, majorities, membership } from '../../explain/quorum.ts';
 import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../explain/server-health.ts';
 import { neededText } from '../../explain/tallies.ts';
@@ -76,10 +77,12 @@ function actionsOf(
   };
 }
 
-const storedValues = ({ state }: ServerFrame): Fact => [
-  t('values'),
-  state.map(({ key, value }) => `${key}=${value}`).join(', ') || t('none'),
-];
+/** The picture does not show what the entries of `begin` lines write, so their values are left out. */
+function storedValues({ state, log }: ServerFrame): Fact {
+  const hidden = log.filter(isInitialEntry).map(({ operation }) => operation?.key);
+  const shown = state.filter(({ key }) => !hidden.includes(key));
+  return [t('values'), shown.map(({ key, value }) => `${key}=${value}`).join(', ') || t('none')];
+}
 
 function variables(server: ServerFrame, dispatch: Dispatch): TemplateResult {
   const { id, term, votedFor, lastIndex, syncedIndex, snapshot } = server;

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
 import { hasDrawer } from '../../scene/screen.ts';
 import { toggleDrawer } from '../../state/actions.ts';
+import { hasTask } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
@@ -17,5 +18,5 @@ export const failsCheck = ({ violations, linearizable }: Frame): boolean =>
 export function drawerButton({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing {
   if (!hasDrawer(state)) return nothing;
   return html`<button type="button" class="opens-drawer" title="${t('Open or close the drawer')} (V)" aria-expanded=${state.scene.drawer !== 'none'}
-    data-tone=${failsCheck(viewModel.frame) ? 'bad' : nothing} @click=${() => dispatch(toggleDrawer(state))}>${t(state.page.width < LONG_LABEL_FROM ? 'Details' : 'Space-time, events')}${icons.down}</button>`;
+    data-tone=${failsCheck(viewModel.frame) ? 'bad' : nothing} @click=${() => dispatch(toggleDrawer(state))}>${t(state.page.width < LONG_LABEL_FROM || hasTask(state) ? 'Details' : 'Space-time, events')}${icons.down}</button>`;
 }

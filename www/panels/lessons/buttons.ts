@@ -25,12 +25,12 @@ export function stageControls(view: LessonView): TemplateResult {
     act({ type: 'focus' });
     act({ type: 'goTo', step: index });
   };
-  const help = canRedo(state) ? redoButton(view) : helpButton(view);
+  const help = helpButton(view);
   const canPlay = !isTimeHeld(state) && phase !== 'end';
   // The play button shares its place with the help, so that the large button stays in the middle.
   return playback({
     name: 'Lesson',
-    back: backButton(view),
+    back: html`<div class="lesson-before">${canRedo(state) ? redoButton(view) : nothing}${backButton(view)}</div>`,
     forward: largeButton(view),
     rest: html`<div class="lesson-further">
       <div class="lesson-side">${help === nothing && canPlay ? playButton(view) : help}</div>
@@ -58,7 +58,7 @@ function backButton({ phase, progress, dispatch, act }: LessonView): TemplateRes
 }
 
 const redoButton = ({ dispatch }: LessonView): TemplateResult =>
-  html`<button type="button" class="button quiet lesson-help" title="Make the change again (Shift+Z)" @click=${() => dispatch({ type: 'redoRequested' })}>Redo</button>`;
+  html`<button type="button" class="button quiet" title="Make the change again (Shift+Z)" @click=${() => dispatch({ type: 'redoRequested' })}>Redo</button>`;
 
 /** Answers a question or does a task for the reader. A task with a single button and no controls needs no help. */
 function helpButton({ phase, step, state, act }: LessonView): TemplateResult | typeof nothing {

@@ -23,9 +23,12 @@ export function lessonStage(props: PageProps): TemplateResult {
   return stagePage(props, {
     look: `lesson lesson-${view?.phase ?? 'loading'} ${view && (hasOptions(view) || taskControls(view) !== nothing) ? 'asks' : ''}`,
     bar: screenOf(props.state).bars === 'all' ? bar(props, view) : nothing,
-    main: view
-      ? html`${openSingleView(props) ?? lessonPictures(view)}<div class="lesson-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>${stageControls(view)}${openDrawer(props)}`
+    picture: view && (openSingleView(props) ?? lessonPictures(view)),
+    words: view
+      ? html`<div class="guided-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>`
       : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
+    buttons: view && stageControls(view),
+    drawer: view && openDrawer(props),
   });
 }
 

@@ -52,6 +52,7 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
           ...(viewModel.inspection?.spotlight ?? spotlightOf(lesson)),
           keepsOrder: true,
           hasPageCache: true,
+          hasAllKeys: true,
         },
       },
     },
@@ -130,6 +131,7 @@ export function chosenPictures(
     dispatch,
     hasCluster: pictures.includes('cluster') && !isCramped,
     isPlaying: scene.playing,
+    isLesson: scene.mode.type === 'lesson',
     follow: typeof scene.messagesOf === 'number' ? { seq: scene.messagesOf } : (scene.follow ?? follow),
     panels: {
       cluster: (shown) => stagePicture({ ...props, viewModel: shown }, { hasLogs: false, card: nothing }),

@@ -1,18 +1,16 @@
 // What the task card of a puzzle says, and what its buttons do, on the stage and in a post.
 
-import { html, type TemplateResult } from 'lit-html';
 import { memo } from '../../diagrams/memo.ts';
 import { CATALOG } from '../../puzzles/catalog-code.ts';
 import { type RuleChoice, ruleChoices } from '../../puzzles/claims.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { authorsMoves } from '../../puzzles/solution.ts';
-import { isSolved, type Standing, vouchedCode } from '../../puzzles/standing.ts';
+import { isSolved, type Standing } from '../../puzzles/standing.ts';
 import { textsOf } from '../../puzzles/texts.ts';
 import { answerUrl } from '../../scenario/answer-url.ts';
-import { NO_PUZZLE } from '../../scene/scene.ts';
 import type { PuzzleCommand } from '../../state/puzzle.ts';
 import type { State } from '../../state/state.ts';
-import { t, tParts } from '../../translations/t.ts';
+import { t, translatable } from '../../translations/t.ts';
 import type { MoveWording } from '../../what-if/wording.ts';
 import type { PageProps } from '../card.ts';
 import { topicLink } from '../topic-link.ts';
@@ -22,7 +20,7 @@ const knownRules = memo<RuleChoice[]>();
 const rulesOf = (puzzle: Puzzle): RuleChoice[] => knownRules(puzzle, [], () => ruleChoices(puzzle));
 
 export function cardOf(standing: Standing, state: State, wording: MoveWording): TaskCard {
-  const { puzzle, builtIn, shown, next, claim } = standing;
+  const { puzzle, builtIn, shown, claim } = standing;
   const { task, clue } = textsOf(puzzle, builtIn);
   const { isHintShown, isChoosingRule, wrongRules = [] } = state.puzzle ?? {};
   const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
@@ -33,33 +31,29 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
       topic: topic && t(topic),
       isWrong: wrongRules.includes(rule),
     }));
-  const isIntroductory =
-    !isChoosingRule && CATALOG.value?.BUILT_IN_PUZZLES.slice(0, 5).some((one) => one === builtIn);
   const claimed = () => rules().find(({ name }) => name === state.scene.claim)?.label;
   return {
-    place: placeOf(standing, state),
     task: task ?? t('Reach this goal:'),
     parts,
     moves: shown.moves.length,
-    advice: isIntroductory ? t('Some puzzles are impossible. Spotting one counts as solving it.') : undefined,
     hint: isHintShown ? clue : undefined,
     rules: isChoosingRule ? rules() : undefined,
-    unchecked:
-      claim === 'unknown' ? { rule: claimed() ?? state.scene.claim ?? '', code: puzzle.code } : undefined,
-    freePlay: next.freePlay ? t('#, so this is free play.', wording.phrase(next.freePlay.words)) : undefined,
+    unchecked: claim === 'unknown' ? (claimed() ?? state.scene.claim ?? '') : undefined,
     solved: isSolved(standing)
       ? { ...solvedTask(standing, state), rule: shown.isSolved ? undefined : claimed() }
       : undefined,
   };
 }
 
-function placeOf({ builtIn }: Standing, state: State): TemplateResult | string {
-  if (!builtIn) return t('Puzzle');
-  const { topic, place } = builtIn;
-  const count = CATALOG.value?.PUZZLE_GROUPS.find(({ slug }) => slug === topic.slug)?.items.length ?? 0;
-  const link = topicLink(state, topic);
-  return html`<a class="link" href="?puzzles">${t('Puzzles')}</a> › ${place === 0 ? link : tParts('#, # of #', link, place, count)}`;
-}
+/** Whether it is among the first puzzles, whose visitors do not know yet that some are impossible. */
+export const isIntroductory = ({ builtIn }: Standing): boolean =>
+  CATALOG.value?.BUILT_IN_PUZZLES.slice(0, 5).some((one) => one === builtIn) ?? false;
+
+/** The words of `notStored`, which the lessons use. */
+const UNSAVED = {
+  full: translatable('The browser has no space to store your results.'),
+  blocked: translatable('The browser does not let this page store your results.'),
+};
 
 const knownCounts = memo<number | undefined>();
 
@@ -72,8 +66,9 @@ function solvedTask(standing: Standing, state: State): SolvedTask {
     isShown: state.puzzle?.isSolutionShown,
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
+    topic: builtIn && topicLink(state, builtIn.topic),
     best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
-    code: vouchedCode(standing),
+    unsaved: state.puzzle?.unsaved ? t(UNSAVED[state.puzzle.unsaved]) : undefined,
   };
 }
 
@@ -87,12 +82,13 @@ export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: Pa
     toggleRules: giving({ type: 'toggleRules' }),
     chooseRule: (rule: string) => giving({ type: 'claim', rule })(),
     showSolution: solve === null && impossible === null ? undefined : giving({ type: 'showSolution' }),
-    playOn: () => dispatch({ type: 'sceneChanged', changes: NO_PUZZLE }),
-    goBack: giving({ type: 'beginAgain' }),
+    playOn: giving({ type: 'playOn' }),
   };
-  if (state.puzzle?.isReceived) return { ...common, tryIt: common.goBack };
+  if (state.puzzle?.isReceived) return { ...common, tryIt: giving({ type: 'beginAgain' }) };
   return {
     ...common,
+    sharePuzzle: () => dispatch({ type: 'shareRequested' }),
+    shareAnswer: () => dispatch({ type: 'shareRequested', withAnswer: true }),
     openTwin: builtIn ? urlOf(builtIn.twin) : ownTwin,
     openNext: urlOf(builtIn?.next),
     openList: builtIn?.next === null ? '?puzzles' : undefined,

@@ -87,7 +87,7 @@ function puzzleFigure(props: PageProps, standing: Standing, room: number): Templ
   const question = state.moveMenu.type === 'choice' ? state.moveMenu.choice : null;
   const sizes = `height:${height + (start.legend?.height ?? 0) + besidesPosition(puzzle.fields, room, surroundings)}px;--picture-height:${height}px`;
   return html`<div class=${classes('figure puzzle-figure', state.puzzle?.isChoosingRule && 'asks-rule', surroundings.hasCard && 'on-card')} lang=${scene.lang || nothing}
-    .style=${sizes} @keydown=${keyPressed} @click=${(event: MouseEvent) => followLink(event, state)} ${focusesNext(standing.text, question)}>
+    .style=${sizes} @keydown=${keyPressed} @click=${(event: MouseEvent) => followLink(event, state)} ${focusesNext(standing.text, question ?? state.puzzle?.isSolutionShown)}>
     ${problems(props)}${withLabels(puzzleLabels(scene.lang), () => figureCard(moves))}
     ${positionView(position, moves)}${puzzleMoves(moves)}
   </div>`;
@@ -102,15 +102,14 @@ function figureCard(props: PuzzleMovesProps): TemplateResult {
   const website = websiteOf(state);
   const solved = card.solved && {
     ...card.solved,
+    topic: undefined,
     answerUrl: builtIn && website ? website + answerUrl(builtIn.answer) : undefined,
-    code: undefined,
   };
   const openTwin = () => dispatch({ type: 'puzzleCommanded', command: { type: 'openTwin' } });
   return taskCard(
     {
       ...card,
       place: t(state.puzzle?.isTwin ? 'Now without that rule' : 'Puzzle'),
-      advice: undefined,
       solved,
     },
     {

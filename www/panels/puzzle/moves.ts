@@ -5,7 +5,7 @@ import { NO_SCENARIO } from '../../engine/scenario.ts';
 import { isQuestion } from '../../moves/typed/menu.ts';
 import type { PuzzleProgress } from '../../puzzles/judge.ts';
 import { type PuzzleOffer, puzzleOffers, serverLimit } from '../../puzzles/offers.ts';
-import { isSolved, type Standing } from '../../puzzles/standing.ts';
+import type { Standing } from '../../puzzles/standing.ts';
 import { t } from '../../translations/t.ts';
 import { type NextMoves, networkWarnings } from '../../what-if/next-moves.ts';
 import type { MoveOffer } from '../../what-if/offers.ts';
@@ -59,7 +59,7 @@ export function kindButtons(menus: MenuProps, standing: Standing): TemplateResul
       else if (pick) actions.pick(pick, label);
     }
     return html`<button type="button" class="story-button" data-action="more" aria-disabled=${pick === null || nothing}
-      aria-expanded=${pick && !isQuestion(pick) ? nothing : isOpen} @click=${press}>${wording.label(label)}${limits ? html` <small>${limits}</small>` : nothing}</button>`;
+      aria-expanded=${pick && !isQuestion(pick) ? nothing : isOpen} @click=${press}>${wording.label(label)}${limits && (pick || isUsedUp) ? html` <small>${limits}</small>` : nothing}</button>`;
   };
   // A solved puzzle has no offers.
   const offers = next.isSolved
@@ -68,5 +68,5 @@ export function kindButtons(menus: MenuProps, standing: Standing): TemplateResul
         pick: null,
       }))
     : next.offers;
-  return html`<div class="move-kinds">${isSolved(standing) ? nothing : html`<b>${t('Your move:')}</b>`}${offers.map(button)}</div>`;
+  return html`<div class="move-kinds">${offers.map(button)}</div>`;
 }

@@ -1,6 +1,7 @@
 // The card with a puzzle's task: what to do, how far the visitor has got, and what follows when it is solved. The card only draws its data.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { classes } from '../../diagrams/selectable.ts';
 import { taskSheet } from '../../style/sheets.ts';
 import styles from '../../style/task-card.css?inline';
 import { t } from '../../translations/t.ts';
@@ -12,14 +13,12 @@ taskSheet.replaceSync(styles);
 type Content = TemplateResult | typeof nothing;
 
 export interface TaskCard {
-  /** The line above the task, such as the puzzle's set and number. */
+  /** The line above the task, in a post. */
   readonly place?: TemplateResult | string | undefined;
   readonly task: string;
   readonly parts: readonly { readonly text: string; readonly isMet: boolean }[];
   /** How many moves have been made. Missing where moves do not count. */
   readonly moves?: number | undefined;
-  /** How to begin. A hint replaces it. */
-  readonly advice?: string | undefined;
   /** Only once the visitor has asked for it. A template has its own heading. */
   readonly hint?: TemplateResult | string | undefined;
   /** Keeps the button *Hint* after the first one. */
@@ -30,9 +29,11 @@ export interface TaskCard {
   readonly freePlay?: string | undefined;
   readonly solved?: SolvedTask | undefined;
   /** The rule that the visitor has chosen in a puzzle that came without its solution. */
-  readonly unchecked?: { readonly rule: string; readonly code: string } | undefined;
-  /** Leaves only the task and its progress, beside something that needs the room. */
-  readonly isBrief?: boolean | undefined;
+  readonly unchecked?: string | undefined;
+  /** What the stage puts between the goal and the buttons: its sentence and the moves. */
+  readonly middle?: unknown;
+  /** The stage's *Undo* and *Start over*. */
+  readonly history?: unknown;
 }
 
 export interface OfferedRule {
@@ -53,9 +54,12 @@ export interface SolvedTask {
   readonly point?: string | undefined;
   /** The URL of the answer that explains the point. */
   readonly answerUrl?: string | undefined;
+  /** The link to the page of its topic. */
+  readonly topic?: unknown;
   /** The moves of the known solution. They are the `par` only if a search has found no shorter one. */
   readonly best?: { readonly moves: number; readonly isPar: boolean } | undefined;
-  readonly code?: string | undefined;
+  /** The sentence that says why the browser has not stored the result. */
+  readonly unsaved?: string | undefined;
 }
 
 /** A function, or the URL of a link. */
@@ -73,6 +77,8 @@ export interface TaskActions {
   /** After the last puzzle. */
   readonly openList?: Press;
   readonly playOn?: Press;
+  readonly sharePuzzle?: Press;
+  readonly shareAnswer?: Press;
   readonly challengeOthers?: Press;
   /** For the recipient of a solved puzzle. */
   readonly tryIt?: Press;
@@ -81,15 +87,14 @@ export interface TaskActions {
 }
 
 export function taskCard(card: TaskCard, actions: TaskActions): TemplateResult {
-  const { place, task, moves, solved, freePlay, isBrief } = card;
-  const count = moves === undefined || solved || freePlay ? '' : moveCount(moves);
-  let look = solved ? 'is-solved' : '';
-  if (freePlay) look = 'is-free';
-  return html`<section class="task-card ${look} ${isBrief ? 'is-brief' : ''}" aria-label=${t('Puzzle')} tabindex="-1" ${keepsFocus()}>
-    ${place || count ? html`<p class="task-place"><span>${place}</span> <span class="task-count">${count}</span></p>` : nothing}
+  const { place, task, moves, solved, freePlay, rules, middle } = card;
+  const look = classes('task-card', freePlay ? 'is-free' : solved && 'is-solved', rules && 'asks-rule');
+  const count = moves === undefined || solved ? '' : moveCount(moves);
+  return html`<section class=${look} aria-label=${t('Puzzle')} tabindex="-1" ${keepsFocus()}>
+    ${place ? html`<p class="task-place"><span>${place}</span> <span class="task-count">${count}</span></p>` : nothing}
     <h2 class="task-text">${task}</h2>
     <div class="task-progress" role="status">${progress(card)}</div>
-    ${isBrief ? nothing : lowerPart(card, actions)}
+    ${middle}${lowerPart(card, actions)}
   </section>`;
 }
 
@@ -99,44 +104,36 @@ function moveCount(moves: number): string {
 }
 
 function progress(card: TaskCard): Content {
-  const { parts, solved, freePlay, hint, rules, unchecked, isBrief } = card;
+  const { parts, solved, freePlay, hint, rules, unchecked } = card;
   if (freePlay) return html`<p class="task-note">${freePlay}</p>`;
   if (solved) return success(card, solved);
   const part = ({ text, isMet }: TaskCard['parts'][number]) =>
     html`<li class=${isMet ? 'is-met' : ''}><span class="task-mark">${isMet ? icons.good : nothing}</span>
       <span>${isMet ? html`<span class="visually-hidden">${t('Done:')} </span>` : nothing}${text}</span></li>`;
   return html`${parts.length > 0 ? html`<ul class="task-goal" aria-label=${t('Goal')}>${parts.map(part)}</ul>` : nothing}
-    ${card.advice && !hint && !isBrief ? html`<p class="task-note">${card.advice}</p>` : nothing}
-    ${hint && !rules && !isBrief ? hintNote(hint) : nothing}
-    ${unchecked && !rules && !isBrief ? uncheckedAnswer(unchecked) : nothing}`;
+    ${hint && !rules ? hintNote(hint) : nothing}
+    ${unchecked && !rules ? uncheckedAnswer(unchecked) : nothing}`;
 }
 
 const hintNote = (hint: TemplateResult | string): TemplateResult =>
   typeof hint === 'string' ? html`<p class="task-note"><b>${t('Hint:')}</b> ${hint}</p>` : hint;
 
-function uncheckedAnswer({ rule, code }: NonNullable<TaskCard['unchecked']>): TemplateResult {
-  return html`<p class="task-note"><b>${t('Answer: it cannot be done.')}</b> ${rule}</p>
-    <p class="task-score"><span>${t('This link has no solution to check that against.')}</span>${codeOf(code)}</p>`;
-}
+const uncheckedAnswer = (rule: string): TemplateResult =>
+  html`<p class="task-note"><b>${t('Answer: it cannot be done.')}</b> ${rule}</p>
+    <p class="task-score">${t('This link has no solution to check that against.')}</p>`;
 
-function codeOf(code: string): TemplateResult {
-  const hint = t('Two links with the same ID have the same position, goal and allowed moves.');
-  return html`<span class="task-code" title=${hint}>${t('Puzzle ID #', code)}</span>`;
-}
-
-function success({ moves, isBrief }: TaskCard, solved: SolvedTask): TemplateResult {
-  const { rule, hadHelp, isShown, point, answerUrl, code } = solved;
+function success({ moves }: TaskCard, solved: SolvedTask): TemplateResult {
+  const { rule, hadHelp, isShown, point, answerUrl, topic, unsaved } = solved;
   let title = moves ? t(moves === 1 ? 'Solved in 1 move' : 'Solved in # moves', moves) : t('Solved');
   if (rule) title = t('Right, it cannot be done.');
   if (isShown) title = t(rule ? 'It cannot be done' : 'Solution shown');
-  const heading = html`<p class="task-success"><span class="task-mark">${icons.good}</span>
-    <span><b>${title}</b>${hadHelp && !isShown ? html` <span class="task-help">${t('(you had help)')}</span>` : nothing}</span></p>`;
-  if (isBrief) return heading;
-  return html`${heading}
+  const score = comparison(moves, solved);
+  return html`<p class="task-success"><span class="task-mark">${icons.good}</span>
+      <span><b>${title}</b>${hadHelp && !isShown ? html` <span class="task-help">${t('(you had help)')}</span>` : nothing}</span></p>
     ${rule ? html`<p><b>${rule}</b></p>` : nothing}
     ${point || answerUrl ? html`<p class="task-point">${point} ${answerUrl ? html`<a class="link" href=${answerUrl} hreflang="en">${t('Read why')}</a>` : nothing}</p>` : nothing}
-    <p class="task-score"><span>${comparison(moves, solved)}</span>
-      ${code ? codeOf(code) : nothing}</p>`;
+    ${score || topic ? html`<p class="task-score"><span>${score}</span> ${topic}</p>` : nothing}
+    ${unsaved ? html`<p class="task-unsaved">${unsaved}</p>` : nothing}`;
 }
 
 function comparison(moves: number | undefined, { best }: SolvedTask): string {
@@ -154,30 +151,40 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
       ? html`<button type="button" class="button ${look}" @click=${press}>${t(label)}</button>`
       : nothing;
   };
-  const row = (...buttons: Content[]): Content =>
-    buttons.some((one) => one !== nothing) ? html`<div class="task-buttons">${buttons}</div>` : nothing;
-  if (card.freePlay)
-    return row(
-      button('Back to the puzzle', actions.goBack),
-      button('Play on freely', actions.playOn, 'plain'),
-    );
+  const row = (...buttons: unknown[]): Content =>
+    buttons.some((one) => one && one !== nothing)
+      ? html`<div class="task-buttons">${buttons}</div>`
+      : nothing;
+  if (card.freePlay) return row(button('Back to the puzzle', actions.goBack));
   if (card.solved)
-    return row(
+    return html`${row(
       button('Try it yourself', actions.tryIt, 'primary'),
       button('Now without that rule', actions.openTwin, actions.tryIt ? '' : 'primary'),
       button('Next puzzle', actions.openNext, actions.openTwin || actions.tryIt ? '' : 'primary'),
       button('Back to all puzzles', actions.openList, actions.openTwin ? '' : 'primary'),
       button('Challenge somebody', actions.challengeOthers, 'primary'),
+    )}${row(
+      card.history,
+      button('Share the puzzle', actions.sharePuzzle, 'plain'),
+      button('Share my answer', actions.shareAnswer, 'plain'),
       button('Play on freely', actions.playOn, 'plain'),
-    );
+    )}`;
   if (card.rules)
     return html`${ruleChoice(card.rules, actions)}${row(button('Keep trying', actions.toggleRules, 'plain'))}`;
+  const offersHint = actions.showHint && (!card.hint || card.hasMoreHints);
+  // One button is first *Hint* and then *Show a solution*, so the second click of a double click must not count.
+  const afterHint =
+    typeof actions.showSolution === 'function' ? singleClick(actions.showSolution) : actions.showSolution;
   return row(
-    button('Hint', card.hint && !card.hasMoreHints ? undefined : actions.showHint),
-    button('It cannot be done', actions.toggleRules),
-    button('Show a solution', actions.showSolution, 'plain'),
+    card.history,
+    offersHint ? button('Hint', actions.showHint, 'plain') : button('Show a solution', afterHint, 'plain'),
+    button('It cannot be done', actions.toggleRules, 'plain'),
   );
 }
+
+const singleClick = (press: () => void) => (event?: MouseEvent) => {
+  if (event?.detail !== 2) press();
+};
 
 /** A wrong rule keeps its button, so that the focus stays. */
 function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions): TemplateResult {
@@ -197,5 +204,5 @@ function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions):
       html`<span ?hidden=${i < wrong - 1}>${t('That rule does not prevent it from the starting position.')}</span>`,
   );
   return html`<div class="task-rules" role="group" aria-label=${question}>
-    <p><b>${question}</b></p>${groups}<p class="task-wrong" role="status">${answers}</p></div>`;
+    <p><b>${question}</b></p><div class="task-options">${groups}</div><p class="task-wrong" role="status">${answers}</p></div>`;
 }

@@ -49,7 +49,7 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
   const knowsSolution = puzzle.fields.solve !== null || puzzle.impossible !== null;
 
   function optionsOf(chosen: Chosen<Options>): Options {
-    const { tab, hasAnswer = false, presents = false } = chosen;
+    const { tab, hasAnswer = state.puzzle?.sharesAnswer ?? false, presents = false } = chosen;
     // Anybody can read a solution in a URL. But a built-in puzzle's link has only its name, and a talk or a post shows the solution.
     const { hasSolution = builtIn !== undefined || tab !== 'link' || presents } = chosen;
     return { hasAnswer: hasAnswer && tab === 'link', hasSolution, presents: presents && tab === 'link' };
@@ -93,6 +93,9 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
       return html`<div class="share-choices">${canAnswer && chosen.tab === 'link' ? withAnswer : nothing}${knowsSolution ? leaveOut : nothing}</div>
         ${!homework || hasAnswer || (hasSolution && knowsSolution) ? nothing : html`<p class="soft">${homework}</p>`}`;
     },
+    footer:
+      code &&
+      html`<p class="soft task-code" title=${t('Two links with the same ID have the same position, goal and allowed moves.')}>${t('Puzzle ID #', code)}</p>`,
     options: (chosen, choose) =>
       chosen.tab === 'link'
         ? checkbox(t('Open in Present'), optionsOf(chosen).presents, (presents) => choose({ presents }))

@@ -22,7 +22,7 @@ import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { runsOn } from '../../state/running.ts';
 import type { State } from '../../state/state.ts';
-import { isOwnRun, isSolving, playsAnswer, stagePanelOf } from '../../state/state.ts';
+import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { t, tParts } from '../../translations/t.ts';
 import { BACK_TO_QUESTION } from '../ask-buttons.ts';
 import { bottomBar, mainControls, moreButton } from '../bottom-bar.ts';
@@ -31,7 +31,7 @@ import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { playOf } from '../play-button.ts';
-import { eventSteps, playback, type StepButton, speedList } from '../playback.ts';
+import { eventSteps, type Playback, playback, type StepButton, speedList } from '../playback.ts';
 import { canRedo, undoButton } from '../undo-button.ts';
 import { progressDots } from './parts.ts';
 
@@ -102,22 +102,8 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
   const hasSpeed =
     isFreePlay || isAfterOpening || (restart === nothing && (state.scene.speed !== null || state.isEmbedded));
   return playback({
-    name: t('Story|controls'),
-    play: playOf(props),
-    back: {
-      label: t('Back'),
-      key: '←',
-      press: () => dispatch(narration.route?.toStop(-1) ?? rewindNarration(state, narration)),
-      // A talk can announce its first move at the start.
-      isDisabled: (frame.atUs === 0 || frame.atUs === startUs) && state.talk.announcedUs === null,
-    },
-    forward: goesOn
-      ? {
-          label: t('Next step'),
-          key: '→',
-          press: () => dispatch(narration.route?.toStop(1) ?? nextStep(state, narration)),
-        }
-      : mainButton(props, narration),
+    ...stepButtons(props, narration),
+    ...(!goesOn && { forward: mainButton(props, narration) }),
     ...(stepsByEvent(state) && eventSteps(props)),
     undo:
       hasUndo && (screenOf(state).bars === 'all' || screenOf(state).hasMainControls)
@@ -129,8 +115,30 @@ function narrationControls(props: PageProps, narration: NarrationView, isFreePla
   });
 }
 
+/** *Play*, and the buttons that go from stop to stop. */
+export function stepButtons(props: PageProps, narration: NarrationView): Playback & { forward: StepButton } {
+  const { viewModel, state, dispatch } = props;
+  const { atUs } = viewModel.frame;
+  return {
+    name: t('Story|controls'),
+    play: playOf(props),
+    back: {
+      label: t('Back'),
+      key: '←',
+      press: () => dispatch(narration.route?.toStop(-1) ?? rewindNarration(state, narration)),
+      // A talk can announce its first move at the start.
+      isDisabled: (atUs === 0 || atUs === startUsOf(viewModel.scenario)) && state.talk.announcedUs === null,
+    },
+    forward: {
+      label: t('Next step'),
+      key: '→',
+      press: () => dispatch(narration.route?.toStop(1) ?? nextStep(state, narration)),
+    },
+  };
+}
+
 function startOverButton({ state, dispatch }: PageProps): TemplateResult | typeof nothing {
-  const hasRoom = fitsStartOver(state.page) || isSolving(state);
+  const hasRoom = fitsStartOver(state.page);
   if (!screenOf(state).isFull || playsAnswer(state) || !hasRoom) return nothing;
   return html`<button type="button" class="tool start-over" title=${t('Remove all moves, and keep the size and the rules')}
     @click=${() => dispatch({ type: 'runEdited', edit: { type: 'startOver' } })}>${t('Start over')}</button>`;

@@ -10,7 +10,7 @@ import type { Size } from '../../diagrams/types.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { drawerOf } from '../../scene/screen.ts';
 import { offersFlow } from '../../state/flow.ts';
-import { hasCard, hasTask } from '../../state/state.ts';
+import { hasCard } from '../../state/state.ts';
 import { gridSheet } from '../../style/sheets.ts';
 import boardStyles from '../../style/stage-board.css?inline';
 import gridStyles from '../../style/stage-grid.css?inline';
@@ -21,7 +21,6 @@ import type { PageProps } from '../card.ts';
 import { DRAWER } from '../drawer/load.ts';
 import { openCard, openWithoutRule, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
-import { puzzleViews } from '../puzzle/load.ts';
 import type { GridPlan } from './grid-plan.ts';
 import { stageKey } from './key.ts';
 import { moveByMoveViews } from './load-move-bar.ts';
@@ -62,7 +61,7 @@ const UNSCALED_WIDTH = { board: 345, 'two-columns': 880, upright: 600, sideways:
 export function gridAttributes(props: PageProps, plan: GridPlan): GridAttributes {
   const { arrangement, isCompact, tab, detail, view, analysis, hasList } = plan;
   return {
-    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''} ${hasTask(props.state) ? 'with-task' : ''} ${fitsLanes(props) ? 'fits-lanes' : ''} ${drawerOf(props.state) === 'none' ? '' : 'with-drawer'}`,
+    look: `stage-grid grid-${arrangement} ${isCompact ? 'tight' : 'roomy'} tab-${tab} detail-${detail ?? 'none'} view-${view ?? 'none'} lines-${analysis ?? 'none'} ${hasList ? 'with-list' : ''} ${fitsLanes(props) ? 'fits-lanes' : ''} ${drawerOf(props.state) === 'none' ? '' : 'with-drawer'}`,
     style: `--least-logs:${leastLogsHeight(props.viewModel.frame)}px;--for-lanes:${roomForLanes(props)}px`,
   };
 }
@@ -79,9 +78,7 @@ export function stageGrid(props: PageProps, plan: GridPlan, panel: OpenPanel | n
     ${card === nothing ? nothing : html`<div class="stage-detail">${card}</div>`}
     ${view === 'logs' ? logsArea(props, ui, panel, logsLook(plan)) : nothing}
     ${view === 'logs' && detail === null && !plan.hasList ? stageKey(props) : nothing}
-    ${puzzleViews(state)?.stageTask(props, plan)}
     ${plan.analysis ? html`<div class="stage-analysis">${analysisView(props, plan)}</div>` : nothing}
-    ${state.challengeCard && html`<div class="stage-task">${state.challengeCard(props.viewModel, detail !== null || (plan.isCompact && plan.tab !== 'logs'))}</div>`}
     ${hasFlow ? html`<div class="stage-flow">${list(props)}${plan.hasList ? stageKey(props) : nothing}</div>` : nothing}`;
   return aroundCluster(props, ui, { look: 'stage-cells', parts, isGrid: true });
 }

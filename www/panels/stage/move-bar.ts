@@ -100,16 +100,9 @@ export function moveBar(props: PageProps, moreButton: TemplateResult | null): Te
 
 const hasTwoRows = (page: Size): boolean => isLow(page) || page.width < ONE_ROW_FROM;
 
-/** The room for the playback buttons and “Your move”, and for the button of each kind of move. */
-const BESIDE_KINDS = 470;
-const KIND_WIDTH = 140;
-
 function puzzleBar(props: PageProps, moves: MenuProps | null): TemplateResult {
-  const { state } = props;
-  const kinds = puzzleViews(state)?.standingOn(props)?.puzzle.allowed.length ?? 0;
-  const look = state.page.width < BESIDE_KINDS + kinds * KIND_WIDTH ? 'is-crowded' : '';
-  return html`<div class="move-bar of-puzzle ${hasTwoRows(state.page) ? 'two-rows' : look}" role="group" aria-label=${t('Next moves')}>
-      ${moves && puzzleViews(state)?.puzzleButtons(props, moves)}
+  return html`<div class="move-bar of-puzzle" role="group" aria-label=${t('Next moves')}>
+      ${moves && puzzleViews(props.state)?.puzzleButtons(props, moves)}
     </div>
     ${moves && moves.menu !== SUGGESTED ? moveMenu(moves, props) : nothing}`;
 }

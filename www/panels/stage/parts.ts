@@ -20,8 +20,6 @@ const ROOMY = 800;
 /** More dots than this are not readable. */
 const MOST_DOTS = 12;
 
-type Content = TemplateResult | typeof nothing;
-
 export const isRoomy = ({ layout, page }: State): boolean => layout !== 'narrow' && page.width >= ROOMY;
 
 /** Makes the main part a grid (grid.ts). */
@@ -30,20 +28,31 @@ export interface GridAttributes {
   readonly style: string;
 }
 
-/** The page of a stage, with the open dialog. `look` is a further class. */
+interface StageParts {
+  /** Further classes. */
+  readonly look?: string;
+  readonly bar: unknown;
+  readonly grid?: GridAttributes | null;
+  /** What precedes the picture for the Tab key, because its servers and entries are many stops. */
+  readonly first?: unknown;
+  readonly picture: unknown;
+  readonly words?: unknown;
+  readonly drawer?: unknown;
+  readonly buttons?: unknown;
+}
+
+/**
+ * The page of a stage, with the open dialog. Without a grid, its layout is guided: the picture, the words below it, and then the buttons.
+ * The opening, lessons and puzzles have that layout.
+ */
 export function stagePage(
   props: PageProps,
-  {
-    bar,
-    main,
-    look = '',
-    grid,
-  }: { bar: Content; main: Content; look?: string; grid?: GridAttributes | null },
+  { look = '', bar, grid, first, picture, words, drawer, buttons }: StageParts,
 ): TemplateResult {
   const { state } = props;
   return html`<div class="page stage ${state.layout} ${isLow(state.page) ? 'low' : ''} ${screenOf(state).isFull ? 'whole' : ''} ${look}">
     ${bar}${casesLine(props)}${rulesOffLine(props)}${grid ? nothing : [openWithoutRule(props), moveByMoveViews(props)?.linkWarnings(props)]}
-    <div class="stage-main ${grid?.look ?? (hasCard(state) ? 'with-card' : '')} ${drawerClasses(state)}" .style=${grid?.style ?? nothing} role=${state.isEmbedded ? nothing : 'main'}>${main}</div>
+    <div class="stage-main ${grid?.look ?? (hasCard(state) ? 'with-card' : '')} ${drawerClasses(state)}" .style=${grid?.style ?? nothing} role=${state.isEmbedded ? nothing : 'main'}>${first}${picture}${words}${buttons}${drawer}</div>
     ${openDialog(props)}
   </div>`;
 }

@@ -69,6 +69,7 @@ export function stagePicture(
 interface Surroundings {
   /** The classes of the element that holds the cluster and the parts. */
   readonly look: string;
+  readonly style?: string;
   readonly parts: TemplateResult;
   readonly isGrid?: boolean;
   readonly below?: TemplateResult | typeof nothing;
@@ -78,12 +79,12 @@ interface Surroundings {
 export function aroundCluster(
   props: PageProps,
   ui: Ui,
-  { look, parts, below, isGrid }: Surroundings,
+  { look, style, parts, below, isGrid }: Surroundings,
 ): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const glides = ui.glides && screenOf(state).isFull;
   const place = isGrid ? 'grid' : 'opening';
-  return html`<div class=${look}>
+  return html`<div class=${look} .style=${style ?? nothing}>
       <div class="stage-cluster" .handsOver=${handOver(glides ? place : null)}>
         ${diagramArea('cluster', ui, () => moveByMoveViews(props)?.waitingCluster(props, ui) ?? clusterDiagram(viewModel.frame, ui, dispatch))}
       </div>

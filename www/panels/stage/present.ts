@@ -74,7 +74,8 @@ export function presentPage(
     look: `story present ${showsTimers(shown) ? '' : 'hides-timers'}`,
     bar: blankScreen(props),
     grid: { look: `present-grid ${isStacked(page) ? 'upright' : ''}`, style: `--least:${leastText(page)}px` },
-    main: html`${presentHead(props, announced, puzzle, endingOfTalk(props))}${footer(withTalkRoute(props))}${pictureAndSentence(shown)}`,
+    first: html`${presentHead(props, announced, puzzle, endingOfTalk(props))}${footer(withTalkRoute(props))}`,
+    picture: pictureAndSentence(shown),
   });
 }
 

@@ -1,10 +1,9 @@
 // The stage: one large cluster, one sentence, and a way forward. It tells the story of a run, one step at a time.
 
 import { isQuestion } from '../../state/problems.ts';
-import { hidesAnswers, isSolving } from '../../state/state.ts';
+import { hasTask, hidesAnswers } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
 import { openDrawer, openSingleView } from '../drawer/load.ts';
-import { puzzleViews } from '../puzzle/load.ts';
 import { sharedAnswer } from '../share/answer-slot.ts';
 import { GRID } from './grid-code.ts';
 import '../../style/bar-sheet.ts';
@@ -35,6 +34,7 @@ import { stagePicture } from './picture.ts';
 import { PRESENT } from './present-code.ts';
 import { endingOf, liveRegion, stageText } from './sentence.ts';
 import { STORY_SHAPES } from './shapes.ts';
+import { TASK_PAGE } from './task-code.ts';
 import { bar, columnHead } from './toolbar.ts';
 
 export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
@@ -43,23 +43,31 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   if (present) return present.presentPage(props, pictureAndSentence);
   const { isFull, bars } = screenOf(state);
   const said = saidAt(props);
+  const task = hasTask(state) ? TASK_PAGE.request() : null;
+  if (task)
+    return task.taskPage(props, {
+      picture: picture(props, said, null),
+      sentence: (own) => sentence(props, own ?? said),
+    });
   const controls = bars !== 'none' ? footer(props) : nothing;
   // Until the grid has loaded, free play keeps the layout of the opening.
   const grid = hasGrid(viewModel, state) ? GRID.request() : null;
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
-  // On a small page, a puzzle's task takes the room of the title.
-  const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard && !(plan?.isCompact && isSolving(state));
+  const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
   // On a small page, a card or a panel needs the room of a link's question.
   const answer = plan?.isCompact && plan.detail !== null ? nothing : sharedAnswer(props);
-  // The bottom bar precedes the picture, whose servers and entries are many Tab stops.
   return stagePage(props, {
     look: isFull
       ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''} ${calmLook(props)}`
       : '',
-    bar: html`${hasRow ? bar(props) : nothing}${answer}${isFull ? liveRegion(endingOf(props)) : nothing}`,
+    bar: html`${hasRow ? bar(props) : nothing}${answer}${TASK_PAGE.value?.wayBack(props)}${isFull ? liveRegion(endingOf(props)) : nothing}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
-    main: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}${openSingleView(props) ?? picture(props, said, plan)}${sentence(props, puzzleViews(state)?.puzzleSentence(props) ?? withoutRepetition(said, plan))}${plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props)}${hasBottomBar(state) ? nothing : controls}`,
+    first: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}`,
+    picture: openSingleView(props) ?? picture(props, said, plan),
+    words: sentence(props, withoutRepetition(said, plan)),
+    buttons: hasBottomBar(state) ? nothing : controls,
+    drawer: plan?.isCompact && plan.view !== 'drawer' ? nothing : openDrawer(props),
   });
 }
 
@@ -106,10 +114,9 @@ function picture(props: PageProps, said: Sentence, plan: GridPlan | null): Templ
     (isAtStop && PARTS.stopPicture.request()?.withStopPicture({ ...props, viewModel: lit })) || lit;
   const present = presentViews(state);
   if (present) return present.presentPicture({ ...props, viewModel: withPointedLine(shown, state) }, panel);
-  if (plan && GRID.value) {
-    const pointed = withPointedRound(withPointedLine(shown, state), state);
-    return GRID.value.stageGrid({ ...props, viewModel: pointed }, plan, panel);
-  }
+  const pointed = { ...props, viewModel: withPointedRound(withPointedLine(shown, state), state) };
+  if (plan && GRID.value) return GRID.value.stageGrid(pointed, plan, panel);
+  if (hasTask(state) && TASK_PAGE.value) return TASK_PAGE.value.taskPicture(pointed, panel);
   return stagePicture(
     { ...props, viewModel: shown },
     screenOf(state).isFull ? { shapes: STORY_SHAPES, panel } : { panel },

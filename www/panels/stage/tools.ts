@@ -15,7 +15,14 @@ import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../st
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
-import { canChangeMembers, canSwitch, isSolving, playsAnswer, type State } from '../../state/state.ts';
+import {
+  canChangeMembers,
+  canSwitch,
+  hasTask,
+  isSolving,
+  playsAnswer,
+  type State,
+} from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { t, translatable } from '../../translations/t.ts';
 import type { StageLabel } from '../../translations/zh/stage.ts';
@@ -34,12 +41,12 @@ const SIZE_IN_ROW_FROM = 700;
 const RULE_NAMES_FROM = 1100;
 const RULE_COUNT_FROM = 360;
 
-/** What follows the title in the row above a stage. */
-export function rowTools(props: PageProps): TemplateResult {
+/** What follows the title in the row above a stage. `openers` are the buttons that a task adds. */
+export function rowTools(props: PageProps, openers: Content = nothing): TemplateResult {
   const isSizeInRow = props.state.page.width >= SIZE_IN_ROW_FROM;
   return html`${isSizeInRow ? sizeMenu(props) : nothing}${rulesButton(props)}
-    <span class="spring"></span>${replayProgress(props)}
-    ${moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
+    <span class="spring"></span>${replayProgress(props)}${openers}
+    ${hasSwitchInMenu(props.state) ? nothing : moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
 }
 
 /** The head of the board's column. The website shows *Present* and *Options* in its bar, so they come first for the Tab key. */
@@ -51,7 +58,7 @@ export function columnTools(
   return html`<div class="stage-setup" role="region" aria-label=${t('Tools')}>
     <div class="page-tools">${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, nothing)}</div>
     <div class="run-row">${title}${moveSwitch(props)}</div>
-    ${isSolving(props.state) ? nothing : html`<div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}${runTopic(props)}</div>`}
+    <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}${runTopic(props)}</div>
   </div>`;
 }
 
@@ -68,12 +75,16 @@ export function runTopic({ state }: PageProps): unknown {
 const isRunFixed = (state: State): boolean => playsAnswer(state) || isSolving(state);
 
 const hasPresentButton = ({ state }: PageProps): boolean =>
-  !state.isEmbedded && state.page.width >= RULE_NAMES_FROM;
+  !state.isEmbedded && state.page.width >= RULE_NAMES_FROM && !hasTask(state);
 
 function presentButton({ state, dispatch }: PageProps): TemplateResult {
   return html`<button type="button" class="button presents" aria-keyshortcuts="Shift+P" title="${t('Fill the screen, for a talk')} (Shift P)"
     @click=${() => dispatch(togglePresent(state))}>${t('Present')}</button>`;
 }
+
+/** The row of a challenge has two more buttons, and so no room for the switch on a small page. */
+const hasSwitchInMenu = (state: State): boolean =>
+  state.challengeCard !== undefined && state.page.width < SIZE_IN_ROW_FROM;
 
 function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
   if (!canSwitch(state, viewModel.scenario) || isSolving(state)) return nothing;
@@ -220,16 +231,23 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
     { type: 'runEdited', edit: { type: 'startOver' } },
     { detail: 'Remove all moves, and keep the size and the rules' },
   );
+  const moveByMove = () =>
+    menuItem({
+      id: 'move-by-move',
+      label: t('Move by move'),
+      isOn: isMoveByMove(viewModel.scenario),
+      press: () => dispatch({ type: 'moveByMoveToggled' }),
+    });
   const hasStartOver = !isRunFixed(state) && !fitsStartOver(state.page);
   // A dialog can have *Options* too, so this one needs a longer accessible name.
   return toolsMenu(
     { id: 'tools', label: t('Options'), name: t('Stage options') },
-    html`${hasStartOver ? startOver : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
+    html`${hasStartOver ? startOver : nothing}${hasSwitchInMenu(state) ? moveByMove() : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
       ${hasPresentButton(props) || state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state))}
       ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
       <hr />
       ${offersAnalysis(viewModel, state) ? analysis : nothing}
-      ${offersFlow(viewModel, state) && hasRoomForFlow(state) ? moves : nothing}
+      ${offersFlow(viewModel, state) && hasRoomForFlow(state) && !hasTask(state) ? moves : nothing}
       ${item('help', 'Keys and colours', { type: 'overlayToggled', overlay: 'help' }, { key: '?' })}`,
   );
 }

@@ -3,7 +3,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { overlap } from '../../diagrams/geometry.ts';
 import { accessibilityProblems, expect, rendered, test } from './page.ts';
-import { visibleTexts } from './small-text.ts';
+import { visibleTexts, visibleTextsBelow } from './small-text.ts';
 
 /** The leader crashes, the network splits, each side gets a write, and the network heals. */
 const FOUR_MOVES = [
@@ -35,10 +35,6 @@ async function openBoard(page: Page, width: number, height: number): Promise<voi
   await rendered(page);
 }
 
-/** A drawing's size is rounded to whole pixels, which scales its text by a fraction of a percent. */
-const textsBelow = async (page: Page, pixels: number) =>
-  (await visibleTexts(page)).filter(({ size }) => size < pixels - 0.05);
-
 const shareOfWindow = (part: Locator): Promise<number> =>
   part.evaluate((element) => {
     const { width, height } = element.getBoundingClientRect();
@@ -50,7 +46,7 @@ test('at 1366×768, the words are few and large, and the pictures have most room
   const words = (await visibleTexts(page)).flatMap(({ text }) => text.match(/\S*[\p{L}\d]\S*/gu) ?? []);
   expect(words).toEqual(expect.arrayContaining(['Playground', 'crashed', 'overwritten.', 'Timeouts']));
   expect(words.length, words.join(' ')).toBeLessThanOrEqual(250);
-  expect(await textsBelow(page, 14)).toEqual([]);
+  expect(await visibleTextsBelow(page, 14)).toEqual([]);
   const cluster = await shareOfWindow(page.locator('svg.cluster'));
   expect(cluster).toBeGreaterThanOrEqual(0.22);
   expect(cluster + (await shareOfWindow(page.locator('svg.logs')))).toBeGreaterThanOrEqual(0.45);
@@ -75,7 +71,7 @@ test('the list cuts no row below the heading of a long move', async ({ page }) =
 
 test('at 390×844, no text is smaller than 12 px', async ({ page }) => {
   await openBoard(page, 390, 844);
-  expect(await textsBelow(page, 12)).toEqual([]);
+  expect(await visibleTextsBelow(page, 12)).toEqual([]);
 });
 
 test('at 1366×650, the pictures, the current move, the main line and the controls are in view', async ({

@@ -381,3 +381,14 @@ test('a reader solves the puzzle in a code block, and the text below it stays in
   const [stage] = await Promise.all([page.context().waitForEvent('page'), press('Open in the playground')]);
   await expect(stage.getByRole('region', { name: 'Puzzle' })).toContainText('Solved in 2 moves');
 });
+
+test('on a phone, Show a solution brings the solution’s first move into view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const text = readFileSync('examples/puzzle.raft', 'utf8').replace('raft 1\n', '');
+  await openPost(page, `<title>Post</title><h1>Post</h1>${'<p>Text</p>'.repeat(8)}${block('puzzle', text)}`, {
+    root: 'lang="en"',
+  });
+  for (const name of ['Hint', 'Show a solution']) await page.getByRole('button', { name }).click();
+  await expect(page.getByRole('heading', { name: 'Move 1 of the solution' })).toBeFocused();
+  await expect(page.getByRole('button', { name: /^C runs for leader/ })).toBeInViewport({ ratio: 0.99 });
+});

@@ -154,7 +154,7 @@ test('a question can be answered beside an embed’s drawer, and Tell me keeps t
   await expect(largeButton(page)).toBeFocused();
   await page.keyboard.press('Enter');
   await options(page).first().click();
-  await expectAccessible(page, '.lesson-below');
+  await expectAccessible(page, '.guided-below');
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('radio', { name: 'They wait in term 1' })).toBeChecked();
   await page.keyboard.press('Enter');
@@ -330,4 +330,13 @@ test('if a lesson does not exist, the list opens and says so', async ({ page }) 
   await page.goto('./?lesson=no-such');
   await expect(page.getByRole('alert')).toContainText('There is no lesson named “no-such”.');
   await expect(page.getByRole('link', { name: /^Consensus/ })).toBeVisible();
+});
+
+test('Redo takes the place of no other button', async ({ page }) => {
+  await page.goto('./?lesson=01-consensus&step=4');
+  await expect(button(page, 'Tell me')).toBeVisible();
+  await page.keyboard.press('a');
+  await button(page, 'Undo').click();
+  await expect(button(page, 'Redo')).toBeVisible();
+  await expect(button(page, 'Tell me')).toBeVisible();
 });

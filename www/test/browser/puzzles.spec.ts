@@ -1,7 +1,9 @@
 // Puzzles on the stage. www/test/unit/stage-puzzle.test.ts has the cases that need no browser.
 
+import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { accessibilityProblems, expect, goToPage, openIntro, server, test } from './page.ts';
+import { accessibilityProblems, expect, goToPage, openIntro, rendered, server, test } from './page.ts';
+import { visibleTexts, visibleTextsBelow } from './small-text.ts';
 
 const task = (page: Page) => page.getByRole('region', { name: 'Puzzle' });
 
@@ -22,12 +24,9 @@ test('a student solves a puzzle, hands in its link, and answers an impossible on
   await server(page, /^S3, /).click();
   await press(page, 'All of them');
   await expect(task(page)).toContainText('Solved in 2 moves');
-  const code = await task(page)
-    .getByText(/^Puzzle ID /)
-    .innerText();
 
-  await press(page, 'Share');
-  await page.getByLabel('With my answer').check();
+  await press(page, 'Share my answer');
+  const code = await page.getByText(/^Puzzle ID /).innerText();
   const text = page.getByLabel('Text to copy');
   await expect(text).toHaveValue(/replicate/);
   const link = await text.inputValue();
@@ -38,14 +37,15 @@ test('a student solves a puzzle, hands in its link, and answers an impossible on
   await page.evaluate(() => localStorage.clear()); // the recipient has not solved it
   await page.goto(link);
   await expect(task(page)).toContainText('Solved in 2 moves');
-  await expect(task(page)).toContainText(code);
   await expect(page.getByRole('button', { name: 'Try it yourself' })).toBeVisible();
+  await press(page, 'Share');
+  await expect(page.getByText(code)).toBeVisible();
 
   await page.goto('./?puzzle=acknowledged-write');
   await press(page, 'It cannot be done', /^A server does not vote/);
   await expect(task(page)).toContainText('Right, it cannot be done');
   await page.getByRole('link', { name: 'Now without that rule' }).click();
-  await expect(task(page)).toContainText('No moves yet');
+  await expect(task(page)).toContainText('Now voters do not compare logs.');
   await expect(page).toHaveURL(/careless-voters/);
   await page.goto('./?puzzles');
   await expect(page.getByRole('link', { name: 'Careless voters' })).toBeVisible();
@@ -60,7 +60,9 @@ test('the keyboard solves a puzzle, and a screen reader hears its task', async (
   await page.keyboard.press('4');
   await page.getByRole('button', { name: 'All of them' }).press('Enter');
   await expect(task(page).getByRole('status')).toContainText('Solved in 1 move');
-  await expect(opener).toBeFocused();
+  await expect(task(page)).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(task(page).getByRole('link', { name: 'Read why' })).toBeFocused();
 });
 
 test('the editor’s puzzle is played on the stage', async ({ page }) => {
@@ -89,5 +91,42 @@ test('the search finds a puzzle, and Back returns to it from Play', async ({ pag
   await goToPage(page, 'Play');
   await expect(task(page)).toHaveCount(0);
   await page.goBack();
-  await expect(task(page)).toContainText('1 move');
+  await expect(task(page)).toContainText('S2 wins');
+});
+
+const PUZZLES = readdirSync('puzzles').flatMap((file) => /^([a-z][\w-]*)\.md$/.exec(file)?.[1] ?? []);
+const PHONES = [
+  { width: 390, height: 844 },
+  { width: 360, height: 740 },
+];
+
+async function expectOneScreen(page: Page, buttons: string): Promise<void> {
+  for (const size of PHONES) {
+    await page.setViewportSize(size);
+    await expect(page.locator('.stage-picture.stacked svg.picture')).toHaveCount(2);
+    await rendered(page);
+    for (const part of await page.locator(`svg.picture, .task-card, ${buttons}`).all())
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(() => visibleTextsBelow(page, 12)).toEqual([]);
+  }
+}
+
+for (const name of PUZZLES)
+  test(`${name} has few words on a laptop, and fits one screen of a phone`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.goto(`./?puzzle=${name}`);
+    await expect(page.locator('.move-kinds button').first()).toBeVisible();
+    await expect(page.locator('svg.picture')).toHaveCount(2);
+    await rendered(page);
+    const all = (await visibleTexts(page)).flatMap(({ text }) => text.match(/\S*[\p{L}\d]\S*/gu) ?? []);
+    const words = all.slice(all.indexOf('Share') + 1); // the top bar ends with that word
+    expect(words).toEqual(expect.arrayContaining(['Moves', 'Hint', 'S1']));
+    expect(words.length, words.join(' ')).toBeLessThanOrEqual(110);
+    await expectOneScreen(page, '.move-kinds button');
+  });
+
+test('the challenge of Break Raft fits one screen of a phone', async ({ page }) => {
+  await page.goto('./?break=up-to-date-vote&challenge=4');
+  await press(page, 'Hint');
+  await expectOneScreen(page, '.main-controls button');
 });

@@ -64,3 +64,7 @@ export const visibleTexts = (page: Page): Promise<VisibleText[]> =>
     }
     return textsIn(document.body);
   });
+
+/** The visible texts below this size. A drawing's size is rounded to whole pixels, which scales its text by a fraction of a percent. */
+export const visibleTextsBelow = async (page: Page, pixels: number): Promise<VisibleText[]> =>
+  (await visibleTexts(page)).filter(({ size }) => size < pixels - 0.05);

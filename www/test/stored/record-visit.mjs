@@ -303,11 +303,19 @@ async function leaveRuns(page) {
  */
 async function sharePuzzle(page, ...options) {
   await page.getByRole('region', { name: 'Puzzle' }).waitFor();
-  await press(page, /^Share/);
+  await press(page, 'Share');
   for (const name of options) await page.getByRole('checkbox', { name }).check();
   const link = await sharedText(page, /is=/);
   await page.keyboard.press('Escape');
   return link;
+}
+
+/** @type {(page: Page) => Promise<string | null>} */
+async function puzzleId(page) {
+  await press(page, 'Share');
+  const id = await page.locator('.task-code').textContent();
+  await page.keyboard.press('Escape');
+  return id;
 }
 
 /**
@@ -319,11 +327,11 @@ async function sharePuzzle(page, ...options) {
 async function setAndAnswer(page, answer) {
   const [link, homework] = [await sharePuzzle(page), await sharePuzzle(page, 'Without the solution')];
   await press(page, ...answer);
-  const id = await page.locator('.task-code').textContent();
+  const id = await puzzleId(page);
   const answered = await sharePuzzle(page, 'With my answer');
   await load(page, homework);
   await press(page, ...answer);
-  await expect(page.locator('.task-code')).toHaveText(id ?? '');
+  expect(await puzzleId(page)).toBe(id);
   return { link, answered, homework, handedIn: await sharePuzzle(page, 'With my answer'), id };
 }
 
@@ -349,7 +357,7 @@ async function solvePuzzles(page) {
   const own = await setAndAnswer(page, moves('C'));
   await load(page, own.link);
   await page.getByRole('region', { name: 'Puzzle' }).waitFor();
-  await press(page, /^Share/, 'Embed');
+  await press(page, 'Share', 'Embed');
   const embed = await sharedText(page, /<raft-playground.*is=/s);
 
   await load(page, '?puzzle=acknowledged-write');

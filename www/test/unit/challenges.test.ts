@@ -43,7 +43,8 @@ async function challengePage(rule: string): Promise<Page> {
   store.apply({
     type: 'hostChanged',
     host: {
-      challengeCard: (run, isBrief) => drawChallenge(challenge, run, { hints, isBrief, showHint, dispatch }),
+      challengeCard: (run, sentence) =>
+        drawChallenge(challenge, run, { hints, sentence, showHint, dispatch }),
     },
   });
   await settle();
@@ -69,7 +70,7 @@ async function selectLink(page: Page, from = '', to = ''): Promise<void> {
 
 async function onCard(page: Page, server = '', button: string): Promise<void> {
   await page.click(new RegExp(`^${server}, `), '.cluster [role=button]');
-  await page.click(new RegExp(`^${button}`), '.stage-detail button');
+  await page.click(new RegExp(`^${button}`), '.inspect-card button');
 }
 
 const mainButton = (page: Page, name: string) => page.click(new RegExp(`^${name}`), '.main-controls button');
@@ -93,7 +94,7 @@ const WAYS: readonly (readonly [RegExp, (page: Page, ...words: string[]) => Prom
     /^Let C\d write\. \(Click (C\d)\)$/,
     async (page, client) => {
       await page.click(new RegExp(`\\b${client}\\b`), '.cluster .client');
-      await page.click(/^Write/, ':is(.stage-detail, .stage-aside) button');
+      await page.click(/^Write/, '.stage-aside button');
     },
   ],
   [
@@ -181,8 +182,8 @@ async function follow(page: Page, hint: string): Promise<void> {
   const [pattern, way] = WAYS.find(([pattern]) => pattern.test(hint)) ?? [];
   if (!pattern || !way) throw new Error(`No control is known for “${hint}”`);
   await way(page, ...(pattern.exec(hint)?.slice(1) ?? []));
-  // An open card or panel has taken the room of the hints.
-  if (page.texts('.task-card.is-brief').length > 0) await page.press('Escape');
+  // An open card or panel takes the room of the hints on a phone.
+  if (page.texts('.with-detail').length > 0) await page.press('Escape');
 }
 
 /** `read` is how the visitor understands a hint. */

@@ -35,7 +35,6 @@ test('a puzzle has only its own buttons, and does not give its answer away', asy
   expect(page.texts('button')).toEqual([
     'Hint',
     'It cannot be done',
-    'Show a solution',
     'Run for leader…',
     'Replicate…',
     'Undo',
@@ -50,7 +49,7 @@ test('a puzzle has only its own buttons, and does not give its answer away', asy
 
 test('the solution is played move by move, and Undo and Redo include Start over', async () => {
   const page = await embedded(EXAMPLE);
-  await page.click('Show a solution');
+  for (const name of ['Hint', 'Show a solution']) await page.click(name);
   await page.click('C runs for leader and asks only D and E');
   await page.click('Start over');
   expect(page.texts('.task-count')).toEqual(['No moves yet']);

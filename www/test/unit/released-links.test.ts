@@ -287,15 +287,21 @@ describe('a puzzle of release 0.14.0', () => {
     const links = puzzles[name];
 
     test.each(['link', 'homework'])('opens unsolved: %s', async (kind) => {
-      const card = cardOf(await openedUnchanged(links[kind]));
-      for (const text of [task, 'No moves yet', 'Hint']) expect(card).toContain(text);
-      expect(card.includes('Show a solution')).toBe(kind === 'link');
+      onTestFinished(() => localStorage.clear());
+      const page = await openedUnchanged(links[kind]);
+      expect(cardOf(page)).toContain(task);
+      expect(cardOf(page)).not.toMatch(/Undo|Start over/);
+      await page.click('Hint');
+      expect(cardOf(page).includes('Show a solution')).toBe(kind === 'link');
     });
 
     test.each(['answered', 'handedIn'])('has its answer and its ID: %s', async (kind) => {
-      const card = cardOf(await openedUnchanged(links[kind]));
+      const page = await openedUnchanged(links[kind]);
+      const card = cardOf(page);
       expect(card).toMatch(verdict);
-      expect(card).toContain(links.id);
+      await page.press('s');
+      await page.settle();
+      expect(page.root.querySelector('.share .task-code')?.textContent).toContain(links.id);
       expect(card.includes('Right, it cannot be done')).toBe(name === 'impossible' && kind === 'answered');
     });
   });

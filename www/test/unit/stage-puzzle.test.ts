@@ -11,6 +11,7 @@ import { movesOf } from '../../puzzles/offers.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
 import { standingOf } from '../../puzzles/standing.ts';
 import { markSolved, SOLVED_PUZZLES, solvedPuzzles } from '../../shell/solved-puzzles.ts';
+import { notStored } from '../../shell/storage.ts';
 import { stageWording } from '../../what-if/stage-position.ts';
 import { loadPage } from '../drawn-page.ts';
 import { sample } from '../sample.ts';
@@ -37,7 +38,31 @@ async function puzzlePage(link: string) {
     await move('Run for leader', 'S3', 'All of them');
     await move('Replicate', 'All of them');
   }
-  return { ...page, move, loseWrite, card: () => page.texts('.task-card').join() };
+  async function showSolution(): Promise<void> {
+    for (const name of ['Hint', 'Show a solution']) await page.click(name);
+  }
+  /** How many moves lead to the playhead. */
+  function moveCount(): number | undefined {
+    const { text, scenario } = page.drawn.effects.run;
+    return standingOf(page.drawn.state(), { text, scenario })?.shown.moves.length;
+  }
+  /** The puzzle's ID, as *Share* shows it. */
+  async function code(): Promise<string> {
+    await page.press('s');
+    await page.drawn.settle();
+    const shown = page.texts('.share .task-code').join();
+    await page.press('Escape');
+    return shown;
+  }
+  return {
+    ...page,
+    move,
+    loseWrite,
+    showSolution,
+    moveCount,
+    code,
+    card: () => page.texts('.task-card').join(),
+  };
 }
 
 /** The query and the fragment of what *Share* offers. */
@@ -98,7 +123,7 @@ test('the opening links to the first puzzle', () => {
 
 test('the last puzzle leads back to the list', async () => {
   const page = await puzzlePage(`?puzzle=${BUILT_IN_PUZZLES.at(-1)?.name}`);
-  await page.click('Show a solution');
+  await page.showSolution();
   await page.press('End');
   expect(page.texts('.task-buttons a[href="?puzzles"]')).toEqual(['Back to all puzzles']);
 });
@@ -110,12 +135,68 @@ test('Undo takes a solution back, and a solved puzzle can be played on freely', 
     /Solved in 2 moves.*not committed can be lost.*No solution is shorter.*Next puzzle/,
   );
   await page.press('z');
-  expect(page.card()).toMatch(/1 move.*x=1 is in no log/);
+  expect([page.moveCount(), page.card()]).toEqual([1, expect.stringContaining('x=1 is in no log')]);
   await page.press('Z');
   await page.click('Play on freely');
   expect(page.card()).toBe('');
   expect(page.names(/^Rules/)).toHaveLength(1);
   expect(page.scenario()).toContain('replicate');
+});
+
+test.each(['?puzzle=lost-write', `#${POSITION}${OWN}`])('%s has a way back from free play', async (link) => {
+  const page = await puzzlePage(link);
+  await page.loseWrite();
+  const solved = [page.scenario(), page.card()];
+  await page.click('Play on freely');
+  await page.click('Let it run');
+  await page.click('3 servers');
+  expect(page.names(/^S\d, /)).toHaveLength(3);
+  await page.click('Back to the puzzle');
+  expect([page.scenario(), page.card()]).toEqual(solved);
+  expect(page.names('Back to the puzzle')).toEqual([]);
+  await page.click('Start over');
+  await page.loseWrite();
+  expect(page.card()).toContain('Solved in 2 moves');
+});
+
+test('when no allowed move is left, the page says so and offers Undo', async () => {
+  const page = await puzzlePage('?puzzle=one-crash');
+  await page.move('Crash', 'S1');
+  expect(page.card()).toContain('No allowed move is left.');
+  await page.click('Undo', '.task-card .primary');
+  expect(page.card()).not.toContain('No allowed move');
+  await page.move('Crash', 'S4');
+  expect(page.card()).toContain('Solved in 1 move');
+});
+
+test('the list of moves, the timeline and the drawer wait for a click, which is remembered', async () => {
+  const parts = ({ drawn }: Awaited<ReturnType<typeof puzzlePage>>) =>
+    ['.stage-flow', '.timeline-row', '.drawer'].filter((part) => drawn.root.querySelector(part));
+  const first = await puzzlePage('?puzzle=lost-write');
+  expect(parts(first)).toEqual([]);
+  await first.click('Moves');
+  expect(parts(first)).toEqual(['.stage-flow', '.timeline-row']);
+  await first.click('Details');
+  for (const key of ['P', 'P']) await first.press(key); // Present hides them, and is no choice
+  expect(parts(first)).toHaveLength(3);
+  const second = await puzzlePage('?puzzle=ghost');
+  expect(parts(second)).toHaveLength(3);
+  await second.click('Moves');
+  expect(parts(await puzzlePage('?puzzle=lost-write'))).toEqual(['.drawer']);
+});
+
+test('no card names the commands that the picture hides', async () => {
+  const page = await puzzlePage('?puzzle=new-leader');
+  const card = () => page.texts('.inspect-card').join();
+  await page.click(/^S3, /);
+  await page.click('Why is entry 2 not known to be committed?');
+  expect(card()).toContain('Entry 2 of S3');
+  expect(card()).not.toMatch(/k\d=/);
+  const applied = await puzzlePage(
+    `#raft+1/servers+3/begin+S1+log+1+1/leader+S1/replicate/move-by-move${OWN}`,
+  );
+  await applied.click(/^S1, /);
+  expect(applied.texts('.inspect-card').join()).toMatch(/lastApplied\s*3\s*values\s*none/);
 });
 
 describe('help', () => {
@@ -125,21 +206,41 @@ describe('help', () => {
   ])('%s is remembered, also after starting over', async (_, names) => {
     const page = await puzzlePage('?puzzle=lost-write');
     for (const name of names) await page.click(name);
+    if (page.names('Keep trying').length > 0) await page.click('Keep trying');
+    await page.move('Run for leader', 'S2', 'All of them');
     await page.click('Start over');
     await page.loseWrite();
     expect(page.card()).toContain('you had help');
     expect(solvedPuzzles().get('lost-write')).toBe('helped');
   });
 
+  test('is remembered for that puzzle in other tabs', async () => {
+    const earlier = await puzzlePage('?puzzle=lost-write');
+    const helped = await puzzlePage('?puzzle=lost-write');
+    expect(helped.names('Show a solution')).toEqual([]);
+    await helped.click('Hint');
+    expect(localStorage.getItem('raft-playground.puzzle-help')).toBe('{"lost-write":"hint"}');
+    const later = await puzzlePage('?puzzle=lost-write');
+    expect(later.card()).toMatch(/Hint:.*Show a solution/);
+    for (const page of [earlier, later]) {
+      await page.loseWrite();
+      expect(page.card()).toContain('you had help');
+    }
+    expect((await puzzlePage('?puzzle=ghost')).card()).not.toContain('Hint:');
+    const others = await puzzlePage(`#${POSITION}${SOLUTION}/puzzle=lost-write`);
+    expect(others.card()).toContain('Solved in 2 moves');
+    expect(others.card()).not.toContain('you had help');
+  });
+
   test('the solution waits before its first move, and keeps the visitor’s moves as a variation', async () => {
     const page = await puzzlePage('?puzzle=lost-write');
     await page.move('Run for leader', 'S2', 'All of them');
-    await page.click('Show a solution');
-    expect(page.card()).toContain('No moves yet');
+    await page.showSolution();
+    expect(page.moveCount()).toBe(0);
     expect(page.texts('.page').join()).toContain('Here is a solution.');
     await page.click('Next step');
     expect(page.card()).not.toContain('Solution shown');
-    await page.press('End');
+    await page.click('Next step');
     expect(page.card()).toContain('Solution shown');
     expect(page.card()).not.toContain('Solved');
     expect(page.drawn.state().history.present.others.map(({ text }) => text)).toEqual([
@@ -149,7 +250,7 @@ describe('help', () => {
 
   test('moves of the visitor’s own count again after the solution', async () => {
     const page = await puzzlePage('?puzzle=lost-write');
-    await page.click('Show a solution');
+    await page.showSolution();
     await page.loseWrite();
     expect(page.card()).toMatch(/Solved in 2 moves.*you had help/);
   });
@@ -185,6 +286,7 @@ describe('nothing gives the answer away', () => {
 
   test('the list of moves names its rules only afterwards', async () => {
     const page = await puzzlePage('?puzzle=new-leader');
+    await page.click('Moves');
     await page.move('Run for leader', 'S5', 'All of them');
     await page.drawn.settle();
     expect(page.names(/^Why/)).toEqual([]);
@@ -229,7 +331,7 @@ describe('nobody wins', () => {
     ['a run with timers', 'raft+1/servers+5/0ms+timeout+S1', 'not the puzzle’s position'],
   ])('by a link with %s', async (_, run, reason) => {
     const page = await puzzlePage(`#${run}/puzzle=lost-write`);
-    expect(page.card()).toMatch(new RegExp(`${reason}, so this is free play`, 'i'));
+    expect(page.texts('.way-back').join()).toMatch(new RegExp(`${reason}, so this is free play`, 'i'));
     expect(solvedPuzzles().size).toBe(0);
     await page.click('Back to the puzzle');
     await page.loseWrite();
@@ -251,16 +353,31 @@ describe('Share', () => {
     const sender = await puzzlePage('?puzzle=lost-write');
     await sender.click('Hint');
     await sender.loseWrite();
-    const [code] = sender.texts('.task-code');
+    const code = await sender.code();
+    expect(code).toMatch(/^Puzzle ID \w+/);
+    expect(sender.card()).not.toContain('Puzzle ID');
     const [plain, solved] = [await shared(sender), await shared(sender, 'With my answer')];
     localStorage.clear();
     expect(plain).not.toMatch(/elect|helped/);
-    expect((await puzzlePage(plain)).card()).toContain('No moves yet');
+    expect((await puzzlePage(plain)).moveCount()).toBe(0);
     const recipient = await puzzlePage(solved);
-    expect(recipient.card()).toMatch(new RegExp(`Solved in 2 moves.*you had help.*${code}`));
+    expect(recipient.card()).toMatch(/Solved in 2 moves.*you had help/);
+    expect(await recipient.code()).toBe(code);
     expect(solvedPuzzles().size).toBe(0);
     await recipient.click('Try it yourself');
-    expect(recipient.card()).toContain('No moves yet');
+    expect(recipient.moveCount()).toBe(0);
+  });
+
+  test('the solved card has a button for the puzzle, and one for the answer', async () => {
+    const page = await puzzlePage('?puzzle=lost-write');
+    await page.loseWrite();
+    const text = () => page.drawn.root.querySelector<HTMLTextAreaElement>('.share-text')?.value;
+    await page.click('Share my answer');
+    await expect.poll(text, { timeout: 30_000 }).toMatch(/elect.S3.*puzzle=lost-write/);
+    await page.press('Escape');
+    await page.click('Share the puzzle');
+    await expect.poll(text, { timeout: 30_000 }).toContain('puzzle=lost-write');
+    expect(text()).not.toContain('elect');
   });
 
   test('can leave out the solution, and then takes an answer without judging it', async () => {
@@ -268,12 +385,14 @@ describe('Share', () => {
     const link = await shared(lecturer, 'Without the solution');
     expect(link).not.toMatch(/puzzle=|solve|impossible|point/);
     for (const name of ['It cannot be done', UP_TO_DATE]) await lecturer.click(name);
-    const [code] = lecturer.texts('.task-code');
+    const code = await lecturer.code();
     const student = await puzzlePage(link);
+    await student.click('Hint');
     expect(student.names('Show a solution')).toEqual([]);
     for (const name of ['It cannot be done', UP_TO_DATE]) await student.click(name);
     const handedIn = await puzzlePage(await shared(student, 'With my answer'));
-    expect(handedIn.card()).toMatch(new RegExp(`Answer: it cannot be done.*does not vote.*${code}`));
+    expect(handedIn.card()).toMatch(/Answer: it cannot be done.*does not vote/);
+    expect(await handedIn.code()).toBe(code);
   });
 
   test('has at most eight controls, and its embed has no moves', async () => {
@@ -351,6 +470,7 @@ describe('the stored results', () => {
     await page.loseWrite();
     expect(blocked).toHaveBeenCalledWith(SOLVED_PUZZLES.key, expect.anything());
     expect(page.card()).toContain('Solved in 2 moves');
+    expect(page.card()).toContain(notStored('blocked', 'your results'));
     expect(page.drawn.refusals).toEqual([]);
   });
 });

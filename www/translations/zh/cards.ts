@@ -218,6 +218,7 @@ export const CARD_LABELS = {
   'in flight': '传输中',
   'Move far away…': '移到远处…',
   'Why is # not known to be committed?': '为什么无法确定 # 已提交？',
+  'Why is entry # not known to be committed?': '为什么无法确定条目 # 已提交？',
   '# here': '#（此节点）',
   '# here, even if stale': '#（此节点，可能是旧值）',
 

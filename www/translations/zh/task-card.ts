@@ -3,7 +3,6 @@
 export const TASK_LABELS = {
   Puzzle: '谜题',
   Puzzles: '谜题',
-  '#, # of #': '#，第 # 题，共 # 题',
   Goal: '目标',
   'Done:': '已完成：',
   'No moves yet': '尚未操作',
@@ -22,11 +21,10 @@ export const TASK_LABELS = {
   'Reach this goal:': '达成以下目标：',
 
   // The moves on the stage.
-  'Your move:': '你的操作：',
-  'Your move.': '轮到你了。',
-  'Choose one below, then pick its servers in the picture.': '先在下方选择一种操作，再在图中选择节点。',
+  'Choose a move below.': '请在下方选择一种操作。',
   'Here is a solution.': '这是一种解法。',
-  'Step through it with the arrows below, or play it.': '用下方的箭头逐步查看，或直接播放。',
+  'No allowed move is left.': '已经没有可用的操作了。',
+  'The moves, their messages and the timeline': '各步操作、它们的消息和时间线',
   once: '限一次',
   used: '已用',
   'This puzzle allows only the moves at the bottom of the page.': '此谜题只允许页面底部的操作。',
@@ -81,6 +79,10 @@ export const TASK_LABELS = {
   'Next puzzle': '下一题',
   'Back to all puzzles': '返回谜题列表',
   'Play on freely': '继续自由操作',
+  'Share the puzzle': '分享谜题',
+  'Share my answer': '分享我的答案',
+  'The browser has no space to store your results.': '浏览器没有空间保存你的成绩。',
+  'The browser does not let this page store your results.': '浏览器不允许此页面保存你的成绩。',
   'Try it yourself': '自己试试',
 
   // In *Present*.
@@ -91,6 +93,7 @@ export const TASK_LABELS = {
 
   // Free play.
   '#, so this is free play.': '#，因此现在是自由操作。',
+  'This is free play: any move is allowed.': '现在是自由操作，可以使用任何操作。',
   'Back to the puzzle': '回到谜题',
   'There is no puzzle named “#”.': '没有名为“#”的谜题。',
 };

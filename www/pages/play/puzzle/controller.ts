@@ -8,16 +8,23 @@ import { solutionOf, twinOf } from '../../../puzzles/solution.ts';
 import { isSolved, resultName, type Standing, stagePuzzle, standingOf } from '../../../puzzles/standing.ts';
 import type { Field } from '../../../scene/fields.ts';
 import { isFigure, NO_PUZZLE, type Scene } from '../../../scene/scene.ts';
-import { markSolved, solvedPuzzles } from '../../../shell/solved-puzzles.ts';
+import {
+  helpTaken,
+  markHelp,
+  markSolved,
+  type PuzzleHelp,
+  solvedPuzzles,
+} from '../../../shell/solved-puzzles.ts';
 import { type Action, problem } from '../../../state/actions.ts';
 import { withMove } from '../../../state/history/changes.ts';
 import { type Version, variationsOf } from '../../../state/history/history.ts';
 import { scenarioOf } from '../../../state/history/scenarios.ts';
-import type { PuzzleCommand, PuzzleState } from '../../../state/puzzle.ts';
+import type { LeftPuzzle, PuzzleCommand, PuzzleState } from '../../../state/puzzle.ts';
 import { t } from '../../../translations/t.ts';
 import type { Controller } from '../../run/controller.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
+import { OpenDetails } from './details.ts';
 import { guarded } from './guard.ts';
 
 export class PuzzleController implements Controller {
@@ -25,6 +32,7 @@ export class PuzzleController implements Controller {
   readonly #run: Run;
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
   #hasActed = false;
+  readonly #details = new OpenDetails();
 
   constructor(store: Store, run: Run) {
     this.#store = store;
@@ -38,6 +46,7 @@ export class PuzzleController implements Controller {
 
   leave(): void {
     this.#store.apply({ type: 'puzzleChanged', puzzle: null });
+    this.#details.forget();
   }
 
   guard(action: Action): Action {
@@ -50,6 +59,7 @@ export class PuzzleController implements Controller {
     const standing = this.#standing();
     if (!standing) return false;
     if (action.type === 'puzzleCommanded') this.#carryOut(action.command, standing);
+    if (action.type === 'shareRequested') this.#change({ sharesAnswer: action.withAnswer === true });
     if (action.type === 'movesMade') this.#beforeMove(standing, action.waits === true);
     const startsOver = action.type === 'runEdited' && action.edit.type === 'startOver';
     if (startsOver) {
@@ -77,6 +87,8 @@ export class PuzzleController implements Controller {
   }
 
   settled(): void {
+    const { leftPuzzle } = this.#store.state;
+    if (leftPuzzle) this.#resume(leftPuzzle);
     if (this.#store.state.puzzle === null) this.#begin();
     const standing = this.#standing();
     const { puzzle, scene } = this.#store.state;
@@ -86,8 +98,10 @@ export class PuzzleController implements Controller {
     // The visitor may leave before the animation of the last move ends.
     if (this.#hasActed && !this.#isFigure && (flags.isSolved || standing.next.isSolved)) {
       this.#hasActed = false;
-      markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided');
+      this.#change({ unsaved: markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided') });
     }
+    const details = this.#isFigure ? null : this.#details.follow(this.#store.state);
+    if (details) this.#changeScene(details);
   }
 
   #standing(): Standing | null {
@@ -115,15 +129,21 @@ export class PuzzleController implements Controller {
         ({ text }) => found.judge.progress({ text, scenario: scenarioOf(text) }).isSolved,
       );
     this.#hasActed = false;
+    // A link's answer may be somebody else's, who had no help.
+    const help = this.#isFigure || hasSolution ? undefined : helpTaken(resultName(found));
+    if (help) this.#changeScene({ isHelped: true });
     const puzzle: PuzzleState = {
       title: found.builtIn ? t(found.builtIn.title) : scenarioOf(found.puzzle.position).title || t('Puzzle'),
       isFreePlay: false,
       isSolved: false,
-      isHintShown: false,
+      isHintShown: help === 'hint',
       isSolutionShown: false,
       isChoosingRule: false,
       wrongRules: [],
       isTwin,
+      namesRuleOff: Boolean(found.builtIn?.twinOf),
+      sharesAnswer: false,
+      unsaved: null,
       isReceived: hasSolution && !this.#isFigure && !solvedPuzzles().has(resultName(found)),
     };
     apply({ type: 'puzzleChanged', puzzle });
@@ -146,7 +166,10 @@ export class PuzzleController implements Controller {
     switch (command.type) {
       case 'showHint':
         this.#change({ isHintShown: true });
-        this.#changeScene({ isHelped: true });
+        this.#helped('hint');
+        break;
+      case 'playOn':
+        this.#playOn();
         break;
       case 'toggleRules':
         this.#change({ isChoosingRule: !this.#store.state.puzzle?.isChoosingRule });
@@ -176,6 +199,21 @@ export class PuzzleController implements Controller {
     }
   }
 
+  #playOn(): void {
+    const { state, apply } = this.#store;
+    const { scene, puzzle } = state;
+    if (!puzzle) return;
+    const fields = Object.fromEntries(Object.keys(NO_PUZZLE).map((key) => [key, scene[key as keyof Scene]]));
+    apply({ type: 'puzzleLeft', left: { text: this.#run.text, fields, puzzle } });
+    this.#changeScene({ ...NO_PUZZLE, hasFlow: null });
+  }
+
+  #resume({ text, fields, puzzle }: LeftPuzzle): void {
+    this.#store.apply({ type: 'puzzleLeft', left: null });
+    this.#open(text, { ...fields, hasFlow: null });
+    this.#store.apply({ type: 'puzzleChanged', puzzle });
+  }
+
   #openBuiltIn(name: string): void {
     const catalog = CATALOG.value;
     const builtIn = catalog?.builtInPuzzle(name);
@@ -190,7 +228,7 @@ export class PuzzleController implements Controller {
       this.#changeScene({ claim: rule });
     } else {
       this.#change({ wrongRules: [...(this.#store.state.puzzle?.wrongRules ?? []), rule] });
-      this.#changeScene({ isHelped: true });
+      this.#helped('other');
     }
   }
 
@@ -198,7 +236,8 @@ export class PuzzleController implements Controller {
   #showSolution(standing: Standing): void {
     const { puzzle } = standing;
     const moves = solutionOf(puzzle);
-    this.#changeScene({ isHelped: true, playing: false });
+    this.#helped('other');
+    this.#changeScene({ playing: false });
     if (puzzle.impossible) {
       this.#claim(puzzle.impossible, standing);
       this.#change({ isSolutionShown: true });
@@ -229,7 +268,8 @@ export class PuzzleController implements Controller {
     };
     const undo = history.undo.filter(({ change }) => !change.isDetour);
     const forkUs = run.scenario.fork?.atUs ?? 0;
-    this.#changeScene({ isHelped: true, selection: null });
+    this.#helped('other');
+    this.#changeScene({ selection: null });
     run.showHistory({ present, undo, redo: [] }, () => forkUs);
     this.#store.apply({ type: 'talkChanged', changes: { announcedUs: forkUs } });
   }
@@ -246,8 +286,17 @@ export class PuzzleController implements Controller {
 
   #acted(): void {
     this.#hasActed = true;
-    if (!this.#store.state.puzzle?.isReceived) return;
+    const standing = this.#isFigure ? null : this.#standing();
+    // Another tab may have shown help since this one opened.
+    const hadHelp = standing !== null && helpTaken(resultName(standing)) !== undefined;
+    if (!hadHelp && !this.#store.state.puzzle?.isReceived) return;
     this.#change({ isReceived: false });
+    this.#helped('other');
+  }
+
+  #helped(help: PuzzleHelp): void {
+    const { found } = stagePuzzle(this.#store.state);
+    if (found && !this.#isFigure) markHelp(resultName(found), help);
     this.#changeScene({ isHelped: true });
   }
 
