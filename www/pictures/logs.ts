@@ -58,7 +58,7 @@ export const logs: PictureDefinition = {
   paint: (session, scene, request) => painting({}, session, scene, request),
   // As in a figure, a screen that chooses its details has to ask for the disks.
   onStage(request) {
-    if (request.isLesson) return onStage({ isPlain: request.hasCluster }, request);
+    if (request.isLesson) return onStage({ isPlain: request.hasCluster, isGuided: true }, request);
     return onStage({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS }, request);
   },
 };

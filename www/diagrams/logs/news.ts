@@ -73,7 +73,7 @@ const stripe = (look: string, share: number) =>
   svg`<g transform="translate(${round(6.5 * share)} 0) scale(${round(1 - share)} 1)">${sample(look)}</g>`;
 
 /** The legend of the entries, in the colours of their terms. Of several terms, a sample shows the last three. */
-function legendInColour(frame: Frame, ui: Ui, settledIndex: number, isGuided: boolean): LegendItem[] {
+export function legendInColour(frame: Frame, ui: Ui, settledIndex: number, isGuided: boolean): LegendItem[] {
   const [committed, open] = ENTRIES.legend?.(frame, ui) ?? [];
   if (!committed || !open || frame.protocol !== 'raft') return [...(ENTRIES.legend?.(frame, ui) ?? [])];
   const terms = { settled: new Set<number>(), committed: new Set<number>(), open: new Set<number>() };

@@ -32,7 +32,7 @@ import {
 } from './grid.ts';
 import { lastIndexOf } from './layout.ts';
 import { LEGEND_LINE, type LegendItem, logLegend } from './legend.ts';
-import { newsIn } from './news.ts';
+import { legendInColour, newsIn } from './news.ts';
 import { progressLayer } from './progress.ts';
 import { hasReplaced, REMOVED, REPLACED_LINE, removedFrom } from './removed.ts';
 import {
@@ -142,7 +142,7 @@ export function layOutLogs(whole: Frame, ui: Ui, look: LogsLook) {
       notes,
     });
   const { plan, counts } = withCounts(whole, ui, look, planWith, news?.removed);
-  return { frame, notes, rows, news, layers, items, lastIndex, plan, counts };
+  return { frame, notes, rows, news, layers, items, lastIndex, hasIndexes, plan, counts };
 }
 
 export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispatch): TemplateResult {
@@ -178,7 +178,10 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
     bottom: topOf(row) + grid.row + row.below,
   });
   const arrangement = `${look.isGrouped ? arrangementOf(zonesOf(whole)) : ''} ${rows.map(({ above, below }) => above + below)}`;
-  const used = news ? clamp(news.lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
+  const used =
+    news || (look.isGuided && !layout.hasIndexes)
+      ? clamp(lastIndex + 1 - grid.from, 1, grid.count)
+      : grid.count;
   const backdrop = look.backdrop?.(
     grid,
     rows.map((row) => ({ server: row.server, y: topOf(row) })),
@@ -199,13 +202,15 @@ export function stageLogs(whole: Frame, ui: Ui, look: LogsLook, dispatch: Dispat
 function legendOf(
   { plan, items, lastIndex, news }: ReturnType<typeof layOutLogs>,
   ui: Ui,
-  { isGuided }: LogsLook,
+  { isGuided, aside }: LogsLook,
 ): TemplateResult {
-  const { legend, legendLeft, legendTop, grid, width } = plan;
+  const { legend, legendLeft, legendTop, grid } = plan;
+  const width = plan.width - plan.x;
   const below = translate({ x: legendLeft, y: legendTop });
   if (!isGuided) return legend.draw(below);
   const shown = styledLegend(items, ui).filter(({ isShown }) => isShown !== false);
-  if (legend.height > 0) return logLegend(shown, width, legend.height / LEGEND_LINE).draw(below);
+  if (legend.height > 0 || aside)
+    return logLegend(shown, plan.width, legend.height / LEGEND_LINE).draw(below);
   const x = columnAt(lastIndex + 1, grid) + Math.max(COUNT_WIDTH, news?.removedWidth ?? 0) + GAP;
   const beside = logLegend(shown, width - x, Math.floor((legendTop - HEADER_HEIGHT) / LEGEND_LINE));
   return beside.draw(translate({ x: width - beside.width, y: legendTop - beside.height - GAP }));
@@ -227,11 +232,8 @@ function layersOf(
     ? [progressLayer(leader, (id) => look.hasIndexes || labelled.includes(id))]
     : [];
   const others = [...(look.layers ?? []), ...(passing ? [passing] : [])];
-  const items = legendItems(
-    [...progress, news?.entries ?? look.entries ?? ENTRIES, look.aside ?? {}],
-    frame,
-    ui,
-  );
+  const entries = look.isGuided ? { legend: () => legendInColour(frame, ui, 0, true) } : look.entries;
+  const items = legendItems([...progress, news?.entries ?? entries ?? ENTRIES, look.aside ?? {}], frame, ui);
   if (frame.protocol === 'raft' && !look.hasOnlyTerms) items.push(termItem(ui, look));
   items.push(...legendItems(others, frame, ui));
   return { layers: [...others, ...progress], items, hasIndexes };

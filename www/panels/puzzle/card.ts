@@ -66,7 +66,10 @@ function solvedTask(standing: Standing, state: State): SolvedTask {
     isShown: state.puzzle?.isSolutionShown,
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
-    topic: builtIn && topicLink(state, builtIn.topic),
+    topic:
+      builtIn && home !== ''
+        ? topicLink(state, builtIn.topic, t('Everything on “#”', t(builtIn.topic.title)))
+        : undefined,
     best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
     unsaved: state.puzzle?.unsaved ? t(UNSAVED[state.puzzle.unsaved]) : undefined,
   };

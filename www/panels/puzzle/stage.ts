@@ -45,11 +45,7 @@ export function firstSentence(props: Shown, standing: Standing): Sentence | null
   if (!isAtStart || standing.next.freePlay) return null;
   if (isSolved(standing)) return { text: t('These moves cannot reach the goal.') };
   if (state.puzzle?.isSolutionShown && fork?.moves.length) return { text: t('Here is a solution.') };
-  if (!isIntroductory(standing)) return { text: '' };
-  return {
-    text: t('Choose a move below.'),
-    aside: t('Some puzzles are impossible. Spotting one counts as solving it.'),
-  };
+  return { text: isIntroductory(standing) ? t('Choose a move. If the task is impossible, say so.') : '' };
 }
 
 /** What a screen reader says in place of that sentence. */

@@ -107,8 +107,8 @@ function progress(card: TaskCard): Content {
   const { parts, solved, freePlay, hint, rules, unchecked } = card;
   if (freePlay) return html`<p class="task-note">${freePlay}</p>`;
   if (solved) return success(card, solved);
-  const part = ({ text, isMet }: TaskCard['parts'][number]) =>
-    html`<li class=${isMet ? 'is-met' : ''}><span class="task-mark">${isMet ? icons.good : nothing}</span>
+  const part = ({ text, isMet }: TaskCard['parts'][number], i: number) =>
+    html`<li class=${isMet ? 'is-met' : ''}>${i === 0 && card.middle ? html`<b aria-hidden="true">${t('Goal')}</b>` : nothing}<span class="task-mark">${isMet ? icons.good : nothing}</span>
       <span>${isMet ? html`<span class="visually-hidden">${t('Done:')} </span>` : nothing}${text}</span></li>`;
   return html`${parts.length > 0 ? html`<ul class="task-goal" aria-label=${t('Goal')}>${parts.map(part)}</ul>` : nothing}
     ${hint && !rules ? hintNote(hint) : nothing}

@@ -8,7 +8,6 @@ import type { PageProps } from '../card.ts';
 import { popup } from '../popup.ts';
 import { stepButtons } from '../stage/footer.ts';
 import { moveByMoveViews } from '../stage/load-move-bar.ts';
-import { topicLink } from '../topic-link.ts';
 import { canRedo } from '../undo-button.ts';
 import { actionsOf, cardOf } from './card.ts';
 import { allowedMoves } from './moves.ts';
@@ -17,14 +16,6 @@ import { taskCard } from './task-card.ts';
 
 /** Draws the stage's sentence, or another one in its place. A notice takes the place of both. */
 export type DrawSentence = (own?: Sentence | null) => TemplateResult;
-
-/** What precedes the title. */
-export function placeOnStage(props: PageProps): unknown {
-  const builtIn = props.state.puzzle && standingOn(props)?.builtIn;
-  return builtIn
-    ? html`<span class="task-origin">${topicLink(props.state, builtIn.topic)} ›</span>`
-    : nothing;
-}
 
 export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
   const { viewModel, state, dispatch } = props;
@@ -42,7 +33,7 @@ export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
     !standing.shown.isSolved &&
     standing.shown === standing.next &&
     standing.next.offers.every(({ pick }) => pick === null);
-  const history = html`${toolButton(t('Undo'), canUndo ? undo : null, isStuck ? 'primary' : 'plain')}${canRedo(state) ? toolButton(t('Redo'), () => dispatch({ type: 'redoRequested' })) : nothing}${toolButton(t('Start over'), hasMoves ? startOver : null)}`;
+  const history = html`${toolButton(t('Undo'), canUndo ? undo : null, isStuck ? 'primary' : 'plain undoes')}${canRedo(state) ? toolButton(t('Redo'), () => dispatch({ type: 'redoRequested' })) : nothing}${toolButton(t('Start over'), hasMoves ? startOver : null)}`;
   const moves = isStuck
     ? html`<p class="task-stuck" role="status">${t('No allowed move is left.')}</p>`
     : moveByMoveViews(props)?.moveBar(props, null);

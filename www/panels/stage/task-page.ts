@@ -24,7 +24,7 @@ import { icons } from '../icons.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { playback } from '../playback.ts';
-import { type DrawSentence, placeOnStage, stageTask } from '../puzzle/task.ts';
+import { type DrawSentence, stageTask } from '../puzzle/task.ts';
 import { plainTitleRow, runTitle } from '../title-row.ts';
 import { footer, stepButtons } from './footer.ts';
 import type { OpenPanel } from './panel.ts';
@@ -42,6 +42,8 @@ const LARGEST_ZOOM = 2.4;
 /** The diagrams are enlarged as far as they keep these sizes. */
 const CLUSTER: Size = { width: 338, height: 270 };
 const LOGS: Size = { width: 385, height: 200 };
+/** The greatest ratio of a ring's width to its height. */
+const WIDEST_RING = 1.4;
 
 export function taskPage(
   props: PageProps,
@@ -54,11 +56,10 @@ export function taskPage(
   // In a challenge time runs, and any command is allowed.
   let controls = state.challengeCard ? footer(props) : nothing;
   if (!state.challengeCard && isListOpen) controls = timeControls(props);
-  const title = html`${placeOnStage(props)}${runTitle(props)}`;
   const openers = html`${listButton(props, isListOpen)}${drawerButton(props)}`;
   return stagePage(props, {
     look: classes('story task', isListOpen && 'with-list', hasDetail && 'with-detail'),
-    bar: html`${plainTitleRow(props, title, html`${PARTS.tools.request()?.rowTools(props, openers)}`)}${liveRegion(endingOf(props))}`,
+    bar: html`${plainTitleRow(props, runTitle(props), html`${PARTS.tools.request()?.rowTools(props, openers)}`)}${liveRegion(endingOf(props))}`,
     first: html`<div class="guided-below">${task}</div>${controls}`,
     picture,
     drawer: openDrawer(props),
@@ -84,7 +85,10 @@ export function taskPicture(props: PageProps, panel: OpenPanel | null): Template
   const { cluster, logs } = viewModel.ui.size;
   const zoomed = (area: Size, least: Size) =>
     reduced(area, clamp(centredIn(area, least).zoom, LEAST_ZOOM, LARGEST_ZOOM));
-  const ui = stageUi(props, { cluster: zoomed(cluster, CLUSTER), logs: zoomed(logs, LOGS) }, panel);
+  // In a wide area, a ring of servers would become flat.
+  const ring = { ...cluster, width: Math.min(cluster.width, WIDEST_RING * cluster.height) };
+  const clusterArea = holdsStill(state.page) && viewModel.frame.groups === null ? ring : cluster;
+  const ui = stageUi(props, { cluster: zoomed(clusterArea, CLUSTER), logs: zoomed(logs, LOGS) }, panel);
   const aside = asideOf(props, panel);
   const pointsAtEntries = state.scene.selection?.type === 'entry';
   const hasLogs = aside === null || pointsAtEntries || (holdsStill(state.page) && !panel?.isWide);

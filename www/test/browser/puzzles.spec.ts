@@ -127,6 +127,8 @@ for (const name of PUZZLES)
 
 test('the challenge of Break Raft fits one screen of a phone', async ({ page }) => {
   await page.goto('./?break=up-to-date-vote&challenge=4');
-  await press(page, 'Hint');
+  await expect(task(page)).toBeVisible();
+  await expectOneScreen(page, '.main-controls button');
+  await press(page, 'Hint', 'Hint', 'Hint');
   await expectOneScreen(page, '.main-controls button');
 });

@@ -14,14 +14,13 @@ export const TASK_LABELS = {
   'Show a solution': '查看解法',
   'Which rule prevents it, from the starting position?': '从初始局面出发，是哪条规则让它不可能做到？',
   'That rule does not prevent it from the starting position.': '从初始局面出发，这条规则阻止不了它。',
-  'Some puzzles are impossible. Spotting one counts as solving it.': '有些谜题无解，看出这一点也算解出。',
   'Keep trying': '继续尝试',
   'Answer: it cannot be done.': '回答：这不可能做到。',
   'This link has no solution to check that against.': '此链接不含解法，无法核对。',
   'Reach this goal:': '达成以下目标：',
 
   // The moves on the stage.
-  'Choose a move below.': '请在下方选择一种操作。',
+  'Choose a move. If the task is impossible, say so.': '请选择一种操作。如果任务无法完成，就指出来。',
   'Here is a solution.': '这是一种解法。',
   'No allowed move is left.': '已经没有可用的操作了。',
   'The moves, their messages and the timeline': '各步操作、它们的消息和时间线',
