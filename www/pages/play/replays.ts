@@ -20,7 +20,7 @@ import { type Action, problem } from '../../state/actions.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
 import { type Change, newVariation } from '../../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
-import { moveNotesOf, stagePanelOf } from '../../state/state.ts';
+import { hasTask, moveNotesOf, stagePanelOf } from '../../state/state.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 
@@ -132,7 +132,7 @@ export class Replays {
   /** The list tells what other rules have changed, but it may be hidden or behind a tab. An open panel keeps its place. */
   #showList(): void {
     const { state, apply } = this.#store;
-    const isOpen = state.scene.hasFlow ?? hasRoomForFlow(state);
+    const isOpen = state.scene.hasFlow ?? (hasRoomForFlow(state) && !hasTask(state));
     if (!isOpen && stagePanelOf(state) === null) apply({ type: 'flowToggled', isOpen: true });
   }
 

@@ -35,7 +35,7 @@ export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
     standing.next.offers.every(({ pick }) => pick === null);
   const history = html`${toolButton(t('Undo'), canUndo ? undo : null, isStuck ? 'primary' : 'plain undoes')}${canRedo(state) ? toolButton(t('Redo'), () => dispatch({ type: 'redoRequested' })) : nothing}${toolButton(t('Start over'), hasMoves ? startOver : null)}`;
   const moves = isStuck
-    ? html`<p class="task-stuck" role="status">${t('No allowed move is left.')}</p>`
+    ? html`<p class="task-stuck" role="alert">${t('No allowed move is left.')}</p>`
     : moveByMoveViews(props)?.moveBar(props, null);
   // A notice takes the place of the sentence, so it shows in a solved puzzle too.
   const said = isOpen || state.problem !== null ? sentence(firstSentence(props, standing)) : nothing;

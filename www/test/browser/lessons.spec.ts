@@ -173,7 +173,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
     await expect(told(page)).toContainText('Each server has a copy');
   }
   await goToStep(page, 'Store a value');
-  await expect(page.locator('svg.logs .value')).toHaveText(Array(5).fill('x=3'));
+  await expect(page.locator('svg.cluster .value')).toHaveText(Array(5).fill('x=3'));
   for (let times = 0; times < 6; times++) await page.keyboard.press('-'); // so that the run cannot end
   await page.keyboard.press('ArrowRight');
   await expect(largeButton(page)).toBeFocused();
