@@ -10,6 +10,7 @@ import { EXPECTATIONS } from '../generated/language.ts';
 import { type ConditionContext, parseCondition, parseCount } from '../lessons/conditions.ts';
 import { hasContent } from '../lessons/lines.ts';
 import type { PuzzleCluster } from './allowed.ts';
+import { withoutRanges } from './played-steps.ts';
 
 /** `start` is the puzzle's position. */
 export interface GoalContext extends ConditionContext {
@@ -54,7 +55,8 @@ function canonical(text: string, { ids }: PuzzleCluster): string {
   if (/[;；#]/.test(text)) throw new Refusal(`In “${text}”: conditions are joined by “and” or “then”.`);
   try {
     const scenario = editScenario(`raft 1\nservers ${ids.length}\nclients 9\nexpect ${expectation}`, {});
-    return text.replace(expectation, () => /^expect (.+)$/m.exec(scenario)?.[1] ?? expectation);
+    const [, spelt = expectation] = /^expect (.+)$/m.exec(scenario) ?? [];
+    return text.replace(expectation, () => withoutRanges(spelt));
   } catch (thrown) {
     throw isRefusal(thrown) ? new Refusal(`In “${text}”: ${thrown.message}`) : thrown;
   }

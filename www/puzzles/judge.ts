@@ -17,9 +17,9 @@ import {
   isPreparation,
   offeredMove,
   offerFor,
+  plainStep,
   positionLines,
   singleSteps,
-  withoutTry,
 } from './played-steps.ts';
 import type { Puzzle } from './puzzle.ts';
 
@@ -203,11 +203,11 @@ function withStep(point: Checkpoint, step: string): Played | FreePlay {
   if (changesRules(step)) return OTHER_RULES;
   const { offers, frame } = point;
   const [moves, used] = [[...point.moves], [...point.used]];
-  const whole = withoutTry(step);
+  const whole = plainStep(step);
   const offer = offerFor(whole, offers);
   const moveOf = (line: string) => offer && frame && offeredMove(line, offer, frame);
   const wholeMove = moveOf(whole);
-  for (const line of wholeMove ? [whole] : singleSteps(step)) {
+  for (const line of wholeMove ? [whole] : singleSteps(whole)) {
     if (offer?.isOnce && used.includes(offer.kind))
       return { reason: 'move', words: phrase('“#” is allowed only once', offer.kind) };
     const move = wholeMove ?? moveOf(line);

@@ -27,17 +27,26 @@ export const withLastStep = (position: string, step: string): string =>
 /** A move of a solution may fail, as an election does in a split vote. */
 export const withTry = (step: string): string => (/^(?:try|wait) /.test(step) ? step : `try ${step}`);
 
-export const withoutTry = (step: string): string => step.replace(/^try /, '');
+const withoutTry = (step: string): string => step.replace(/^try /, '');
+
+/** The canonical spelling shortens five or more servers in a row to `S1..S5`. This lists them again. */
+export const withoutRanges = (line: string): string =>
+  line.replace(/(?<= )S(\d+)\.\.S(\d+)(?= |$)/g, (_, first, last) =>
+    Array.from({ length: last - first + 1 }, (_, i) => `S${Number(first) + i}`).join(' '),
+  );
+
+/** A canonical step as a move writes it. */
+export const plainStep = (step: string): string => withoutRanges(withoutTry(step));
 
 /** Adding a client changes nothing by itself. */
 export const isPreparation = (step: string): boolean => /^clients \d$/.test(withoutTry(step));
 
 export const changesRules = (line: string): boolean => /^(?:set|off|on) /.test(withoutTry(line));
 
-/** A step for each server: `wipe S1 S3` is two moves, because only one disk at a time is offered. The step must be canonical. */
+/** A step for each server: `wipe S1 S3` is two moves, because only one disk at a time is offered. The step must be plain. */
 export function singleSteps(step: string): string[] {
-  const [, verb, servers] = FAULT_OF_SEVERAL.exec(withoutTry(step)) ?? [];
-  return servers?.match(/S\d+/g)?.map((id) => `${verb} ${id}`) ?? [withoutTry(step)];
+  const [, verb, servers] = FAULT_OF_SEVERAL.exec(step) ?? [];
+  return servers?.match(/S\d+/g)?.map((id) => `${verb} ${id}`) ?? [step];
 }
 
 /** The same text for all ways to write a step: it names its leader, and its servers in order unless all take part. */

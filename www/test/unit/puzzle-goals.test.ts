@@ -3,6 +3,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PROPERTIES } from '../../generated/language.ts';
 import { lineOf } from '../../moves/typed/kinds.ts';
+import { ALLOWED_KINDS } from '../../puzzles/allowed.ts';
 import { EVENT_NAMES } from '../../puzzles/event-names.ts';
 import { parseGoal } from '../../puzzles/goal.ts';
 import { PuzzleJudge } from '../../puzzles/judge.ts';
@@ -93,6 +94,13 @@ test.each([
     'isolate, wait 1s without elections',
     'isolate A; wait 1s without elections',
   ],
+  [
+    'five servers in a row are no range to a move or a condition',
+    'servers 7',
+    'term 1 on S1 S2 S3 S4 S5 then log 2 on S1 S2 S3 S4 S5 S6 then crashed 5',
+    'timeout, elect, replicate, crash',
+    'timeout S1..S7; elect S1 by S2..S6; replicate to S2 S3 S4 S5 S6; crash S1 S2 S3 S4 S5',
+  ],
   ['two disks are wiped in one step', WRITTEN, 'copies x=1 1', 'wipe', 'wipe A B'],
 ])('%s', (_, position, goal, allow, solve) => {
   expect(mistakesOf(position, goal, allow, solve)).toEqual([]);
@@ -152,6 +160,16 @@ describe('never', () => {
 });
 
 describe('the offers', () => {
+  test('all count as moves, also in a cluster of nine', () => {
+    const puzzle = puzzleOf('servers 9; leader S1', 'copies y=1 10', ALLOWED_KINDS.join(', '));
+    for (const { pick } of played(puzzle).offers) {
+      const moves = movesOf(pick);
+      // The last moves of a kind have the most servers.
+      for (const move of [...moves.slice(0, 1), ...moves.slice(-2)])
+        expect(played(puzzle, lineOf(move)).moves, lineOf(move)).toEqual([move]);
+    }
+  });
+
   test('have each of the goal’s writes until it is sent, and always a new one', () => {
     const puzzle = puzzleOf(
       'servers A; leader A; put x=1',

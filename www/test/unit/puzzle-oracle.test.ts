@@ -53,7 +53,7 @@ interface Part {
 function randomPart(moments: readonly OracleMoment[], pick: Pick): Part {
   const { servers } = pick(moments);
   const ids = servers.map((_, i) => `S${i + 1}`);
-  const on = `on ${[...new Set([pick(ids), ...pick([[], [], [pick(ids)]])])].join(' ')}`;
+  const on = `on ${[...new Set([pick(ids), ...pick([[], [], [pick(ids)], ids])])].sort().join(' ')}`;
   const [write, count] = [pick(WRITES), pick(['0', '1', '1+', '2', '2+', '3'])];
   const terms = pick(servers)
     .log.slice(0, 64)
