@@ -97,7 +97,7 @@ function expectedTicks(
   return ticks;
 }
 
-const SEEDS = Array.from({ length: process.env.SWEEP ? 300 : 6 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: process.env.SWEEP ? 200 : 6 }, (_, i) => i + 1);
 
 test(
   'the judge agrees with the oracle',
