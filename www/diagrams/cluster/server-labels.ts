@@ -54,8 +54,11 @@ export const hasValueInside = (ui: Styled & Pick<Ui, 'isEnlarged'>, r: number): 
   r >= SMALLEST_WITH_VALUE;
 
 /** How many lines the spotlight needs below each server of this radius. */
-export const noteCount = (ui: Styled, r: number): number =>
-  (ui.spotlight?.key === undefined || hasValueInside(ui, r) ? 0 : 1) + (ui.spotlight?.hasLeases ? 1 : 0);
+export function noteCount(ui: Styled, r: number): number {
+  const { key, keepsValueRoom, hasLeases } = ui.spotlight ?? {};
+  const hasValueLine = keepsValueRoom || (key !== undefined && !hasValueInside(ui, r));
+  return (hasValueLine ? 1 : 0) + (hasLeases ? 1 : 0);
+}
 
 /** The server's value of the key in the spotlight. */
 export const valueAt = ({ state }: ServerFrame, { spotlight }: Styled): string | undefined =>

@@ -53,6 +53,7 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
           keepsOrder: true,
           hasPageCache: true,
           hasAllKeys: true,
+          keepsValueRoom: showsValues(lesson),
         },
       },
     },
@@ -89,6 +90,14 @@ function fitting(
     ? pictures.slice(0, pictures.indexOf(second))
     : pictures;
 }
+
+/** Whether any screen of the lesson shows values below the servers. */
+const showsValues = ({ lesson }: LessonView): boolean =>
+  lesson.steps.some(({ screens, question }) =>
+    [...screens, ...(question?.options.map(({ explanation }) => explanation) ?? [])].some(({ pictures }) =>
+      layersAfter('cluster', pictures).includes('values'),
+    ),
+  );
 
 /** The next screen should not have to wait for a download. */
 function requestPictures({ lesson }: LessonView): void {

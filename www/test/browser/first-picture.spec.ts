@@ -46,7 +46,7 @@ test('the story is there before the script of the page, and the engine takes ove
   await expect(page.locator('.stage-text')).toHaveText(
     /^Raft keeps the same data on several servers, even if some crash/,
   );
-  await expect(page.locator('.server .stored:visible')).toHaveText(Array(5).fill('x=1'));
+  await expect(page.locator('.server .value:visible')).toHaveText(Array(5).fill('x=1'));
   await expectNoJump(
     page,
     release,

@@ -7,6 +7,7 @@ import { RULES } from '../../generated/rules.ts';
 import { challengeOf, drawChallenge } from '../../pages/break/challenge-card.ts';
 import { beginSearch } from '../../pages/break/search-task.ts';
 import { RULES_WITHOUT_CHALLENGE, solutionOf, startOf } from '../../pages/break/solution.ts';
+import { TASK_PAGE } from '../../panels/stage/task-code.ts';
 import { immediateLink } from '../../scenario/links.ts';
 import { TIME } from '../../scene/formats.ts';
 import { loadPage } from '../drawn-page.ts';
@@ -19,7 +20,7 @@ const CHALLENGES: string[] = RULES.map(([rule]) => rule).filter(
 );
 const module = new WebAssembly.Module(readFileSync('www/pkg/raft_worker_wasm_bg.wasm'));
 
-beforeAll(loadPage);
+beforeAll(() => Promise.all([loadPage(), TASK_PAGE.load()]));
 
 type Page = Awaited<ReturnType<typeof usedPage>>;
 

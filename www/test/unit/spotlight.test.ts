@@ -58,13 +58,23 @@ describe('the cluster', () => {
     expect(cluster(led({}, {}, 2), { names: ['S1', 'S2'] }).texts('.highlighted')).toEqual([]);
   });
 
-  test('shows a value in place of an unnamed term, and keeps the servers where they are', () => {
+  test('shows a value below its server, and can keep the room for it', () => {
     const storing = (n: number) => ({ lastApplied: n, state: [{ key: 'x', value: String(n) }] });
     const frame = led(storing(2), storing(1), 3);
     const drawn = cluster(frame, { key: 'x', unnamed: ['terms'] });
-    expect(drawn.texts('.stored')).toEqual(['x=2', 'x=1', 'x=1']);
-    expect(drawn.texts('.old, .value, .in-term')).toEqual([]);
-    expect(drawn.values('.server', 'transform')).toEqual(cluster(frame).values('.server', 'transform'));
+    expect(drawn.texts('.value')).toEqual(['x=2', 'x=1', 'x=1']);
+    expect(drawn.texts('.old, .stored, .in-term')).toEqual([]);
+    const without = cluster(frame, { keepsValueRoom: true });
+    expect(drawn.values('.server', 'transform')).toEqual(without.values('.server', 'transform'));
+  });
+
+  test('can show all values of a server', () => {
+    const state = [
+      { key: 'x', value: '3' },
+      { key: 'y', value: '2' },
+    ];
+    const frame = led({ state }, { state }, 2);
+    expect(cluster(frame, { key: 'x', hasAllKeys: true }).texts('.value')).toEqual(['x=3 y=2', 'x=3 y=2']);
   });
 
   test('shows each running server’s value of the latest key beside its term', () => {
