@@ -3,7 +3,12 @@
 type TopicList<Item> = readonly import('./topics.ts').TopicGroup<Item>[];
 
 declare module 'virtual:topics/lessons' {
-  const groups: TopicList<import('../lessons/lesson.ts').LessonSummary>;
+  const groups: TopicList<{
+    readonly name: string;
+    readonly title: string;
+    readonly minutes: number;
+    readonly steps: number;
+  }>;
   export default groups;
 }
 
