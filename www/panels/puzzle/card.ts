@@ -13,7 +13,6 @@ import type { State } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
 import type { MoveWording } from '../../what-if/wording.ts';
 import type { PageProps } from '../card.ts';
-import { topicLink } from '../topic-link.ts';
 import type { SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
@@ -66,10 +65,6 @@ function solvedTask(standing: Standing, state: State): SolvedTask {
     isShown: state.puzzle?.isSolutionShown,
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
-    topic:
-      builtIn && home !== ''
-        ? topicLink(state, builtIn.topic, t('Everything on “#”', t(builtIn.topic.title)))
-        : undefined,
     best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
     unsaved: state.puzzle?.unsaved ? t(UNSAVED[state.puzzle.unsaved]) : undefined,
   };

@@ -102,7 +102,6 @@ function figureCard(props: PuzzleMovesProps): TemplateResult {
   const website = websiteOf(state);
   const solved = card.solved && {
     ...card.solved,
-    topic: undefined,
     answerUrl: builtIn && website ? website + answerUrl(builtIn.answer) : undefined,
   };
   const openTwin = () => dispatch({ type: 'puzzleCommanded', command: { type: 'openTwin' } });

@@ -54,8 +54,6 @@ export interface SolvedTask {
   readonly point?: string | undefined;
   /** The URL of the answer that explains the point. */
   readonly answerUrl?: string | undefined;
-  /** The link to the page of its topic. */
-  readonly topic?: unknown;
   /** The moves of the known solution. They are the `par` only if a search has found no shorter one. */
   readonly best?: { readonly moves: number; readonly isPar: boolean } | undefined;
   /** The sentence that says why the browser has not stored the result. */
@@ -123,7 +121,7 @@ const uncheckedAnswer = (rule: string): TemplateResult =>
     <p class="task-score">${t('This link has no solution to check that against.')}</p>`;
 
 function success({ moves }: TaskCard, solved: SolvedTask): TemplateResult {
-  const { rule, hadHelp, isShown, point, answerUrl, topic, unsaved } = solved;
+  const { rule, hadHelp, isShown, point, answerUrl, unsaved } = solved;
   let title = moves ? t(moves === 1 ? 'Solved in 1 move' : 'Solved in # moves', moves) : t('Solved');
   if (rule) title = t('Right, it cannot be done.');
   if (isShown) title = t(rule ? 'It cannot be done' : 'Solution shown');
@@ -132,7 +130,7 @@ function success({ moves }: TaskCard, solved: SolvedTask): TemplateResult {
       <span><b>${title}</b>${hadHelp && !isShown ? html` <span class="task-help">${t('(you had help)')}</span>` : nothing}</span></p>
     ${rule ? html`<p><b>${rule}</b></p>` : nothing}
     ${point || answerUrl ? html`<p class="task-point">${point} ${answerUrl ? html`<a class="link" href=${answerUrl} hreflang="en">${t('Read why')}</a>` : nothing}</p>` : nothing}
-    ${score || topic ? html`<p class="task-score"><span>${score}</span> ${topic}</p>` : nothing}
+    ${score ? html`<p class="task-score">${score}</p>` : nothing}
     ${unsaved ? html`<p class="task-unsaved">${unsaved}</p>` : nothing}`;
 }
 

@@ -24,8 +24,10 @@ import { icons } from '../icons.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { playback } from '../playback.ts';
+import { standingOn } from '../puzzle/stage.ts';
 import { type DrawSentence, stageTask } from '../puzzle/task.ts';
 import { plainTitleRow, runTitle } from '../title-row.ts';
+import { topicLink } from '../topic-link.ts';
 import { footer, stepButtons } from './footer.ts';
 import type { OpenPanel } from './panel.ts';
 import { stagePage } from './parts.ts';
@@ -56,7 +58,7 @@ export function taskPage(
   // In a challenge time runs, and any command is allowed.
   let controls = state.challengeCard ? footer(props) : nothing;
   if (!state.challengeCard && isListOpen) controls = timeControls(props);
-  const openers = html`${listButton(props, isListOpen)}${drawerButton(props)}`;
+  const openers = html`${puzzleTopic(props)}${listButton(props, isListOpen)}${drawerButton(props)}`;
   return stagePage(props, {
     look: classes('story task', isListOpen && 'with-list', hasDetail && 'with-detail'),
     bar: html`${plainTitleRow(props, runTitle(props), html`${PARTS.tools.request()?.rowTools(props, openers)}`)}${liveRegion(endingOf(props))}`,
@@ -64,6 +66,12 @@ export function taskPage(
     picture,
     drawer: openDrawer(props),
   });
+}
+
+/** A link to the topic of a built-in puzzle. */
+function puzzleTopic(props: PageProps): unknown {
+  const builtIn = props.state.puzzle && props.state.home !== '' ? standingOn(props)?.builtIn : undefined;
+  return builtIn ? topicLink(props.state, builtIn.topic, 'Topic') : nothing;
 }
 
 function listButton({ viewModel, state, dispatch }: PageProps, isOpen: boolean): unknown {
