@@ -1,5 +1,6 @@
 // Measures how long a new visitor waits on a slow phone: for the playground's first picture, its engine and the answer to a tap, for
-// the article's first figure, for the page of an answer and its link as a story, and for the README's figure in a blog, as a code block and as a marked picture.
+// the article's first figure, for the page of an answer and its link as a story, for *Learn*, its first lesson and a topic's page,
+// and for the README's figure in a blog, as a code block and as a marked picture.
 // Headless Chromium slows down its processor and its network. The files are compressed with gzip, as most hosts do.
 //
 // `--visits N`   the number of visits (7). Each begins with an empty cache. The result is the median.
@@ -15,6 +16,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { chromium, devices } from '@playwright/test';
+import { kept } from '../www/test/browser/caching.mjs';
 import { readAnswers } from './lib/answers.mjs';
 import { requireBrowser } from './lib/browser.mjs';
 import { editorUrl } from './lib/live-figures.mjs';
@@ -48,6 +50,9 @@ const MEASURES = {
     answered: 'tap 1 s later answered in',
     article: "article's figure is live",
     answer: 'answer page complete',
+    learn: 'Learn complete',
+    lesson: 'lesson after Start at 5 s',
+    topic: "topic's page complete",
     story: "story's first panel",
   }),
   block: 'code block drawn',
@@ -59,6 +64,8 @@ const README = join(options.against ?? 'dist', '..', 'README.md');
 const [BLOCK, TEXT] = /^```raft\n(.*?)^```/ms.exec(readFileSync(README, 'utf8'));
 const { story } = readAnswers().find(({ slug }) => slug === 'own-term-commit');
 const STORY = `${editorUrl(story, '').replace('?editor', '')}/figure=1/play=0/story=1`;
+
+const ANSWER = 'questions/own-term-commit.html';
 
 const published = [];
 const browser = await chromium.launch({
@@ -104,7 +111,8 @@ async function measureSites() {
         if (!options.blog) {
           playground.article = await visitFigure(`${address}start/`, network);
           // The other checkout may have no answers, so the comparison is with this one's stage.
-          playground.answer = i === 0 ? await visitAnswer(address, network) : visits[0][n].drawn;
+          playground.answer = i === 0 ? await visitStatic(address + ANSWER, network) : visits[0][n].drawn;
+          Object.assign(playground, i === 0 ? await visitCourse(address, network) : {});
           // A release without stories opens this link as a figure.
           playground.story = await visitFigure(address + STORY, network);
         }
@@ -117,10 +125,18 @@ async function measureSites() {
     if (options.against) printRow('', ['dist', 'other', 'ratio']);
     for (const [key, label] of Object.entries(MEASURES)) {
       const numbers = visits.map((ofSite) => median(ofSite.map((times) => times[key])) / 1000);
-      if (options.against) numbers.push(numbers[0] / numbers[1]);
+      if (numbers.some(Number.isNaN))
+        numbers.length = 1; // only this checkout's course is measured
+      else if (options.against) numbers.push(numbers[0] / numbers[1]);
       printRow(
         label,
         numbers.map((number) => number.toFixed(2)),
+      );
+    }
+    for (const key of options.blog ? [] : ['learn', 'topic']) {
+      const [time, answer] = [key, 'answer'].map((one) => median(visits[0].map((times) => times[one])));
+      console.log(
+        `  ${MEASURES[key]}: ${(time / answer).toFixed(2)} times as long as the answer (at most 1.2)`,
       );
     }
     if (options.against && !options.blog) console.log("  The answer is compared with dist's own stage.");
@@ -161,14 +177,17 @@ function publish(site, picture) {
 }
 
 async function serveCompressed(folder) {
-  const site = { folder, ...(await serve(folder, '0', { 'Content-Encoding': 'gzip' })) };
+  const site = {
+    folder,
+    ...(await serve(folder, '0', (path) => ({ 'Content-Encoding': 'gzip', ...kept(path) }))),
+  };
   published.push(site);
   return site;
 }
 
 /** Begins to load a page on a phone with an empty cache. */
-async function open(address, network) {
-  const context = await browser.newContext(devices['Pixel 7']);
+async function open(address, network, settings = {}) {
+  const context = await browser.newContext({ ...devices['Pixel 7'], ...settings });
   const page = await context.newPage();
   const tools = await context.newCDPSession(page);
   await tools.send('Network.enable');
@@ -212,13 +231,28 @@ async function visitFigure(url, network) {
   return drawn;
 }
 
-/** An answer is static, so it is complete when its files have loaded and the next frame is painted. */
-async function visitAnswer(address, network) {
-  const page = await open(`${address}questions/own-term-commit.html`, network);
+/** A static page is complete when its files have loaded and the next frame is painted. */
+async function visitStatic(url, network) {
+  const page = await open(url, network);
   const complete = await page.evaluate(() => window.loaded);
   await page.locator('main svg').first().waitFor({ state: 'attached' }); // an error page would be quick too
   await page.context().close();
   return complete;
+}
+
+/** Presses *Start* five seconds after *Learn* is complete, and waits for the lesson's main button. */
+async function visitCourse(address, network) {
+  const topic = await visitStatic(`${address}learn/reads.html`, network);
+  // Chromium would not slow down a service worker's requests.
+  const page = await open(`${address}learn/`, network, { serviceWorkers: 'block' });
+  const learn = await page.evaluate(() => window.loaded);
+  await page.evaluate((atMs) => {
+    setTimeout(() => document.querySelector('.up-next .primary').click(), atMs - performance.now());
+  }, learn + 5000);
+  await page.waitForURL(/lesson=/, { waitUntil: 'commit' });
+  const lesson = await page.evaluate(() => window.seen('.lesson .stage-controls .primary'));
+  await page.context().close();
+  return { topic, learn, lesson };
 }
 
 async function visitPicture(address, network) {

@@ -8,9 +8,10 @@ import { modules } from './engine/compiled.ts';
 import { Lazy } from './engine/lazy.ts';
 import { PlayPage } from './pages/play/play-page.ts';
 import { helpers } from './pages/run/helpers.ts';
+import { LEARN_URL } from './scenario/topics.ts';
 import { isTrace } from './scenario/trace-or-scenario.ts';
 import { connectSearchField } from './search/field.ts';
-import { addressedPage, isFrame, type PageName, query } from './shell/address.ts';
+import { addressedPage, asksForLessons, isFrame, type PageName, query } from './shell/address.ts';
 import { placeBar } from './shell/bar.ts';
 import { showBarIn } from './shell/bar-language.ts';
 import { PageHistory, restoreFragment } from './shell/history.ts';
@@ -93,6 +94,9 @@ if (playground === null) {
     ({ embed }) => embed(playground, query()),
     () => playground.replaceWith(loadFailure()),
   );
+} else if (playground.hasAttribute('home') && asksForLessons()) {
+  visitorLanguage(); // the tab keeps a link's language
+  location.replace(LEARN_URL);
 } else {
   const language = visitorLanguage();
   if (language === 'zh') document.documentElement.lang = 'zh-Hans';

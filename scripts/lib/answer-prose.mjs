@@ -17,7 +17,8 @@ const markdown = new Marked({
 export function proseHtml(text) {
   const linked = text
     .replace(/§\d+(\.\d+)*/g, `[$&](${PAPER} "The Raft paper")`)
-    .replace(/thesis (\d+(\.\d+)*)/g, `[thesis\u00a0$1](${THESIS} "Diego Ongaro's thesis")`);
+    .replace(/thesis (\d+(\.\d+)*)/g, `[thesis\u00a0$1](${THESIS} "Diego Ongaro's thesis")`)
+    .replace(/博士论文 \d+(\.\d+)*/g, `[$&](${THESIS})`);
   return markdown.parse(linked, { async: false });
 }
 

@@ -3,11 +3,10 @@
 
 /** The name of each page, its title, and its address within the website. */
 const PLAYGROUND = [
-  ['article', 'Intro', 'start/'],
   ['play', 'Play', ''],
+  ['learn', 'Learn', 'learn/'],
   ['puzzles', 'Puzzles', '?puzzles'],
   ['questions', 'Questions', 'questions/'],
-  ['lessons', 'Lessons', '?lesson'],
 ];
 /** A tool also has a line that says what it is. */
 const TOOLS = [

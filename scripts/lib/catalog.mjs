@@ -7,7 +7,7 @@ import { anchorOf, normalized, parseTopicFile } from '../../www/scenario/answer-
 import { Stop } from './shell.mjs';
 
 /** @import { TopicFile } from '../../www/scenario/answer-file.mjs' */
-/** @import { TopicGroup } from '../../www/scenario/topics.ts' */
+/** @import { EveningItem, TopicGroup } from '../../www/scenario/topics.ts' */
 
 export const TABLE = 'topics/order';
 const ARTICLE = 'www/start/article.md';
@@ -22,10 +22,13 @@ const FILES = {
   scenario: ['scenarios/NAME.raft'],
   experiment: ['scenarios/experiments/NAME.raft'],
 };
-const CAN_BE_UNLISTED = ['section', 'puzzle', 'scenario'];
+/** @type {Record<string, string[]>} The words that can end a line, and the kinds that take them. */
+const MARKS = { unlisted: ['section', 'puzzle', 'scenario'], evening: ['lesson', 'puzzle'] };
+/** The same for all puzzles, because an estimate for each would hint at its solution. */
+const PUZZLE_MINUTES = 3;
 
 /** @typedef {keyof typeof FILES} Kind */
-/** @typedef {{ kind: Kind, name: string, isListed: boolean }} Row */
+/** @typedef {{ kind: Kind, name: string, isListed: boolean, isInEvening: boolean }} Row */
 /** @typedef {{ slug: string, rows: Row[] }[]} Table */
 
 /** @param {string} file */
@@ -62,7 +65,7 @@ export function readTable(text = read(TABLE)) {
     if (slug !== undefined) table.push({ slug, rows: [] });
     else if (row === null || table.length === 0)
       throw mistake(
-        `expected "# TOPIC", or below it "KIND NAME" with one of the kinds ${Object.keys(FILES).join(', ')}. Only a ${CAN_BE_UNLISTED.join(' or ')} can end with "unlisted".`,
+        `expected "# TOPIC", or below it "KIND NAME" with one of the kinds ${Object.keys(FILES).join(', ')}. Only a ${MARKS.unlisted?.join(' or ')} can end with "unlisted", and only a ${MARKS.evening?.join(' or ')} with "evening".`,
       );
     else table.at(-1)?.rows.push(row);
 
@@ -82,9 +85,14 @@ export function readTable(text = read(TABLE)) {
 
 /** @type {(line: string) => Row | null} */
 function parseRow(line) {
-  const [, kind = '', name = '', unlisted] = /^(\w+)\s+([\w-]+)(\s+unlisted)?$/.exec(line) ?? [];
-  if (!Object.hasOwn(FILES, kind) || (unlisted && !CAN_BE_UNLISTED.includes(kind))) return null;
-  return { kind: /** @type {Kind} */ (kind), name, isListed: !unlisted };
+  const [, kind = '', name = '', mark] = /^(\w+)\s+([\w-]+)(?:\s+(unlisted|evening))?$/.exec(line) ?? [];
+  if (!Object.hasOwn(FILES, kind) || (mark && !MARKS[mark]?.includes(kind))) return null;
+  return {
+    kind: /** @type {Kind} */ (kind),
+    name,
+    isListed: mark !== 'unlisted',
+    isInEvening: mark === 'evening',
+  };
 }
 
 /**
@@ -155,6 +163,9 @@ const markdownTitle = (row) => fieldOf(row, /^# (.+)$/m, '# Title');
 /** @param {Row} row */
 const scenarioTitle = (row) => fieldOf(row, /^title (.+)$/m, 'title The leader crashes');
 
+/** @param {Row} row */
+const lessonMinutes = (row) => Number(fieldOf(row, /^(\d+) min$/m, '5 min'));
+
 export function sectionGroups() {
   const titles = headings();
   return groupsOf(['section'], ({ name, isListed }) => ({ name, title: titles.get(name) ?? '', isListed }));
@@ -164,12 +175,39 @@ export const lessonGroups = () =>
   groupsOf(['lesson'], (row) => ({
     name: row.name,
     title: markdownTitle(row),
-    minutes: Number(fieldOf(row, /^(\d+) min$/m, '5 min')),
+    minutes: lessonMinutes(row),
     steps: read(`lessons/${row.name}/lesson.md`).match(/^## /gm)?.length ?? 0,
   }));
 
 export const puzzleGroups = () =>
   groupsOf(['puzzle'], (row) => ({ name: row.name, title: markdownTitle(row), isListed: row.isListed }));
+
+/**
+ * The chapters of *Raft in one evening*: the topics that have lines with `evening`.
+ *
+ * @returns {TopicGroup<EveningItem>[]}
+ */
+export function eveningChapters() {
+  const chapters = [];
+  for (const { slug, title, rows, question, point } of readTopics()) {
+    const items = rows
+      .filter(({ isInEvening }) => isInEvening)
+      .map((row) => ({
+        kind: /** @type {EveningItem['kind']} */ (row.kind),
+        name: row.name,
+        minutes: row.kind === 'lesson' ? lessonMinutes(row) : PUZZLE_MINUTES,
+      }));
+    if (items.length === 0) continue;
+    if (items.findLastIndex(({ kind }) => kind === 'lesson') !== 0)
+      throw new Stop(
+        `${TABLE}: below "# ${slug}", expected one lesson with "evening", before the puzzles that have it.`,
+      );
+    if (!question || !point)
+      throw new Stop(`topics/${slug}.md: a chapter of the evening needs the fields "question" and "point".`);
+    chapters.push({ slug, title, items });
+  }
+  return chapters;
+}
 
 export const answerGroups = () => groupsOf(['answer', 'rule'], ({ name }) => name);
 

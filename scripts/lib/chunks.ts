@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
-import { STAGE_CHUNKS } from './service-worker.mjs';
+import { LESSON_CHUNKS, STAGE_CHUNKS } from './service-worker.mjs';
 
 const ENGINE = 'engine/wasm-url.ts';
 const DECODER = 'engine/xz.ts';
@@ -164,6 +164,7 @@ const OFFLINE_STAGE = [
   'panels/more/more.ts',
   'panels/lessons/lessons.ts',
   'shell/language-switch.ts',
+  'shell/evening-progress.ts',
   'state/your-run.ts',
   'moves/run-title.ts',
   NARRATOR,
@@ -172,23 +173,31 @@ const OFFLINE_STAGE = [
   'diagrams/annotations/annotator.ts',
 ];
 
-/** Tells the service worker which scripts to store for those who open the stage. */
+/** What a lesson waits for before its first screen. */
+const LESSON = ['pages/lessons/controller.ts', 'panels/lessons/lessons.ts', NARRATOR, ...HISTORY_AND_STOPS];
+
+/** Tells the service worker which scripts to store for those who open the stage, and *Learn* which ones to fetch ahead. */
 export const listStageChunks: Plugin = {
   name: 'list-stage-chunks',
   generateBundle(_, bundle) {
     const all = Object.values(bundle).filter((file) => file.type === 'chunk');
-    const names = new Set<string>();
-    for (const source of OFFLINE_STAGE) {
-      const found = all.filter(({ facadeModuleId, moduleIds }) =>
-        [facadeModuleId, ...moduleIds].some((id) => id?.startsWith(`${resolve('www')}/${source}`)),
-      );
-      if (found.length === 0) this.error(`chunks.ts names www/${source}, which is not in the bundle.`);
-      for (const { fileName } of found) names.add(fileName);
+    for (const [list, sources] of Object.entries({
+      [STAGE_CHUNKS]: OFFLINE_STAGE,
+      [LESSON_CHUNKS]: LESSON,
+    })) {
+      const names = new Set<string>();
+      for (const source of sources) {
+        const found = all.filter(({ facadeModuleId, moduleIds }) =>
+          [facadeModuleId, ...moduleIds].some((id) => id?.startsWith(`${resolve('www')}/${source}`)),
+        );
+        if (found.length === 0) this.error(`chunks.ts names www/${source}, which is not in the bundle.`);
+        for (const { fileName } of found) names.add(fileName);
+      }
+      for (const name of names)
+        for (const imported of all.find(({ fileName }) => fileName === name)?.imports ?? [])
+          names.add(imported);
+      this.emitFile({ type: 'asset', fileName: list, source: JSON.stringify([...names]) });
     }
-    for (const name of names)
-      for (const imported of all.find(({ fileName }) => fileName === name)?.imports ?? [])
-        names.add(imported);
-    this.emitFile({ type: 'asset', fileName: STAGE_CHUNKS, source: JSON.stringify([...names]) });
   },
 };
 
@@ -202,7 +211,12 @@ export const inlineRuntime: Plugin = {
   config: () => ({
     build: {
       modulePreload: {
-        resolveDependencies: (_, files) => files.filter((file) => !file.includes('rolldown-runtime')),
+        // `import()` fetches its own file, and the importer is there already. Listing either would only make the script larger.
+        // Sorted lists compress better.
+        resolveDependencies: (imported, files, { hostId }) =>
+          files
+            .filter((file) => !file.includes('rolldown-runtime') && file !== imported && file !== hostId)
+            .sort(),
       },
     },
   }),

@@ -54,7 +54,7 @@ export async function writeFrontPage(site, address, prerenderer) {
     const page = {
       ...edition,
       ...GENERAL_PREVIEW,
-      current: 'article',
+      current: 'learn',
       head: head.join('\n    '),
       body: `<main class="text explainer">\n${article}</main>`,
     };
@@ -100,5 +100,5 @@ function heading({ text, depth }) {
   return `<h${depth} id="${anchorOf(text)}">${sectionLink(text)}</h${depth}>\n`;
 }
 
-const anchorOf = (title) => (title.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
+export const anchorOf = (title) => (title.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? ['section']).join('-');
 const sectionLink = (title) => `<a href="#${anchorOf(title)}">${escaped(title)}</a>`;

@@ -9,6 +9,8 @@ import { firstVisit, total, weigh } from './size.mjs';
 
 /** Lists the scripts of the stage. chunks.ts writes it. */
 export const STAGE_CHUNKS = '.stage-chunks.json';
+/** Lists the scripts of a lesson, which *Learn* fetches ahead. chunks.ts writes it. */
+export const LESSON_CHUNKS = 'learn/lesson-chunks.json';
 
 /**
  * All pages with their engines, the front page, the answers, the manual and the search. Screenshots, link previews and the element for other websites
@@ -21,8 +23,20 @@ const STORED = [
   'start/*/*.html',
   'start/pictures/**/*.svg',
   'docs/**/*.{html,svg,js}',
-  'learn/*.{html,css}',
+  'learn/**/*.{html,css,js,json}',
   '{questions/*.{html,css,js},questions/pictures/**/*.svg,search/*}',
+];
+
+/** *Learn* is stored with the stage. */
+const LEARN = [
+  'learn/index.html',
+  'learn/zh/index.html',
+  'learn/learn.js',
+  'learn/topic.css',
+  LESSON_CHUNKS,
+  'questions/pictures.css',
+  'search/field.js',
+  'start/start.css',
 ];
 
 /**
@@ -64,6 +78,7 @@ export async function writeServiceWorker(folder) {
   const stage = [
     ...firstVisit(folder).map(({ name }) => name),
     ...JSON.parse(readFileSync(`${folder}/${STAGE_CHUNKS}`, 'utf8')),
+    ...LEARN,
   ];
   const files = await storedFiles(folder);
   const { bytes, gzip } = total(

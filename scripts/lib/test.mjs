@@ -19,7 +19,7 @@ export const SAMPLE_ANSWERS = [
   'how-write-works',
   'failover-time',
   'joint-consensus',
-  'learn/reads.html',
+  'learn/index.html', // with the topics
   'puzzles/lost-write.html',
 ];
 

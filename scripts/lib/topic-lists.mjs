@@ -10,6 +10,7 @@ import * as catalog from './catalog.mjs';
 const LISTS = {
   lessons: catalog.lessonGroups,
   puzzles: catalog.puzzleGroups,
+  evening: catalog.eveningChapters,
   answers: catalog.answerGroups,
   rules: catalog.ruleGroups,
   scenarios: catalog.scenarioGroups,

@@ -1,21 +1,20 @@
 // @ts-check
-// The page of a topic: its two sentences, its picture, and a link to everything on it. It has no script of its own.
+// The page of a topic: its two sentences, its picture, and a link to everything on it.
 // Nothing is folded, so that a reader who comes from one item reaches any other with the next click.
 
 import { SWITCH_LABELS } from '../../www/explain/switch-labels.ts';
 import { proseHtml } from './answer-prose.mjs';
 import * as catalog from './catalog.mjs';
 import { escaped } from './html.mjs';
+import { editionLink, figureHtml } from './learn-editions.mjs';
 
 /** @import { DrawnStill } from '../../www/embed/ahead/answer.ts' */
 /** @import { TopicFile } from '../../www/scenario/answer-file.mjs' */
 /** @import { TopicGroup } from '../../www/scenario/topics.ts' */
 /** @import { Answer } from './answers.mjs' */
+/** @import { Edition } from './learn-editions.mjs' */
 
 /** @typedef {{ heading: string, groups: TopicGroup<string>[] }} Shelf Each item is the HTML of a line. */
-
-/** @type {(url: string, text: string) => string} */
-const link = (url, text) => `<a href="../${escaped(url)}">${escaped(text)}</a>`;
 
 /** @type {<T>(heading: string, groups: TopicGroup<T>[], lineOf: (item: T) => string | false) => Shelf} */
 const shelf = (heading, groups, lineOf) => ({
@@ -26,37 +25,65 @@ const shelf = (heading, groups, lineOf) => ({
 /**
  * All content, by its kind.
  *
- * @type {(answers: Answer[]) => Shelf[]}
+ * @type {(answers: Answer[], edition: Edition) => Shelf[]}
  */
-export function shelvesOf(answers) {
+export function shelvesOf(answers, edition) {
+  const { t, link, englishLink } = edition;
+  const evening = catalog.itemsOf(catalog.eveningChapters()).map(({ name }) => name);
   const questions = new Map(answers.map(({ slug, title }) => [slug, title]));
   /** @type {Record<string, string>} */
   const labels = SWITCH_LABELS;
   return [
-    shelf('Read', catalog.sectionGroups(), (one) => one.isListed && link(`start/#${one.name}`, one.title)),
+    shelf(t('Read|article'), catalog.sectionGroups(), (one) => one.isListed && edition.sectionLink(one.name)),
+    shelf(t('Lessons'), catalog.lessonGroups(), (one) =>
+      lessonLine(one, evening.includes(one.name), edition),
+    ),
     shelf(
-      'Lessons',
-      catalog.lessonGroups(),
-      ({ name, title, minutes }) => `${link(`?lesson=${name}`, title)} <small>${minutes}&nbsp;min</small>`,
+      t('Puzzles'),
+      catalog.puzzleGroups(),
+      ({ name, title, isListed }) =>
+        isListed &&
+        `${link(`?puzzle=${name}`, t(title))} <small class="done" data-puzzle="${name}" hidden>✓ ${t('Solved')}</small>`,
     ),
-    shelf('Puzzles', catalog.puzzleGroups(), (one) => one.isListed && link(`?puzzle=${one.name}`, one.title)),
-    shelf('Questions', catalog.answerGroups(), (slug) =>
-      link(`questions/${slug}.html`, questions.get(slug) ?? slug),
+    shelf(t('Questions'), catalog.answerGroups(), (slug) =>
+      englishLink(`questions/${slug}.html`, questions.get(slug) ?? slug),
     ),
-    shelf('Play', catalog.scenarioGroups(), (one) => one.isListed && scenarioLine(one)),
-    shelf('Break a rule', catalog.ruleGroups(), (rule) => link(`?break=${rule}`, labels[rule] ?? rule)),
-    shelf('Experiments', catalog.experimentGroups(), (one) => link(`?experiments=${one.name}`, one.title)),
+    shelf(t('Play|page'), catalog.scenarioGroups(), (one) => one.isListed && scenarioLine(one, edition)),
+    shelf(t('Break a rule'), catalog.ruleGroups(), (rule) =>
+      englishLink(`?break=${rule}`, labels[rule] ?? rule),
+    ),
+    shelf(t('Experiments'), catalog.experimentGroups(), (one) =>
+      englishLink(`?experiments=${one.name}`, one.title),
+    ),
   ];
 }
 
-/** @type {(scenario: { name: string, title: string }) => string} */
-function scenarioLine({ name, title }) {
-  const present = `<a class="aside" href="../?scenario=${name}&amp;view=stage&amp;present=1" aria-label="Present: ${escaped(title)}">Present</a>`;
-  return `${link(`?scenario=${name}&view=stage`, title)} ${present}`;
+/**
+ * Only the evening's lessons are translated.
+ *
+ * @type {(lesson: { name: string, title: string, minutes: number }, isInEvening: boolean, edition: Edition) => string}
+ */
+function lessonLine({ name, title, minutes }, isInEvening, { t, link, englishLink }) {
+  const url = `?lesson=${name}`;
+  const score = t(
+    '# of # answered without help',
+    '<span data-unaided></span>',
+    '<span data-questions></span>',
+  );
+  return `${isInEvening ? link(url, t(title)) : englishLink(url, title)} <small>${t('#\u00a0min', minutes)}</small>
+<small class="done" data-lesson="${name}" hidden>✓ ${t('Done|chapter')}</small> <small data-score="${name}" hidden>${score}</small>`;
 }
 
-/** @type {(topic: TopicFile, all: TopicFile[], shelves: Shelf[], still: DrawnStill | undefined) => string} */
-export function topicHtml({ slug, title, lead }, all, shelves, still) {
+/** @type {(scenario: { name: string, title: string }, edition: Edition) => string} */
+function scenarioLine({ name, title }, { t, link, up }) {
+  const label = escaped(t('Present: #', t(title)));
+  const present = `<a class="aside" href="${up}?scenario=${name}&amp;view=stage&amp;present=1" aria-label="${label}">${t('Present')}</a>`;
+  return `${link(`?scenario=${name}&view=stage`, t(title))} ${present}`;
+}
+
+/** @type {(topic: TopicFile, all: TopicFile[], shelves: Shelf[], still: DrawnStill | undefined, edition: Edition) => string} */
+export function topicHtml({ slug, title, lead }, all, shelves, still, edition) {
+  const { t } = edition;
   let sections = '';
   for (const { heading, groups } of shelves) {
     const lines = groups.find((group) => group.slug === slug)?.items ?? [];
@@ -65,14 +92,14 @@ export function topicHtml({ slug, title, lead }, all, shelves, still) {
   }
   const others = all.map((topic) => {
     const current = topic.slug === slug ? ' aria-current="page"' : '';
-    return `<li><a href="${topic.slug}.html"${current}>${escaped(topic.title)}</a></li>`;
+    return `<li><a href="${topic.slug}.html"${current}>${escaped(t(topic.title))}</a></li>`;
   });
   return `<div class="topic">
 <main>
-<h1>${escaped(title)}</h1>
-<div class="lead">${proseHtml(lead)}</div>
-${still ? `<figure>${still.inline()}<figcaption>${escaped(still.caption)}</figcaption></figure>` : ''}
-${sections}</main>
-<nav aria-labelledby="topics"><h2 id="topics">Topics</h2><ol>${others.join('')}</ol></nav>
+<h1>${escaped(t(title))}</h1>
+<div class="lead">${proseHtml(t(lead))}</div>
+${figureHtml(still)}
+${sections}<p class="actions editions">${editionLink(`${slug}.html`, edition)}</p></main>
+<nav aria-labelledby="topics"><h2 id="topics">${t('Topics')}</h2><ol>${others.join('')}</ol></nav>
 </div>`;
 }

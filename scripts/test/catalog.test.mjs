@@ -6,6 +6,7 @@ import { RULES } from '../../www/generated/rules.ts';
 import { SiteSearch } from '../../www/search/site-search.ts';
 import { readAnswers } from '../lib/answers.mjs';
 import { itemsOf, missingLines, readTable, readTopics, ruleGroups, TABLE } from '../lib/catalog.mjs';
+import { editionsOf } from '../lib/learn-editions.mjs';
 import { answerEntries, topicEntries } from '../lib/search-index.mjs';
 import { shelvesOf, topicHtml } from '../lib/topic-page.mjs';
 
@@ -22,7 +23,7 @@ test('all content has a topic', () => {
 test.each([
   'section the-log',
   'lesson 12-leases',
-  'puzzle ghost',
+  'puzzle one-crash',
   'answer terms',
   'rule one-vote',
   'scenario leader-crash',
@@ -63,9 +64,10 @@ const URLS = {
 };
 
 test('a topic’s page links to all of its listed content, and folds nothing', () => {
-  const shelves = shelvesOf(readAnswers());
+  const [english] = editionsOf(new Map());
+  const shelves = shelvesOf(readAnswers(), english);
   for (const topic of topics) {
-    const html = topicHtml(topic, topics, shelves, undefined);
+    const html = topicHtml(topic, topics, shelves, undefined, english);
     const wanted = topic.rows.filter((row) => row.isListed).flatMap(({ kind, name }) => URLS[kind](name));
     expect(html.match(/(?<=<a href="\.\.\/)[^"]+/g).sort()).toEqual(wanted.sort());
     expect(html).not.toMatch(/<details|<script/);

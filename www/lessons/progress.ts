@@ -50,16 +50,12 @@ export interface LessonProgress extends LessonResults {
   readonly controls: readonly OfferedCommand[];
   /** Whether the reader has asked for the next move. */
   readonly isHintShown: boolean;
-  /** Whether *Next lesson* follows the short path. */
-  readonly isOnShortPath: boolean;
   /** The options of the current question that the reader has chosen. */
   readonly chosen: readonly string[];
   /** Counts how often the reader has tried to go on without a choice. */
   readonly reminders: number;
   /** `null` until the reader has answered the current question, or has asked for the answer. */
   readonly verdict: QuizVerdict | null;
-  /** The latest error message. */
-  readonly error: string | null;
 }
 
 /** Before the reader has opened a lesson. */
@@ -86,11 +82,9 @@ export const NO_PROGRESS: LessonProgress = {
   offered: [],
   controls: [],
   isHintShown: false,
-  isOnShortPath: false,
   chosen: [],
   reminders: 0,
   verdict: null,
-  error: null,
 };
 
 export interface MoveFeedback {
@@ -131,9 +125,8 @@ export interface OfferedCommand {
 }
 
 export type LessonCommand =
-  | { readonly type: 'open'; readonly name: string; readonly isOnShortPath?: boolean }
+  | { readonly type: 'open'; readonly name: string }
   | { readonly type: 'press'; readonly offered: OfferedCommand }
-  | { readonly type: 'importResults'; readonly json: string }
   | { readonly type: 'goTo'; readonly step: number }
   /** Chooses an option of a question, or takes the choice back. After the answer, it shows why this option is right or wrong. */
   | { readonly type: 'choose'; readonly option: string }

@@ -63,8 +63,8 @@ export function overlay(
 ): TemplateResult | typeof nothing {
   const close = () => dispatch({ type: 'overlayClosed' });
   const props = { viewModel, state, dispatch };
-  // The bar stays usable above these: the list of lessons is a page of the website, its search finds scenarios, and the other two can be shared.
-  const keepsBar = ['lessons', 'scenarios', 'branches', 'verdict'].includes(state.scene.overlay ?? '');
+  // The bar stays usable above these: its search finds scenarios, and the other two can be shared.
+  const keepsBar = ['scenarios', 'branches', 'verdict'].includes(state.scene.overlay ?? '');
   const scope = keepsBar && state.sharing === null ? 'page' : 'window';
   const show = (title: string, body: TemplateResult, look = '') =>
     dialog(title, body, close, look, state.isEmbedded ? 'embed' : scope);
@@ -98,10 +98,11 @@ export function overlay(
     case 'scenarios':
       return show(t('Scenarios'), gallery(props), 'scenarios');
     case 'lessons':
+      if (state.home !== '') return nothing; // PlayPage opens *Learn*
       return show(
         t('Lessons'),
         inEnglish(() => lessonList(props)),
-        'broadest',
+        'broad',
       );
     case 'branches':
       return showOfRun(

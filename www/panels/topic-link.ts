@@ -12,5 +12,5 @@ export function topicLink(
   label = title,
 ): TemplateResult | string {
   if (home === '') return t(label);
-  return html`<a class="link topic-link" href=${topicUrl(slug)} hreflang="en" title=${t('#|english', t('Everything on “#”', t(title)))}>${t(label)}</a>`;
+  return html`<a class="link topic-link" href=${topicUrl(slug)} title=${t('Everything on “#”', t(title))}>${t(label)}</a>`;
 }

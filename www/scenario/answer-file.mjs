@@ -26,7 +26,11 @@
  * @property {string} text its answer, as Markdown
  */
 
-/** @typedef {Pick<AnswerFile, 'slug' | 'title' | 'lead' | 'story' | 'storyLine' | 'keywords'>} TopicFile */
+/**
+ * `question` and `point` are empty unless the topic is a chapter of the evening.
+ *
+ * @typedef {Pick<AnswerFile, 'slug' | 'title' | 'lead' | 'story' | 'storyLine' | 'keywords'> & { question: string, point: string }} TopicFile
+ */
 
 const FILE =
   /^(?<top>\s*---\n(?<header>.*?)\n---\n+# (?<title>[^\n]+)\n+(?<lead>\S.*?)\n+```raft\n)(?<story>.*?\n)```(?<rest>.*)$/s;
@@ -75,8 +79,9 @@ export function parseTopicFile(markdown, slug) {
   const file = `topics/${slug}.md`;
   const { title, lead, story, storyLine, header, rest } = partsOf(markdown, file);
   if (rest.trim() !== '') throw new Error(`${file}: expected no text after the raft block.`);
-  const { fields } = parseHeader(header, file, ['keywords'], []);
-  return { slug, title, lead, story, storyLine, keywords: listOf(fields.keywords) };
+  const { fields } = parseHeader(header, file, ['keywords'], ['question', 'point']);
+  const { question = '', point = '' } = fields;
+  return { slug, title, lead, story, storyLine, keywords: listOf(fields.keywords), question, point };
 }
 
 /** @param {string} markdown @param {string} file */

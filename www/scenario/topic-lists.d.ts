@@ -17,6 +17,11 @@ declare module 'virtual:topics/puzzles' {
   export default groups;
 }
 
+declare module 'virtual:topics/evening' {
+  const chapters: TopicList<import('./topics.ts').EveningItem>;
+  export default chapters;
+}
+
 declare module 'virtual:topics/scenarios' {
   const groups: TopicList<import('./catalog-titles.ts').CatalogEntry>;
   export default groups;

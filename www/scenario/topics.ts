@@ -11,6 +11,21 @@ export interface TopicGroup<Item> extends Topic {
   readonly items: readonly Item[];
 }
 
+/** A lesson or puzzle of *Raft in one evening*. */
+export interface EveningItem {
+  readonly kind: 'lesson' | 'puzzle';
+  readonly name: string;
+  readonly minutes: number;
+}
+
+export const LEARN_URL = 'learn/';
+/** *Raft on one page*, with which the evening ends. */
+export const SUMMARY_URL = 'learn/one-page.html';
+
+/** A puzzle with `evening` in its URL leads on to the evening's next item, and keeps its moves. */
+export const eveningUrl = ({ kind, name }: EveningItem): string =>
+  kind === 'lesson' ? `?lesson=${name}` : `?puzzle=${name}&evening`;
+
 /** The topic's page, relative to the playground's own page. Embeds and the single-file page have no such pages. */
 export const topicUrl = (slug: string): string => `learn/${slug}.html`;
 

@@ -7,7 +7,7 @@ import type { EntryKind, SearchResult, SearchResults } from './site-search.ts';
 export const HEADINGS: Readonly<Record<EntryKind, string>> = {
   answers: 'Questions',
   topics: 'Topics',
-  article: 'Intro',
+  article: 'Article',
   lessons: 'Lessons',
   scenarios: 'Scenarios',
   puzzles: 'Puzzles',

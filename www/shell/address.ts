@@ -21,6 +21,10 @@ export const query = (): URLSearchParams =>
 /** Whether the page is in a frame on another website. */
 export const isFrame = (): boolean => query().has('embed');
 
+/** Whether the address asks for the list of lessons. On the website, that is the page *Learn*. */
+export const asksForLessons = (): boolean =>
+  query().get('lesson') === '' || /[?&/]dialog=lessons\b/.test(location.search + location.hash);
+
 /** The page that the address shows. */
 export function addressedPage(): PageName {
   if (query().get('puzzle') === '') return 'puzzles';

@@ -5,8 +5,8 @@ import { addressedPage, isFrame, type PageName, query } from './address.ts';
 const inBar = <Found extends HTMLElement>(selector: string): Found | null =>
   document.querySelector<Found>(`.site-bar ${selector}`);
 
-/** Lessons and *Ask the logs* are modes of the playground, but have their own links. */
-export type BarLink = PageName | 'lessons' | 'logs';
+/** *Ask the logs* is a mode of the playground, but has its own link. Lessons count as *Learn*. */
+export type BarLink = PageName | 'learn' | 'logs';
 
 /** The bar's link to a page. */
 export const linkTo = (name: BarLink): HTMLElement | null => inBar(`[data-page=${name}]`);
@@ -17,7 +17,7 @@ export function placeBar(): void {
   if (isFrame()) bar?.remove();
   bar?.classList.remove('unconfirmed');
   const page = addressedPage();
-  const mode = query().has('logs') ? 'logs' : query().has('lesson') ? 'lessons' : 'play';
+  const mode = query().has('logs') ? 'logs' : query().has('lesson') ? 'learn' : 'play';
   markPage(page === 'play' ? mode : page);
 }
 

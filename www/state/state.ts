@@ -79,6 +79,10 @@ export interface Host {
   readonly isQuestionSet: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
+  /** Whether the page was opened as a part of *Raft in one evening*. */
+  readonly isOnEvening?: boolean;
+  /** Where a returning visitor goes on with the evening, and the title of that chapter. */
+  readonly eveningPlace?: { readonly url: string; readonly title: string } | null;
   /** Whether a diagram is being drawn for a file. */
   readonly isFile?: boolean;
   /** Whether the playhead is being dragged along the timeline. */

@@ -27,6 +27,7 @@ import { prerenderedPanels } from './panels.ts';
 
 export { hashedName } from '../../export/scope.ts';
 export { RULES } from '../../generated/rules.ts';
+export { LABELS as STAGE_LABELS } from '../../state/chinese.ts';
 export { mistakesIn } from './mistakes.ts';
 export { balanced };
 
@@ -121,10 +122,11 @@ export async function drawTopic(topic: Pick<TopicFile, 'slug' | 'title' | 'story
 }
 
 interface PuzzleIntroduction {
+  readonly title: string;
   readonly task: string;
   readonly topic: Topic;
   /** Draws the position, with the task as its caption. */
-  draw(): Promise<DrawnStill>;
+  draw(lang?: string): Promise<DrawnStill>;
 }
 
 /** What the page of a built-in puzzle shows. Nothing of it tells whether the puzzle is impossible. */
@@ -132,17 +134,18 @@ export function puzzleIntroduction(name: string): PuzzleIntroduction {
   const puzzle = builtInPuzzle(name);
   if (!puzzle) throw new Error(`There is no puzzle “${name}”.`);
   const task = readFigureText(puzzle.text).fields.get('task') ?? '';
-  const draw = async () => {
+  const draw = async (lang = 'en') => {
     await engine();
     const position = readBuiltIn(puzzle).position.replace(/^(start|move-by-move)\n/gm, '');
     const fields = new Map([
+      ['lang', lang],
       ['show', 'cluster logs'],
       ['hide', 'timers heartbeats arrows legend'],
     ]);
     const story = withFields(`${position}start\nsay "The position"\n`, fields);
     return { ...(await drawTopic({ slug: name, title: puzzle.title, story })), caption: task };
   };
-  return { task, topic: puzzle.topic, draw };
+  return { title: puzzle.title, task, topic: puzzle.topic, draw };
 }
 
 async function linkChecks(text: string): Promise<{ release: string; fingerprint: string }> {
@@ -169,7 +172,7 @@ function stillOf(
   return {
     caption,
     description: picture.description,
-    inline: () => inline(narrow),
+    inline: () => inline(narrow).replace(/<title>.*?<\/title>/g, ''), // tooltips are English in any language
     file: () => new PictureRenderer('light', fileCanvas).picture(svgOf(picture), texts),
   };
 }

@@ -4,15 +4,16 @@ import type { Session } from '../../engine/engine.ts';
 import { fetchLesson, LESSONS } from '../../lessons/lesson.ts';
 import type { LessonCommand } from '../../lessons/progress.ts';
 import { differenceOf, withDifference } from '../../scenario/difference.ts';
+import { eveningStop } from '../../scenario/evening.ts';
 import type { Field } from '../../scene/fields.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { StatedScene } from '../../scene/scene.ts';
-import type { Action } from '../../state/actions.ts';
-import { SHOW_LESSONS } from '../../state/actions.ts';
+import { syncResults } from '../../shell/lesson-results.ts';
+import { type Action, problem } from '../../state/actions.ts';
+import { t } from '../../translations/t.ts';
 import type { Controller, ModeLink, PlayResult } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
-import { importResults, syncResults } from './completed.ts';
 import { LessonCursor } from './cursor.ts';
 import { StepPlayer } from './player.ts';
 import { fitPosition, impliedBy, positionOf } from './position.ts';
@@ -29,9 +30,6 @@ const COMMANDS: ReadonlySet<Action['type']> = new Set([
   'ruleSkipped',
   'partitionConfirmed',
 ]);
-const NOT_FETCHED = 'This lesson could not be loaded. Are you offline?';
-const unknownLesson = (name: string): string =>
-  `There is no lesson named “${name.slice(0, 40)}”. Choose one of these.`;
 
 export class LessonController implements Controller {
   readonly #store: Store;
@@ -125,7 +123,6 @@ export class LessonController implements Controller {
       case 'open':
         if (this.#canResume(command.name)) this.#cursor.restartStep();
         else void this.#open(command.name);
-        this.#cursor.update({ isOnShortPath: command.isOnShortPath ?? false });
         break;
       case 'next':
         this.#next();
@@ -152,9 +149,6 @@ export class LessonController implements Controller {
       case 'press':
         this.#player.press(command.offered);
         break;
-      case 'importResults':
-        this.#cursor.update(importResults(this.#cursor.progress, command.json));
-        break;
       case 'focus':
         this.#cursor.update({ focusRequests: this.#cursor.progress.focusRequests + 1 });
         break;
@@ -173,18 +167,15 @@ export class LessonController implements Controller {
   async #open(name: string, isRestoring = false): Promise<boolean> {
     this.leave();
     const visit = this.#visits;
-    this.#cursor.update({ name, lesson: null, step: 0, error: null, isRestoring });
+    this.#cursor.update({ name, lesson: null, step: 0, isRestoring });
     const { lesson, scenario } = (await fetchLesson(name).catch(() => null)) ?? {};
     if (visit !== this.#visits) return false;
     if (!lesson || !scenario) {
       const exists = LESSONS.some((one) => one.name === name);
-      this.#cursor.update({
-        name: null,
-        error: exists ? NOT_FETCHED : unknownLesson(name),
-        isRestoring: false,
-      });
+      const reason = t('There is no lesson named “#”.', name.slice(0, 40));
+      this.#cursor.update({ name: null, isRestoring: false });
       this.#store.apply({ type: 'modeLeft' });
-      this.#store.apply(SHOW_LESSONS);
+      this.#store.apply(problem(exists ? { type: 'partNotLoaded' } : { type: 'fieldsInvalid', reason }));
       return false;
     }
     this.#cursor.begin(lesson, scenario);
@@ -193,7 +184,7 @@ export class LessonController implements Controller {
 
   /** Goes on by one screen. After the last screen of a step, time runs to the next step. */
   #next(): void {
-    const { lesson, step, screen, verdict } = this.#cursor.progress;
+    const { name, lesson, step, screen, verdict } = this.#cursor.progress;
     const [phase, session] = [this.#cursor.phase, this.#run.session];
     if (phase === null || phase === 'end' || !session || !lesson) return;
     const hasMore = screen < this.#cursor.lastScreenOf(step) || step === lesson.steps.length - 1;
@@ -206,7 +197,8 @@ export class LessonController implements Controller {
       this.#cursor.start(session, step + 1); // no time passes between these two steps
       this.#cursor.reportMove();
     }
-    if (this.#cursor.phase === 'end' && lesson.endsInLogs !== null)
+    const endsInPuzzles = this.#store.state.home !== '' && eveningStop('lesson', name) !== undefined;
+    if (this.#cursor.phase === 'end' && lesson.endsInLogs !== null && !endsInPuzzles)
       this.#store.dispatch({ type: 'logsAsked', logs: lesson.endsInLogs });
   }
 

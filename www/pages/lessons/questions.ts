@@ -1,8 +1,8 @@
 // Leads through a question: the choice, the score, the trial and explanation of each option, and the return to the lesson's run.
 
 import type { QuizVerdict } from '../../lessons/progress.ts';
+import { syncResults } from '../../shell/lesson-results.ts';
 import type { Store } from '../run/store.ts';
-import { syncResults } from './completed.ts';
 import type { LessonCursor } from './cursor.ts';
 import { windowBefore } from './position.ts';
 import type { Quiz } from './quiz.ts';

@@ -1,6 +1,8 @@
-// Remembers the visitor's run within a tab. Where storage is forbidden, each visit is like the first.
+// Remembers the visitor's run within a tab, and that they have seen the opening. Where storage is forbidden, each visit is like the first.
 
 import { Stored } from '../../shell/storage.ts';
 
 /** kept-run.ts has its format. */
 export const keptRun = new Stored('raft-playground.run', 'tab');
+
+export const seenOpening = new Stored('raft-playground.seen-opening');

@@ -80,9 +80,6 @@ export class Modes {
     const ended = this.#previous.filter((name) => !this.#needed.includes(name));
     this.#previous = this.#needed;
     for (const name of ended) this.#started.get(name)?.leave?.();
-    // It knows which lessons are completed. Without it, the list still has its links.
-    if (this.#store.state.scene.overlay === 'lessons' && CONTROLLERS.lesson.failures === 0)
-      this.#start('lesson').catch(() => {});
   }
 
   async #start(name: ControllerName): Promise<void> {

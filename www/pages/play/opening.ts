@@ -2,6 +2,7 @@
 
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { DEFAULT_SCENARIO, OPENING } from '../../scenario/catalog.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../../scenario/fresh-run.ts';
 import { FLAG, PICTURES, TIME } from '../../scene/formats.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import { splitUrl } from '../../scene/url.ts';
@@ -9,6 +10,7 @@ import { ownText } from './element-content.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import { type KeptRun, keptRunAt, type RunNotes } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
+import { seenOpening } from './memory.ts';
 
 /** The fields that an element states. Its attributes win over its content. */
 export function sceneAttributes(element: Element): Map<string, string> {
@@ -40,6 +42,12 @@ export function openingOf(
     ['scenario', 'puzzle', 'edit', 'view'].some((name) => query.has(name));
   if (isPage && !namesRun) {
     attributes.set('view', 'stage');
+    // A link's fields, such as its moment, are about the opening.
+    const hasFields = ALL_FIELDS.some(({ name }) => name !== 'lang' && query.has(name));
+    if (!hasFields && element.hasAttribute('home') && seenOpening.read()) {
+      attributes.set('at', TIME.write(FRESH_RUN_US));
+      return { url, attributes, source: { text: FRESH_RUN } };
+    }
     if (!query.has('at')) attributes.set('at', TIME.write(FIRST_PICTURE_US));
     return { url, attributes, source: { name: OPENING } };
   }

@@ -1,5 +1,5 @@
 // Keeps the page's URL a link to what it shows, and gives each place an entry in the browser's history: a scenario, the stage or the
-// workbench, the list of lessons, a lesson, a question about logs, a figure. It also keeps the visitor's run when they leave it.
+// workbench, a lesson, a question about logs, a figure. It also keeps the visitor's run when they leave it.
 
 import { clusterState } from '../../engine/cluster-state.ts';
 import { isRefusal, parseScenario } from '../../engine/engine.ts';
@@ -29,7 +29,6 @@ const MOST_HISTORIES = 20;
 interface Place extends Pick<RunNotes, 'run'> {
   readonly mode: ModeName;
   readonly lesson: string | null;
-  readonly showsLessons: boolean;
   readonly isOnStage: boolean;
 }
 
@@ -247,7 +246,6 @@ export class Places {
       run: mode.type === 'lesson' ? null : this.#run,
       mode: mode.type,
       lesson: mode.type === 'lesson' ? mode.name : null,
-      showsLessons: overlay === 'lessons',
       isOnStage: view === 'stage',
     };
     const { opened: _, ...origin } = written;
@@ -336,7 +334,7 @@ export class Places {
     const write = async () => {
       const url = await urlOf(link(), this.#links, false);
       if (arrivals !== this.#arrivals || !this.#history.isCurrent) return;
-      const address = addressOf(url ?? { query: '', fragment: '' }, place); // a run that is too long has no link
+      const address = addressOf(url ?? { query: '', fragment: '' }); // a run that is too long has no link
       const isWritten =
         address === location.pathname + location.search + location.hash && isSame(this.#history.state, entry);
       if (!isWritten) this.#history[how](address, entry);
@@ -376,7 +374,7 @@ export class Places {
       if (state.scene.mode.type === 'logs') apply({ type: 'modeLeft' });
       if (place.isOnStage !== (state.scene.view === 'stage'))
         apply({ type: 'viewChosen', view: place.isOnStage ? 'stage' : 'workbench' });
-      apply({ type: 'sceneChanged', changes: { overlay: place.showsLessons ? 'lessons' : null } });
+      apply({ type: 'sceneChanged', changes: { overlay: null } });
       return;
     }
     // A question about the run that is still open needs no new one.
@@ -389,10 +387,10 @@ export class Places {
   }
 }
 
-/** Keeps the parameters that are not the playground's. The bar knows the list of lessons as `?lesson`. */
-function addressOf(url: UrlParts, { mode, showsLessons }: Place): string {
+/** Keeps the parameters that are not the playground's. */
+function addressOf(url: UrlParts): string {
   const others = query();
   for (const { name } of [{ name: 'scenario' }, ...ALL_FIELDS]) others.delete(name);
-  const parts = [others.toString(), mode === 'play' && showsLessons ? 'lesson' : url.query];
+  const parts = [others.toString(), url.query];
   return joinUrl(location.pathname, { ...url, query: parts.filter(Boolean).join('&') });
 }

@@ -1,12 +1,15 @@
-// The playground as the pages *Play* and *Lessons* of its own website: it answers the bar, and remembers its run when a link leads away.
+// The playground as a page of its own website: it answers the bar, and remembers its run when a link leads away.
 
+import { Lazy } from '../../engine/lazy.ts';
 import { PRESENT } from '../../panels/stage/present-code.ts';
+import { LEARN_URL } from '../../scenario/topics.ts';
 import { isFigure, isGuided } from '../../scene/scene.ts';
 import { isPresenting, isPuzzle } from '../../scene/screen.ts';
+import { query } from '../../shell/address.ts';
 import { type BarLink, closeMenu, lendBarEnd, linkTo, markPage, offerShare } from '../../shell/bar.ts';
 import { carriedScenario } from '../../shell/carried.ts';
 import { opensHere } from '../../shell/history.ts';
-import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
+import { ASK_THE_LOGS } from '../../state/actions.ts';
 import { showsBoard } from '../../state/flow.ts';
 import { showsOnlyOpening } from '../../state/opening.ts';
 import type { State } from '../../state/state.ts';
@@ -14,12 +17,16 @@ import type { ViewModel } from '../../state/view-model.ts';
 import { t } from '../../translations/t.ts';
 import { helpers } from '../run/helpers.ts';
 import { RaftPlayground } from './element.ts';
+import { seenOpening } from './memory.ts';
+
+const EVENING = new Lazy(() => import('../../shell/evening-progress.ts'));
 
 export class PlayPage extends RaftPlayground {
   #last: { readonly text: string; readonly page: BarLink } | null = null;
   #storyTitle: string | null = null;
   #isShareInBar = true;
   #areToolsInBar = false;
+  #showsOpening = false;
   readonly #skipLink = skipLink(() => this.#find('[data-control=skip]')?.click());
 
   /** The preview in the share dialog is a playground too. */
@@ -31,6 +38,7 @@ export class PlayPage extends RaftPlayground {
     super.connectedCallback();
     if (!this.#isPage) return;
     document.addEventListener('click', this.#clicked);
+    this.setHost({ isOnEvening: this.state.home !== '' && query().has('evening') });
     this.#storyTitle = null;
     this.#followStory(null);
     this.#offerShare(true);
@@ -67,9 +75,8 @@ export class PlayPage extends RaftPlayground {
 
   protected override shown(viewModel: ViewModel, state: State): void {
     const { scene } = state;
-    const isLearning = scene.mode.type === 'lesson' || scene.overlay === 'lessons';
-    let page: BarLink = isLearning ? 'lessons' : scene.mode.type === 'logs' ? 'logs' : 'play';
-    if (page === 'play' && isPuzzle(state)) page = 'puzzles';
+    let page: BarLink = scene.mode.type === 'lesson' ? 'learn' : scene.mode.type === 'logs' ? 'logs' : 'play';
+    if (page === 'play' && isPuzzle(state)) page = state.isOnEvening ? 'learn' : 'puzzles';
     const title = scene.story && isFigure(scene) ? scene.asked || viewModel.frame.title : null;
     if (this.#isPage && title !== this.#storyTitle) this.#followStory(title);
     // A story has its own *Share*, for the panel or variation that it shows.
@@ -80,7 +87,28 @@ export class PlayPage extends RaftPlayground {
     if (this.#isPage && page !== this.#last?.page) markPage(page);
     if (this.#isPage) this.#guideFocus(showsOnlyOpening(viewModel, state) && scene.overlay === null);
     if (this.#isPage && page !== 'logs' && !isFigure(scene)) helpers.stageShown?.();
+    if (this.#isPage && state.home !== '') this.#followVisit(viewModel, state, page);
     this.#last = { text: viewModel.text, page };
+  }
+
+  /** Remembers the opening, and leads to *Learn*. The single-file page does neither. */
+  #followVisit(viewModel: ViewModel, state: State, page: BarLink): void {
+    const showsOpening = showsOnlyOpening(viewModel, state);
+    if (this.#showsOpening && !showsOpening) seenOpening.write('1');
+    this.#showsOpening = showsOpening;
+    if (page === 'play' && this.#last?.page !== 'play' && seenOpening.read()) void this.#findEveningPlace();
+    if (state.scene.overlay === 'lessons') queueMicrotask(() => this.#openLearn()); // after this rendering
+  }
+
+  async #findEveningPlace(): Promise<void> {
+    const code = await EVENING.load().catch(() => null); // offline
+    if (code) this.setHost({ eveningPlace: code.eveningPlace() });
+  }
+
+  async #openLearn(): Promise<void> {
+    this.act({ type: 'overlayClosed' });
+    await this.leave();
+    location.assign(LEARN_URL);
   }
 
   #guideFocus(canSkip: boolean): void {
@@ -106,7 +134,7 @@ export class PlayPage extends RaftPlayground {
     const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
     if (!link || this.#last === null || event.defaultPrevented || !opensHere(event)) return;
     const { text } = this.#last;
-    if (link !== linkTo('play') && link !== linkTo('lessons') && link !== linkTo('logs')) {
+    if (link !== linkTo('play') && link !== linkTo('logs')) {
       carriedScenario.write(text); // so that the reader can break it
       void this.leave();
       return;
@@ -118,15 +146,14 @@ export class PlayPage extends RaftPlayground {
       if (this.state.scene.mode.type !== 'logs') void this.actForReader(ASK_THE_LOGS);
       return;
     }
-    if (link === linkTo('play') && this.returnToOwnRun()) return;
-    if (link === linkTo('play') && isPuzzle(this.state)) {
+    if (this.returnToOwnRun()) return;
+    if (isPuzzle(this.state)) {
       // A new history entry, so that *Back* returns to the puzzle.
       location.assign(link.href);
       return;
     }
-    if (link === linkTo('play') && this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
-    if (link === linkTo('lessons')) void this.actForReader(SHOW_LESSONS);
-    else void this.actForReader({ type: isGuided(this.state.scene.mode) ? 'modeLeft' : 'overlayClosed' });
+    if (this.state.scene.mode.type === 'logs') this.act({ type: 'modeLeft' });
+    void this.actForReader({ type: isGuided(this.state.scene.mode) ? 'modeLeft' : 'overlayClosed' });
   };
 }
 

@@ -1,10 +1,10 @@
 // The buttons of a lesson. One large button always leads on. It stays the same element in the same place, so it keeps the focus.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { nextLesson } from '../../lessons/course.ts';
 import { SHOW_LESSONS } from '../../state/actions.ts';
 import { isTimeHeld } from '../../state/lesson.ts';
 import { hasDialog } from '../../state/state.ts';
+import { t } from '../../translations/t.ts';
 import { playButton } from '../play-button.ts';
 import { playback } from '../playback.ts';
 import { progressDots } from '../stage/parts.ts';
@@ -91,20 +91,21 @@ function wayOn({
   step,
   state,
   viewModel,
+  puzzleUrl,
+  nextLesson,
   dispatch,
   act,
 }: LessonView): [label: string, press: () => void, givesHint?: boolean] {
   const next = () => act({ type: 'next' });
-  const [offered, following] = [progress.offered[0], nextLesson(progress)];
+  const [offered] = progress.offered;
   if (phase === 'own') return ['Back to the lesson', next];
   if (phase === 'question') return ['Check my answer', next];
   const isLast = phase === 'text' && screen === lesson.steps.at(-1)?.screens.at(-1);
-  if (isLast && lesson.endsInLogs !== null) return ['Ask the logs ▸', next];
-  if (phase === 'end' && following)
-    return [
-      'Next lesson\u00a0▸',
-      () => act({ type: 'open', name: following.name, isOnShortPath: progress.isOnShortPath }),
-    ];
+  if (isLast && lesson.endsInLogs !== null && !puzzleUrl) return ['Ask the logs ▸', next];
+  if (phase === 'end' && puzzleUrl)
+    return [`${t('On to the puzzles')}\u00a0▸`, () => location.assign(puzzleUrl)];
+  if (phase === 'end' && nextLesson)
+    return ['Next lesson\u00a0▸', () => act({ type: 'open', name: nextLesson.name })];
   if (phase === 'end') return ['All lessons', () => dispatch(SHOW_LESSONS)];
   if (phase === 'task' && viewModel.frame.ended) return ['Try again', () => act({ type: 'again' })];
   if (phase === 'task' && offered && step.goal?.controls.length && !progress.isHintShown)

@@ -1,6 +1,8 @@
 // A lesson on the stage.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { LESSON_GROUPS } from '../../lessons/lesson.ts';
+import { topicOf } from '../../scenario/topics.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { PageProps } from '../card.ts';
 import { openDrawer, openSingleView } from '../drawer/load.ts';
@@ -8,6 +10,7 @@ import { drawerButton } from '../drawer/opener.ts';
 import { editRunButton } from '../edit-run.ts';
 import { isRoomy, problemText, stagePage } from '../stage/parts.ts';
 import { titleButton, titleRow } from '../title-row.ts';
+import { topicLink } from '../topic-link.ts';
 import { stageControls, taskControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
 import { lessonPictures } from './pictures.ts';
@@ -34,12 +37,16 @@ export function lessonStage(props: PageProps): TemplateResult {
 
 function bar(props: PageProps, view: LessonView | null): TemplateResult {
   const { state, dispatch } = props;
-  const title = titleButton(
-    props,
-    html`<span class="soft">Lesson ${view?.number}</span> ${view?.lesson.title}`,
-    'lessons',
-    'All lessons (L)',
-  );
+  const topic = topicOf(LESSON_GROUPS, view?.progress.name ?? null);
+  const title =
+    state.home === ''
+      ? titleButton(
+          props,
+          html`<span class="soft">Lesson ${view?.number}</span> ${view?.lesson.title}`,
+          'lessons',
+          'All lessons (L)',
+        )
+      : html`<h1 class="title lesson-title">${topic ? html`<span class="soft">${topicLink(state, topic)} ›</span>` : nothing} ${view?.lesson.title}</h1>`;
   const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`;
   return titleRow(
     props,

@@ -1,7 +1,8 @@
 // What the parts of a lesson's page know about the lesson.
 
-import { LESSONS, type Lesson } from '../../lessons/lesson.ts';
+import { LESSONS, type Lesson, type LessonSummary } from '../../lessons/lesson.ts';
 import type { LessonCommand, LessonProgress } from '../../lessons/progress.ts';
+import { eveningStop } from '../../scenario/evening.ts';
 import { type ShownScreen, shownScreen } from '../../state/lesson-screen.ts';
 import type { PageProps } from '../card.ts';
 
@@ -9,6 +10,9 @@ export interface LessonView extends PageProps, ShownScreen {
   readonly lesson: Lesson;
   /** The lesson's place in the course, from 1. */
   readonly number: number;
+  /** The URL of the puzzle that follows a lesson of the evening. Only the website has that. */
+  readonly puzzleUrl: string | undefined;
+  readonly nextLesson: LessonSummary | undefined;
   readonly progress: LessonProgress;
   readonly act: (command: LessonCommand) => void;
 }
@@ -20,5 +24,7 @@ export function lessonView(props: PageProps): LessonView | null {
   if (!progress?.lesson || shown === null) return null;
   const number = LESSONS.findIndex(({ name }) => name === progress.name) + 1;
   const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
-  return { ...props, ...shown, lesson: progress.lesson, number, progress, act };
+  const puzzleUrl = state.home === '' ? undefined : eveningStop('lesson', progress.name)?.nextUrl;
+  const nextLesson = LESSONS[number];
+  return { ...props, ...shown, lesson: progress.lesson, number, puzzleUrl, nextLesson, progress, act };
 }

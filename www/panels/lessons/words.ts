@@ -6,11 +6,11 @@ import { list, verb } from '../../explain/format.ts';
 import { summary } from '../../explain/summary.ts';
 import { violationSentence } from '../../explain/violation-sentence.ts';
 import type { ShownViolation } from '../../explain/violations.ts';
-import { nextLesson } from '../../lessons/course.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { moveInWords } from '../../lessons/move-words.ts';
 import { isRewoundAfter, type QuestionSubject } from '../../lessons/question.ts';
 import { labelOf } from '../../scenario/rules.ts';
+import { t } from '../../translations/t.ts';
 import { answerLink } from '../answer-link.ts';
 import { breakLink } from '../break-link.ts';
 import { formatInline } from './inline.ts';
@@ -117,12 +117,13 @@ function wordsOf(view: LessonView): Words {
       return { heading: 'Your own run', text, aside: violation ? toldOf(violation) : summary(frame) };
     }
     case 'end': {
-      const next = nextLesson(progress);
+      // On the website, a lesson is known by its topic and shows no number.
+      const heading = state.home === '' ? `✓ Lesson ${number} is complete` : t('✓ The lesson is complete');
+      if (view.puzzleUrl)
+        return { heading, text: t('Now use what you have learned: in a puzzle, you make the moves.') };
       return {
-        heading: `✓ Lesson ${number} is complete`,
-        text: next
-          ? `Next: **${next.title}**`
-          : `That was the last lesson${progress.isOnShortPath ? ' of the short path' : ''}.`,
+        heading,
+        text: view.nextLesson ? `Next: **${view.nextLesson.title}**` : 'That was the last lesson.',
       };
     }
   }

@@ -8,6 +8,7 @@ import { authorsMoves } from '../../puzzles/solution.ts';
 import { isSolved, type Standing } from '../../puzzles/standing.ts';
 import { textsOf } from '../../puzzles/texts.ts';
 import { answerUrl } from '../../scenario/answer-url.ts';
+import { eveningStop } from '../../scenario/evening.ts';
 import type { PuzzleCommand } from '../../state/puzzle.ts';
 import type { State } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
@@ -70,10 +71,19 @@ function solvedTask(standing: Standing, state: State): SolvedTask {
   };
 }
 
+const WAYS_ON = {
+  puzzle: translatable('Next puzzle'),
+  lesson: translatable('Next chapter'),
+  summary: translatable('Raft on one page'),
+};
+
 export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: PageProps): TaskActions {
   const { clue, solve, impossible } = puzzle.fields;
   const giving = (command: PuzzleCommand) => () => dispatch({ type: 'puzzleCommanded', command });
-  const urlOf = (name: string | null | undefined) => (name ? `?puzzle=${name}` : undefined);
+  const stop =
+    state.isOnEvening && builtIn ? eveningStop('puzzle', builtIn.twinOf ?? builtIn.name) : undefined;
+  const urlOf = (name: string | null | undefined) =>
+    name ? `?puzzle=${name}${stop ? '&evening' : ''}` : undefined;
   const ownTwin = impossible === null ? undefined : giving({ type: 'openTwin' });
   const common = {
     showHint: clue === null ? undefined : giving({ type: 'showHint' }),
@@ -88,7 +98,8 @@ export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: Pa
     sharePuzzle: () => dispatch({ type: 'shareRequested' }),
     shareAnswer: () => dispatch({ type: 'shareRequested', withAnswer: true }),
     openTwin: builtIn ? urlOf(builtIn.twin) : ownTwin,
-    openNext: urlOf(builtIn?.next),
-    openList: builtIn?.next === null ? '?puzzles' : undefined,
+    ...(stop
+      ? { goOn: { label: WAYS_ON[stop.next], url: stop.nextUrl } }
+      : { openNext: urlOf(builtIn?.next), openList: builtIn?.next === null ? '?puzzles' : undefined }),
   };
 }

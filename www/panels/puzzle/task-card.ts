@@ -72,6 +72,8 @@ export interface TaskActions {
   readonly showSolution?: Press;
   readonly openTwin?: Press;
   readonly openNext?: Press;
+  /** What follows in *Raft in one evening*, whether the puzzle is solved or skipped. */
+  readonly goOn?: { readonly label: string; readonly url: string };
   /** After the last puzzle. */
   readonly openList?: Press;
   readonly playOn?: Press;
@@ -154,10 +156,12 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
       ? html`<div class="task-buttons">${buttons}</div>`
       : nothing;
   if (card.freePlay) return row(button('Back to the puzzle', actions.goBack));
+  const { goOn } = actions;
   if (card.solved)
     return html`${row(
+      button(goOn?.label ?? '', goOn?.url, 'primary'),
       button('Try it yourself', actions.tryIt, 'primary'),
-      button('Now without that rule', actions.openTwin, actions.tryIt ? '' : 'primary'),
+      button('Now without that rule', actions.openTwin, actions.tryIt || goOn ? '' : 'primary'),
       button('Next puzzle', actions.openNext, actions.openTwin || actions.tryIt ? '' : 'primary'),
       button('Back to all puzzles', actions.openList, actions.openTwin ? '' : 'primary'),
       button('Challenge somebody', actions.challengeOthers, 'primary'),
@@ -177,6 +181,7 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
     card.history,
     offersHint ? button('Hint', actions.showHint, 'plain') : button('Show a solution', afterHint, 'plain'),
     button('It cannot be done', actions.toggleRules, 'plain'),
+    button('Skip', goOn?.url, 'plain'),
   );
 }
 

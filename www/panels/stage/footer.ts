@@ -7,6 +7,7 @@ import { disabledRules } from '../../explain/disabled-rules.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { FRESH_RUN } from '../../scenario/fresh-run.ts';
 import { SEQUELS } from '../../scenario/sequels.ts';
+import { LEARN_URL } from '../../scenario/topics.ts';
 import { isPresenting, screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { backToQuestion } from '../../state/actions.ts';
 import {
@@ -39,7 +40,6 @@ import { progressDots } from './parts.ts';
 const FIRST_BROKEN = 'one-vote';
 
 const FIRST_LESSON = '01-consensus';
-export const FIRST_PUZZLE = 'three-copies';
 
 export function footer(props: PageProps): TemplateResult | typeof nothing {
   const { viewModel, state } = props;
@@ -211,9 +211,13 @@ export function lessonsOffer(props: PageProps): TemplateResult | null {
     dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
     dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
   };
-  const lessons = html`<button type="button" class="link" @click=${open}>${t('start the lessons')}</button>`;
-  const puzzle = html`<a class="link" href="?puzzle=${FIRST_PUZZLE}">${t('solve a puzzle')}</a>`;
-  return html` ${tParts('Crash the leader, #, or #.', lessons, puzzle)}`;
+  const place = state.eveningPlace;
+  const label = place ? t('continue with “#”', t(place.title)) : t('learn Raft in one evening');
+  const offer =
+    state.home === ''
+      ? html`<button type="button" class="link" @click=${open}>${t('start the lessons')}</button>`
+      : html`<a class="link" href=${place?.url ?? LEARN_URL}>${label}</a>`;
+  return html` ${tParts('Crash the leader, or #.', offer)}`;
 }
 
 /** *Continue*, or what follows the end of the story. */

@@ -26,7 +26,7 @@ export async function goThroughLesson(
     const label = await largeButton(page).innerText();
     if (label.startsWith('Ask the logs')) {
       await largeButton(page).press('Enter');
-      await expect(page).toHaveURL(/\?logs=figure-[78]/);
+      await expect(page).toHaveURL(/\?logs=figure-7/);
       await page.getByRole('button', { name: 'Close', exact: true }).click();
       await expect(largeButton(page)).toBeFocused();
       continue;

@@ -25,7 +25,9 @@ const LESSONS = itemsOf(lessonGroups()).map(({ name }) => name);
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 /** What the lesson says, and what a screen reader hears. */
 const told = (page: Page): Locator => page.getByRole('status').filter({ has: page.getByRole('heading') });
-const list = (page: Page): Locator => page.getByRole('dialog', { name: 'Lessons' });
+/** A lesson's line on the page of its topic. */
+const listed = (page: Page, name: string): Locator => page.locator(`li:has(> [href$="lesson=${name}"])`);
+const openTopic = (page: Page) => page.getByRole('heading', { level: 1 }).getByRole('link').click();
 
 async function openLesson(page: Page, name: string): Promise<void> {
   await page.goto(`./?lesson=${name}`);
@@ -75,8 +77,8 @@ for (const name of process.env.SWEEP ? LESSONS : ['19-figure-7'])
     await openLesson(page, name);
     await goThrough(page, 'keyboard', () => expect.poll(() => smallTexts(page)).toEqual([]));
     await expect(page.getByRole('link', { name: /^Read / }).first()).toHaveAttribute('href', /^https:/);
-    await page.keyboard.press('l');
-    await expect(list(page).locator(`a[href$="${name}"]`).getByRole('img', { name: 'done' })).toBeVisible();
+    await openTopic(page);
+    await expect(listed(page, name).getByText('✓ Done')).toBeVisible();
   });
 
 // These lessons have no partition, which would move servers to their islands.
@@ -122,7 +124,7 @@ test.describe('by touch', () => {
       });
 });
 
-test('a question is answered in the picture, is played, and counts in the list', async ({ page }) => {
+test('a question is answered in the picture, is played, and counts on its topic’s page', async ({ page }) => {
   await openLesson(page, '09-quorums');
   await goToStep(page, 'Committed by S1, S2 and S3');
   await largeButton(page).click();
@@ -138,10 +140,8 @@ test('a question is answered in the picture, is played, and counts in the list',
   await question.getByRole('button', { name: 'S4, wrong' }).click();
   await expect(server(page, /^S4, .*candidate/)).toBeVisible();
   await page.reload();
-  await goToPage(page, 'Lessons');
-  await expect(list(page).getByRole('link', { name: /^Why majorities/ })).toContainText(
-    '1 of 1 answered without help',
-  );
+  await openTopic(page);
+  await expect(listed(page, '09-quorums').getByText(/^1 of \d answered without help/)).toBeVisible();
 });
 
 test('a question can be answered beside an embed’s drawer, and Tell me keeps the focus in the lesson', async ({
@@ -221,14 +221,12 @@ test('the reader’s own run and the drawer lead back to the same screen @slow',
   await expect(page.getByRole('group', { name: 'Story' })).toBeVisible();
 });
 
-test('a reader chooses a lesson in the list, and completes a task with the drawer open @main', async ({
+test('a reader chooses a lesson in Learn, and completes a task with the drawer open @main', async ({
   page,
 }) => {
   await open(page);
-  await goToPage(page, 'Lessons');
-  await expect(list(page).getByRole('listitem')).toHaveCount(LESSONS.length);
-  await expectAccessible(page, '.sheet');
-  await page.getByRole('link', { name: /^Terms and leader election/ }).press('Enter');
+  await goToPage(page, 'Learn');
+  await page.getByRole('link', { name: 'Elections', exact: true }).press('Enter');
   await expect(largeButton(page)).toBeFocused();
   await goToStep(page, 'Crash the leader');
   await openDrawer(page, 'Space-time');
@@ -284,32 +282,22 @@ freshTest(
     await openLesson(page, '09-quorums&step=4&screen=3');
     await expect(told(page)).toContainText(/S4 asks for votes.*any two majorities overlap/);
     await page.keyboard.press('l');
-    const done = list(page)
-      .getByRole('link')
-      .filter({ has: page.getByRole('img', { name: 'done' }) });
-    await expect(done).toHaveText([/Consensus and the replicated log/, /Figure 8/]);
-    await expect(list(page).getByRole('link', { name: /^Terms and leader/ })).toContainText(
-      '1 of 2 answered',
-    );
+    await expect(page.getByRole('link', { name: /\(Done\)$/ })).toHaveText([
+      /Consensus and the replicated log/,
+      /Figure 8/,
+    ]);
+    await page.goto('./learn/elections.html');
+    await expect(listed(page, '02-elections').getByText('1 of 2 answered')).toBeVisible();
   },
 );
 
-test('the chapters have pictures, and the short path skips lessons', async ({ page }) => {
-  await page.goto('./?lesson');
-  await expect(list(page).locator('.still > svg')).toHaveCount(6);
-  await button(page, 'Start the short path ▸').click();
-  for (const number of [1, 2]) {
-    await expect(page).toHaveURL(new RegExp(`lesson=0${number}`));
-    await rendered(page); // the URL can be ahead of the steps
-    await page
-      .getByRole('button', { name: /^Step \d+:/ })
-      .last()
-      .click();
-    await expect(page.getByRole('button', { name: /still ahead/ })).toHaveCount(0);
-    await goThrough(page, 'keyboard');
-    await largeButton(page).click();
-  }
-  await expect(page).toHaveURL(/lesson=04-commitment/);
+test('an embed has a plain list of the lessons', async ({ page }) => {
+  await page.goto('./?embed&lesson');
+  const list = page.getByRole('dialog', { name: 'Lessons' });
+  await expect(list.getByRole('listitem')).toHaveCount(LESSONS.length);
+  await expectAccessible(page, '.sheet');
+  await list.getByRole('link', { name: /^Terms and leader election/ }).click();
+  await expect(page.locator('.title')).toContainText('Terms and leader election');
 });
 
 test('the last lesson leads on to writing a Raft', async ({ page }) => {

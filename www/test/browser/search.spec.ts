@@ -119,7 +119,7 @@ freshTest('a script that fails and an index that hangs are reported, and tried a
   const results = page.locator('#search-results');
   await expect(results).toContainText('Some pages could not be searched');
   await field(page).focus();
-  await expect(results.getByRole('heading', { name: 'Intro' })).toBeVisible();
+  await expect(results.getByRole('heading', { name: 'Article' })).toBeVisible();
   expectProblems(page);
 });
 

@@ -13,11 +13,10 @@ import {
 } from './page.ts';
 
 const PAGES = [
-  'Intro',
   'Play',
+  'Learn',
   'Puzzles',
   'Questions',
-  'Lessons',
   'Editor',
   'Ask the logs',
   'Break Raft',
@@ -38,14 +37,13 @@ test('every page has the same bar, which is a menu on a phone, and a frame has n
     await expect(current(page)).toHaveText(name);
     await expect(bar(page).getByRole('navigation').locator('a')).toHaveText(PAGES);
     await expect(bar(page).getByRole('navigation').getByRole('link')).toHaveText([
-      'Intro',
       'Play',
+      'Learn',
       'Puzzles',
       'Questions',
-      'Lessons',
       'Docs',
     ]);
-    const shares = !['Intro', 'Puzzles', 'Questions', 'Editor', 'Judge a trace', 'Docs'].includes(name);
+    const shares = !['Learn', 'Puzzles', 'Questions', 'Editor', 'Judge a trace', 'Docs'].includes(name);
     await expect(bar(page).getByRole('button', { name: 'Share' })).toHaveCount(shares ? 1 : 0);
   }
   await page.goBack();
@@ -64,13 +62,13 @@ test('Back and Forward lead through the stage, lessons and other pages, and keep
   page,
 }) => {
   const crashed = server(page, /^S2, .*crashed/);
-  const lessons = page.getByRole('dialog', { name: 'Lessons' });
+  const lessons = page.getByRole('heading', { name: 'Raft in one evening' });
   await page.goto('./');
   await page.getByRole('button', { name: 'Skip' }).click();
   const drawer = await openDrawer(page, 'Events');
   for (const key of ['n', '2', 'c']) await page.keyboard.press(key);
-  await goToPage(page, 'Lessons');
-  await lessons.getByRole('link', { name: /^Terms and leader election/ }).click();
+  await goToPage(page, 'Learn');
+  await page.getByRole('link', { name: 'Elections', exact: true }).click();
   await expect(page).toHaveURL(/\?lesson=02-elections$/);
   await goToPage(page, 'Docs');
   await expect(current(page)).toHaveText('Docs');
@@ -86,7 +84,7 @@ test('Back and Forward lead through the stage, lessons and other pages, and keep
   await expect(current(page)).toHaveText('Play');
   for (let n = 0; n < 2; n += 1) await page.goForward();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Terms and leader election');
-  await expect(current(page)).toHaveText('Lessons');
+  await expect(current(page)).toHaveText('Learn');
 
   await goToPage(page, 'Play');
   await galleryButton(page).click();
@@ -100,13 +98,13 @@ test('Play returns to the run after each of the other pages', async ({ page }) =
   await page.route('**/raft_worker_wasm_bg*', () => {}); // no search needs to run
   await page.goto('./');
   for (const name of ['Skip', 'Crash S3']) await page.getByRole('button', { name, exact: true }).click();
-  for (const pages of [['Intro'], ['Editor'], ['Break Raft'], ['Lessons'], ['Docs', 'Lessons']]) {
+  for (const pages of [['Questions'], ['Editor'], ['Break Raft'], ['Learn'], ['Docs', 'Learn']]) {
     for (const name of pages) {
       await goToPage(page, name);
       await expect(current(page)).toHaveText(name);
     }
-    if (pages.includes('Lessons')) {
-      await page.getByRole('link', { name: /^Terms and leader election/ }).click();
+    if (pages.includes('Learn')) {
+      await page.getByRole('link', { name: 'Elections', exact: true }).click();
       await expect(page.getByRole('heading', { level: 1 })).toContainText('Terms and leader election');
     }
     await goToPage(page, 'Play');

@@ -120,11 +120,15 @@ test('with a full store, a trace opens from its download', async ({ page }) => {
 test('with a full store, lesson results open from their download', async ({ page }) => {
   await openWithFullStore(page, './?lesson=01-consensus');
   await page.locator('.stage-progress button').last().click();
-  await page.getByTitle('All lessons').click();
-  await expect(page.getByRole('img', { name: 'done' })).toHaveCount(1);
+  const next = page.getByLabel('Lesson', { exact: true }).locator('.primary');
+  while ((await page.locator('.lesson-end').count()) === 0) await next.press('Enter');
   const file = await rescue(page);
-  await page.goto('./?lesson=02-elections');
-  await page.getByTitle('All lessons').click();
-  await page.getByLabel('Open downloaded results').setInputFiles(file);
-  await expect(page.getByRole('img', { name: 'done' })).toHaveCount(1);
+  await page.goto('./learn/');
+  await expect(page.getByRole('alert')).toContainText('no space left');
+  await page.getByLabel('Open a file').setInputFiles(file);
+  await expect(page.getByRole('status')).toContainText('could not store', { useInnerText: true });
+  await page.evaluate(() => localStorage.clear());
+  await page.getByLabel('Open a file').setInputFiles(file);
+  await expect(page.getByRole('link', { name: /^Lesson: .*\(Done\)$/ })).toHaveCount(1);
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });

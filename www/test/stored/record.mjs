@@ -23,7 +23,8 @@ const visit = await recordVisit(site);
 async function moduleOf(path) {
   let source = git('show', `${commit}:www/${path}`);
   for (const shared of ['shell/storage.ts', 'shell/database.ts'])
-    if (source.includes(shared)) source = git('show', `${commit}:www/${shared}`) + source;
+    if (source.includes(shared.slice('shell'.length)))
+      source = git('show', `${commit}:www/${shared}`) + source;
   source = source.replace(/^import [^;]*;/gm, '');
   const { code } = await transformWithOxc(source, 'storage.ts');
   return import(`data:text/javascript,${encodeURIComponent(code)}`);
@@ -65,7 +66,10 @@ function emptyStorage(name) {
 const items = emptyStorage('localStorage');
 emptyStorage('sessionStorage');
 
-const { syncResults } = await moduleOf('pages/lessons/completed.ts');
+// The module has moved since the first releases.
+const { syncResults } = await moduleOf('shell/lesson-results.ts').catch(() =>
+  moduleOf('pages/lessons/completed.ts'),
+);
 syncResults({
   completed: ['01-consensus', '06-figure-8'],
   scores: { '02-elections': { unaided: 1, questions: 2 } },

@@ -52,7 +52,7 @@ async function editThisRun({ page }: Tab): Promise<EditorEntry> {
 async function useStage(tab: Tab, pick: Pick, path: string[]): Promise<number> {
   let commands = 0;
   for (let n = pick([0, 1, 2, 3, 4, 5]); n > 0; n -= 1) {
-    const action = pick(['command', 'command', 'undo', 'watch', 'reload', 'Intro and Back']);
+    const action = pick(['command', 'command', 'undo', 'watch', 'reload', 'article and Back']);
     path.push(action);
     if (action === 'command') {
       path.push(playOn(tab, pick));
@@ -64,7 +64,7 @@ async function useStage(tab: Tab, pick: Pick, path: string[]): Promise<number> {
       tab.page?.dispatch({ type: 'scrubbed', atUs: tab.page.scene().atUs + pick([7000, 150_000, 900_000]) });
     } else if (action === 'reload') {
       await tab.reload();
-    } else if (action === 'Intro and Back') {
+    } else if (action === 'article and Back') {
       await tab.go('/start/');
       await tab.back();
     }

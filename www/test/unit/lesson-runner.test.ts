@@ -316,9 +316,9 @@ test('keeps the lessons that a reader has completed earlier', async () => {
 
 test('reports a lesson that does not exist, and works without storage', async () => {
   vi.stubGlobal('localStorage', undefined);
-  const { progress } = await requestLesson('no-such');
+  const { progress, state } = await requestLesson('no-such');
   await vi.dynamicImportSettled();
-  expect(progress().error).toBe('There is no lesson named “no-such”. Choose one of these.');
+  expect(state().problem).toMatchObject({ reason: 'There is no lesson named “no-such”.' });
   expect(progress()).toMatchObject({ name: null, completed: [] });
 });
 

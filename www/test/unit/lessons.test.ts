@@ -7,7 +7,6 @@ import { layerDrawings } from '../../diagrams/appearance/layers.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { parseCondition } from '../../lessons/conditions.ts';
-import { nextLesson, SHORT_PATH } from '../../lessons/course.ts';
 import { fetchLesson, LESSONS, parseLesson } from '../../lessons/lesson.ts';
 import { Since } from '../../lessons/since.ts';
 import { firstDifferenceUs, withCommands } from '../../pages/lessons/original-run.ts';
@@ -37,15 +36,7 @@ test('the list agrees with the text of every lesson', async () => {
   }
 });
 
-test('the short path takes about 25 minutes', () => {
-  expect(Math.abs(SHORT_PATH.reduce((sum, { minutes }) => sum + minutes, 0) - 25)).toBeLessThan(4);
-  expect(nextLesson({ name: '02-elections', isOnShortPath: false })?.name).toBe('03-split-votes');
-  expect(nextLesson({ name: '02-elections', isOnShortPath: true })?.name).toBe('07-partitions');
-  expect(nextLesson({ name: '09-quorums', isOnShortPath: true })).toBeUndefined();
-});
-
-test('who may be elected is on the short path, and comes before Figure 8', () => {
-  expect(nextLesson({ name: '07-partitions', isOnShortPath: true })?.name).toBe('09-quorums');
+test('who may be elected comes before Figure 8', () => {
   const names = LESSONS.map(({ name }) => name);
   expect(names.indexOf('09-quorums')).toBeLessThan(names.indexOf('06-figure-8'));
 });

@@ -7,7 +7,7 @@ import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { editScenario } from '../../engine/engine.ts';
 import { FIRST_PICTURE_US } from '../../explain/opening.ts';
 import { readersStartUs } from '../../scenario/readers-start.ts';
-import { ASK_THE_LOGS, SHOW_LESSONS } from '../../state/actions.ts';
+import { ASK_THE_LOGS } from '../../state/actions.ts';
 import { loadPage } from '../drawn-page.ts';
 import { ENGINE, given } from '../engine.ts';
 import { picker } from '../sample.ts';
@@ -25,7 +25,7 @@ afterEach(() => {
 const COUNTEREXAMPLE = '/#raft+1/scenario=broken.sone-vote/view=stage';
 
 const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
-  Intro: (tab) => tab.go('/start/'),
+  Learn: (tab) => tab.go('/learn/'),
   Editor: (tab) => tab.go('/?editor'),
   'Break Raft': (tab) => tab.go('/?break'),
   'a link to a lesson': (tab) => tab.go('/?lesson=02-elections'),
@@ -36,8 +36,8 @@ const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
     tab.page?.dispatch({ type: 'presetChosen', name: 'leader-crash' });
   },
   reload: (tab) => tab.reload(),
-  async 'Intro and Back'(tab) {
-    await tab.go('/start/');
+  async 'Learn and Back'(tab) {
+    await tab.go('/learn/');
     await tab.back();
   },
   async 'Ask the logs'(tab) {
@@ -45,10 +45,9 @@ const EXCURSIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
     else await tab.go('/?logs');
   },
   async 'a lesson'(tab) {
-    if (tab.page) tab.page.dispatch(SHOW_LESSONS);
-    else await tab.go('/?lesson');
-    await tab.settle();
-    tab.page?.dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } });
+    if (tab.page)
+      tab.page.dispatch({ type: 'lessonCommanded', command: { type: 'open', name: '01-consensus' } });
+    else await tab.go('/?lesson=01-consensus');
   },
   async 'a lesson, left'(tab) {
     await tab.go('/?lesson=02-elections');
@@ -106,10 +105,10 @@ test.each(Array.from({ length: 4 * Number(process.env.SWEEP ?? 1) }, (_, seed) =
 );
 
 test.each([
-  ['Ask the logs', 'Intro and Back'],
+  ['Ask the logs', 'Learn and Back'],
   ['Break Raft', 'a counterexample'],
   ['a counterexample', 'reload'],
-  ['a counterexample', 'Intro and Back'],
+  ['a counterexample', 'Learn and Back'],
   ['a built-in scenario', 'Editor'],
   ['a link to logs', 'a lesson and Back'],
 ])('Play returns to the run after %s, then %s', async (...names) => {
@@ -135,7 +134,7 @@ test('a command makes a counterexample the visitor’s run, even if they undo it
   tab.page?.dispatch({ type: 'undoRequested' });
   await tab.settle();
   const left = runOf(tab);
-  await tab.go('/start/');
+  await tab.go('/learn/');
   await tab.play();
   expect(runOf(tab)).toEqual(left);
 });

@@ -5,7 +5,6 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { isQuestion, type ServerPick } from '../../moves/typed/menu.ts';
-import { FIRST_PUZZLE } from '../../panels/stage/footer.ts';
 import { BUILT_IN_PUZZLES, readBuiltIn } from '../../puzzles/catalog.ts';
 import { movesOf } from '../../puzzles/offers.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
@@ -116,10 +115,6 @@ test.each(sample(BUILT_IN_PUZZLES, 8))(
     expect([...solvedPuzzles()]).toEqual([[builtIn.name, 'unaided']]);
   },
 );
-
-test('the opening links to the first puzzle', () => {
-  expect(FIRST_PUZZLE).toBe(BUILT_IN_PUZZLES[0]?.name);
-});
 
 test('the last puzzle leads back to the list', async () => {
   const page = await puzzlePage(`?puzzle=${BUILT_IN_PUZZLES.at(-1)?.name}`);

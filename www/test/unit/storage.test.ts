@@ -5,9 +5,10 @@ import { readFileSync } from 'node:fs';
 import { openDB } from 'idb';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { keptTraces } from '../../pages/judge/kept.ts';
-import { importResults, syncResults } from '../../pages/lessons/completed.ts';
 import { ProgramRecords } from '../../pages/write/program-records.ts';
 import { SavedPrograms } from '../../pages/write/saved-programs.ts';
+import { syncResults } from '../../shell/lesson-results.ts';
+import { mergeProgressFile } from '../../shell/progress-file.ts';
 import { FakeStorage } from '../fake-storage.ts';
 
 const LEGACY = 'raft-playground.own-raft';
@@ -170,15 +171,13 @@ describe('a failed write', () => {
     expect([reloaded.text, reloaded.names()]).toEqual([program('c'), ['c', 'kept']]);
   });
 
-  test('of lesson results is reported, and their file adds to other results', () => {
+  test('of lesson results is reported, and their file adds to other results', async () => {
     const results = { completed: ['a'], scores: { a: { unaided: 2, questions: 2 } } };
     const fault = fillWebStorage();
     expect(syncResults(results)).toEqual({ ...results, unsaved: expect.stringContaining('no space') });
     fault.mockRestore();
-    const known = syncResults({ completed: ['b'], scores: { a: { unaided: 1, questions: 2 } } });
-    for (const json of ['', 'null', '{"scores":"x"}'])
-      expect(importResults(known, json).error).toMatch(/no lesson/);
-    importResults(known, JSON.stringify(results));
+    syncResults({ completed: ['b'], scores: { a: { unaided: 1, questions: 2 } } });
+    expect(await mergeProgressFile(new Blob([JSON.stringify(results)]))).toBe('merged');
     expect(syncResults()).toEqual({ ...results, completed: ['b', 'a'], unsaved: null });
   });
 });

@@ -62,6 +62,6 @@ test('the tab’s title is Chinese, whether the page is marked before the bar is
   markPage('puzzles');
   await showBarIn('zh');
   expect(document.title).toBe('谜题 · Raft Playground');
-  markPage('lessons');
-  expect(document.title).toBe('课程 · Raft Playground');
+  markPage('learn');
+  expect(document.title).toBe('学习 · Raft Playground');
 });

@@ -94,5 +94,11 @@ export const TASK_LABELS = {
   '#, so this is free play.': '#，因此现在是自由操作。',
   'This is free play: any move is allowed.': '现在是自由操作，可以使用任何操作。',
   'Back to the puzzle': '回到谜题',
+  'Now use what you have learned: in a puzzle, you make the moves.':
+    '接下来学以致用：在谜题里，每一步都由你来走。',
+  '✓ The lesson is complete': '✓ 本课已学完',
+  'Next chapter': '下一章',
+  'Raft on one page': '一页看懂 Raft',
+  'On to the puzzles': '去解谜题',
   'There is no puzzle named “#”.': '没有名为“#”的谜题。',
 };

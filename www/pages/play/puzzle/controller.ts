@@ -25,6 +25,7 @@ import type { Controller } from '../../run/controller.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
 import { OpenDetails } from './details.ts';
+import { EveningMoves } from './evening-moves.ts';
 import { guarded } from './guard.ts';
 
 export class PuzzleController implements Controller {
@@ -33,6 +34,7 @@ export class PuzzleController implements Controller {
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
   #hasActed = false;
   readonly #details = new OpenDetails();
+  readonly #eveningMoves = new EveningMoves();
 
   constructor(store: Store, run: Run) {
     this.#store = store;
@@ -100,6 +102,7 @@ export class PuzzleController implements Controller {
       this.#hasActed = false;
       this.#change({ unsaved: markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided') });
     }
+    if (this.#store.state.isOnEvening && !this.#isFigure) this.#eveningMoves.store(standing);
     const details = this.#isFigure ? null : this.#details.follow(this.#store.state);
     if (details) this.#changeScene(details);
   }
@@ -122,6 +125,9 @@ export class PuzzleController implements Controller {
       if (!found) this.#changeScene(NO_PUZZLE);
     }
     if (!found) return;
+    const mayResume = state.isOnEvening && !this.#isFigure && this.#run.scenario.fork?.moves.length === 0;
+    const resumed = mayResume ? this.#eveningMoves.unfinished(found) : null;
+    if (resumed) this.#open(resumed, { puzzleName: resultName(found) }, true);
     const { scene, history } = this.#store.state;
     const hasSolution =
       (scene.claim !== null && ['right', 'unknown'].includes(judgeClaim(found.puzzle, scene.claim))) ||

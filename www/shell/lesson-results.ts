@@ -1,9 +1,9 @@
 // Stores which lessons the reader has completed, and their best scores. Results are only ever merged, so no tab undoes another's.
 
-import type { LessonProgress, LessonResults, LessonScore } from '../../lessons/progress.ts';
-import { notStored, Stored } from '../../shell/storage.ts';
+import type { LessonProgress, LessonResults, LessonScore } from '../lessons/progress.ts';
+import { notStored, Stored } from './storage.ts';
 
-const stored = new Stored('raft-playground.lesson-results');
+export const LESSON_RESULTS = new Stored('raft-playground.lesson-results');
 // Releases up to 0.4.0 wrote these two. They are only read.
 const legacyCompleted = new Stored('raft-playground.lessons-done');
 const legacyScores = new Stored('raft-playground.lessons-scores');
@@ -13,25 +13,13 @@ type SavedResults = Pick<LessonProgress, 'completed' | 'scores' | 'unsaved'>;
 /** Merges these results with those that any tab or release has stored, stores them all, and returns them. */
 export function syncResults(...added: readonly Partial<LessonResults>[]): SavedResults {
   const legacy = validResults({ completed: legacyCompleted.readJson(), scores: legacyScores.readJson() });
-  const current = validResults(stored.readJson());
+  const current = validResults(LESSON_RESULTS.readJson());
   const all = merge(legacy, current, ...added);
   const text = JSON.stringify(all);
-  const failure = text === JSON.stringify(current) ? null : stored.write(text);
+  const failure = text === JSON.stringify(current) ? null : LESSON_RESULTS.write(text);
   // If only the copy of the legacy keys has failed, nothing is at risk.
   const isUnsaved = failure !== null && text !== JSON.stringify(merge(legacy, current));
   return { ...all, unsaved: isUnsaved ? notStored(failure, 'your results') : null };
-}
-
-/** Adds the results in a downloaded file. */
-export function importResults(known: LessonResults, json: string): Partial<LessonProgress> {
-  const refusal = { error: 'This file contains no lesson results.' };
-  try {
-    const results = validResults(JSON.parse(json));
-    if (results.completed.length === 0 && Object.keys(results.scores).length === 0) return refusal;
-    return { ...syncResults(results, known), error: null };
-  } catch {
-    return refusal;
-  }
 }
 
 /** The best score of each lesson wins. The last source decides how many questions the lesson has. */
@@ -48,7 +36,7 @@ function merge(...sources: readonly Partial<LessonResults>[]): LessonResults {
 }
 
 /** The well-formed parts of a value from storage or a file. */
-function validResults(value: unknown): LessonResults {
+export function validResults(value: unknown): LessonResults {
   const { completed, scores } = (value ?? {}) as Partial<LessonResults>;
   return {
     completed: Array.isArray(completed) ? completed.filter((name) => typeof name === 'string') : [],

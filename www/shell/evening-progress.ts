@@ -1,0 +1,31 @@
+// How far the visitor has got in *Raft in one evening*. It has no record of its own, so results from any page or release count.
+
+import { EVENING, type EveningStop } from '../scenario/evening.ts';
+import { eveningUrl } from '../scenario/topics.ts';
+import { lessonPlaces } from './lesson-places.ts';
+import { syncResults } from './lesson-results.ts';
+import { puzzlePlaces } from './puzzle-places.ts';
+import { solvedPuzzles } from './solved-puzzles.ts';
+
+export interface EveningProgress {
+  readonly done: readonly EveningStop[];
+  readonly hasBegun: boolean;
+  /** The stop where the visitor was last, or the first unfinished one after it. `undefined` at the end of the evening. */
+  readonly current: EveningStop | undefined;
+}
+
+export function eveningProgress(): EveningProgress {
+  const finished = { lesson: new Set(syncResults().completed), puzzle: solvedPuzzles() };
+  const places = { lesson: lessonPlaces(), puzzle: puzzlePlaces() };
+  const done = EVENING.filter(({ kind, name }) => finished[kind].has(name));
+  const times = EVENING.map(({ kind, name }) => places[kind][name]?.at ?? 0);
+  const latest = Math.max(...times);
+  const current = EVENING.slice(times.indexOf(latest)).find((stop) => !done.includes(stop));
+  return { done, hasBegun: latest > 0 || done.length > 0, current };
+}
+
+/** `null` before the evening has begun, and after its end. */
+export function eveningPlace(): { url: string; title: string } | null {
+  const { hasBegun, current } = eveningProgress();
+  return hasBegun && current ? { url: eveningUrl(current), title: current.topic.title } : null;
+}

@@ -1,0 +1,72 @@
+// All of the visitor's progress as a file. It extends the file of lesson results, which had only `completed` and `scores`.
+
+import { LESSON_PLACES, lessonPlaces, storePlaces, validPlaces } from './lesson-places.ts';
+import { LESSON_RESULTS, syncResults, validResults } from './lesson-results.ts';
+import { PUZZLE_PLACES, puzzlePlaces, storePuzzlePlaces, validPuzzlePlaces } from './puzzle-places.ts';
+import {
+  mergePuzzleMarks,
+  PUZZLE_HELP,
+  puzzleMarks,
+  SOLVED_PUZZLES,
+  validPuzzleMarks,
+} from './solved-puzzles.ts';
+import { type StorageFailure, Stored } from './storage.ts';
+
+/** Unless it is `merged`, storage is unchanged. */
+export type MergeOutcome = 'merged' | 'foreign' | 'damaged' | 'unstored';
+
+const RECORDS = [LESSON_RESULTS, LESSON_PLACES, SOLVED_PUZZLES, PUZZLE_HELP, PUZZLE_PLACES];
+/** All progress takes some 20 kB. */
+const LARGEST_FILE = 2_000_000;
+
+export function progressFile(): string {
+  const { completed, scores } = syncResults();
+  const places = { lessonPlaces: lessonPlaces(), puzzlePlaces: puzzlePlaces() };
+  return JSON.stringify({ completed, scores, ...puzzleMarks(), ...places });
+}
+
+export async function mergeProgressFile(file: Blob): Promise<MergeOutcome> {
+  const text = file.size > LARGEST_FILE ? '' : await file.text().catch(() => '');
+  let given: Record<string, unknown> | null;
+  try {
+    given = JSON.parse(text);
+  } catch {
+    return /^\s*\{\s*"completed"/.test(text) ? 'damaged' : 'foreign';
+  }
+  if (given?.completed === undefined || given.scores === undefined) return 'foreign';
+  const valid = {
+    ...validResults(given),
+    ...validPuzzleMarks(given),
+    lessonPlaces: validPlaces(given.lessonPlaces),
+    puzzlePlaces: validPuzzlePlaces(given.puzzlePlaces),
+  };
+  // The readers of storage skip what is malformed. A file is refused instead, so that nobody takes a part for the whole.
+  for (const [name, value] of Object.entries(valid))
+    if (name in given && !isSame(given[name], value)) return 'damaged';
+
+  const before = RECORDS.map((record) => record.read());
+  const failure =
+    syncResults(valid, syncResults()).unsaved ??
+    mergePuzzleMarks(valid) ??
+    storePlaces(valid.lessonPlaces) ??
+    storePuzzlePlaces(valid.puzzlePlaces);
+  if (failure === null) return 'merged';
+  for (const [i, record] of RECORDS.entries()) record.write(before[i] ?? null);
+  return 'unstored';
+}
+
+/** Whether two values from JSON are equal, in any order of their keys. */
+function isSame(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  const others = new Map(Object.entries(b));
+  const isAlike = Array.isArray(a) === Array.isArray(b) && Object.keys(a).length === others.size;
+  return isAlike && Object.entries(a).every(([key, value]) => isSame(value, others.get(key)));
+}
+
+/** Why the browser would not store more progress. The test writes as much as a chapter needs. */
+export function storageFailure(): StorageFailure | null {
+  const probe = new Stored('raft-playground.probe');
+  const failure = probe.write(' '.repeat(2_000));
+  probe.write(null);
+  return failure;
+}

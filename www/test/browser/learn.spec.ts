@@ -1,0 +1,135 @@
+// The page *Learn*, its summary, and what the website remembers of a visitor. evening.spec.ts walks through the chapters.
+
+import type { Page } from '@playwright/test';
+import { englishTexts } from './english-texts.ts';
+import { accessibilityProblems, expect, freshTest, hold, openIntro, server, test } from './page.ts';
+
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const title = (page: Page) => page.getByRole('heading', { level: 1 });
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+  test('Learn leads to each chapter, the article and the further topics', async ({ page }) => {
+    await page.goto('./learn/');
+    await expect(link(page, 'Start')).toHaveAttribute('href', '../?lesson=01-consensus');
+    await expect(link(page, /^Lesson: /)).toHaveCount(7);
+    await expect(link(page, 'How Raft works')).toBeInViewport();
+    await link(page, 'Crashes and disks').click();
+    await expect(title(page)).toHaveText('Crashes and disks');
+  });
+});
+
+test('the addresses and the key of the list of lessons lead to Learn', async ({ page }) => {
+  for (const url of ['./?lesson', './?scenario=leader-crash&dialog=lessons', './#raft+1/dialog=lessons']) {
+    await page.goto(url);
+    await expect(title(page)).toHaveText('Raft in one evening');
+  }
+  await page.goto('./?scenario=leader-crash&view=stage');
+  await server(page, /^S1, /).focus();
+  await page.keyboard.press('l');
+  await expect(title(page)).toHaveText('Raft in one evening');
+  await page.goBack();
+  await expect(server(page, /^S1, /)).toBeVisible();
+});
+
+test('a returning visitor gets the stage and a link to where they were, and no glimpse of the opening', async ({
+  page,
+  context,
+}) => {
+  await openIntro(page);
+  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await link(page, 'learn Raft in one evening').click();
+  await link(page, 'Puzzle: Three leaders').click();
+  await expect(link(page, 'Skip')).toHaveAttribute('href', '?puzzle=lost-write&evening');
+
+  const later = await context.newPage();
+  const release = await hold(later, /raft_wasm_bg/);
+  await later.goto('./', { waitUntil: 'domcontentloaded' });
+  await expect(later.locator('.server')).toHaveCount(0);
+  release();
+  await expect(later.getByRole('button', { name: 'Crash S3' })).toBeVisible();
+  await link(later, 'continue with “Partitions”').click();
+  await expect(title(later)).toContainText('Three leaders');
+
+  await later.goto('./?view=stage&at=100ms'); // a link into the opening keeps its meaning
+  await expect(later.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
+});
+
+test('progress appears from another tab, and travels in a file', async ({ page, context }) => {
+  await page.goto('./learn/');
+  expect(await accessibilityProblems(page)).toEqual([]);
+  const other = await context.newPage();
+  await other.goto('./?puzzle=new-leader&evening');
+  for (const name of ['Run for leader…', 'S4', 'All of them'])
+    await other.getByRole('button', { name, exact: true }).click();
+  await expect(page.getByRole('region', { name: 'A broken promise' })).toContainText(
+    'Chapter 4 · Puzzle 2 of 3',
+  );
+  await other.close();
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save to a file' }).click();
+  const file = await (await download).path();
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await page.getByLabel('Open a file').setInputFiles('package.json');
+  await expect(page.getByText('This is not a progress file')).toBeVisible();
+  await expect(link(page, 'Start')).toBeVisible();
+  await page.getByLabel('Open a file').setInputFiles(file);
+  await expect(link(page, 'Continue')).toHaveAttribute('href', '../?puzzle=acknowledged-write&evening');
+  await expect(link(page, 'Puzzle: A new leader (Done)')).toBeVisible();
+});
+
+freshTest('Learn says if the browser stores nothing', async ({ page }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('', 'SecurityError');
+      },
+    }),
+  );
+  await page.goto('./learn/');
+  await expect(page.getByRole('alert')).toContainText('does not let the site store your progress');
+  await expect(link(page, 'Start')).toBeVisible();
+});
+
+for (const saveData of [false, true])
+  freshTest(
+    `Learn ${saveData ? 'fetches no engine if the browser asks to save data' : 'fetches the engine afterwards'}`,
+    async ({ page }) => {
+      await page.addInitScript((value) => Object.defineProperty(navigator, 'connection', { value }), {
+        saveData,
+      });
+      const urls: string[] = [];
+      page.on('request', (request) => urls.push(request.url()));
+      await page.goto('./learn/', { waitUntil: 'networkidle' });
+      await expect.poll(() => urls.some((url) => url.includes('raft_wasm_bg'))).toBe(!saveData);
+    },
+  );
+
+test('Raft on one page prints on at most two sheets', async ({ page }) => {
+  await page.goto('./learn/one-page.html');
+  await expect(page.locator('figure > svg')).toHaveCount(7);
+  await expect(page.locator('.address')).toHaveText(/puzzles\/ghost\.html$/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  for (const format of ['A4', 'Letter']) {
+    const margin = { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' };
+    const sheets = (await page.pdf({ format, margin })).toString('latin1').match(/\/Type \/Page\b/g);
+    expect(sheets?.length).toBeLessThanOrEqual(2);
+  }
+});
+
+freshTest.describe('in a Chinese browser', () => {
+  freshTest.use({ locale: 'zh-CN' });
+  freshTest('the pages are Chinese, mark English links, and can switch to English', async ({ page }) => {
+    for (const file of ['', 'one-page.html', 'reads.html']) {
+      await page.goto(`./learn/${file}`);
+      await expect(link(page, '学习')).toBeVisible();
+      await expect(page).toHaveURL(`./learn/zh/${file}`);
+      expect(await englishTexts(page)).toEqual([]);
+    }
+    await expect(page.locator('main [href*="questions/"]:not([hreflang=en])')).toHaveCount(0);
+    await page.getByRole('button', { name: 'English' }).click();
+    await expect(title(page)).toHaveText('Reads and leases');
+  });
+});
