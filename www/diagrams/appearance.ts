@@ -132,7 +132,7 @@ export const nameOf = ({ appearance, names }: Styled, id: string): string =>
   (appearance?.names ?? names)?.get(id) ?? id;
 
 export const vocabularyOf = ({ appearance, names, translations }: Styled): Vocabulary => ({
-  labels: appearance?.resultLabels ?? translations,
+  labels: translations ?? appearance?.resultLabels,
   names: appearance?.names ?? names,
 });
 
@@ -161,7 +161,7 @@ export function captionText(ui: Styled, caption: Caption): string {
 
 /** Translates a text if it is one of the labels. For texts from the engine or from explain/. */
 export const translated = ({ appearance, translations }: Styled, text: string): string =>
-  (appearance?.labels ?? translations)?.get(text) ?? text;
+  (translations ?? appearance?.labels)?.get(text) ?? text;
 
 /** A label in the figure's language, with a value in place of each `#`. */
 export const labelOf = (ui: Styled, label: Label, ...values: (string | number)[]): string =>

@@ -2,7 +2,15 @@
 
 import groups from 'virtual:topics/lessons';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
-import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
+import {
+  errorAt,
+  joinParagraphs,
+  type NumberedLine,
+  parseAt,
+  splitAtColon,
+  splitAtTime,
+  withoutMarkup,
+} from './lines.ts';
 import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
 import { FIRST_LOOK, SCREEN_KEYWORDS, type Screen, type ScreenLook, ScreenReader } from './screen.ts';
 
@@ -163,7 +171,7 @@ function parseStep(lines: NumberedLine[], shown: ScreenLook, isLast: boolean): L
     const [, word, rest = ''] = KEYWORD.exec(line) ?? [];
     if (word === undefined) screens.push(reader.screen(number, line));
     else if (word === 'button' || word === 'replay') buttons.push(parseButton(number, word, rest));
-    else if (word === 'control') controls.push(parseButton(number, 'button', rest));
+    else if (word === 'control') controls.push(parseButton(number, word, rest));
     else if (word === 'explain') reasons.push(parseReason(number, rest));
     else if (word === 'until' || word === 'task') {
       if (goal !== null) throw errorAt(number, 'a step can have only one "until" or "task"');
@@ -194,7 +202,7 @@ const LONGEST_REASON = 110;
 
 function parseReason(number: number, line: string): TaskReason {
   const [condition, text] = splitAtColon(number, line, 'CONDITION: TEXT');
-  const { length } = text.replace(/[*`]/g, '');
+  const { length } = withoutMarkup(text);
   if (length > LONGEST_REASON)
     throw errorAt(
       number,
@@ -203,10 +211,10 @@ function parseReason(number: number, line: string): TaskReason {
   return { when: condition === 'otherwise' ? null : parseAt(number, parseCondition, condition), text };
 }
 
-/** Parses `LABEL: COMMAND when CONDITION` of a button, or `500ms LABEL: COMMAND` of a replay. */
-function parseButton(number: number, word: 'button' | 'replay', line: string): TaskButton {
+/** Parses `LABEL: COMMAND when CONDITION` of a button, or `500ms LABEL: COMMAND` of a replay. A control can be either. */
+function parseButton(number: number, word: 'button' | 'replay' | 'control', line: string): TaskButton {
   const [replayFromUs, rest] = splitAtTime(line);
-  if ((replayFromUs === null) === (word === 'replay'))
+  if (word !== 'control' && (replayFromUs === null) === (word === 'replay'))
     throw errorAt(number, 'expected "button LABEL: COMMAND" or "replay 500ms LABEL: COMMAND"');
   const [label, action] = splitAtColon(number, rest, 'LABEL: COMMAND');
   const [command = '', condition] = action.split(' when ');

@@ -2,10 +2,14 @@
 
 import { commandText } from '../engine/engine.ts';
 import { scopeText } from '../engine/settings.ts';
-import { duration, list } from '../explain/format.ts';
+import { duration } from '../explain/format.ts';
 import { isRead } from '../explain/operation.ts';
+import { phraseOf } from '../explain/phrases.ts';
+import { englishName, namesOf } from '../explain/wording.ts';
 import type { Command, Setting } from '../generated/engine.ts';
-import { type Verb, verbText } from '../moves/verbs.ts';
+import { VERBS, type Verb } from '../moves/verbs.ts';
+import type { Phrase } from '../translations/phrase.ts';
+import { translatable } from '../translations/t.ts';
 
 /** The other verbs that a command begins with add "ed". */
 const IRREGULAR: Readonly<Record<string, string>> = {
@@ -16,28 +20,33 @@ const IRREGULAR: Readonly<Record<string, string>> = {
   split: 'split',
 };
 
-const did = (verb: Verb, ...objects: string[]): string =>
-  verbText(verb, ...objects).replace(/^\w+/, (word) => IRREGULAR[word] ?? word.replace(/e?$/, 'ed'));
+/** The label of a move in the past tense: `crashed #|past`. */
+export const pastLabel = (verb: Verb): string =>
+  `${VERBS[verb][0].replace(/^\w+/, (word) => IRREGULAR[word] ?? word.replace(/e?$/, 'ed'))}|past`;
+
+const did = (verb: Verb, ...objects: Phrase[]): Phrase => [pastLabel(verb), objects];
 
 /** The words after "You". A command without words of its own is quoted. */
-export const moveInWords = (command: Command): string =>
-  inWords(command) ?? `ran \`${commandText(command)}\``;
+export const movePhrase = (command: Command): Phrase =>
+  inWords(command) ?? phraseOf('ran `#`', commandText(command));
 
-function inWords(command: Command): string | undefined {
+export const moveInWords = (command: Command): string => englishName(movePhrase(command));
+
+function inWords(command: Command): Phrase | undefined {
   switch (command.type) {
     case 'fault':
-      return did(command.fault, list(command.servers));
+      return did(command.fault, namesOf(command.servers));
     case 'timeout':
       return did('timeout', command.server);
     case 'cut':
     case 'mend':
-      return did(command.type, `from ${command.from} to ${command.to}`);
+      return did(command.type, phraseOf('from # to #|link', command.from, command.to));
     case 'operation':
-      return `let ${command.client} ${isRead(command.operation) ? 'read' : 'write'}`;
+      return phraseOf(isRead(command.operation) ? 'let # read|past' : 'let # write|past', command.client);
     case 'partition':
-      return 'split the network';
+      return phraseOf('split the network|past');
     case 'isolate':
-      return did('splitOff', list(command.servers));
+      return did('splitOff', namesOf(command.servers));
     case 'heal':
       return did('heal');
     case 'clockJump':
@@ -48,11 +57,11 @@ function inWords(command: Command): string | undefined {
       );
     // A server can refuse the next three.
     case 'transfer':
-      return `told ${command.from} to ${verbText('transfer', command.to)}`;
+      return phraseOf('told # to transfer leadership to #', command.from, command.to);
     case 'snapshot':
-      return `told ${command.server} to take a snapshot`;
+      return phraseOf('told # to take a snapshot', command.server);
     case 'change':
-      return `asked to ${verbText(command.change, list(command.servers))}`;
+      return phraseOf('asked to #', [VERBS[command.change][0], [namesOf(command.servers)]]);
     case 'set':
       return settingInWords(command.setting);
     default:
@@ -61,16 +70,18 @@ function inWords(command: Command): string | undefined {
 }
 
 const SETTING_NOUNS: Partial<Record<Setting['name'], string>> = {
-  latency: 'the latency',
-  'election-timeout': 'the election timeout',
-  fsync: 'the fsync time',
-  'max-entries': 'the batch size',
+  latency: translatable('the latency'),
+  'election-timeout': translatable('the election timeout'),
+  fsync: translatable('the fsync time'),
+  'max-entries': translatable('the batch size'),
 };
 
-function settingInWords({ name, scope, value }: Setting): string | undefined {
-  if (name === 'pre-vote' && !scope) return `switched PreVote ${value}`;
+function settingInWords({ name, scope, value }: Setting): Phrase | undefined {
+  if (name === 'pre-vote' && !scope)
+    return phraseOf(value === 'on' ? 'switched PreVote on' : 'switched PreVote off');
   const noun = SETTING_NOUNS[name];
   const isTime = typeof value === 'object';
   if (!noun || (isTime && (value.minUs !== value.maxUs || value.rare))) return undefined;
-  return `set ${noun}${scope ? ` of ${scopeText(scope)}` : ''} to ${isTime ? duration(value.minUs) : value}`;
+  const what = scope ? phraseOf('# of #|setting', phraseOf(noun), scopeText(scope)) : phraseOf(noun);
+  return phraseOf('set # to #|past', what, isTime ? duration(value.minUs) : String(value));
 }

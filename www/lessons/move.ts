@@ -1,12 +1,14 @@
 // The reader's latest command in a task, and what has become of it.
 
 import { identityOf } from '../engine/scenario.ts';
-import { list, serverName, verb } from '../explain/format.ts';
+import { serverName, verb } from '../explain/format.ts';
 import { interventionText } from '../explain/interventions.ts';
 import { isRead, operationLabel } from '../explain/operation.ts';
 import { whyChangeRefused } from '../explain/orders.ts';
+import { namesOf } from '../explain/wording.ts';
 import type { Command, Event, Outcome, TimedCommand, TraceEvent } from '../generated/engine.ts';
-import { moveInWords } from './move-words.ts';
+import { t } from '../translations/t.ts';
+import { movePhrase } from './move-words.ts';
 
 type OperationCommand = Extract<Command, { type: 'operation' }>;
 
@@ -48,19 +50,21 @@ export class ReaderMove {
   describe(): string {
     const { command } = this;
     if (command.type === 'operation') return this.#operationResult(command);
-    return this.#failure() ?? `You ${moveInWords(command)}.`;
+    return this.#failure() ?? t('You #.', movePhrase(command));
   }
 
   #operationResult({ client, operation }: OperationCommand): string {
-    const request = isRead(operation) ? 'read' : `\`${operationLabel(operation)}\``;
-    if (!this.#invoked) return `${client} is still busy with an earlier request.`;
-    if (!this.#returned) return `${client}'s ${request} has no answer yet.`;
+    const request = isRead(operation)
+      ? t("#'s read", client)
+      : t("#'s `#`", client, operationLabel(operation));
+    if (!this.#invoked) return t('# is still busy with an earlier request.', client);
+    if (!this.#returned) return t('# has no answer yet.', request);
     const { outcome, tookUs } = this.#returned;
-    if (outcome.type === 'Unknown') return `${client}'s ${request} timed out.`;
-    if (outcome.type === 'Failed') return `${client}'s ${request} failed.`;
-    if (!isRead(operation)) return `${client}'s ${request} succeeded in ${Math.round(tookUs / 1000)} ms.`;
-    if (outcome.value === null) return `${client} found no value for \`${operation.key}\`.`;
-    return `${client} read \`${operation.key}=${outcome.value}\`.`;
+    if (outcome.type === 'Unknown') return t('# timed out.', request);
+    if (outcome.type === 'Failed') return t('# failed.', request);
+    if (!isRead(operation)) return t('# succeeded in # ms.', request, Math.round(tookUs / 1000));
+    if (outcome.value === null) return t('# found no value for `#`.', client, operation.key);
+    return t('# read `#`.', client, `${operation.key}=${outcome.value}`);
   }
 
   /** Why the command had no effect; `null` if it had one. */
@@ -71,12 +75,14 @@ export class ReaderMove {
       const type = fault === 'crash' ? 'Crashed' : 'Restarted';
       if (this.#immediate.some((event) => event.type === type && servers.includes(serverName(event.server))))
         return null;
-      return `${list(servers)} ${verb(servers, 'was', 'were')} already ${fault === 'crash' ? 'down' : 'running'}.`;
+      if (fault === 'crash')
+        return t(verb(servers, '# was already down.', '# were already down.'), namesOf(servers));
+      return t(verb(servers, '# was already running.', '# were already running.'), namesOf(servers));
     }
     if (command.type !== 'transfer' && command.type !== 'change' && command.type !== 'snapshot') return null;
     const refusal = refusalOfLastOrder(this.#immediate);
     if (refusal === null && command.type === 'transfer' && this.#isTransferAborted)
-      return `${command.to} did not take over, so ${command.from} gave up the transfer.`;
+      return t('# did not take over, so # gave up the transfer.', command.to, command.from);
     return refusal;
   }
 }
@@ -91,8 +97,8 @@ function refusalOfLastOrder(events: readonly Event[]): string | null {
     if (note.type === 'ChangeRefused') return `${server} refused. ${whyChangeRefused(note.because)}`;
     if (note.type === 'TransferRefused')
       return note.because === 'notLeader'
-        ? `${server} refused: it was not the leader.`
-        : `${server} refused: a leader can hand over only to another voter.`;
+        ? t('# refused: it was not the leader.', server)
+        : t('# refused: a leader can hand over only to another voter.', server);
   }
   return null;
 }

@@ -1,6 +1,7 @@
 // The reader's progress in the lessons, and the commands that control a lesson.
 
 import type { LogCell, TimedCommand } from '../generated/engine.ts';
+import type { LessonPlace } from '../shell/lesson-places.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface LessonResults {
@@ -10,12 +11,14 @@ export interface LessonResults {
   readonly scores: Readonly<Record<string, LessonScore>>;
 }
 
-export interface LessonProgress extends LessonResults {
+export interface LessonProgress extends LessonResults, Pick<LessonPlace, 'round' | 'answers'> {
   /** Why the browser has not stored the results. */
   readonly unsaved: string | null;
   /** The name of the lesson that the reader opened last. */
   readonly name: string | null;
   readonly lesson: Lesson | null;
+  /** Whether the lesson has no text in the visitor's language. Its whole screen is then in English. */
+  readonly isUntranslated: boolean;
   /** The current step, from 0. */
   readonly step: number;
   /** The current screen of the step, from 0. At the end of the lesson, it is one more than the last. */
@@ -52,7 +55,7 @@ export interface LessonProgress extends LessonResults {
   readonly isHintShown: boolean;
   /** The options of the current question that the reader has chosen. */
   readonly chosen: readonly string[];
-  /** Counts how often the reader has tried to go on without a choice. */
+  /** Counts how often the reader has tried to go on without a choice, or without the move that a hint names. */
   readonly reminders: number;
   /** `null` until the reader has answered the current question, or has asked for the answer. */
   readonly verdict: QuizVerdict | null;
@@ -65,6 +68,9 @@ export const NO_PROGRESS: LessonProgress = {
   unsaved: null,
   name: null,
   lesson: null,
+  isUntranslated: false,
+  round: 0,
+  answers: {},
   step: 0,
   screen: 0,
   atUs: 0,
@@ -88,8 +94,8 @@ export const NO_PROGRESS: LessonProgress = {
 };
 
 export interface MoveFeedback {
-  /** What has happened. */
-  readonly result: string;
+  /** What has happened; `null` for a replay, which its button has named. */
+  readonly result: string | null;
   /** Why the task is not done; `null` if the lesson does not say. */
   readonly reason: string | null;
 }

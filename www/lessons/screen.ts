@@ -3,7 +3,7 @@
 import { isPictureName, type Picture, readFigurePictures, traitsOf } from '../diagrams/show.ts';
 import type { Mark } from '../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
-import { errorAt, hasContent, parseAt } from './lines.ts';
+import { errorAt, hasContent, parseAt, withoutMarkup } from './lines.ts';
 
 const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'];
 
@@ -88,7 +88,7 @@ export class ScreenReader {
   }
 
   screen(number: number, text: string): Screen {
-    const { length } = text.replace(/[*`]/g, '');
+    const { length } = withoutMarkup(text);
     if (length > LONGEST_TEXT)
       throw errorAt(
         number,

@@ -9,5 +9,5 @@ export const EDIT_RUN = 'Edit this run';
 
 export const editRunButton = ({ state, dispatch }: PageProps): TemplateResult | typeof nothing =>
   screenOf(state).isWholePage
-    ? html`<button type="button" class="button edit-run" aria-label=${EDIT_RUN} title=${t('Open it in the editor, as steps')} @click=${() => dispatch({ type: 'editorRequested' })}>${state.page.width < 720 ? t('Edit') : EDIT_RUN}</button>`
+    ? html`<button type="button" class="button edit-run" aria-label=${t(EDIT_RUN)} title=${t('Open it in the editor, as steps')} @click=${() => dispatch({ type: 'editorRequested' })}>${state.page.width < 720 ? t('Edit') : t(EDIT_RUN)}</button>`
     : nothing;

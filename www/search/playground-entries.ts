@@ -1,6 +1,7 @@
 // The lessons and scenarios as entries of the search.
 
 import { LESSONS, parseLesson } from '../lessons/lesson.ts';
+import { withoutMarkup } from '../lessons/lines.ts';
 import { BROKEN_GROUPS, type DescribedScenario, GROUPS } from '../scenario/catalog-descriptions.ts';
 import { labelOf } from '../scenario/rules.ts';
 import type { TopicGroup } from '../scenario/topics.ts';
@@ -18,7 +19,7 @@ const keywordsOf = (name: string): string[] => KEYWORDS[name]?.split(', ') ?? []
 export const lessons = LESSONS.map(({ name, title }, i): SearchEntry => {
   const { steps } = parseLesson(LESSON_TEXTS[`../../lessons/${name}/lesson.md`] ?? '');
   const passages = steps.flatMap(({ screens }, step) =>
-    screens.map(({ text }, screen) => ({ text: text.replace(/[*`]/g, ''), position: { step, screen } })),
+    screens.map(({ text }, screen) => ({ text: withoutMarkup(text), position: { step, screen } })),
   );
   // As passages, these would give a question's answer away.
   const explanations = steps.flatMap(

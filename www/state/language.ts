@@ -13,7 +13,8 @@ export const CHINESE = new Lazy(async () => {
   return LABELS;
 });
 
-let visitorLabels: Vocabulary['labels'];
+/** A lesson adds its own texts. */
+let visitorLabels: Map<string, string> | undefined;
 let loading: Promise<unknown> | undefined;
 
 /** Resolves when the labels are there. If they cannot be loaded, the page stays English. */
@@ -25,18 +26,19 @@ export async function setLanguage(lang: string): Promise<void> {
   if (loading === labels) loading = undefined;
 }
 
-export const labelsOfVisitor = (): Vocabulary['labels'] => visitorLabels;
+export const labelsOfVisitor = (): Map<string, string> | undefined => visitorLabels;
 
 /** `undefined` if there is nothing to wait for. */
 export const whenLanguageLoads = (): Promise<unknown> | undefined => loading;
 
-/** A figure has its author's language, and the page's stage has the visitor's. `null` is English, as in a lesson or an embedded stage. */
+/** A figure has its author's language, and the page's stage has the visitor's. `null` is English, as in an embedded stage. */
 export function languageOf(state: State): string | null {
   const { layout } = screenOf(state);
   if (layout === 'figure') return state.scene.lang;
   // Only the page loads the labels, so the one embed that can have them is the preview of *Share*.
   const followsVisitor = !state.isEmbedded || isChinese(state.scene.lang ?? '');
-  return visitorLabels && layout === 'stage' && followsVisitor ? 'zh' : null;
+  const hasLabels = layout === 'lesson' ? !state.lessonProgress?.isUntranslated : layout === 'stage';
+  return visitorLabels && hasLabels && followsVisitor ? 'zh' : null;
 }
 
 /** The labels for `t`. Embeds keep their English controls. */

@@ -236,7 +236,7 @@ export class ViewModelBuilder {
       ui: {
         ...uiOf(state),
         ...shownNames(state, parts.scenario),
-        translations: layout === 'stage' ? labelsOf(state) : undefined,
+        translations: layout === 'figure' ? undefined : labelsOf(state),
         annotations: stageAnnotations(state, parts.scenario),
         window: spaceTime.window,
         atUs: playing ? state.scene.atUs : frame.atUs,

@@ -2,9 +2,21 @@
 
 import { expect, vi } from 'vitest';
 import type { LessonCommand } from '../lessons/progress.ts';
+import { LESSON_PLACES } from '../shell/lesson-places.ts';
 import { isTimeHeld, lessonPhase } from '../state/lesson.ts';
 import { startEngine } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
+
+/** The lessons of *Raft in one evening*. */
+export const EVENING_LESSONS = [
+  '01-consensus',
+  '02-elections',
+  '07-partitions',
+  '09-quorums',
+  '08-clients',
+  '11-reading',
+  '06-figure-8',
+];
 
 /** What the page finds in the browser's storage. */
 export const browser: { stored: Record<string, string> } = {
@@ -80,10 +92,18 @@ export async function requestLesson(name: string) {
 
 export type LessonPage = Awaited<ReturnType<typeof requestLesson>>;
 
-export async function openLesson(name: string): Promise<LessonPage> {
+/** Opens a lesson at its beginning. */
+export function openLesson(name: string): Promise<LessonPage> {
+  delete browser.stored[LESSON_PLACES.key];
+  return reopenLesson(name);
+}
+
+/** Opens a lesson in a new page, where the browser's storage says that the reader was. */
+export async function reopenLesson(name: string): Promise<LessonPage> {
   const page = await requestLesson(name);
   await vi.dynamicImportSettled();
-  expect(page.progress().lesson).not.toBeNull();
+  await vi.runAllTimersAsync();
+  expect(page.progress()).toMatchObject({ lesson: expect.anything(), isRestoring: false });
   return page;
 }
 

@@ -8,13 +8,16 @@ import type { ConditionContext } from '../../lessons/conditions.ts';
 import type { TaskButton } from '../../lessons/lesson.ts';
 import type { OfferedCommand } from '../../lessons/progress.ts';
 import { type ServerNames, withServerIds } from '../../scenario/server-names.ts';
+import { tIfLabel } from '../../translations/t.ts';
 
 /** The commands that a task offers at this moment, in order. Before the moment at which its step began, there is no context, and only replays are possible. */
 export const offeredCommands = (
   buttons: readonly TaskButton[],
   context: ConditionContext | null,
 ): readonly OfferedCommand[] =>
-  buttons.flatMap(({ label, command, when, replayFromUs }): OfferedCommand[] => {
+  buttons.flatMap((button): OfferedCommand[] => {
+    const { command, when, replayFromUs } = button;
+    const label = tIfLabel(button.label);
     if (replayFromUs !== null) return [{ key: command, label, line: command, replayFromUs }];
     if (context === null || (when !== null && !when(context))) return [];
     const general = command.replace(/\b(CLIENT|PAIR)\b/g, '');

@@ -1,13 +1,15 @@
 // Opens lessons and their links, and turns the reader's commands into moves between screens and steps.
 
 import type { Session } from '../../engine/engine.ts';
+import { translateLesson } from '../../lessons/chinese.ts';
 import { fetchLesson, LESSONS } from '../../lessons/lesson.ts';
 import type { LessonCommand } from '../../lessons/progress.ts';
 import { differenceOf, withDifference } from '../../scenario/difference.ts';
 import { eveningStop } from '../../scenario/evening.ts';
 import type { Field } from '../../scene/fields.ts';
 import { FIELDS } from '../../scene/fields.ts';
-import type { StatedScene } from '../../scene/scene.ts';
+import type { ModeOf, StatedScene } from '../../scene/scene.ts';
+import { type LessonPlace, lessonPlaces } from '../../shell/lesson-places.ts';
 import { syncResults } from '../../shell/lesson-results.ts';
 import { type Action, problem } from '../../state/actions.ts';
 import { t } from '../../translations/t.ts';
@@ -18,6 +20,7 @@ import { LessonCursor } from './cursor.ts';
 import { StepPlayer } from './player.ts';
 import { fitPosition, impliedBy, positionOf } from './position.ts';
 import { QuestionFlow } from './questions.ts';
+import { FIRST_PLACE, placeToResume } from './saved.ts';
 
 /** A link's solution is replayed in one go, so it is ignored if it takes longer than this. A lesson lasts a few simulated seconds. */
 const LATEST_STEP_US = 120_000_000;
@@ -30,6 +33,9 @@ const COMMANDS: ReadonlySet<Action['type']> = new Set([
   'ruleSkipped',
   'partitionConfirmed',
 ]);
+
+const namesNoPlace = ({ step, screen, options, explained }: ModeOf<'lesson'>): boolean =>
+  step === 0 && screen === 0 && options.length === 0 && explained === null;
 
 export class LessonController implements Controller {
   readonly #store: Store;
@@ -92,37 +98,63 @@ export class LessonController implements Controller {
     { mode, atUs = Infinity, history }: StatedScene,
     text: string | undefined,
   ): Promise<Field<unknown>[]> {
-    if (mode?.type !== 'lesson' || !(await this.#open(mode.name, true)) || !this.#cursor.progress.lesson)
+    if (mode?.type !== 'lesson') return [];
+    if (namesNoPlace(mode) && !text) {
+      await this.#resume(mode.name);
       return [];
+    }
+    if (!(await this.#open(mode.name, false)) || !this.#cursor.progress.lesson) return [];
     const { step, screen, isJustDone, chosen, explained } = fitPosition(mode, this.#cursor.progress.lesson);
     const { beganUs = null, solution } = history ?? {};
     const isInReach = (beganUs ?? 0) <= LATEST_STEP_US;
     const solved = text && solution && isInReach ? withDifference(this.#run.engine, text, solution) : null;
-    const visit = this.#visits;
-    await new Promise<void>((resolve) => {
-      this.#arrived = resolve;
-      this.#goTo(solved ? Math.max(0, step - 1) : step);
-    });
-    if (visit !== this.#visits) return [];
+    if (!(await this.#arriveAt(solved ? Math.max(0, step - 1) : step))) return [];
     if (solved) this.#cursor.startWith(solved, beganUs ?? 0, step);
     this.#cursor.enter(this.#cursor.progress.step, screen, isJustDone);
     const quiz = this.#cursor.quiz;
-    if (quiz) for (const option of chosen) this.#cursor.update({ chosen: quiz.choose(option) });
-    if (quiz && explained) this.#questions.explain(quiz.resume(explained), true);
+    if (quiz && (chosen.length > 0 || explained)) {
+      quiz.chosen = chosen;
+      this.#cursor.update({ chosen: quiz.chosen });
+    }
+    if (quiz && explained) this.#questions.resume(quiz, explained);
     if (text && beganUs !== null) this.#cursor.show(text, Math.min(atUs, this.#cursor.progress.atUs));
     this.#run.moved();
     this.#cursor.update({ isRestoring: false, isHintShown: mode.isHintShown });
     return solution && !solved ? [FIELDS.history.solution] : [];
   }
 
+  /** Opens a lesson where the reader has left it, with their answers. */
+  async #resume(name: string): Promise<void> {
+    const place = await this.#open(name, true);
+    if (!place || !(await this.#arriveAt(place.step))) return;
+    const { step } = this.#cursor.progress;
+    const lastScreen = this.#cursor.lastScreenOf(step);
+    this.#cursor.enter(step, Math.min(place.screen, lastScreen));
+    const quiz = this.#cursor.quiz;
+    if (quiz && place.answers[step] && place.screen >= lastScreen) this.#questions.resume(quiz);
+    this.#cursor.reportMove();
+    this.#cursor.update({ isRestoring: false });
+    this.#cursor.save();
+  }
+
+  /** Returns false if the reader has gone elsewhere meanwhile. */
+  async #arriveAt(step: number): Promise<boolean> {
+    const visit = this.#visits;
+    await new Promise<void>((resolve) => {
+      this.#arrived = resolve;
+      this.#goTo(step);
+    });
+    return visit === this.#visits;
+  }
+
   /** Carries out what the reader asks of the lesson. */
   #do(command: LessonCommand): void {
-    if (this.#cursor.progress.isRestoring && command.type !== 'open') return;
-    this.#player.stopFastForward();
+    if (this.#cursor.progress.isRestoring && command.type !== 'open' && command.type !== 'focus') return;
+    if (command.type !== 'focus') this.#player.stopFastForward();
     switch (command.type) {
       case 'open':
         if (this.#canResume(command.name)) this.#cursor.restartStep();
-        else void this.#open(command.name);
+        else void this.#resume(command.name);
         break;
       case 'next':
         this.#next();
@@ -141,7 +173,7 @@ export class LessonController implements Controller {
         else if (this.#player.help()) this.#player.runOn();
         break;
       case 'hint':
-        this.#cursor.update({ isHintShown: true });
+        this.#hint();
         break;
       case 'choose':
         this.#questions.choose(command.option);
@@ -155,6 +187,12 @@ export class LessonController implements Controller {
     }
   }
 
+  /** The reader makes the move themselves, so a second request only leads them to it. */
+  #hint(): void {
+    const { isHintShown, reminders } = this.#cursor.progress;
+    this.#cursor.update({ isHintShown: true, reminders: isHintShown ? reminders + 1 : 0 });
+  }
+
   /** Whether the reader is in the middle of this lesson, or has left it there. */
   #canResume(wanted: string): boolean {
     const { name, lesson, step, isRestoring } = this.#cursor.progress;
@@ -163,23 +201,30 @@ export class LessonController implements Controller {
     );
   }
 
-  /** Returns false if the lesson cannot be loaded, or the reader has gone elsewhere meanwhile. */
-  async #open(name: string, isRestoring = false): Promise<boolean> {
+  /** Returns the reader's stored place, or `null` if the lesson cannot be loaded, or the reader has gone elsewhere meanwhile. */
+  async #open(name: string, isResumed: boolean): Promise<LessonPlace | null> {
     this.leave();
     const visit = this.#visits;
-    this.#cursor.update({ name, lesson: null, step: 0, isRestoring });
-    const { lesson, scenario } = (await fetchLesson(name).catch(() => null)) ?? {};
-    if (visit !== this.#visits) return false;
+    this.#cursor.update({ name, lesson: null, step: 0, isRestoring: true });
+    const [fetched, isTranslated] = await Promise.all([
+      fetchLesson(name).catch(() => null),
+      translateLesson(name),
+    ]);
+    const { lesson, scenario } = fetched ?? {};
+    if (visit !== this.#visits) return null;
     if (!lesson || !scenario) {
       const exists = LESSONS.some((one) => one.name === name);
       const reason = t('There is no lesson named “#”.', name.slice(0, 40));
       this.#cursor.update({ name: null, isRestoring: false });
       this.#store.apply({ type: 'modeLeft' });
       this.#store.apply(problem(exists ? { type: 'partNotLoaded' } : { type: 'fieldsInvalid', reason }));
-      return false;
+      return null;
     }
+    const stored = (this.#store.state.isEmbedded ? undefined : lessonPlaces()[name]) ?? FIRST_PLACE;
+    const place = isResumed ? placeToResume(stored, lesson) : stored;
+    this.#cursor.update({ round: place.round, answers: place.answers, isUntranslated: !isTranslated });
     this.#cursor.begin(lesson, scenario);
-    return true;
+    return place;
   }
 
   /** Goes on by one screen. After the last screen of a step, time runs to the next step. */

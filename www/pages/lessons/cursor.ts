@@ -2,18 +2,20 @@
 
 import { clusterState, stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
-import type { Goal, Lesson, LessonStep } from '../../lessons/lesson.ts';
+import type { Goal, Lesson, LessonStep, TaskButton } from '../../lessons/lesson.ts';
 import { type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../../lessons/progress.ts';
-import { syncResults } from '../../shell/lesson-results.ts';
 import { requestPersistence } from '../../shell/storage.ts';
+import { labelsOf } from '../../state/language.ts';
 import { type LessonPhase, lessonPhase } from '../../state/lesson.ts';
+import { withLabels } from '../../translations/t.ts';
 import type { Run } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
 import { offeredCommands } from './commands.ts';
-import { feedbackOn, isReplayOf } from './feedback.ts';
+import { isReplayOf, reasonFor } from './feedback.ts';
 import { firstDifferenceUs, lastAddedCommand } from './original-run.ts';
 import { positionOf, windowBefore } from './position.ts';
 import { Quiz } from './quiz.ts';
+import { saveProgress } from './saved.ts';
 import { StepEvents, type StepStart } from './step-events.ts';
 
 /** A step that the reader has reached. */
@@ -63,6 +65,11 @@ export class LessonCursor {
     this.#store.apply({ type: 'lessonProgressChanged', progress, mode: positionOf(progress) });
   }
 
+  /** Stores the reader's place, answers and results. The way to the step of a link is not the reader's. */
+  save(): void {
+    if (!this.progress.isRestoring) this.update(saveProgress(this.progress, this.#store.state.isEmbedded));
+  }
+
   /** Opens the lesson's scenario and shows its first screen. */
   begin(lesson: Lesson, scenario: string): void {
     this.#run.open(scenario, { isLesson: true });
@@ -108,9 +115,18 @@ export class LessonCursor {
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
     const removed = step > 0 ? (this.stepEvents?.removed(session) ?? []) : [];
     this.starts = [...this.starts.slice(0, step), { atUs, frame, text: this.ownText, removed }];
-    const question = this.progress.lesson?.steps[step]?.question;
-    if (question && !this.quizzes.has(step))
-      this.quizzes.set(step, new Quiz(question, { text: this.scenario.canonical, atUs }));
+    const { lesson, name, completed, answers, isRestoring } = this.progress;
+    const question = lesson?.steps[step]?.question;
+    if (question && !this.quizzes.has(step)) {
+      const quiz = new Quiz(question, { text: this.scenario.canonical, atUs });
+      quiz.chosen = answers[step]?.chosen ?? [];
+      this.quizzes.set(step, quiz);
+    }
+    // The last step follows the last task. A link that opens it has completed nothing.
+    if (step + 1 === lesson?.steps.length && name !== null && !completed.includes(name) && !isRestoring) {
+      this.update({ completed: [...completed, name] });
+      if (!this.#store.state.isEmbedded) requestPersistence(); // an embed must not prompt on another site
+    }
     this.enter(step, 0, isJustDone);
     const goal = this.goalOf();
     if (goal !== null) this.offer(session, goal);
@@ -118,17 +134,13 @@ export class LessonCursor {
 
   /** Shows a screen of a step that the reader has reached, and moves the playhead to the moment that it describes. */
   enter(step: number, screen: number, isJustDone = false): void {
-    const { lesson, name, completed } = this.progress;
+    const { lesson } = this.progress;
     const [start, session] = [this.starts[step], this.#run.session];
-    if (!start || !session || !lesson || name === null) return;
+    if (!start || !session || !lesson) return;
     this.#events = null;
     this.checkedUs = start.frame.atUs;
     this.steering = 'reader';
     this.trialText = null;
-    if (step === lesson.steps.length - 1 && !completed.includes(name) && !this.progress.isRestoring) {
-      this.update(syncResults(this.progress, { completed: [name] }));
-      if (!this.#store.state.isEmbedded) requestPersistence(); // an embed must not prompt on another site
-    }
     // A question about a replay shows the moment at which the replay will begin.
     const asks = !isJustDone && screen === this.lastScreenOf(step);
     const atUs = (asks ? lesson.steps[step]?.goal?.buttons[0]?.replayFromUs : null) ?? start.atUs;
@@ -152,6 +164,7 @@ export class LessonCursor {
       verdict: null,
     });
     this.#store.apply({ type: 'windowMoved', ...windowBefore(this.#store.state.scene.window, atUs) });
+    this.save();
   }
 
   lastScreenOf(step: number): number {
@@ -191,21 +204,28 @@ export class LessonCursor {
   offer(session: Session, goal: Goal): void {
     // A paused reader can take over, like one who opens a link to this moment.
     const isPaused = !this.#store.state.scene.playing && !this.progress.isSearching;
-    const offered = this.steering === 'reader' || isPaused ? this.offeredNow(session, goal.buttons) : [];
-    const controls = this.offeredNow(session, goal.controls);
-    const feedback = this.#feedback(session, goal);
-    const shown = [this.progress.offered, this.progress.controls, this.progress.feedback];
-    if (JSON.stringify([offered, controls, feedback]) !== JSON.stringify(shown))
-      this.update({ offered, controls, feedback });
+    const now = withLabels(labelsOf(this.#store.state), () => ({
+      offered: this.steering === 'reader' || isPaused ? this.offeredNow(session, goal.buttons) : [],
+      controls: this.offeredNow(session, goal.controls),
+      feedback: this.#feedback(session, goal),
+    }));
+    const { offered, controls, feedback } = this.progress;
+    if (JSON.stringify(now) !== JSON.stringify({ offered, controls, feedback })) this.update(now);
   }
 
   #feedback(session: Session, goal: Goal): LessonProgress['feedback'] {
     const [{ isChanged, lastChange }, events] = [this.progress, this.stepEvents];
     if (!goal.isTask || !isChanged || !events || !lastChange || lastChange.atUs > session.atUs()) return null;
-    if (goal.buttons.some((button) => isReplayOf(button, lastChange, this.ownText))) return null;
+    const isReplayed = (button: TaskButton) => isReplayOf(button, lastChange, session.text());
+    if (goal.buttons.some(isReplayed)) return null; // the solution needs no comment
     const needsLogs = goal.reasons.some(({ when }) => when?.needsLogs);
     const context = events.context(session, needsLogs);
-    return context && feedbackOn(events.move(session, lastChange), goal, context);
+    if (!context) return null;
+    const move = events.move(session, lastChange);
+    return {
+      result: goal.controls.some(isReplayed) ? null : move.describe(),
+      reason: reasonFor(goal, { ...context, move }),
+    };
   }
 
   /** Makes this the lesson's own run, and starts a step in it. */

@@ -6,21 +6,26 @@ import { identityOf } from '../../engine/scenario.ts';
 import type { TimedCommand } from '../../generated/engine.ts';
 import type { ConditionContext } from '../../lessons/conditions.ts';
 import type { Goal, TaskButton } from '../../lessons/lesson.ts';
-import type { ReaderMove } from '../../lessons/move.ts';
-import type { MoveFeedback } from '../../lessons/progress.ts';
+import { tIfLabel } from '../../translations/t.ts';
 import { withNames } from './commands.ts';
+import { hasCommand } from './original-run.ts';
 
-/** Whether a command of this scenario comes from a `replay`. That is the solution, and needs no comment. */
-export const isReplayOf = (button: TaskButton, { atUs, command }: TimedCommand, scenario: string): boolean =>
-  button.replayFromUs === atUs &&
-  parseCommands(scenario, button.command).some((one) => identityOf(one) === identityOf(command));
+/** Whether the reader's latest command comes from this replay, and the scenario has all its other commands too. */
+export function isReplayOf(button: TaskButton, { atUs, command }: TimedCommand, scenario: string): boolean {
+  if (button.replayFromUs !== atUs) return false;
+  const commands = parseCommands(scenario, button.command);
+  return (
+    commands.some((one) => identityOf(one) === identityOf(command)) &&
+    commands.every((one) => hasCommand(scenario, { atUs, latestUs: atUs, command: one }))
+  );
+}
 
-export function feedbackOn(move: ReaderMove, { reasons }: Goal, context: ConditionContext): MoveFeedback {
-  const result = move.describe();
+/** Why the task is not done; `null` if the lesson does not say. */
+export function reasonFor({ reasons }: Goal, context: ConditionContext): string | null {
   for (const { when, text } of reasons) {
-    if (when && !when.holds({ ...context, move })) continue;
-    const reason = withNames(text, context.frame);
-    if (reason !== null) return { result, reason };
+    if (when && !when.holds(context)) continue;
+    const reason = withNames(tIfLabel(text), context.frame);
+    if (reason !== null) return reason;
   }
-  return { result, reason: null };
+  return null;
 }

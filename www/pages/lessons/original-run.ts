@@ -28,6 +28,9 @@ export function firstDifferenceUs(one: string, other: string): number {
   return Math.min(Number.POSITIVE_INFINITY, ...different.map(([, atUs]) => atUs));
 }
 
+export const hasCommand = (text: string, timed: TimedCommand): boolean =>
+  effectsOf(text).has(identityOf(timed));
+
 /** The last command of a scenario that the original lacks. */
 export function lastAddedCommand(text: string, original: string): TimedCommand | null {
   const known = effectsOf(original);

@@ -20,6 +20,8 @@ const ESTIMATE_US = 5_000;
 const SLICE_MS = 60;
 /** How far *Skip ahead* moves the time while the task of a step is still to be done. */
 const SKIP_US = 300_000;
+/** How long a replay plays if it does not complete its task. */
+const REPLAY_US = 800_000;
 
 export class StepPlayer {
   readonly #store: Store;
@@ -64,14 +66,18 @@ export class StepPlayer {
       if (over || reached < next) break;
       if (atUs === check && this.#cursor.steering === 'help') this.#giveNextCommand(session, goal);
     } while (atUs < toUs && performance.now() < until);
+    if (over && this.#cursor.steering === 'replay') this.#cursor.steering = 'reader'; // it has not completed the task
     this.#cursor.offer(session, goal);
     return { atUs, over };
   }
 
   /** In a task with controls, playback pauses once a command has had its effect, so that the reader has time to think. */
   #nextRestUs({ controls }: Goal, atUs: number): number {
-    const restUs = (this.#cursor.progress.slowUntilUs ?? Infinity) + SKIP_US;
-    return controls.length > 0 && this.#cursor.steering === 'reader' && atUs < restUs ? restUs : Infinity;
+    const { steering, progress } = this.#cursor;
+    if (controls.length === 0 || steering === 'help') return Infinity;
+    const restUs =
+      steering === 'replay' ? progress.atUs + REPLAY_US : (progress.slowUntilUs ?? Infinity) + SKIP_US;
+    return atUs < restUs ? restUs : Infinity;
   }
 
   /** Looks ahead for the end of the step, so that the stage can slow down before it. */
@@ -80,8 +86,14 @@ export class StepPlayer {
     const isForeseeable = goal.isTask ? this.#cursor.steering === 'replay' : !isChanged;
     if (slowUntilUs !== null || isSearching || !isForeseeable) return;
     const [fromUs, until] = [session.atUs(), performance.now() + 2 * SLICE_MS];
+    const restUs = this.#nextRestUs(goal, fromUs);
     do session.playTo(session.atUs() + ESTIMATE_US, SLICE_MS);
-    while (!session.isOver() && !this.#holds(session, goal) && performance.now() < until);
+    while (
+      !session.isOver() &&
+      session.atUs() < restUs &&
+      !this.#holds(session, goal) &&
+      performance.now() < until
+    );
     this.#cursor.update({ slowUntilUs: session.atUs() });
     session.seek(fromUs);
   }
@@ -194,7 +206,7 @@ export class StepPlayer {
     if (!start) return;
     this.#cursor.show(withCommands(start.text, fromUs, line), fromUs);
     this.#cursor.steering = 'replay';
-    this.#cursor.update({ slowUntilUs: null });
+    this.#cursor.update({ slowUntilUs: null, isHintShown: false });
     this.#cursor.reportMove();
   }
 

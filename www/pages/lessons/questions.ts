@@ -1,7 +1,6 @@
 // Leads through a question: the choice, the score, the trial and explanation of each option, and the return to the lesson's run.
 
 import type { QuizVerdict } from '../../lessons/progress.ts';
-import { syncResults } from '../../shell/lesson-results.ts';
 import type { Store } from '../run/store.ts';
 import type { LessonCursor } from './cursor.ts';
 import { windowBefore } from './position.ts';
@@ -25,20 +24,25 @@ export class QuestionFlow {
 
   /** Judges what the reader has chosen, or tells the answer. */
   answer(isTold: boolean): void {
-    const [quiz, { lesson, name, chosen, reminders }] = [this.#cursor.quiz, this.#cursor.progress];
-    if (!quiz || !lesson || name === null) return;
+    const [quiz, { step, answers, chosen, reminders }] = [this.#cursor.quiz, this.#cursor.progress];
+    if (!quiz) return;
     if (!isTold && chosen.length === 0) {
       this.#cursor.update({ reminders: reminders + 1 });
       return;
     }
     const verdict = isTold ? quiz.tell() : quiz.judge();
-    const unaided = [...this.#cursor.quizzes.values()].filter(({ isUnaided }) => isUnaided).length;
-    const questions = lesson.steps.filter(({ question }) => question).length;
-    this.#cursor.update({
-      chosen: quiz.chosen,
-      ...syncResults(this.#cursor.progress, { scores: { [name]: { unaided, questions } } }),
-    });
+    const answer = { chosen: quiz.chosen, result: verdict.result };
+    // Only the first answer counts, because the page explains it.
+    this.#cursor.update({ chosen: quiz.chosen, answers: { [step]: answer, ...answers } });
+    this.#cursor.save();
     this.explain(verdict);
+  }
+
+  /** Shows the verdict of a link or of a stored answer. Its reader has seen the solution, so a later answer earns no point. */
+  resume(quiz: Quiz, about?: string): void {
+    const { step, answers } = this.#cursor.progress;
+    this.#cursor.update({ answers: { [step]: { chosen: [], result: 'told' }, ...answers } });
+    this.explain(quiz.resume(about), true);
   }
 
   /** Shows the trial of the option that a verdict is about. It is played, unless the page is at its end already. */

@@ -9,8 +9,6 @@ export class Quiz {
   readonly #asked: AskedAt;
   readonly #trials = new Map<QuestionOption, OptionTrial>();
   #chosen: readonly string[] = [];
-  /** Only the first answer counts, because the page explains it. */
-  #firstResult: QuizVerdict['result'] | null = null;
 
   constructor(question: LessonQuestion, asked: AskedAt) {
     this.#question = question;
@@ -21,8 +19,10 @@ export class Quiz {
     return this.#chosen;
   }
 
-  get isUnaided(): boolean {
-    return this.#firstResult === 'right';
+  /** The choices may be from an earlier version of the lesson. */
+  set chosen(ids: readonly string[]) {
+    const known = this.#question.options.flatMap(({ id }) => (ids.includes(id) ? id : []));
+    this.#chosen = this.#question.subject.kind === 'outcome' ? known.slice(-1) : known;
   }
 
   /** Chooses an option, and returns all chosen ones. A second choice of a server or entry takes the first one back. */
@@ -48,10 +48,10 @@ export class Quiz {
     return this.#verdict('told', []);
   }
 
-  /** The verdict of a link, which has come as far as this option. Its reader has seen the answer, so it earns no point. */
-  resume(about: string): QuizVerdict {
-    this.#firstResult = 'told';
+  /** The verdict of a link, which has come as far as this option, or of a stored answer. */
+  resume(about?: string): QuizVerdict {
     const verdict = this.#chosen.length > 0 ? this.judge() : this.tell();
+    if (about === undefined) return verdict;
     return this.turnTo({ ...verdict, ahead: verdict.ahead.slice(verdict.ahead.indexOf(about) + 1) }, about);
   }
 
@@ -80,7 +80,6 @@ export class Quiz {
 
   #verdict(result: QuizVerdict['result'], mistakes: readonly QuestionOption[]): QuizVerdict {
     const { subject, options } = this.#question;
-    this.#firstResult ??= result;
     const right = options.filter((option) => this.#trial(option).isRight);
     const main = subject.kind === 'outcome' ? right : options.filter(({ paragraph }) => paragraph === 0);
     const [about = '', ...ahead] = [...mistakes, ...main]

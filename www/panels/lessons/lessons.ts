@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { LESSON_GROUPS } from '../../lessons/lesson.ts';
 import { topicOf } from '../../scenario/topics.ts';
 import { screenOf } from '../../scene/screen.ts';
+import { t, tIfLabel } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { openDrawer, openSingleView } from '../drawer/load.ts';
 import { drawerButton } from '../drawer/opener.ts';
@@ -29,7 +30,7 @@ export function lessonStage(props: PageProps): TemplateResult {
     picture: view && (openSingleView(props) ?? lessonPictures(view)),
     words: view
       ? html`<div class="guided-below">${refusal ?? words(view)}${options(view)}${taskControls(view)}</div>`
-      : (refusal ?? html`<p class="soft pad" role="status">Loading…</p>`),
+      : (refusal ?? html`<p class="soft pad" role="status">${t('Loading…')}</p>`),
     buttons: view && stageControls(view),
     drawer: view && openDrawer(props),
   });
@@ -38,19 +39,17 @@ export function lessonStage(props: PageProps): TemplateResult {
 function bar(props: PageProps, view: LessonView | null): TemplateResult {
   const { state, dispatch } = props;
   const topic = topicOf(LESSON_GROUPS, view?.progress.name ?? null);
+  // The Chinese of these words comes with the lesson.
+  const name = view ? tIfLabel(view.lesson.title) : t('Loading…');
+  const numbered = html`<span class="soft">${view ? t('Lesson #', view.number) : ''}</span> ${name}`;
   const title =
     state.home === ''
-      ? titleButton(
-          props,
-          html`<span class="soft">Lesson ${view?.number}</span> ${view?.lesson.title}`,
-          'lessons',
-          'All lessons (L)',
-        )
-      : html`<h1 class="title lesson-title">${topic ? html`<span class="soft">${topicLink(state, topic)} ›</span>` : nothing} ${view?.lesson.title}</h1>`;
-  const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'modeLeft' })}>Leave the lesson</button>`;
+      ? titleButton(props, numbered, 'lessons', view ? t('All lessons (L)') : '')
+      : html`<h1 class="title lesson-title">${topic ? html`<span class="soft">${topicLink(state, topic)} ›</span>` : nothing} ${name}</h1>`;
+  const leave = html`<button type="button" class="button quiet" @click=${() => dispatch({ type: 'modeLeft' })}>${t('Leave the lesson')}</button>`;
   return titleRow(
     props,
     title,
-    html`<span class="spring"></span>${drawerButton(props)}${editRunButton(props)}${isRoomy(state) ? leave : nothing}`,
+    html`<span class="spring"></span>${drawerButton(props)}${editRunButton(props)}${view && isRoomy(state) ? leave : nothing}`,
   );
 }

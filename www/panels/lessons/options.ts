@@ -4,8 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { classes } from '../../diagrams/selectable.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
+import { withoutMarkup } from '../../lessons/lines.ts';
 import type { QuizVerdict } from '../../lessons/progress.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
+import { t, tIfLabel } from '../../translations/t.ts';
 import { formatInline } from './inline.ts';
 import { takeFocus } from './take-focus.ts';
 import type { LessonView } from './view.ts';
@@ -19,7 +21,7 @@ export function options(view: LessonView): TemplateResult | typeof nothing {
   if (!step.question || !hasOptions(view)) return nothing;
   const { subject, options: all } = step.question;
   const { verdict } = progress;
-  const asked = step.screens.at(-1)?.text.replace(/[*`]/g, '');
+  const asked = withoutMarkup(tIfLabel(step.screens.at(-1)?.text ?? ''));
   const role = subject.kind === 'outcome' && !verdict ? 'radiogroup' : 'group';
   return html`<div class="lesson-options" role=${role} aria-label=${asked}>
     ${all.map((option, i) => (verdict ? judged(option, verdict, view) : choice(option, i === 0, view)))}
@@ -40,7 +42,7 @@ function choice(
   return html`<label class="option">
     <input type=${step.question?.subject.kind === 'outcome' ? 'radio' : 'checkbox'} name="option" .checked=${live(progress.chosen.includes(id))}
       ${takeFocus(isFirst ? progress.reminders : 0, false)} @change=${() => act({ type: 'choose', option: id })} @keydown=${check} />
-    <span>${formatInline(label)}</span></label>`;
+    <span>${formatInline(tIfLabel(label))}</span></label>`;
 }
 
 /** While a trial is played, the options do not tell how it ends. */
@@ -53,12 +55,13 @@ function judged(
   const isRight = verdict.right.includes(id);
   const look = phase !== 'verdict' ? undefined : isRight ? 'right' : isChosen ? 'wrong' : undefined;
   const sign = look ? (isRight ? '✓' : '✗') : '·';
-  const spoken = [isChosen && 'your choice', phase === 'verdict' && (isRight ? 'right' : 'wrong')].filter(
-    Boolean,
-  );
+  const spoken = [
+    isChosen && t('your choice'),
+    phase === 'verdict' && t(isRight ? 'right|answer' : 'wrong|answer'),
+  ].filter(Boolean);
   return html`<button type="button" class=${classes('option', look, isChosen && 'chosen')} aria-current=${phase === 'verdict' && id === verdict.about}
-    aria-label=${[label.replaceAll('`', ''), ...spoken].join(', ')} @click=${() => act({ type: 'choose', option: id })}>
-    <span class="sign" aria-hidden="true">${sign}</span><span>${formatInline(label)}</span></button>`;
+    aria-label=${[withoutMarkup(tIfLabel(label)), ...spoken].join(', ')} @click=${() => act({ type: 'choose', option: id })}>
+    <span class="sign" aria-hidden="true">${sign}</span><span>${formatInline(tIfLabel(label))}</span></button>`;
 }
 
 /** While the page asks for servers or entries, a click on one of them in the picture chooses it. */

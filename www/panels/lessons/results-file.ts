@@ -3,11 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { download } from '../../export/download.ts';
 import type { LessonProgress } from '../../lessons/progress.ts';
+import { t } from '../../translations/t.ts';
 
 export function unsavedNotice(progress: LessonProgress | null): TemplateResult | typeof nothing {
   if (!progress?.unsaved) return nothing;
   const { completed, scores, unsaved } = progress;
   const file = () => new Blob([JSON.stringify({ completed, scores })], { type: 'application/json' });
-  return html`<p class="aside bad" role="alert">${unsaved}
-    <button type="button" class="link" @click=${() => download('raft-lesson-results.json', file())}>Download them</button></p>`;
+  return html`<p class="aside bad" role="alert">${t(unsaved)}
+    <button type="button" class="link" @click=${() => download('raft-lesson-results.json', file())}>${t('Download them')}</button></p>`;
 }

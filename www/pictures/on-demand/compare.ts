@@ -13,6 +13,7 @@ import type { Painting, PaintRequest } from '../../state/figure/painters.ts';
 import { askFiveWays } from '../../state/five-ways.ts';
 import styles from '../../style/compare.css?inline';
 import { isChinese } from '../../translations/language.ts';
+import { t } from '../../translations/t.ts';
 import { fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
@@ -62,7 +63,7 @@ function* paint(session: SessionView, scene: Scene, { range }: PaintRequest): Sl
 function onStage({ viewModel: { query, ui }, isPlaying }: StageRequest): TemplateResult {
   const compared = query((session) => shownReads(session, isPlaying));
   if (compared.rows.length === 0) return html`<p class="soft">There are no reads to compare.</p>`;
-  return fittedArea('Read modes', ui, (width) => compareDiagram(compared, ui, width));
+  return fittedArea(t('Read modes'), ui, (width) => compareDiagram(compared, ui, width));
 }
 
 const comparisons = new WeakMap<SessionView, { key: string; reads: ComparedReads }>();

@@ -38,6 +38,7 @@ import {
 } from '../../state/figure/painters.ts';
 import styles from '../../style/time-lanes.css?inline';
 import { missingUs, timelineData, withLastState } from '../../trace-queries/timeline.ts';
+import { t } from '../../translations/t.ts';
 import { FINE_PRINT, fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
@@ -319,5 +320,5 @@ function onStage({ viewModel, layers, follow }: StageRequest): TemplateResult {
   };
   const draw = (width: number) =>
     viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
-  return fittedArea('Timeline', ui, draw, FINE_PRINT);
+  return fittedArea(t('Timeline'), ui, draw, FINE_PRINT);
 }

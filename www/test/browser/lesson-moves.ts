@@ -9,6 +9,8 @@ export const largeButton = (page: Page): Locator =>
 /** The options of a question: boxes before the answer, and buttons after it. */
 export const options = (page: Page): Locator => page.locator('.lesson-options .option');
 
+export const hintedMove = (page: Page): Locator => page.locator('.task-controls .chosen');
+
 /** Goes through all screens of the open lesson, with the explanation of every option. It chooses the first option of each question. */
 export async function goThroughLesson(
   page: Page,
@@ -29,6 +31,13 @@ export async function goThroughLesson(
       await expect(page).toHaveURL(/\?logs=figure-7/);
       await page.getByRole('button', { name: 'Close', exact: true }).click();
       await expect(largeButton(page)).toBeFocused();
+      continue;
+    }
+    if (label === 'Show a hint') {
+      await press(largeButton(page), 'Enter');
+      await press(largeButton(page), 'Enter'); // this moves the focus to the move that the hint names
+      await press(hintedMove(page), 'Enter');
+      await largeButton(page).focus();
       continue;
     }
     if (label !== 'Check my answer') {

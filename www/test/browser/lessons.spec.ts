@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { itemsOf, lessonGroups } from '../../../scripts/lib/catalog.mjs';
-import { goThroughLesson, largeButton, options } from './lesson-moves.ts';
+import { goThroughLesson, hintedMove, largeButton, options } from './lesson-moves.ts';
 import {
   accessibilityProblems,
   chooseMore,
@@ -164,13 +164,13 @@ test('a question can be answered beside an embed’s drawer, and Tell me keeps t
 test('a double click and a held key skip no text, and Space plays and pauses', async ({ page }) => {
   await openLesson(page, '01-consensus');
   await largeButton(page).dblclick();
-  await expect(told(page)).toContainText('Each server has a copy');
+  await expect(told(page)).toContainText('Each server keeps a log');
   for (const key of ['ArrowRight', 'Enter']) {
     await page.keyboard.press('ArrowLeft');
     await expect(told(page)).toContainText('A service on a single server');
     for (let times = 0; times < 3; times++) await page.keyboard.down(key);
     await page.keyboard.up(key);
-    await expect(told(page)).toContainText('Each server has a copy');
+    await expect(told(page)).toContainText('Each server keeps a log');
   }
   await goToStep(page, 'Store a value');
   await expect(page.locator('svg.cluster .value')).toHaveText(Array(5).fill('x=3'));
@@ -181,8 +181,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
     await page.keyboard.press('Space');
     await expect(button(page, next)).toBeVisible();
   }
-  await expect(largeButton(page)).toHaveText('Write x=4 ▸');
-  await page.keyboard.press('Enter');
+  await button(page, 'Write x=4').press('Enter');
   await expect(told(page)).toHaveText('✓ Done A client has been told that its write succeeded.');
   await page.keyboard.press('ArrowRight');
   await button(page, 'Do it for me').click();
@@ -213,8 +212,8 @@ test('the reader’s own run and the drawer lead back to the same screen @slow',
   await expectAccessible(page, '.stage');
   await button(page, 'Close the drawer').click();
   await expect(page.getByRole('main')).toContainText('even entry 1 is dashed');
-  await goToStep(page, 'What if S1 had counted the copies?');
-  await button(page, 'Replay without it ▸').click();
+  await goToStep(page, 'Lose a committed entry');
+  await button(page, 'Count, and do not send').click();
   await expect(told(page)).toContainText('You broke it');
   await expectAccessible(page, '.lesson-words');
   await button(page, 'Leave the lesson').click();
@@ -228,7 +227,7 @@ test('a reader chooses a lesson in Learn, and completes a task with the drawer o
   await goToPage(page, 'Learn');
   await page.getByRole('link', { name: 'Elections', exact: true }).press('Enter');
   await expect(largeButton(page)).toBeFocused();
-  await goToStep(page, 'Crash the leader');
+  await goToStep(page, 'Get a new leader');
   await openDrawer(page, 'Space-time');
   await leader(page).click();
   await chooseMore(page, 'Power off');
@@ -255,7 +254,10 @@ test('a task with controls tells the next move only on request', async ({ page }
   await expect(told(page)).toContainText('Hint: Write a new x');
   await expectAccessible(page, '.stage');
   await largeButton(page).click();
-  await expect(largeButton(page)).toHaveText('Show a hint');
+  await expect(hintedMove(page)).toBeFocused();
+  await expect(told(page)).toContainText('Hint: Write a new x');
+  await hintedMove(page).click();
+  await expect(hintedMove(page)).toHaveCount(0);
   await button(page, "S2's clock −10 s").click();
   await button(page, 'Lease read').click();
   await expect(told(page)).toContainText('You broke it');
@@ -291,6 +293,14 @@ freshTest(
   },
 );
 
+freshTest('a link to the last screen does not call a lesson complete', async ({ page }) => {
+  await openLesson(page, '12-leases&step=8&screen=3');
+  await largeButton(page).click();
+  await expect(told(page).getByRole('heading')).toHaveText('The end of the lesson');
+  await page.reload();
+  await expect(told(page).getByRole('heading')).toHaveText('The end of the lesson');
+});
+
 test('an embed has a plain list of the lessons', async ({ page }) => {
   await page.goto('./?embed&lesson');
   const list = page.getByRole('dialog', { name: 'Lessons' });
@@ -311,7 +321,7 @@ test('an embedded lesson has the same button and keys', async ({ page }) => {
   await page.goto('./?embed&lesson=01-consensus');
   await largeButton(page).click();
   await page.keyboard.press('ArrowRight');
-  await expect(told(page)).toContainText('This is called consensus.');
+  await expect(told(page)).toContainText('Which log gets x=1 first?');
 });
 
 test('if a lesson does not exist, the list opens and says so', async ({ page }) => {

@@ -17,16 +17,16 @@ afterEach(() => {
 
 /** The right options of each question. The engine finds them, and the explanations in the lessons are written for them. */
 const ANSWERS: Readonly<Record<string, readonly string[]>> = {
-  '01-consensus': ['That `x=1` is stored', 'Both succeed, and all store 3'],
-  '02-elections': ['It becomes a follower', 'Their elections all fail'],
+  '01-consensus': ['The log of S1', 'That `x=1` is stored', 'Both succeed, and all store 3'],
+  '02-elections': ['S3', 'It becomes a follower', 'Their elections all fail'],
   '03-split-votes': ['A timer starts a new term', 'S1 S2 S4 S5'],
   '04-commitment': ['S1', 'About 40 ms'],
   '05-repair': ['Entry 5, its newest', 'It refuses the entry'],
   '19-figure-7': ['S7 would vote for S3', 'S1 S2 S4 S5', 'Entry 11 Entry 12'],
-  '06-figure-8': ['S1 S2 S3 S5', 'S5 overwrites it everywhere'],
-  '07-partitions': ['Still a leader', 'It is removed from both logs'],
-  '08-clients': ['It writes `x=2`', 'C1 gets ok, but `y` stays 8'],
-  '09-quorums': ['S3'],
+  '06-figure-8': ['S3 S4', 'S1 S2 S3 S5', 'S5 overwrites it everywhere'],
+  '07-partitions': ['S2', 'Still a leader', 'It is removed from both logs'],
+  '08-clients': ['It tells C1 who leads', 'It writes `x=2`', 'C1 gets ok, but `y` stays 8'],
+  '09-quorums': ['Yes, with S2 and S3', 'S3'],
   '10-durability': ['S2', 'None has a value'],
   '11-reading': ['The old value, 1', 'No answer'],
   '12-leases': ['It answers at once', "S1's clock back"],
@@ -209,7 +209,7 @@ describe('the score', () => {
   const SCORES = 'raft-playground.lessons-scores';
   const DONE = 'raft-playground.lessons-done';
 
-  /** Goes through the two questions of a lesson. For each, the reader gives these answers one after the other; none is *Tell me*. */
+  /** Goes through a lesson. For each of its last two questions, the reader gives these answers one after the other; none is *Tell me*. */
   async function scoreOf(...attempts: readonly (readonly string[])[]): Promise<number | undefined> {
     const page = await openLesson('02-elections');
     for (const [i, ids] of attempts.entries()) {
@@ -228,7 +228,7 @@ describe('the score', () => {
     expect(await scoreOf(['1', '2'], ['3'])).toBe(2);
     expect(await scoreOf(['2'], ['3'])).toBe(2);
     expect(browser.stored['raft-playground.lesson-results']).toContain(
-      '{"02-elections":{"unaided":2,"questions":2}}',
+      '{"02-elections":{"unaided":2,"questions":3}}',
     );
   });
 

@@ -26,7 +26,7 @@ afterEach(() => {
 });
 
 test('pauses when the condition of the step holds, at the same time for every way of playing', async () => {
-  const { act, dispatch, state, frame, expectStep, read, reduceMotion } = await openLesson('01-consensus');
+  const { act, dispatch, state, frame, expectStep, read, reduceMotion } = await openLesson('04-commitment');
   reduceMotion(false);
   read();
   act({ type: 'next' });
@@ -38,6 +38,7 @@ test('pauses when the condition of the step holds, at the same time for every wa
   act({ type: 'next' });
   for (let ms = 150; state().scene.playing; ms += 150) dispatch({ type: 'ticked', atUs: ms * 1000 });
   expect(frame()).toMatchObject({ atUs: slowly.atUs, seq: slowly.seq });
+  read();
   act({ type: 'next' });
   act({ type: 'next' }); // a second time: it skips ahead
   expectStep(2);
@@ -79,11 +80,11 @@ test('the keys of the story turn the screens, and none of them answers a questio
     vi.runAllTimers();
     return `${progress().step}.${progress().screen}`;
   };
-  const keys = ['ArrowLeft', 'ArrowRight', ' ', 'ArrowRight', 'ArrowLeft', 'Home'];
-  expect(keys.map(press)).toEqual(['0.0', '0.1', '0.2', '1.0', '0.2', '0.0']);
+  const keys = ['ArrowLeft', ' ', 'ArrowRight', 'ArrowLeft', 'Home'];
+  expect(keys.map(press)).toEqual(['0.0', '0.1', '1.0', '0.1', '0.0']);
   const text = session().text();
   for (let times = 0; times < 30; times++) press('ArrowRight');
-  expect([progress().step, phase(), session().text()]).toEqual([3, 'question', text]);
+  expect([progress().step, phase(), session().text()]).toEqual([1, 'question', text]);
   dispatch({ type: 'lessonCommanded', command: { type: 'goTo', step: 6 } });
   vi.runAllTimers();
   for (let times = 0; times < 5; times++) press('ArrowRight');
@@ -285,7 +286,7 @@ test('ignores another run, and returns from it to the same step', async () => {
   act({ type: 'help' });
   expect([progress().step, phase(), frame().atUs]).toEqual([1, 'own', 300_000]);
   act({ type: 'next' });
-  expect([progress().step, phase(), session().fingerprint()]).toEqual([1, 'text', fingerprint]);
+  expect([progress().step, phase(), session().fingerprint()]).toEqual([1, 'question', fingerprint]);
 });
 
 test('reaches every step at the same simulated time on a very slow machine', async () => {
@@ -300,12 +301,12 @@ test('reaches every step at the same simulated time on a very slow machine', asy
 test('does nothing after the reader has left, and goes on at the same step', async () => {
   const page = await openLesson('01-consensus');
   const { act, dispatch, progress, phase } = page;
-  goToStep(page, 1);
+  goToStep(page, 2);
   dispatch({ type: 'modeLeft' });
   dispatch({ type: 'scrubbed', atUs: 300_000 });
-  expect([progress().step, phase()]).toEqual([1, null]);
+  expect([progress().step, phase()]).toEqual([2, null]);
   act({ type: 'open', name: '01-consensus' });
-  expect([progress().step, phase()]).toEqual([1, 'text']);
+  expect([progress().step, phase()]).toEqual([2, 'text']);
 });
 
 test('keeps the lessons that a reader has completed earlier', async () => {

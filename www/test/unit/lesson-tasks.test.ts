@@ -73,6 +73,14 @@ function expectMarksToPoint({ progress, frame }: LessonPage): void {
   }
 }
 
+/** A sequence diagram that ended earlier would show other roles than the cluster beside it. */
+function expectOneMoment({ progress, frame }: LessonPage): void {
+  const { lesson, step } = progress();
+  for (const { pictures, follow, text } of lesson?.steps[step]?.screens ?? [])
+    if (pictures.includes('cluster') && pictures.includes('sequence') && follow && 'toUs' in follow)
+      expect(frame().atUs - follow.toUs, text).toBeLessThan(1_000);
+}
+
 describe.each(LESSONS)('$name', ({ name, steps }) => {
   test('the condition of each step occurs in the lesson’s run, forwards and backwards, with its marked entries', {
     timeout: 0,
@@ -86,6 +94,7 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
       const { atUs, seq } = frame();
       marks.push({ atUs, seq, fingerprint: session().fingerprint() });
       expectMarksToPoint(page);
+      expectOneMoment(page);
       goToStep(page, step + 1);
       ranUs = Math.max(ranUs, frame().atUs - firstUs);
     }
@@ -282,6 +291,13 @@ describe('a task with controls', () => {
 const PUZZLES: readonly (readonly [lesson: string, step: number, solution: string[], useless: string[]])[] = [
   ['04-commitment', 7, ['Crash', 'Crash', 'Crash', 'Write'], ['Slow', 'Write', 'Crash', 'Crash', 'Write']],
   ['05-repair', 9, ['Cut off', 'Write', 'Heal'], ['Write', 'Heal', 'Restart', 'Crash', 'Write', 'Restart']],
+  ['01-consensus', 9, ['Crash', 'Crash', 'Write'], ['Write', 'Crash', 'Write', 'Crash', 'Crash', 'Write']],
+  ['02-elections', 7, ['Crash S3'], ['Crash S5', 'Crash S4', 'Restart']],
+  ['07-partitions', 8, ['S4 and'], ['S5 and S3', 'Heal']],
+  ['09-quorums', 7, ['Two votes'], ['twice', 'disk']],
+  ['08-clients', 9, ['replies'], ['requests', 'copies']],
+  ['08-clients', 10, ['sessions'], ['crashes', 'restart']],
+  ['06-figure-8', 9, ['do not send'], ['and send', 'neither']],
   ['11-reading', 8, ['Leader alone'], ['log', 'ReadIndex', 'Lease']],
   ['17-membership', 9, ['Restart', 'learner', 'voter'], ['Hand over', 'voter', 'learner']],
   ['15-cost', 7, ['S5', 'Write'], ['S2', 'disks', 'batches', 'Write']],

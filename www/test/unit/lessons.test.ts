@@ -16,6 +16,7 @@ import { RULE_GROUPS } from '../../scenario/rules.ts';
 import { layersAfter } from '../../state/figure/painters.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { aLog } from '../frames.ts';
+import { EVENING_LESSONS } from '../lessons.ts';
 
 beforeAll(startEngine);
 
@@ -78,12 +79,21 @@ test.each(LESSONS)('$name keeps one arrangement of the cluster', async ({ name }
   expect([...arrangements]).toHaveLength(1);
 });
 
-test('each paragraph of a step about elections has a picture of its own', async () => {
-  const { lesson } = await fetchLesson('02-elections');
-  for (const { title, screens } of lesson.steps)
-    expect(new Set(screens.map(({ pictures, hidden }) => `${pictures} ${hidden}`)).size, title).toBe(
-      screens.length,
-    );
+describe.each(EVENING_LESSONS)('%s is part of the evening', (name) => {
+  test('so it asks a question within three screens, and each of its tasks has moves to choose from', async () => {
+    const { steps } = (await fetchLesson(name)).lesson;
+    const first = steps.findIndex(({ question }) => question);
+    expect(steps.slice(0, first + 1).flatMap(({ screens }) => screens).length).toBeLessThanOrEqual(3);
+    expect(steps.filter(({ goal }) => goal?.isTask && goal.controls.length === 0)).toEqual([]);
+  });
+
+  test('so it changes its second diagram at most three times', async () => {
+    const { steps } = (await fetchLesson(name)).lesson;
+    const diagrams = steps
+      .flatMap(({ screens }) => screens)
+      .map(({ pictures }) => pictures.filter(isPictureName).find((one) => one !== 'cluster'));
+    expect(diagrams.filter((one, i) => i > 0 && one !== diagrams[i - 1]).length).toBeLessThanOrEqual(3);
+  });
 });
 
 test('lessons name rules by the labels that the page shows', async () => {

@@ -10,7 +10,8 @@ import { phraseOf } from '../../explain/phrases.ts';
 import { MESSAGES } from '../../generated/engine.ts';
 import { SETTINGS } from '../../generated/language.ts';
 import { RULES } from '../../generated/rules.ts';
-import { VERBS, withoutObject } from '../../moves/verbs.ts';
+import { pastLabel } from '../../lessons/move-words.ts';
+import { VERBS, type Verb, withoutObject } from '../../moves/verbs.ts';
 import { GESTURES, SHORTCUTS } from '../../panels/help.ts';
 import { ITEMS } from '../../panels/more/find.ts';
 import { searchLabel } from '../../panels/more/search.ts';
@@ -22,6 +23,7 @@ import { publicTitle } from '../../scenario/public-title.ts';
 import { systemNotes } from '../../scenario/system-notes.ts';
 import { systemPresets } from '../../scenario/system-presets.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
+import { notStored } from '../../shell/storage.ts';
 import { LABELS } from '../../state/chinese.ts';
 import { allInChinese } from '../../state/figure/wording.ts';
 import { NOTICES } from '../../state/problems.ts';
@@ -29,6 +31,7 @@ import { partsOf } from '../../translations/phrase.ts';
 import { t, tParts, withLabels } from '../../translations/t.ts';
 import { BAR_LABELS } from '../../translations/zh/bar.ts';
 import { CAPTION_LABELS } from '../../translations/zh/captions.ts';
+import { LABELS as LESSON_SCREEN } from '../../translations/zh/lessons/screen.ts';
 import { startEngine } from '../engine.ts';
 
 await startEngine();
@@ -77,6 +80,10 @@ const ROWS = Object.entries(FILES).flatMap(([file, tables]) =>
     Object.entries(table).map(([label, chinese]) => ({ file, label, chinese })),
   ),
 );
+/** A lesson loads these on top of `LABELS`. lessons-in-chinese.test.ts checks the texts of the lessons themselves. */
+const OF_LESSONS = /^(lessons|pages\/lessons|panels\/lessons)\//;
+for (const [label, chinese] of Object.entries(LESSON_SCREEN))
+  ROWS.push({ file: 'lessons/screen.ts', label, chinese });
 const BAR_TEXTS = Array.from(
   bar('', '', 'main').matchAll(/>([A-Z][^<]+)<|(?:aria-label|placeholder)="(.*?)"/g),
   ([, text, attribute]) => text ?? attribute ?? '',
@@ -117,7 +124,10 @@ test('each label has a translation', () => {
   const written = source.match(new RegExp(`(?<![\\w.])(${ROUTE.join('|')})\\('`, 'g')) ?? [];
   expect(written.length).toBeGreaterThan(500);
   expect(calls.length).toBeGreaterThanOrEqual(written.length);
-  const missing = calls.filter(({ label }) => !LABELS.has(label) && /[a-z]/i.test(label));
+  const missing = calls.filter(
+    ({ file, label }) =>
+      !LABELS.has(label) && !(OF_LESSONS.test(file) && label in LESSON_SCREEN) && /[a-z]/i.test(label),
+  );
   expect(missing.map(({ file, label }) => `${file}: ${label}`)).toEqual([]);
   expect(TABLED.filter((label) => !LABELS.has(label))).toEqual([]);
   expect(BAR_TEXTS.filter((text) => !(text in BAR_LABELS))).toEqual(['Raft Playground']);
@@ -146,6 +156,8 @@ test('each translation is used', () => {
     ...PUZZLE_TEXTS,
     ...RULE_TEXTS,
     ...buttons,
+    ...(['full', 'blocked'] as const).map((failure) => notStored(failure, 'your results')),
+    ...(Object.keys(VERBS) as Verb[]).map(pastLabel),
     ...TABLED,
     ...ITEMS.stage.map(({ title }) => searchLabel(title)),
     ...Object.keys(CAPTION_LABELS), // captions-in-chinese.test.ts checks these

@@ -74,5 +74,7 @@ export const PICTURE_LABELS = {
   'Match index: # knows that the log of # matches its own up to entry #':
     'matchIndex：# 知道 # 的日志到条目 # 为止与自己一致',
   'The nextIndex of # for # is #': '# 为 # 记录的 nextIndex 是 #',
+  Timeline: '时间线',
+  'Read modes': '读取方式',
   'Simulated time': '模拟时间',
 };

@@ -1,0 +1,86 @@
+// The texts of lessons/02-elections (model-translated).
+
+export const LABELS = {
+  'Terms and leader election': '任期与 Leader 选举',
+  'the Raft paper, §5.1 and §5.2': 'Raft 论文 5.1、5.2 节',
+  'What is a term, and when does it go up?': '什么是任期？它什么时候增加？',
+  'How long is the cluster down when the leader fails?': 'Leader 故障后，集群多久不可用？',
+  'There is no leader yet': '还没有 Leader',
+  'Where does the leader come from? At first, all servers are followers, and each waits to hear from a leader.':
+    'Leader 是怎么来的？一开始，所有节点都是 Follower，都在等 Leader 的消息。',
+  'The ring around a server is its **election timer**. It starts at a random *election timeout* of 150 to 300 ms, and runs down.':
+    '节点外面的圆环是它的**选举计时器**。它从 150 到 300 ms 之间的一个随机值开始倒数，这个值叫*选举超时*。',
+  'If its timer runs out before it hears from a leader, a server runs for leader itself. Whose timer runs out first?':
+    '如果计时器走完还没收到 Leader 的消息，节点就自己参选。谁的计时器最先走完？',
+  'the first timer runs out': '第一个计时器走完',
+  'S3 had the least time left. Timeouts are random so that one server usually starts well before the others.':
+    'S3 剩的时间最少。超时之所以随机，就是为了让某个节点多半能抢先一步。',
+  'This server still has time left. The ring of S3 was the shortest.':
+    '这个节点还有时间。S3 的圆环才是最短的。',
+  'S3 times out first': 'S3 最先超时',
+  'S3 becomes a **candidate**. It raises its **term** from 0 to 1, votes for itself, and asks the others for their votes.':
+    'S3 成为 **Candidate**（候选人）。它把自己的**任期**从 0 加到 1，先投自己一票，再向其他节点拉票。',
+  'Terms are numbered periods of time, each with its own colour. A term begins with an election and has at most one leader.':
+    '任期是一段段编了号的时间，图中各有各的颜色。每个任期从选举开始，最多只有一个 Leader。',
+  'another server votes for S3': '有其他节点投票给 S3',
+  'A server that sees a higher term in a message adopts it immediately. It has one vote per term.':
+    '节点一旦在消息中看到更高的任期，就立即进入这个任期。每个任期它只能投一票。',
+  "The vote goes to the first candidate that asks, unless that candidate's log is behind the voter's. A later lesson explains why.":
+    '谁先来拉票就投给谁，除非对方的日志比自己的落后。原因会在后面的课里讲。',
+  'A server writes its vote to disk *before* it answers. So it cannot vote twice in a term, even after a crash and a restart.':
+    '节点*先*把投票写入磁盘，然后才回复。所以即使宕机重启，它也不会在同一任期投两次票。',
+  'there is a leader': '选出 Leader',
+  'A majority of the votes': '获得多数票',
+  'A majority has voted for S3, so S3 leads term 1. A second leader of term 1 would need three votes too, and there are only five.':
+    '多数派投给了 S3，它成为任期 1 的 Leader。任期 1 要再出一个 Leader 也得有三票，可总共只有五票。',
+  'Every new leader first appends a no-op. Each entry carries the term of the leader that created it, as a number and a colour.':
+    '新 Leader 总是先追加一条 no-op。每个条目都记着创建它的 Leader 的任期，图中用数字和颜色表示。',
+  "From now on, S3 sends a short message, a **heartbeat**, every 50 ms. It resets the followers' timers, so nobody runs for leader.":
+    '此后 S3 每 50 ms 发一条简短的消息，叫做**心跳**。心跳会重置 Follower 的计时器，于是没有节点再参选。',
+  'all servers follow S3': '所有节点都跟随 S3',
+  'A timer runs out too early': '计时器提前走完',
+  "S3 is healthy. Suppose S1's timer runs out anyway, and S1 asks for votes in term 2. What does S3 do?":
+    'S3 一切正常。假设 S1 的计时器偏偏走完了，S1 在任期 2 拉票。S3 会怎么做？',
+  'S1 has its replies': 'S1 收到回复',
+  'It becomes a follower': '变成 Follower',
+  'A higher term wins, even against a healthy leader. S3 has moved to term 2 and has voted for S1, like the others.':
+    '任期高的说了算，Leader 再正常也不例外。S3 进入了任期 2，和其他节点一样投给了 S1。',
+  'It refuses, and stays the leader': '拒绝，继续当 Leader',
+  'A leader steps down as soon as it sees a higher term, however healthy it is.':
+    'Leader 一看到更高的任期就会退位，哪怕自己一切正常。',
+  'It leads together with S1': '和 S1 一起当 Leader',
+  'S3 was elected only for term 1. No server stays in an old term once it sees a newer one.':
+    'S3 只是任期 1 的 Leader。节点只要见到更新的任期，就不会留在旧任期。',
+  'Three servers crash': '三个节点宕机',
+  'Suppose instead that S3, S4 and S5 crash. S1 and S2 can still reach each other. What do they do?':
+    '换一种情况：假设 S3、S4 和 S5 宕机了，S1 和 S2 之间还能通信。它们会怎么做？',
+  'their timers have run out a few times': '它们的计时器走完好几次',
+  'They elect one of themselves': '从两者中选出一个',
+  'They can get only two votes, and a leader needs three. For all they know, the others are running behind a broken link.':
+    '它们最多只有两票，而当选需要三票。在它们看来，其他节点也可能还在运行，只是网络断了。',
+  'They wait in term 1': '在任期 1 里一直等',
+  'They cannot tell that the others are down. They hear from no leader, so they keep starting elections in higher terms.':
+    '它们无从知道其他节点已宕机。收不到 Leader 的消息，它们就不断提高任期、发起选举。',
+  'Their elections all fail': '选举一再失败',
+  'A majority is three of all five servers, including those that are down. No candidate gets more than two votes.':
+    '多数派按全部五个节点算，宕机的也算在内，所以要三票。而哪个 Candidate 都拿不到第三票。',
+  'Get a new leader': '换一个 Leader',
+  'All five are running again, and S3 leads. Make the cluster elect a new leader.':
+    '五个节点都恢复了，Leader 是 S3。想办法让集群选出一个新的 Leader。',
+  'the cluster has a leader in a later term': '集群在更高的任期选出了 Leader',
+  'Crash FOLLOWER': '让 FOLLOWER 宕机',
+  'Crash LEADER': '让 LEADER 宕机',
+  'Restart DOWN': '重启 DOWN',
+  'Fewer than three servers can reach each other, so no candidate can get a majority.':
+    '能互相通信的节点不到三个，哪个 Candidate 都拿不到多数票。',
+  'An election is under way. A candidate needs three votes.': '选举正在进行。Candidate 需要三票。',
+  "LEADER still leads. As long as its heartbeats arrive, no follower's timer runs out.":
+    'LEADER 仍是 Leader。只要心跳不断，Follower 的计时器就不会走完。',
+  'Without heartbeats, the timers run down. The first to run out starts an election.':
+    '没有了心跳，计时器会一直倒数。最先走完的节点发起选举。',
+  'A new term, a new leader': '新任期，新 Leader',
+  'Another server timed out and won a later term. After a leader crash, this takes about one election timeout.':
+    '另一个节点超时，并在更高的任期当选。从 Leader 宕机到这一刻，大约要一个选举超时。',
+  'Three rules did this: each server votes once per term, a majority elects, and a higher term always wins.':
+    '这靠的是三条规则：每个任期每个节点只投一票；得多数票者当选；任期高的说了算。',
+};

@@ -1,0 +1,91 @@
+// The texts of lessons/06-figure-8 (model-translated).
+
+export const LABELS = {
+  'Figure 8: entries from earlier terms': '图 8：之前任期的条目',
+  'the Raft paper, §5.4.2 and Figure 8': 'Raft 论文 5.4.2 节和图 8',
+  "Why isn't a majority enough to commit an entry from an earlier term?":
+    '为什么之前任期的条目到了多数派也不能提交？',
+  'Why does a new leader append an empty entry?': '新 Leader 为什么要追加一个空条目？',
+  'When is an entry safe?': '条目什么时候才安全？',
+  'This is Figure 8 of the Raft paper. Each box is an entry, labelled with its term. Here, new leaders do not append a no-op.':
+    '这是 Raft 论文中的图 8。每个方框是一个条目，数字是它的任期。在这里，新 Leader 不追加 no-op。',
+  'S1 and S2 have a second entry': 'S1 和 S2 有了第二个条目',
+  '(a) S1 leads term 2': '(a) S1 是任期 2 的 Leader',
+  "Three links are cut, so S1's entry 2 has reached only S2. Next, S1 crashes, and S5 runs for leader. Who will vote for S5?":
+    '有三条链路断了，所以 S1 的条目 2 只到达了 S2。接下来 S1 宕机，S5 参选。谁会投票给 S5？',
+  'the election is over': '选举结束',
+  "The logs of S3 and S4 were the same as S5's, so they voted for it. With its own vote, S5 has a majority.":
+    'S3 和 S4 的日志当时与 S5 的一样，所以投给了它。加上自己的一票，S5 就有了多数票。',
+  "S2 refused: its log ends in term 2, and S5's ended in term 1. But S5 does not need its vote.":
+    'S2 拒绝了：它的日志以任期 2 结尾，而 S5 的当时以任期 1 结尾。不过 S5 不缺这一票。',
+  '(b) S5 leads term 3': '(b) S5 是任期 3 的 Leader',
+  'S5 has accepted a different entry 2, in term 3. Before it can replicate it, S5 crashes. S1 restarts, and is elected again.':
+    'S5 在任期 3 写下了另一个条目 2，还没来得及复制就宕机了。随后 S1 重启，再次当选。',
+  'S1 has replicated its entry 2 to S3': 'S1 把自己的条目 2 复制给 S3',
+  '(c) S1 leads term 4': '(c) S1 是任期 4 的 Leader',
+  'S1 has resumed replication, so **three of five** servers have its entry from term 2. It also has a new entry, from term 4.':
+    'S1 继续复制，现在**五个节点中有三个**存有它任期 2 的条目。S1 自己还多了一个任期 4 的新条目。',
+  'On S1, even entry 1 is dashed. The commit index need not be on disk, and S1 forgot it in the crash.':
+    '在 S1 上，连条目 1 都是虚线。提交索引不必写入磁盘，S1 一宕机就把它忘了。',
+  'Suppose all five servers restart now and can reach each other. Which of them could win the next election?':
+    '假设五个节点现在全部重启，并且都能互相通信。哪些节点有可能赢得下一次选举？',
+  'the candidate has all replies': 'Candidate 收齐回复',
+  'S5 wins with votes from S2, S3 and S4. Its log ends in term 3, which is later than any of theirs.':
+    'S5 靠 S2、S3 和 S4 的票当选。它的日志以任期 3 结尾，比这三个节点的都新。',
+  'S1 wins. Its log ends in term 4, so it is ahead of all others.':
+    'S1 当选。它的日志以任期 4 结尾，比其他节点的都新。',
+  'This candidate wins. S1 and S5 refuse, but S2, S3 and S4 make a majority.':
+    '这个 Candidate 能当选。S1 和 S5 会拒绝，但 S2、S3 和 S4 已构成多数派。',
+  'S4 gets only its own vote. Its log is behind all others.':
+    'S4 只有自己的一票。它的日志比其他节点的都落后。',
+  '(d) The first ending': '(d) 第一种结局',
+  'Suppose S1 crashes before it replicates entry 3, and S5 wins the election. What happens to the entry from term 2?':
+    '假设 S1 还没复制条目 3 就宕机了，随后 S5 当选。任期 2 的那个条目会怎么样？',
+  'S5 has replicated its log': 'S5 复制完自己的日志',
+  'S5 overwrites it everywhere': '被 S5 全部覆盖',
+  'This is (d): an entry that was on a majority is gone. No promise was broken, because S1 never committed it.':
+    '这就是 (d)：已经存到多数派上的条目消失了。这并不违反承诺，因为 S1 从未提交过它。',
+  'S5 copies it from the majority': 'S5 从多数派那里复制它',
+  'Entries flow only from the leader to its followers. S5 keeps its own entry 2 and overwrites theirs.':
+    '条目只会从 Leader 流向 Follower。S5 保留自己的条目 2，并覆盖其他节点的。',
+  'It moves to index 3': '移到索引 3',
+  "An entry never changes its index. A follower deletes whatever conflicts with the leader's log.":
+    '条目的索引永远不变。凡是与 Leader 日志冲突的条目，Follower 都会删除。',
+  'A majority is not enough': '光有多数派还不够',
+  'So in (c), S1 must not commit entry 2. A leader commits by counting copies only if the entry is **from its own term**.':
+    '所以在 (c) 中，S1 不能提交条目 2。只有**自己任期内**的条目，Leader 才能靠数副本来提交。',
+  'In the second ending, S1 stays up long enough to replicate its entry from term 4.':
+    '在第二种结局里，S1 撑得久一些，把任期 4 的条目复制了出去。',
+  'S1 has committed entry 3': 'S1 提交条目 3',
+  '(e) The second ending': '(e) 第二种结局',
+  'The entry from term 4 is on a majority, so S1 commits it. That also commits every entry before it.':
+    '任期 4 的条目到了多数派上，于是 S1 提交了它。它之前的所有条目也随之提交。',
+  "S5's log ends in term 3, and a majority now ends in term 4. Next, S1 crashes and S5 tries again.":
+    'S5 的日志以任期 3 结尾，而多数派的日志现在以任期 4 结尾。接下来 S1 宕机，S5 再次参选。',
+  'S5 has all replies': 'S5 收齐回复',
+  'S5 cannot win': 'S5 无法当选',
+  'S2 and S3 refused S5, so it has only two votes. Any server that can win has the entry from term 2.':
+    'S2 和 S3 拒绝了 S5，它只有两票。凡是能当选的节点，都有任期 2 的那个条目。',
+  'Lose a committed entry': '弄丢一个已提交的条目',
+  'Back at (c), S1 is about to crash. It may first commit entry 2 by counting copies, and may send entry 3. How is a commit lost?':
+    '回到 (c)，S1 即将宕机。在此之前，它可以靠数副本提交条目 2，也可以发出条目 3。怎样才会丢掉已提交的条目？',
+  'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
+  'Count, and send entry 3': '数副本，发出条目 3',
+  'Count, and do not send': '数副本，不发条目 3',
+  'Do neither': '两样都不做',
+  'S1 does not count the copies, so it commits no entry that another leader could overwrite.':
+    'S1 不靠数副本提交，所以它提交的条目不会被其他 Leader 覆盖。',
+  'S1 counts the copies. But once entry 3 is on a majority, S5 cannot win and overwrite them.':
+    'S1 靠数副本提交了。但条目 3 一旦到了多数派上，S5 就无法当选，也就覆盖不了。',
+  'Committed, and lost': '提交了，却丢了',
+  'S1 committed the entry from term 2 as soon as three servers had it. Then S5 overwrote every copy.':
+    '任期 2 的条目刚到三个节点上，S1 就提交了它。随后 S5 覆盖了它的所有副本。',
+  'That violates **Leader Completeness**: every leader must have all entries committed in earlier terms.':
+    '这违反了**领导者完整性**：每个 Leader 都必须拥有之前任期提交的所有条目。',
+  'In practice, a new leader appends a no-op right away. Committing the no-op commits every earlier entry.':
+    '实际系统中，新 Leader 会立刻追加一条 no-op。提交了这条 no-op，之前的条目也就都提交了。',
+  'S1 crashes.': 'S1 宕机。',
+  'S5 crashes.': 'S5 宕机。',
+  'S1 restarts.': 'S1 重启。',
+  'S5 restarts.': 'S5 重启。',
+};
