@@ -42,6 +42,7 @@ test('a Chinese visitor meets no English from the opening to a shared link', asy
       await dot.dispatchEvent('click');
       await read();
     }
+    await page.evaluate(() => localStorage.clear()); // otherwise the opening counts as seen
     await page.goto('./');
     await control(page, 'skip').click();
     await read('[role=grid]');

@@ -51,7 +51,7 @@ test('a returning visitor gets the stage and a link to where they were, and no g
   await link(later, 'continue with “Partitions”').click();
   await expect(title(later)).toContainText('Three leaders');
 
-  await later.goto('./?view=stage&at=100ms'); // a link into the opening keeps its meaning
+  await later.goto('./?at=100ms'); // a link into the opening keeps its meaning
   await expect(later.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
 });
 
