@@ -44,14 +44,6 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'The browser did not allow copying. Copy the address above by hand.':
     '浏览器不允许自动复制，请手动复制上面的地址。',
 
-  'Consensus and the replicated log': '共识与复制日志',
-  'Terms and leader election': '任期与 Leader 选举',
-  'Partitions and the deposed leader': '网络分区',
-  'Why majorities: quorums overlap': '为什么是多数派',
-  'What the client sees': '客户端看到了什么',
-  'Five read modes': '五种读取方式',
-  'Figure 8: entries from earlier terms': '图 8：之前任期的条目',
-
   'Topic: #': '主题：#',
   Topics: '主题',
   'Read|article': '阅读',

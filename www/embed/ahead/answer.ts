@@ -20,6 +20,7 @@ import { type AnswerFile, storyTextOf, type TopicFile } from '../../scenario/ans
 import type { Topic } from '../../scenario/topics.ts';
 import { withFields } from '../../scene/edit-figure-text.ts';
 import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
+import { LABELS } from '../../state/chinese.ts';
 import type { FigurePlan } from '../../state/figure/plan.ts';
 import { momentOf } from '../../state/moment.ts';
 import { markupOf } from './markup.ts';
@@ -27,9 +28,16 @@ import { prerenderedPanels } from './panels.ts';
 
 export { hashedName } from '../../export/scope.ts';
 export { RULES } from '../../generated/rules.ts';
-export { LABELS as STAGE_LABELS } from '../../state/chinese.ts';
 export { mistakesIn } from './mistakes.ts';
 export { balanced };
+
+const LESSON_TABLES = import.meta.glob<Record<string, string>>('../../translations/zh/lessons/*.ts', {
+  import: 'LABELS',
+  eager: true,
+});
+
+/** The Chinese of the stage and the lessons, whose titles the pages in `learn/` list. */
+export const STAGE_LABELS = new Map([...Object.values(LESSON_TABLES).flatMap(Object.entries), ...LABELS]);
 
 export interface DrawnStory {
   /** Its panels, legend and footnotes. They need {@link styleSheet}. */

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { itemsOf, lessonGroups, readTopics } from '../../../scripts/lib/catalog.mjs';
+import { readTopics } from '../../../scripts/lib/catalog.mjs';
 import { EVENING } from '../../scenario/evening.ts';
 import { eveningUrl, SUMMARY_URL } from '../../scenario/topics.ts';
 import { eveningPlace, eveningProgress } from '../../shell/evening-progress.ts';
@@ -37,9 +37,7 @@ test('each Chinese text of the pages in learn/ is used', () => {
     readFileSync(`scripts/lib/${name}.mjs`, 'utf8'),
   );
   const topics = readTopics().flatMap(({ lead, question, point, story }) => [lead, question, point, story]);
-  const texts = [...pages, ...topics, ...itemsOf(lessonGroups()).map(({ title }) => title)]
-    .join('\n')
-    .replaceAll('\\u00a0', '\u00a0');
+  const texts = [...pages, ...topics].join('\n').replaceAll('\\u00a0', '\u00a0');
   expect(Object.keys(LEARN_PAGE_LABELS).filter((label) => !texts.includes(label))).toEqual([]);
 });
 
