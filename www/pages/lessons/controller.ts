@@ -99,7 +99,8 @@ export class LessonController implements Controller {
     text: string | undefined,
   ): Promise<Field<unknown>[]> {
     if (mode?.type !== 'lesson') return [];
-    if (namesNoPlace(mode) && !text) {
+    // `text` is the default scenario if the link has no run, so only `beganUs` tells whether it has one.
+    if (namesNoPlace(mode) && (history?.beganUs ?? null) === null) {
       await this.#resume(mode.name);
       return [];
     }
