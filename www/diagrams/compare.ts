@@ -13,7 +13,7 @@ import { fitted, textWidth, wrapped } from './text-size.ts';
 export interface ComparedReads {
   readonly question: ReadQuestion;
   readonly rows: readonly ReadRow[];
-  /** The reasons exist only in English. */
+  /** A figure has the reasons only in English. */
   readonly hasReasons: boolean;
   /** Lower rows, for a stage of a fixed height. */
   readonly isCompact?: boolean;
@@ -95,7 +95,7 @@ function textsOf(row: ReadRow, { question, rows, hasReasons }: ComparedReads, ui
     reason: hasReasons
       ? withNames(
           ui,
-          withLabels(undefined, () => reasonText(row.reason, row.way, question)),
+          withLabels(ui.translations, () => reasonText(row.reason, row.way, question)),
         )
       : '',
   };

@@ -115,7 +115,10 @@ export function client({ client: c, room, at, isInMinority, ui, dispatch }: Clie
   const lines = clientLines(c, room, ui);
   const [first, second] = lines;
   // As for a server, the name begins with the visible text.
-  const spoken = ui.isEnlarged && op ? `${lines.join(' ')}, ${result}` : result;
+  let spoken = result;
+  // The result names the mode of a read in English.
+  if (ui.isEnlarged && op)
+    spoken = lines.join(' ') + (ui.translations && isRead(op.operation) ? '' : `, ${result}`);
   const [width, height] = [
     widthOf(c, lines, room, ui),
     second ? room.height : Math.min(ONE_LINE, room.height),

@@ -292,7 +292,8 @@ function drawPast(
   const addedUs = missingUs(past, atUs, lastState?.extraUs ?? 0, hasLayer(choice, 'members'));
   const lanes = withLastState(past, atUs, addedUs, lastState?.sequels);
   const data = timelineData(session, ui, choice, lanes, atUs);
-  return drawTimeline({ appearance: ui.appearance, names: ui.names }, choice, data, width)(null);
+  const { appearance, names, translations } = ui;
+  return drawTimeline({ appearance, names, translations }, choice, data, width)(null);
 }
 
 /** A range that the lesson names moves on once the playhead has passed its end. */

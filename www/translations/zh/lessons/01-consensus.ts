@@ -9,7 +9,7 @@ export const LABELS = {
   'A service on a single server stops when that server crashes. So this service runs on a **cluster** of five servers, S1 to S5.':
     '服务只跑在一台机器上，机器一宕机，服务就停了。所以这个服务跑在由五个节点组成的**集群**上：S1 到 S5。',
   'Each server keeps a **log**: a list of commands, drawn as a row. So far it holds only a *no-op*, a command that does nothing.':
-    '每个节点都保存一份**日志**，也就是一串命令，图中各占一行。目前里面只有一条 *no-op*，即什么也不做的命令。',
+    '每个节点都保存一份**日志**，也就是一串命令，图中各占一行。目前里面只有一条“空操作”（no-op），即什么也不做的命令。',
   'a client sends a request': '客户端发出请求',
   'A client sends a request': '客户端发来请求',
   'The client C1 wants to store `x=1`. It sends its request to S1, the **leader**. Which log gets `x=1` first?':
@@ -21,7 +21,7 @@ export const LABELS = {
   'The log of S1': 'S1 的日志',
   "Every write goes to the leader's log first. That is how one server decides the order of all writes.":
     '每次写入都先进入 Leader 的日志。这样，所有写入的顺序就由一个节点说了算。',
-  "The other four, then S1's": '先其余四个，再 S1',
+  "The other four, then S1's": '其余四个先，S1 最后',
   'The leader does not ask the others first. It appends the write to its own log, and then tells them.':
     'Leader 不会先征求其他节点的意见。它先把写入追加到自己的日志，再通知它们。',
   'The leader writes it to its log': 'Leader 先写自己的日志',
@@ -35,7 +35,7 @@ export const LABELS = {
   'Suppose that S4 and S5 crash now, before `x=1` reaches them. What is C1 told?':
     '假设 S4 和 S5 还没收到 `x=1` 就宕机了。C1 会得到什么答复？',
   'C1 gets a reply or times out': 'C1 收到回复或超时',
-  'Nothing, until they are back': '等它们恢复才有答复',
+  'Nothing, until they are back': '等它们恢复后才答复',
   'S1 does not wait for all servers. If it did, a single crash would stop the whole service.':
     'S1 不会等所有节点。否则只要一个节点宕机，整个服务就停了。',
   'That the write has failed': '写入失败',
@@ -43,7 +43,7 @@ export const LABELS = {
     '有节点宕机不等于写入失败。还有三个节点在运行，而且都存下了 `x=1`。',
   'That `x=1` is stored': '`x=1` 写入成功',
   'Three of five servers have `x=1`. That is a **majority**, which is all S1 waits for.':
-    '五个节点中有三个存下了 `x=1`，已经构成**多数派**。S1 等的就是这个。',
+    '五个节点中有三个存下了 `x=1`，已经构成**多数派**。S1 不必再等。',
   'Waiting for a majority': '等待多数派',
   'This time nobody crashes. Once S1 has replicated its new entry to a majority, the entry is **committed**: it will never be lost.':
     '这次没有节点宕机。S1 把自己的新条目复制到多数派之后，条目就算**已提交**，再也不会丢失。',
@@ -60,7 +60,7 @@ export const LABELS = {
   'both clients have waited for a while': '两个客户端都等了一会儿',
   'Some store 2, others 3': '有的存 2，有的存 3',
   "S5 does not accept writes itself. It redirects C2 to the leader, and later copies the leader's log.":
-    'S5 自己不接受写入。它让 C2 改找 Leader，之后再照着 Leader 的日志复制。',
+    'S5 自己不接受写入。它让 C2 改找 Leader，之后再从 Leader 那里同步日志。',
   'Both succeed, and all store 3': '都成功，最终都是 3',
   'S5 redirected C2 to S1, so `x=3` arrived second. It comes after `x=2` in every log, and all five end with 3.':
     'S5 让 C2 改找 S1，所以 `x=3` 后到。它在每份日志里都排在 `x=2` 后面，五个节点最终都是 3。',

@@ -9,7 +9,7 @@ export const LABELS = {
   'Where does the leader come from? At first, all servers are followers, and each waits to hear from a leader.':
     'Leader 是怎么来的？一开始，所有节点都是 Follower，都在等 Leader 的消息。',
   'The ring around a server is its **election timer**. It starts at a random *election timeout* of 150 to 300 ms, and runs down.':
-    '节点外面的圆环是它的**选举计时器**。它从 150 到 300 ms 之间的一个随机值开始倒数，这个值叫*选举超时*。',
+    '节点外面的圆环是它的**选举计时器**。它从 150 到 300 ms 之间的一个随机值开始倒数，这个值叫“选举超时”。',
   'If its timer runs out before it hears from a leader, a server runs for leader itself. Whose timer runs out first?':
     '如果计时器走完还没收到 Leader 的消息，节点就自己参选。谁的计时器最先走完？',
   'the first timer runs out': '第一个计时器走完',
@@ -21,20 +21,20 @@ export const LABELS = {
   'S3 becomes a **candidate**. It raises its **term** from 0 to 1, votes for itself, and asks the others for their votes.':
     'S3 成为 **Candidate**（候选人）。它把自己的**任期**从 0 加到 1，先投自己一票，再向其他节点拉票。',
   'Terms are numbered periods of time, each with its own colour. A term begins with an election and has at most one leader.':
-    '任期是一段段编了号的时间，图中各有各的颜色。每个任期从选举开始，最多只有一个 Leader。',
+    'Raft 把时间分成一个个带编号的任期，图中用颜色区分。每个任期从选举开始，最多只有一个 Leader。',
   'another server votes for S3': '有其他节点投票给 S3',
   'A server that sees a higher term in a message adopts it immediately. It has one vote per term.':
     '节点一旦在消息中看到更高的任期，就立即进入这个任期。每个任期它只能投一票。',
   "The vote goes to the first candidate that asks, unless that candidate's log is behind the voter's. A later lesson explains why.":
     '谁先来拉票就投给谁，除非对方的日志比自己的落后。原因会在后面的课里讲。',
   'A server writes its vote to disk *before* it answers. So it cannot vote twice in a term, even after a crash and a restart.':
-    '节点*先*把投票写入磁盘，然后才回复。所以即使宕机重启，它也不会在同一任期投两次票。',
+    '节点先把投票写入磁盘，然后才回复。所以即使宕机重启，它也不会在同一任期投两次票。',
   'there is a leader': '选出 Leader',
   'A majority of the votes': '获得多数票',
   'A majority has voted for S3, so S3 leads term 1. A second leader of term 1 would need three votes too, and there are only five.':
     '多数派投给了 S3，它成为任期 1 的 Leader。任期 1 要再出一个 Leader 也得有三票，可总共只有五票。',
   'Every new leader first appends a no-op. Each entry carries the term of the leader that created it, as a number and a colour.':
-    '新 Leader 总是先追加一条 no-op。每个条目都记着创建它的 Leader 的任期，图中用数字和颜色表示。',
+    '新 Leader 总是先追加一条空操作。每个条目都记着创建它的 Leader 的任期，图中用数字和颜色表示。',
   "From now on, S3 sends a short message, a **heartbeat**, every 50 ms. It resets the followers' timers, so nobody runs for leader.":
     '此后 S3 每 50 ms 发一条简短的消息，叫做**心跳**。心跳会重置 Follower 的计时器，于是没有节点再参选。',
   'all servers follow S3': '所有节点都跟随 S3',
@@ -50,7 +50,7 @@ export const LABELS = {
     'Leader 一看到更高的任期就会退位，哪怕自己一切正常。',
   'It leads together with S1': '和 S1 一起当 Leader',
   'S3 was elected only for term 1. No server stays in an old term once it sees a newer one.':
-    'S3 只是任期 1 的 Leader。节点只要见到更新的任期，就不会留在旧任期。',
+    'S3 只是任期 1 的 Leader。节点只要见到更高的任期，就不会留在旧任期。',
   'Three servers crash': '三个节点宕机',
   'Suppose instead that S3, S4 and S5 crash. S1 and S2 can still reach each other. What do they do?':
     '换一种情况：假设 S3、S4 和 S5 宕机了，S1 和 S2 之间还能通信。它们会怎么做？',

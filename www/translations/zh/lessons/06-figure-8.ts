@@ -8,7 +8,7 @@ export const LABELS = {
   'Why does a new leader append an empty entry?': '新 Leader 为什么要追加一个空条目？',
   'When is an entry safe?': '条目什么时候才安全？',
   'This is Figure 8 of the Raft paper. Each box is an entry, labelled with its term. Here, new leaders do not append a no-op.':
-    '这是 Raft 论文中的图 8。每个方框是一个条目，数字是它的任期。在这里，新 Leader 不追加 no-op。',
+    '这是 Raft 论文中的图 8。每个方框是一个条目，数字是它的任期。在这里，新 Leader 不追加空操作。',
   'S1 and S2 have a second entry': 'S1 和 S2 有了第二个条目',
   '(a) S1 leads term 2': '(a) S1 是任期 2 的 Leader',
   "Three links are cut, so S1's entry 2 has reached only S2. Next, S1 crashes, and S5 runs for leader. Who will vote for S5?":
@@ -83,7 +83,7 @@ export const LABELS = {
   'That violates **Leader Completeness**: every leader must have all entries committed in earlier terms.':
     '这违反了**领导者完整性**：每个 Leader 都必须拥有之前任期提交的所有条目。',
   'In practice, a new leader appends a no-op right away. Committing the no-op commits every earlier entry.':
-    '实际系统中，新 Leader 会立刻追加一条 no-op。提交了这条 no-op，之前的条目也就都提交了。',
+    '实际系统中，新 Leader 会立刻追加一条空操作。提交了这条空操作，之前的条目也就都提交了。',
   'S1 crashes.': 'S1 宕机。',
   'S5 crashes.': 'S5 宕机。',
   'S1 restarts.': 'S1 重启。',

@@ -36,7 +36,7 @@ export const LABELS = {
     '只有 Follower 和 Candidate 才有选举计时器。即使没有节点回应，Leader 也会一直发心跳。',
   'Two leaders at the same time': '同时有两个 Leader',
   'Raft guarantees at most one leader *per term*. The old one is *deposed*, or *stale*: it cannot commit anything without a majority.':
-    'Raft 保证的是*每个任期*最多一个 Leader。旧 Leader 已被取代，没有多数派，它什么也提交不了。',
+    'Raft 保证的是每个任期最多一个 Leader。旧 Leader 已被取代，没有多数派，它什么也提交不了。',
   'Next, C2 writes `x=3` on the larger side.': '接下来，C2 在节点多的一侧写入 `x=3`。',
   '`x=3` is committed': '`x=3` 被提交',
   'The majority continues': '多数派照常工作',
@@ -62,8 +62,8 @@ export const LABELS = {
   'A server refuses entries from a leader whose term is lower than its own. And S1 has now heard of term 2, so it is a follower.':
     '如果 Leader 的任期比自己的低，节点会拒收它发来的条目。S1 现在也得知了任期 2，所以成了 Follower。',
   'All five servers have the entries that the majority committed. C2 was told that `x=3` is stored, and it is still there.':
-    '多数派提交过的条目，五个节点现在都有了。C2 得到过 `x=3` 写入成功的答复，它也确实还在。',
-  'Create two leaders again': '再造出两个 Leader',
+    '多数派提交过的条目，五个节点现在都有了。C2 曾被告知 `x=3` 写入成功，这个值也确实还在。',
+  'Create two leaders again': '再次制造两个 Leader',
   'Split the network so that two servers act as leader at the same time.':
     '制造一个网络分区，让两个节点同时以 Leader 身份工作。',
   'two servers act as leader at the same time': '两个节点同时以 Leader 身份工作',

@@ -21,7 +21,7 @@ export const LABELS = {
     'S2 把 C1 **重定向**到 S1。图中每个箭头是一条消息，时间从上往下走。',
   'A successful write': '一次成功的写入',
   'S1 replicated the write to a majority, and only then replied. So the reply *done* means that the entry is committed.':
-    'S1 先把写入复制到多数派，然后才回复。所以收到*完成*的回复，就说明条目已提交。',
+    'S1 先把写入复制到多数派，然后才回复。所以收到“已完成”的回复，就说明条目已提交。',
   'Next, C1 writes `x=2` with a timeout of 200 ms. Its request gets stuck in the network.':
     '接下来，C1 写入 `x=2`，超时设为 200 ms。可它的请求卡在了网络里。',
   'C1 gives up': 'C1 放弃等待',
@@ -41,7 +41,7 @@ export const LABELS = {
     'S1 无从知道 C1 已经放弃。很多程序把这种写入当成失败，这是个 bug。',
   'It logs it, but `x` stays 1': '记入日志，但 `x` 仍是 1',
   "To S1, this is a new request like any other. C2's first read only showed that `x=2` was not written *yet*.":
-    '对 S1 来说，这只是一个普通的新请求。C2 的第一次读取只说明 `x=2` *当时*还没写入。',
+    '对 S1 来说，这只是一个普通的新请求。C2 的第一次读取只说明 `x=2` 当时还没写入。',
   'Written after all': '最终还是写入了',
   "The logs show that `x=2` came between C2's two reads.": '从日志可以看出，`x=2` 排在 C2 的两次读取之间。',
   "Next, C1 writes `y=7`, but S1's replies to C1 are lost for a while.":
@@ -66,7 +66,7 @@ export const LABELS = {
   'The servers record which client requests they have applied. A duplicate gets the saved reply, and changes nothing.':
     '节点会记录哪些客户端请求已经应用过。重复的请求只会得到保存下来的回复，不会改变任何数据。',
   'This record is called a **session**. It is part of the replicated state, like `x` and `y`, so a new leader has it too.':
-    '这份记录叫做**会话**。它和 `x`、`y` 一样是复制状态的一部分，所以新 Leader 也有。',
+    '这份记录叫做**会话**。它和 `x`、`y` 一样是状态机的一部分，所以新 Leader 也有。',
   'Not every system has sessions. etcd, a database built on Raft, has none, so its client does not retry a write that it has sent.':
     '并非所有系统都有会话。基于 Raft 的数据库 etcd 就没有，所以它的客户端不会重试已发出的写入。',
   'Let a write succeed unnoticed': '让写入悄悄成功',
@@ -99,9 +99,9 @@ export const LABELS = {
     '节点仍然有会话，能认出重复的写入，只应用一次。',
   'The rule is off. Now a client has to miss a reply and send its write again. The replay does that.':
     '规则已关闭。现在得让客户端错过回复、再发一次写入，重放时就会这样。',
-  'What a client can rely on': '客户端能指望什么',
+  'What a client can rely on': '客户端得到哪些保证',
   "Without sessions, the repeated `y=7` undid C2's newer write, although C2 had been told that `y` is 8.":
-    '没有会话，重复的 `y=7` 就抹掉了 C2 更新的写入，尽管 C2 已被告知 `y` 是 8。',
+    '没有会话，重复的 `y=7` 就抹掉了 C2 后来的写入，尽管 C2 已被告知 `y` 是 8。',
   'After a timeout, a client cannot know whether its write happened. It can safely retry only while it has a session.':
     '超时之后，客户端无法知道写入是否生效。只有会话还在，重试才是安全的。',
   'With sessions, each operation appears to happen once, at some instant between request and reply. This is **linearizability**.':

@@ -39,7 +39,7 @@ export const LABELS = {
   'S1, S2 and S3 store `x=1`, and any three voters include at least one of them: any two majorities **overlap**.':
     'S1、S2 和 S3 存有 `x=1`，任选三个投票者，都至少包含其中一个：任意两个多数派必有**交集**。',
   'A log is *behind* if its **last entry** has an earlier term. If the terms are equal, as here, the shorter log is behind.':
-    '**最后一个条目**的任期更低，日志就算*落后*。如果像这里一样任期相同，则较短的日志落后。',
+    '**最后一个条目**的任期更低，日志就算“落后”。如果像这里一样任期相同，则较短的日志落后。',
   'So the term counts before the length: a log that ends in term 2 is ahead of any longer log that ends in term 1.':
     '也就是先比任期，再比长度：以任期 2 结尾的日志，比以任期 1 结尾的日志新，后者再长也没用。',
   'another server is elected': '另一个节点当选',
@@ -51,7 +51,7 @@ export const LABELS = {
   'all running servers have applied `x=1`': '运行中的节点都应用了 `x=1`',
   'Why this always works': '为什么总是如此',
   'S3 has committed its no-op. Committing an entry commits all entries before it, so every running server has applied `x=1`.':
-    'S3 提交了自己的 no-op。提交一个条目，它之前的条目也就一并提交了，所以运行中的节点都应用了 `x=1`。',
+    'S3 提交了自己的空操作。提交一个条目，它之前的条目也就一并提交了，所以运行中的节点都应用了 `x=1`。',
   'Every winner needs a vote from the majority that committed `x=1`, so `x=1` survives.':
     '无论谁当选，都至少有一票来自提交 `x=1` 的那个多数派，所以 `x=1` 丢不了。',
   'Break the overlap': '打破交集',

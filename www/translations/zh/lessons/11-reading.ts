@@ -45,7 +45,7 @@ export const LABELS = {
   "C1's write has succeeded": 'C1 写入成功',
   'S1 still has x=1': 'S1 上仍是 x=1',
   'The new leader, S3, answered no reads until it had committed its no-op. Before that, its commit index could have been too low.':
-    '新 Leader S3 在提交自己的 no-op 之前不响应读请求，因为在那之前，它的提交索引可能偏低。',
+    '新 Leader S3 在提交自己的空操作之前不响应读请求，因为在那之前，它的提交索引可能偏低。',
   '`x` is now 2, but S1 still thinks it is the leader. C2 reads from S1 with ReadIndex. What does C2 get?':
     '`x` 现在是 2，但 S1 仍以为自己是 Leader。C2 用 ReadIndex 从 S1 读取，会得到什么？',
   'C2 gets a reply or times out': 'C2 收到回复或超时',

@@ -17,7 +17,7 @@ export const LABELS = {
   'Tell me': '看答案',
   'Key: #': '快捷键：#',
   'Back to the lesson': '回到课程',
-  'Check my answer': '提交答案',
+  'Check my answer': '确认答案',
   'Next lesson': '下一课',
   'Show a hint': '看提示',
   'Skip ahead': '快进',
