@@ -133,7 +133,7 @@ export function summaryHtml(course, edition) {
 <ol>${points.join('\n')}</ol>
 <section class="challenge"><h2>${t('A puzzle for a colleague')}</h2>
 <p><a href="${url}" data-puzzle-link><b>${escaped(t(title))}</b></a><br />${escaped(t(task))}</p>
-<p class="address" hidden></p>
+<p><code class="address" hidden></code></p>
 <p class="actions"><button type="button" class="button primary" data-copy hidden>${t('Copy the link')}</button>
 <button type="button" class="button" data-print hidden>${t('Print this page')}</button>
 <a class="button" href="./">${t('Further topics')}</a>

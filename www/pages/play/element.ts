@@ -377,6 +377,8 @@ export class RaftPlayground extends HTMLElement {
     const { layout } = screenOf(this.state);
     // A question and a figure have their own live regions.
     if (!this.#viewModel || layout === 'question' || layout === 'figure') return;
+    // So has a lesson, and its events have words only in English.
+    if (layout === 'lesson' && labelsOf(this.state)) return;
     const task = puzzleViews(this.state)?.spokenTask({ viewModel: this.#viewModel, state: this.state });
     this.#announcer.tell(this.#viewModel, this.state.scene.playing, performance.now(), task);
   }

@@ -5,7 +5,7 @@ import { COMMANDS } from '../../generated/language.ts';
 
 /** Words that Chinese engineers keep in English: names, units and keys. So do the paper's variables, which have an inner capital. */
 const KEPT =
-  /\b(\w+[a-z][A-Z]\w*|[A-Z\d]{2,}\w*|Raft( Playground)?|Leader|Follower|Candidate|Learner|Markdown|etcd|Consul|fsync|ms|Esc|Shift|Ctrl|Page (Up|Down)|get|put|del|no-op)\b/g;
+  /\b(\w+[a-z][A-Z]\w*|[A-Z\d]{2,}\w*|Raft( Playground)?|Leader|Follower|Candidate|Learner|Quorum|Paxos|Markdown|etcd|Consul|fsync|ms|Esc|Enter|Shift|Ctrl|Page (Up|Down)|get|put|del|no-op)\b/g;
 
 /** The paper's other variables, as the cards name them. */
 const VARIABLES = ['term', 'log', 'entries', 'success'];
