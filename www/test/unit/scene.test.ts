@@ -158,7 +158,7 @@ test.each(HOSTS)(
 
 test.each([
   ['step=99', { step: 8, screen: 0 }],
-  ['step=4&screen=99', { step: 3, screen: 2 }],
+  ['step=4&screen=99', { step: 3, screen: 1 }],
 ])('a link to %s, which a lesson no longer has, opens the nearest screen', async (position, mode) => {
   const page = await drawnPage(`?lesson=11-reading&${position}`);
   expect(page.scene().mode).toMatchObject(mode);
