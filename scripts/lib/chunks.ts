@@ -1,7 +1,7 @@
 // Decides which modules share a file. By default, each combination of dynamic imports gets one, and a figure would need dozens.
 
 import { readdirSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { LESSON_CHUNKS, STAGE_CHUNKS } from './service-worker.mjs';
 
@@ -173,8 +173,8 @@ const OFFLINE_STAGE = [
   'diagrams/annotations/annotator.ts',
 ];
 
-/** What a lesson waits for before its first screen. */
-const LESSON = ['pages/lessons/controller.ts', 'panels/lessons/lessons.ts', NARRATOR, ...HISTORY_AND_STOPS];
+/** What the first lesson waits for before its first screen. */
+const LESSON = ['../lessons/01-consensus/', 'pages/lessons/controller.ts', 'panels/lessons/lessons.ts', NARRATOR, ...HISTORY_AND_STOPS];
 
 /** Tells the service worker which scripts to store for those who open the stage, and *Learn* which ones to fetch ahead. */
 export const listStageChunks: Plugin = {
@@ -188,7 +188,7 @@ export const listStageChunks: Plugin = {
       const names = new Set<string>();
       for (const source of sources) {
         const found = all.filter(({ facadeModuleId, moduleIds }) =>
-          [facadeModuleId, ...moduleIds].some((id) => id?.startsWith(`${resolve('www')}/${source}`)),
+          [facadeModuleId, ...moduleIds].some((id) => id?.startsWith(join(resolve('www'), source))),
         );
         if (found.length === 0) this.error(`chunks.ts names www/${source}, which is not in the bundle.`);
         for (const { fileName } of found) names.add(fileName);
