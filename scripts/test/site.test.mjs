@@ -27,6 +27,7 @@ const OPENS = {
   lesson: (name) => name === '' || existsSync(`lessons/${name}/lesson.md`),
   puzzle: (name) => name === '' || existsSync(`puzzles/${name}.md`),
   puzzles: (value) => value === '',
+  evening: (value) => value === '',
   break: (rule) => rule === '' || existsSync(`scenarios/broken/${rule}.raft`),
   logs: (name) => name === '' || Object.hasOwn(FIGURES, name),
   experiments: (name) => name === '' || existsSync(`scenarios/experiments/${name}.raft`),
@@ -87,7 +88,8 @@ function problem(site, from, address) {
   let file = groups.path === '' ? from : posix.join(posix.dirname(from), groups.path);
   if (file.startsWith('..')) return 'outside of the website';
   if (file === './' || file.endsWith('/')) file = posix.join(file, 'index.html');
-  const query = file.endsWith('.css') ? '' : groups.query; // a style sheet's is its hash
+  let query = file.endsWith('.css') ? '' : groups.query; // a style sheet's is its hash
+  if (query === 'lang=en') query = ''; // every page reads it
   for (const [name, value] of new URLSearchParams(query))
     if (file !== 'index.html' || !OPENS[name]?.(value)) return `nothing called ${name}=${value}`;
   if (BUILT.includes(file)) return null;

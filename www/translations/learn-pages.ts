@@ -36,7 +36,7 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'The browser has no space left to store your progress. Save it to a file, and free some space.':
     '浏览器存储空间已满，无法保存新的进度。请先导出进度，再清理一些空间。',
 
-  'The seven ideas of Raft, each with a picture.': 'Raft 的七个要点，各配一张图。',
+  'The seven ideas of Raft, each with a picture.': '把 Raft 的七个要点汇总在一页上，每个要点配一张图。',
   'A puzzle for a colleague': '拿这道题考考同事',
   'Copy the link': '复制链接',
   'Print this page': '打印本页',
