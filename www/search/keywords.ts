@@ -17,7 +17,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   '07-partitions':
     'split brain, two leaders, network partition, CAP theorem, availability, both sides write, deposed leader',
   '08-clients':
-    'linearizability, client session, find the leader, redirect, forward, write to a follower, client timeout, client retry, §8',
+    'linearizability, client session, find the leader, redirect, forward, write to a follower, client timeout, client retry, same command twice, §8',
   '09-quorums':
     'majority, quorum size, quorum intersection, Leader Completeness, election restriction, safety, proof, correctness, guarantee, flexible quorums, §5.4, lose a committed entry, lose a committed write',
   '10-durability': 'persistent state, volatile state, HardState, disk, fsync, page cache, memory, Figure 2',

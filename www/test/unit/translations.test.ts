@@ -168,7 +168,8 @@ test('each translation is used', () => {
 test('a label has one translation, so another meaning needs a context', () => {
   const ofFigures = allInChinese();
   const differs = ({ label, chinese }: (typeof ROWS)[number]) =>
-    chinese !== LABELS.get(label) || chinese !== (ofFigures.get(label) ?? chinese);
+    chinese !== (LABELS.get(label) ?? LESSON_SCREEN[label as keyof typeof LESSON_SCREEN]) ||
+    chinese !== (ofFigures.get(label) ?? chinese);
   expect(ROWS.filter(differs)).toEqual([]);
 });
 

@@ -32,6 +32,7 @@ export const LABELS = {
     '**ReadIndex** 不写日志，也不写磁盘。S1 只用一轮心跳确认自己仍是 Leader。',
   'S1 also notes its commit index when the read arrives, and replies only once it has applied all entries up to there.':
     '收到读请求时，S1 还会记下当时的提交索引，等应用到这个位置之后才回复。',
+  ReadIndex: 'ReadIndex',
   'C2 has read with a lease': 'C2 完成租约读',
   'With a lease': '租约读',
   'With a **lease**, S1 skips the heartbeats too. A majority has recently promised not to vote for anyone else for a while.':
