@@ -13,10 +13,10 @@ const markdown = new Marked({
   },
 });
 
-/** @type {(text: string) => string} */
-export function proseHtml(text) {
+/** @type {(text: string, paperTitle?: string) => string} */
+export function proseHtml(text, paperTitle = 'The Raft paper') {
   const linked = text
-    .replace(/§\d+(\.\d+)*/g, `[$&](${PAPER} "The Raft paper")`)
+    .replace(/§\d+(\.\d+)*/g, `[$&](${PAPER} "${paperTitle}")`)
     .replace(/thesis (\d+(\.\d+)*)/g, `[thesis\u00a0$1](${THESIS} "Diego Ongaro's thesis")`)
     .replace(/博士论文 \d+(\.\d+)*/g, `[$&](${THESIS})`);
   return markdown.parse(linked, { async: false });

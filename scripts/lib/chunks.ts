@@ -174,7 +174,13 @@ const OFFLINE_STAGE = [
 ];
 
 /** What the first lesson waits for before its first screen. */
-const LESSON = ['../lessons/01-consensus/', 'pages/lessons/controller.ts', 'panels/lessons/lessons.ts', NARRATOR, ...HISTORY_AND_STOPS];
+const LESSON = [
+  '../lessons/01-consensus/',
+  'pages/lessons/controller.ts',
+  'panels/lessons/lessons.ts',
+  NARRATOR,
+  ...HISTORY_AND_STOPS,
+];
 
 /** Tells the service worker which scripts to store for those who open the stage, and *Learn* which ones to fetch ahead. */
 export const listStageChunks: Plugin = {

@@ -97,7 +97,7 @@ export function topicHtml({ slug, title, lead }, all, shelves, still, edition) {
   return `<div class="topic">
 <main>
 <h1>${escaped(t(title))}</h1>
-<div class="lead">${proseHtml(t(lead))}</div>
+<div class="lead">${proseHtml(t(lead), t('The Raft paper'))}</div>
 ${figureHtml(still)}
 ${sections}<p class="actions editions">${editionLink(`${slug}.html`, edition)}</p></main>
 <nav aria-labelledby="topics"><h2 id="topics">${t('Topics')}</h2><ol>${others.join('')}</ol></nav>

@@ -45,6 +45,7 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     '浏览器不允许自动复制，请手动复制上面的地址。',
 
   'Topic: #': '主题：#',
+  'The Raft paper': 'Raft 论文（英文）',
   Topics: '主题',
   'Read|article': '阅读',
   'Break a rule': '关掉一条规则',

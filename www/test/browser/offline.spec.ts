@@ -80,7 +80,7 @@ test.describe('after one visit', () => {
     });
   });
 
-  test('a reader has only the stage and the pages that they visited', async ({ page }) => {
+  test('a reader has only the stage, Learn and the pages that they visited', async ({ page }) => {
     const served: string[] = [];
     const { address, close } = await serve(SITE, '0', strict, (path) => void served.push(path));
     await page.goto(`${address}?break`);
@@ -89,7 +89,11 @@ test.describe('after one visit', () => {
     await stageIsStored(page);
     await page.goto(`${address}docs/cli.html`, { waitUntil: 'networkidle' });
     close();
-    expect(served.filter((path) => /\.html$|write-page/.test(path))).toEqual(['/docs/cli.html']);
+    expect(served.filter((path) => /\.html$|write-page/.test(path))).toEqual([
+      '/learn/index.html',
+      '/learn/zh/index.html',
+      '/docs/cli.html',
+    ]);
 
     const failed: string[] = [];
     page.on('requestfailed', (request) => {
@@ -113,6 +117,7 @@ test.describe('after one visit', () => {
     for (const [path, heading] of [
       ['?break', /^Take one rule away/],
       ['docs/cli.html', 'Use the command line'],
+      ['learn/', 'Raft in one evening'],
       ['docs/own.html', 'This page is not available offline'],
     ] as const) {
       await page.goto(address + path);

@@ -120,6 +120,7 @@ test('with a full store, a trace opens from its download', async ({ page }) => {
 test('with a full store, lesson results open from their download', async ({ page }) => {
   await openWithFullStore(page, './?lesson=01-consensus');
   await page.locator('.stage-progress button').last().click();
+  await expect(page.getByRole('button', { name: /still ahead/ })).toHaveCount(0);
   const next = page.getByLabel('Lesson', { exact: true }).locator('.primary');
   while ((await page.locator('.lesson-end').count()) === 0) await next.press('Enter');
   const file = await rescue(page);
