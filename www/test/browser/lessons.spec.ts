@@ -177,7 +177,7 @@ test('a double click and a held key skip no text, and Space plays and pauses', a
   for (let times = 0; times < 6; times++) await page.keyboard.press('-'); // so that the run cannot end
   await page.keyboard.press('ArrowRight');
   await expect(largeButton(page)).toBeFocused();
-  for (const next of ['Pause', 'Play']) {
+  for (const next of ['Pause', 'Do it for me']) {
     await page.keyboard.press('Space');
     await expect(button(page, next)).toBeVisible();
   }
