@@ -324,10 +324,10 @@ test('an embedded lesson has the same button and keys', async ({ page }) => {
   await expect(told(page)).toContainText('Which log gets x=1 first?');
 });
 
-test('if a lesson does not exist, the list opens and says so', async ({ page }) => {
+test('if a lesson does not exist, the stage opens and says so', async ({ page }) => {
   await page.goto('./?lesson=no-such');
   await expect(page.getByRole('alert')).toContainText('There is no lesson named “no-such”.');
-  await expect(page.getByRole('link', { name: /^Consensus/ })).toBeVisible();
+  await expect(server(page, /^S1, /)).toBeVisible();
 });
 
 test('Redo takes the place of no other button', async ({ page }) => {
