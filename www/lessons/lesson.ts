@@ -2,15 +2,8 @@
 
 import groups from 'virtual:topics/lessons';
 import { type Condition, type ParsedCondition, parseCondition } from './conditions.ts';
-import {
-  errorAt,
-  joinParagraphs,
-  type NumberedLine,
-  parseAt,
-  splitAtColon,
-  splitAtTime,
-  withoutMarkup,
-} from './lines.ts';
+import { errorAt, joinParagraphs, type NumberedLine, parseAt, splitAtColon, splitAtTime } from './lines.ts';
+import { withoutMarkup } from './markup.ts';
 import { ASK, type LessonQuestion, parseQuestion } from './question.ts';
 import { FIRST_LOOK, SCREEN_KEYWORDS, type Screen, type ScreenLook, ScreenReader } from './screen.ts';
 

@@ -39,11 +39,6 @@ export function joinParagraphs(lines: readonly NumberedLine[], keyword: RegExp):
   return joined.filter(([, line]) => line !== '');
 }
 
-/** A link to another lesson: `[WORDS](12-leases)`. */
-export const LESSON_LINK = /\[([^\]]+)\]\(([\w-]+)\)/;
-
-export const withoutMarkup = (text: string): string => text.replace(LESSON_LINK, '$1').replace(/[*`]/g, '');
-
 /** Whether an entry has the content that a lesson names, such as `x=1` or `no-op`. A lesson quotes other entries as the engine prints them. */
 export function hasContent({ kind, operation, record, text }: LogCell, content: string): boolean {
   if (kind === 'noop') return content === 'no-op';

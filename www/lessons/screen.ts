@@ -3,7 +3,8 @@
 import { isPictureName, type Picture, readFigurePictures, traitsOf } from '../diagrams/show.ts';
 import type { Mark } from '../diagrams/spotlight.ts';
 import { type ParsedCondition, parseCondition, parseTime } from './conditions.ts';
-import { errorAt, hasContent, parseAt, withoutMarkup } from './lines.ts';
+import { errorAt, hasContent, parseAt } from './lines.ts';
+import { withoutMarkup } from './markup.ts';
 
 const HIDEABLE = ['timers', 'term-numbers', 'roles', 'clients', 'heartbeats', 'legend'];
 

@@ -1,7 +1,7 @@
 // The lessons and scenarios as entries of the search.
 
 import { LESSONS, parseLesson } from '../lessons/lesson.ts';
-import { withoutMarkup } from '../lessons/lines.ts';
+import { withoutMarkup } from '../lessons/markup.ts';
 import { BROKEN_GROUPS, type DescribedScenario, GROUPS } from '../scenario/catalog-descriptions.ts';
 import { labelOf } from '../scenario/rules.ts';
 import type { TopicGroup } from '../scenario/topics.ts';

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { hasChinese } from '../../lessons/chinese.ts';
-import { LESSON_LINK } from '../../lessons/lines.ts';
+import { LESSON_LINK } from '../../lessons/markup.ts';
 import { t } from '../../translations/t.ts';
 
 /** Keeps a number in one line with its noun or unit. */

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { classes } from '../../diagrams/selectable.ts';
 import type { Spotlight } from '../../diagrams/spotlight.ts';
-import { withoutMarkup } from '../../lessons/lines.ts';
+import { withoutMarkup } from '../../lessons/markup.ts';
 import type { QuizVerdict } from '../../lessons/progress.ts';
 import type { QuestionOption } from '../../lessons/question.ts';
 import { t, tIfLabel } from '../../translations/t.ts';

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { parseScenario } from '../../engine/engine.ts';
 import { fetchLesson } from '../../lessons/lesson.ts';
-import { LESSON_LINK } from '../../lessons/lines.ts';
+import { LESSON_LINK } from '../../lessons/markup.ts';
 import { PLACEHOLDERS } from '../../pages/lessons/commands.ts';
 import { LABELS } from '../../state/chinese.ts';
 import { startEngine } from '../engine.ts';
