@@ -72,7 +72,8 @@ const page: UserConfig = {
     modulePreload: { polyfill: false }, // all supported browsers preload modules
     rolldownOptions: {
       checks,
-      output: { codeSplitting: pageChunks() },
+      // The main script names over a hundred files, and hexadecimal hashes compress better.
+      output: { codeSplitting: pageChunks(), hashCharacters: 'hex' },
     },
   },
 };
