@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { createServer } from 'vite';
+import { benchMarking } from './lib/bench-marking.mjs';
 import { benchPuzzle } from './lib/bench-puzzle.mjs';
 import { benchReplays } from './lib/bench-replay.mjs';
 import { requireBrowser } from './lib/browser.mjs';
@@ -20,7 +21,7 @@ const SEEKS = 1000;
 const EDITS = 50;
 
 /** Each flag, such as `--steps`, measures only that part. docs/BENCHMARKS.md describes the parts. */
-const PARTS = ['programs', 'reads', 'steps', 'history', 'analysis', 'replays', 'puzzle'];
+const PARTS = ['programs', 'reads', 'steps', 'history', 'analysis', 'replays', 'puzzle', 'marking'];
 const { values: chosen } = parseArgs({
   options: Object.fromEntries(PARTS.map((name) => [name, { type: 'boolean' }])),
 });
@@ -56,6 +57,7 @@ if (isAll || chosen.steps) retelling();
 if (isAll || chosen.reads) await fiveReads();
 if (isAll || chosen.replays) await benchReplays(row);
 if (isAll || chosen.puzzle) await benchPuzzle(row);
+if (isAll || chosen.marking) await benchMarking(row);
 if (hasNative) await programs();
 
 function engine() {

@@ -27,6 +27,7 @@ const playground = document.querySelector('body > raft-playground') as HTMLEleme
 const PAGES = {
   editor: new Lazy(() => import('./pages/editor/editor-page.ts')),
   puzzles: new Lazy(() => import('./pages/puzzles/puzzles-page.ts')),
+  homework: new Lazy(() => import('./pages/homework/homework-page.ts')),
   break: new Lazy(() => import('./pages/break/break-page.ts')),
   experiments: new Lazy(() => import('./pages/experiments/experiments-page.ts')),
   write: new Lazy(() => import('./pages/write/write-page.ts')),

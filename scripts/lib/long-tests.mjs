@@ -136,6 +136,7 @@ export const LONG_UNIT_TESTS = [
     'free-play',
     'front-page',
     'gestures',
+    'homework',
     'islands',
     'lesson-feedback',
     'lesson-pictures',

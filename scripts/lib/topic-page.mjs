@@ -87,8 +87,9 @@ export function topicHtml({ slug, title, lead }, all, shelves, still, edition) {
   let sections = '';
   for (const { heading, groups } of shelves) {
     const lines = groups.find((group) => group.slug === slug)?.items ?? [];
-    if (lines.length > 0)
-      sections += `<section><h2>${heading}</h2><ul><li>${lines.join('</li>\n<li>')}</li></ul></section>\n`;
+    if (lines.length === 0) continue;
+    const homework = `<p><a class="aside" href="${edition.up}?homework=new&amp;topic=${slug}">${t('Set as homework')}</a></p>`;
+    sections += `<section><h2>${heading}</h2><ul><li>${lines.join('</li>\n<li>')}</li></ul>${heading === t('Puzzles') ? homework : ''}</section>\n`;
   }
   const others = all.map((topic) => {
     const current = topic.slug === slug ? ' aria-current="page"' : '';

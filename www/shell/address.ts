@@ -10,6 +10,7 @@ const PARAMETERS = {
   judge: 'run',
   editor: 'editor',
   puzzles: 'puzzles',
+  homework: 'homework',
 } as const;
 
 /** The pages that have an element of their own. The lessons are in the element of `play`. */

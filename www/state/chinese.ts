@@ -1,13 +1,17 @@
-// All Chinese labels of the stage: those that figures have too, and each table in translations/zh/.
+// All Chinese labels of the stage: those that figures have too, and each table in translations/zh/. Homework adds its own table
+// when it opens.
 
 import { capitalized } from '../explain/format.ts';
 import { settingLabel, settingName } from '../explain/setting-text.ts';
 import { DEFAULTS } from '../generated/settings.ts';
 import { allInChinese } from './figure/wording.ts';
 
-const FILES = import.meta.glob<Record<string, Record<string, string>>>('../translations/zh/*.ts', {
-  eager: true,
-});
+const FILES = import.meta.glob<Record<string, Record<string, string>>>(
+  ['../translations/zh/*.ts', '!**/homework.ts'],
+  {
+    eager: true,
+  },
+);
 
 export const LABELS = new Map(allInChinese());
 for (const file of Object.values(FILES))

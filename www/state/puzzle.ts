@@ -23,6 +23,14 @@ export interface PuzzleState {
   readonly sharesAnswer: boolean;
   /** Why the browser has not stored the result. */
   readonly unsaved: 'full' | 'blocked' | null;
+  readonly homework?: HomeworkPlace;
+}
+
+/** The ways on from a puzzle of a student's assignment. */
+export interface HomeworkPlace {
+  readonly handInUrl: string;
+  /** `undefined` in the last puzzle. */
+  readonly nextUrl: string | undefined;
 }
 
 /** The puzzle as it was at *Play on freely*. */

@@ -59,7 +59,10 @@ class PuzzlesPage extends Page {
       <h1>${t('Puzzles')}</h1>
       <div class="puzzle-lead">
         <p>${t('Get a Raft cluster to do something surprising, in as few moves as you can. Some of these tasks cannot be done. Then your job is to name the rule that prevents it.')}</p>
-        ${next ? html`<a class="button primary" href="?puzzle=${next.name}">${t(label)}</a>` : nothing}
+        <div>
+          ${next ? html`<a class="button primary" href="?puzzle=${next.name}">${t(label)}</a>` : nothing}
+          <a class="button" href="?homework=new">${t('Set as homework')}</a>
+        </div>
       </div>
       ${PUZZLE_GROUPS.map((topic) => this.#topic(topic, results))}
     </main></div>`;

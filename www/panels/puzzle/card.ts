@@ -92,6 +92,15 @@ export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: Pa
     showSolution: solve === null && impossible === null ? undefined : giving({ type: 'showSolution' }),
     playOn: giving({ type: 'playOn' }),
   };
+  if (state.puzzle?.homework) {
+    const { nextUrl: url, handInUrl } = state.puzzle.homework;
+    return {
+      ...common,
+      playOn: undefined,
+      handIn: handInUrl,
+      ...(url && { goOn: { label: WAYS_ON.puzzle, url } }),
+    };
+  }
   if (state.puzzle?.isReceived) return { ...common, tryIt: giving({ type: 'beginAgain' }) };
   return {
     ...common,

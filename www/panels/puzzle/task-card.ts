@@ -72,11 +72,13 @@ export interface TaskActions {
   readonly showSolution?: Press;
   readonly openTwin?: Press;
   readonly openNext?: Press;
-  /** What follows in *Raft in one evening*, whether the puzzle is solved or skipped. */
+  /** What follows in *Raft in one evening* or in homework, whether the puzzle is solved or skipped. */
   readonly goOn?: { readonly label: string; readonly url: string };
   /** After the last puzzle. */
   readonly openList?: Press;
   readonly playOn?: Press;
+  /** In homework. */
+  readonly handIn?: Press;
   readonly sharePuzzle?: Press;
   readonly shareAnswer?: Press;
   readonly challengeOthers?: Press;
@@ -157,6 +159,7 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
       : nothing;
   if (card.freePlay) return row(button('Back to the puzzle', actions.goBack));
   const { goOn } = actions;
+  const handIn = button('Hand in', actions.handIn, goOn ? '' : 'primary');
   if (card.solved)
     return html`${row(
       button(goOn?.label ?? '', goOn?.url, 'primary'),
@@ -165,6 +168,7 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
       button('Next puzzle', actions.openNext, actions.openTwin || actions.tryIt ? '' : 'primary'),
       button('Back to all puzzles', actions.openList, actions.openTwin ? '' : 'primary'),
       button('Challenge somebody', actions.challengeOthers, 'primary'),
+      handIn,
     )}${row(
       card.history,
       button('Share the puzzle', actions.sharePuzzle, 'plain'),
@@ -173,6 +177,13 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
     )}`;
   if (card.rules)
     return html`${ruleChoice(card.rules, actions)}${row(button('Keep trying', actions.toggleRules, 'plain'))}`;
+  if (card.unchecked && actions.handIn)
+    return row(
+      card.history,
+      button('Another rule', actions.toggleRules, 'plain'),
+      button(goOn?.label ?? '', goOn?.url, 'primary'),
+      handIn,
+    );
   const offersHint = actions.showHint && (!card.hint || card.hasMoreHints);
   // One button is first *Hint* and then *Show a solution*, so the second click of a double click must not count.
   const afterHint =
@@ -182,6 +193,7 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
     offersHint ? button('Hint', actions.showHint, 'plain') : button('Show a solution', afterHint, 'plain'),
     button('It cannot be done', actions.toggleRules, 'plain'),
     button('Skip', goOn?.url, 'plain'),
+    button('Hand in', actions.handIn, 'plain'),
   );
 }
 

@@ -84,14 +84,7 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
       const leaveOut = checkbox(t('Without the solution'), !hasSolution, (isOn) =>
         choose({ hasSolution: !isOn }),
       );
-      const homework =
-        code &&
-        t(
-          'Answers to this puzzle show the ID #. The link does not say whether it can be solved, so it suits homework.',
-          code,
-        );
-      return html`<div class="share-choices">${canAnswer && chosen.tab === 'link' ? withAnswer : nothing}${knowsSolution ? leaveOut : nothing}</div>
-        ${!homework || hasAnswer || (hasSolution && knowsSolution) ? nothing : html`<p class="soft">${homework}</p>`}`;
+      return html`<div class="share-choices">${canAnswer && chosen.tab === 'link' ? withAnswer : nothing}${knowsSolution ? leaveOut : nothing}</div>`;
     },
     footer:
       code &&

@@ -10,6 +10,7 @@ import { phraseOf } from '../../explain/phrases.ts';
 import { MESSAGES } from '../../generated/engine.ts';
 import { SETTINGS } from '../../generated/language.ts';
 import { RULES } from '../../generated/rules.ts';
+import '../../homework/chinese.ts';
 import { pastLabel } from '../../lessons/move-words.ts';
 import { VERBS, type Verb, withoutObject } from '../../moves/verbs.ts';
 import { GESTURES, SHORTCUTS } from '../../panels/help.ts';

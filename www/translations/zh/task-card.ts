@@ -32,6 +32,7 @@ export const TASK_LABELS = {
   'That is not available in a puzzle.': '谜题中无法使用此功能。',
 
   // The list.
+  'Set as homework': '布置为作业',
   'Get a Raft cluster to do something surprising, in as few moves as you can. Some of these tasks cannot be done. Then your job is to name the rule that prevents it.':
     '用尽量少的步数，让 Raft 集群出现意想不到的结果。有些任务无法完成，这时你要指出是哪一条规则让它不可能发生。',
   'Start with the first one': '从第一题开始',
@@ -52,8 +53,6 @@ export const TASK_LABELS = {
     '此谜题太长，无法放进链接。请改用 HTML 或 Markdown 嵌入。',
   'With my answer': '包含我的答案',
   'Without the solution': '不含解法',
-  'Answers to this puzzle show the ID #. The link does not say whether it can be solved, so it suits homework.':
-    '此谜题的答案会显示 ID #。链接不会透露是否有解，因此适合布置作业。',
   'Open in Present': '以演示模式打开',
 
   // Solved.

@@ -24,6 +24,7 @@ import { t } from '../../../translations/t.ts';
 import type { Controller } from '../../run/controller.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
+import type { StageHomework } from '../homework.ts';
 import { OpenDetails } from './details.ts';
 import { EveningMoves } from './evening-moves.ts';
 import { guarded } from './guard.ts';
@@ -31,6 +32,7 @@ import { guarded } from './guard.ts';
 export class PuzzleController implements Controller {
   readonly #store: Store;
   readonly #run: Run;
+  #homework: StageHomework | null = null;
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
   #hasActed = false;
   readonly #details = new OpenDetails();
@@ -43,6 +45,13 @@ export class PuzzleController implements Controller {
 
   /** The puzzle begins in `settled`, when the link's run and scene are complete. */
   async restore(): Promise<Field<unknown>[]> {
+    // Only the website has homework. Testing the mode keeps its code out of the element's bundles.
+    if (import.meta.env.MODE !== 'embed' && import.meta.env.MODE !== 'whole') {
+      const isHomework =
+        !this.#store.state.isEmbedded && new URLSearchParams(location.search).has('assignment');
+      const code = isHomework ? await import('../homework.ts') : null;
+      this.#homework = code && (await code.openHomework(this.#store, this.#run));
+    }
     return [];
   }
 
@@ -95,6 +104,7 @@ export class PuzzleController implements Controller {
     const standing = this.#standing();
     const { puzzle, scene } = this.#store.state;
     if (!standing || !puzzle) return;
+    this.#homework?.follow(standing);
     const flags = { isSolved: isSolved(standing), isFreePlay: standing.next.freePlay !== null };
     if (flags.isSolved !== puzzle.isSolved || flags.isFreePlay !== puzzle.isFreePlay) this.#change(flags);
     // The visitor may leave before the animation of the last move ends.

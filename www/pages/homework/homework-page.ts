@@ -1,0 +1,89 @@
+// The element <raft-homework>. Its address decides what it shows: a new assignment, a student's list of puzzles, or the results of a class.
+
+import { html, nothing } from 'lit-html';
+import { engine } from '../../engine/engine.ts';
+import { findFragments } from '../../homework/find-links.ts';
+import { loadLabels } from '../../homework/language.ts';
+import { type HandIn, readFragment } from '../../homework/links.ts';
+import { printed } from '../../moves/typed/kinds.ts';
+import { query } from '../../shell/address.ts';
+import { markPage } from '../../shell/bar.ts';
+import { messageOf } from '../../shell/errors.ts';
+import { PageHistory } from '../../shell/history.ts';
+import { createPage, Page } from '../../shell/page.ts';
+import { labelsOfVisitor } from '../../state/language.ts';
+import { sheetOf, sheets } from '../../style/sheets.ts';
+import sidePageSheet from '../../style/side-page.css?inline';
+import type { Vocabulary } from '../../translations/phrase.ts';
+import { t, tIfLabel } from '../../translations/t.ts';
+import homeworkSheet from './homework.css?inline';
+import { NewAssignment } from './new-assignment.ts';
+import type { HomeworkView, ViewHost } from './parts.ts';
+import { ClassResults } from './results.ts';
+import { StudentList } from './student-list.ts';
+
+export const create = (): HTMLElement => createPage('raft-homework', HomeworkPage);
+
+class HomeworkPage extends Page {
+  #view: HomeworkView | null = null;
+  #opened = new AbortController();
+
+  constructor() {
+    super([...sheets, sheetOf(sidePageSheet), sheetOf(homeworkSheet)]);
+  }
+
+  protected begin(signal: AbortSignal): void {
+    markPage('puzzles');
+    const open = () => this.#open(signal);
+    new PageHistory('homework').listen(open, signal);
+    void open();
+  }
+
+  async #open(shown: AbortSignal): Promise<void> {
+    this.#opened.abort();
+    this.#opened = new AbortController();
+    const signal = AbortSignal.any([shown, this.#opened.signal]);
+    const view = await addressedView(this.requestRender, signal).catch(failure);
+    if (signal.aborted) return;
+    this.#view = view;
+    document.title = `${view.title} · Raft Playground`;
+    this.render();
+    this.root.querySelector<HTMLElement>('[data-focus]')?.focus();
+  }
+
+  protected override labels(): Vocabulary['labels'] {
+    return labelsOfVisitor();
+  }
+
+  protected view(): unknown {
+    const view = this.#view;
+    if (!view) return nothing;
+    return html`<div class="side-page homework"><main>
+      <p class="homework-origin"><a class="link" href="?puzzles">${t('Puzzles')}</a> › ${t('Homework')}</p>
+      <h1 dir="auto">${view.title}</h1>${view.draw()}
+    </main></div>`;
+  }
+}
+
+async function addressedView(changed: () => void, signal: AbortSignal): Promise<HomeworkView> {
+  const [loaded] = await Promise.all([engine(), loadLabels()]);
+  const host: ViewHost = { engine: loaded, changed, signal };
+  if (query().get('homework') === 'new') return new NewAssignment(host, query().get('topic'));
+  const [fragment = ''] = findFragments(`?homework${location.hash}`);
+  const { kind, content } = await readFragment(fragment);
+  if (kind === 'assignment') return new StudentList(host, content, fragment);
+  return kind === 'key' ? new ClassResults(host, content) : receipt(content);
+}
+
+const failure = (thrown: unknown): HomeworkView => ({
+  title: t('This homework cannot be opened'),
+  draw: () => html`<p role="alert">${tIfLabel(messageOf(thrown))}</p>`,
+});
+
+/** Students open their own link to check it, and some learning platforms open it for the lecturer. */
+function receipt({ name }: HandIn): HomeworkView {
+  const text = t(
+    'This link is complete. To mark it, open the key of its assignment and paste the link there.',
+  );
+  return { title: t('Homework of #', printed(name)), draw: () => html`<p>${text}</p>` };
+}

@@ -1,0 +1,101 @@
+// Homework (model-translated). Only its pages and puzzles load this table.
+
+export const HOMEWORK_LABELS = {
+  Homework: '作业',
+  'This homework cannot be opened': '无法打开这份作业',
+  'This link was cut short. Copy all of it, or ask for it again.':
+    '此链接被截断了。请完整复制，或请对方重新发送。',
+  'This link is damaged. Copy it again, or ask for a new one.':
+    '此链接已损坏。请重新复制，或请对方提供新链接。',
+  'This link needs a later release of Raft Playground.': '此链接需要更新版本的 Raft Playground。',
+  'This is too much for one link, which has at most 8,000 characters.':
+    '内容太多，一个链接最多只能有 8000 个字符。',
+
+  // For students.
+  'Reach each goal. If you think that it cannot be done, name the rule that prevents it. This browser keeps your work, so you can stop and return with the same link.':
+    '请达成每道题的目标。如果你认为做不到，请指出是哪条规则阻止了它。此浏览器会保存你的进度，你可以随时停下，之后用同一个链接继续。',
+  'Your answer: impossible': '你的回答：无解',
+  'Started|puzzle': '已开始',
+  'Hand in': '交作业',
+  'You have answered every puzzle.': '你已回答所有题目。',
+  'Puzzle # is still unsolved.': '第 # 题尚未解出。',
+  'Puzzles # are still unsolved.': '第 # 题尚未解出。',
+  'Your name': '你的姓名',
+  'The link to hand in': '要提交的链接',
+  'Copy my link': '复制我的链接',
+  'Send this link to your lecturer. If you change an answer, copy it again.':
+    '请把此链接发给老师。如果修改了答案，请重新复制。',
+  'Homework of #': '# 的作业',
+  'This link is complete. To mark it, open the key of its assignment and paste the link there.':
+    '此链接是完整的。如需批改，请打开这份作业的批改链接，再把此链接粘贴进去。',
+  'The browser has no space to store your answers, so you cannot hand them in.':
+    '浏览器没有空间保存你的答案，因此无法提交。',
+  'The browser does not let this page store your answers, so you cannot hand them in.':
+    '浏览器不允许此页面保存你的答案，因此无法提交。',
+  'This browser does not have the assignment, so your answer is not saved. Open your lecturer’s link first.':
+    '此浏览器中没有这份作业，因此你的答案不会保存。请先打开老师发的链接。',
+  'An answer can have at most # moves. Undo some, or start over.':
+    '一个答案最多 # 步。请撤销几步，或重新开始。',
+  'Puzzle # of #: #': '第 #/# 题：#',
+  'Another rule': '换一条规则',
+
+  // A new assignment.
+  'New assignment': '布置作业',
+  'Tick up to # puzzles. You get one link for your students, and a key that marks what they hand in.':
+    '最多勾选 # 道谜题。你会得到一个发给学生的链接，以及一个用来批改作业的批改链接。',
+  'Your own puzzles': '你自己的谜题',
+  'The link or the text of a puzzle': '谜题的链接或文本',
+  'Add|puzzle': '添加',
+  'This is not a puzzle. Open yours, press Share, and copy its link.':
+    '这不是谜题。请打开你的谜题，点击“分享”，再复制链接。',
+  'This puzzle has no solution, so the key could not mark it. In Share, untick “Without the solution”.':
+    '此谜题不含解法，无法批改。请在“分享”中取消勾选“不含解法”。',
+  'The two links': '两个链接',
+  'Title|assignment': '标题',
+  'Raft homework': 'Raft 作业',
+  'Include the hints': '包含提示',
+  'For your students': '发给学生',
+  '1 puzzle': '1 道题',
+  '# puzzles': '# 道题',
+  'This link has no solutions, and does not say which puzzles are impossible. But the solutions of the built-in puzzles are public on this website.':
+    '此链接不含解法，也不会透露哪些谜题无解。不过，内置谜题的解法在本网站上是公开的。',
+  'The students’ link': '学生链接',
+  'Copy the link': '复制链接',
+  'For you': '自己保留',
+  'Keep the key, and open it to mark the class. Nothing is stored for you.':
+    '请保存好批改链接，打开它即可批改全班作业。本网站不会替你保存。',
+  'The key': '批改链接',
+  'Copy the key': '复制批改链接',
+
+  // Marking.
+  'This is the key: do not send its address to your students. It checks their solutions, but cannot tell who found them. Nothing leaves this browser.':
+    '这是批改链接，请勿把它的地址发给学生。它能检查解法，但无法判断解法是谁想出来的。所有内容都只留在此浏览器中。',
+  'Hand-ins': '提交的作业',
+  'Paste any text with the students’ links, or drop the export of your learning platform':
+    '粘贴含有学生链接的任意文本，或拖入教学平台导出的文件',
+  'Choose files…': '选择文件…',
+  'Marking # of #…': '正在批改第 # 份，共 # 份…',
+  '1 hand-in is marked.': '已批改 1 份作业。',
+  '# hand-ins are marked.': '已批改 # 份作业。',
+  '1 row has a note.': '1 行有备注。',
+  '# rows have a note.': '# 行有备注。',
+  'Download CSV': '下载 CSV',
+  'Results|homework': '成绩',
+  'Name|student': '姓名',
+  '(no name)': '（无姓名）',
+  Total: '总分',
+  'Note|row': '备注',
+  'Right rule': '规则正确',
+  'Wrong rule': '规则错误',
+  'Called it impossible': '误判为无解',
+  Unsolved: '未解出',
+  'Forbidden move': '操作不允许',
+  'No answer|homework': '未作答',
+  'This hand-in is for another assignment.': '提交的是另一份作业。',
+  'This is the link of an assignment, and has no answers.': '这是作业本身的链接，不含答案。',
+  'This name occurs more than once.': '此姓名出现了不止一次。',
+  'There is no hand-in link in this file.': '此文件中没有提交链接。',
+  'There is no hand-in link in this text.': '这段文本中没有提交链接。',
+  '“#” has more than # MB.': '“#”超过了 # MB。',
+  '“#” cannot be read. Expected a text file or a ZIP archive.': '无法读取“#”。应为文本文件或 ZIP 压缩包。',
+};
