@@ -89,7 +89,8 @@ export const LABELS = {
   'Restart DOWN': '重启 DOWN',
   'Too many servers are missing. A write needs three of the five.':
     '缺的节点太多了。写入至少需要五个节点中的三个。',
-  'All five servers are up. Two must be missing during the write.': '五个节点都在运行。写入时必须缺两个。',
+  'All five servers are up. Two must be missing during the write.':
+    '五个节点都在运行。先让两个宕机，再写入。',
   'Only one server is missing. Crash a second one, and then write.':
     '现在只缺一个节点。再让一个宕机，然后写入。',
   'Two servers are missing, but the other three are still a majority. Now a write has to succeed.':

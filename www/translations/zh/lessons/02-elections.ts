@@ -80,7 +80,7 @@ export const LABELS = {
     '没有了心跳，计时器会一直倒数。最先走完的节点发起选举。',
   'A new term, a new leader': '新任期，新 Leader',
   'Another server timed out and won a later term. After a leader crash, this takes about one election timeout.':
-    '另一个节点超时，并在更高的任期当选。从 Leader 宕机到这一刻，大约要一个选举超时。',
+    '另一个节点超时，并在更高的任期当选。从 Leader 宕机到现在，大约过了一个选举超时时间。',
   'Three rules did this: each server votes once per term, a majority elects, and a higher term always wins.':
     '这靠的是三条规则：每个任期每个节点只投一票；得多数票者当选；任期高的说了算。',
 };

@@ -19,12 +19,12 @@ export const LABELS = {
   "S2 refused: its log ends in term 2, and S5's ended in term 1. But S5 does not need its vote.":
     'S2 拒绝了：它的日志以任期 2 结尾，而 S5 的当时以任期 1 结尾。不过 S5 不缺这一票。',
   '(b) S5 leads term 3': '(b) S5 是任期 3 的 Leader',
-  'S5 has accepted a different entry 2, in term 3. Before it can replicate it, S5 crashes. S1 restarts, and is elected again.':
-    'S5 在任期 3 写下了另一个条目 2，还没来得及复制就宕机了。随后 S1 重启，再次当选。',
+  'S5 has accepted a different entry 2, in term 3. Before it can replicate it, S5 crashes. S1 restarts, and wins the next term.':
+    'S5 在任期 3 写下了另一个条目 2，还没来得及复制就宕机了。随后 S1 重启，赢得下一个任期。',
   'S1 has replicated its entry 2 to S3': 'S1 把自己的条目 2 复制给 S3',
   '(c) S1 leads term 4': '(c) S1 是任期 4 的 Leader',
   'S1 has resumed replication, so **three of five** servers have its entry from term 2. It also has a new entry, from term 4.':
-    'S1 继续复制，现在**五个节点中有三个**存有它任期 2 的条目。S1 自己还多了一个任期 4 的新条目。',
+    'S1 继续复制任期 2 的条目，现在**五个节点中有三个**都存下了它。S1 自己还多了一个任期 4 的新条目。',
   'On S1, even entry 1 is dashed. The commit index need not be on disk, and S1 forgot it in the crash.':
     '在 S1 上，连条目 1 都是虚线。提交索引不必写入磁盘，S1 一宕机就把它忘了。',
   'Suppose all five servers restart now and can reach each other. Which of them could win the next election?':
@@ -39,8 +39,8 @@ export const LABELS = {
   'S4 gets only its own vote. Its log is behind all others.':
     'S4 只有自己的一票。它的日志比其他节点的都落后。',
   '(d) The first ending': '(d) 第一种结局',
-  'Suppose S1 crashes before it replicates entry 3, and S5 wins the election. What happens to the entry from term 2?':
-    '假设 S1 还没复制条目 3 就宕机了，随后 S5 当选。任期 2 的那个条目会怎么样？',
+  'Suppose S1 crashes before it replicates its entry from term 4, and S5 is elected. What happens to the entry from term 2?':
+    '假设 S1 还没复制任期 4 的条目就宕机了，随后 S5 当选。任期 2 的那个条目会怎么样？',
   'S5 has replicated its log': 'S5 复制完自己的日志',
   'S5 overwrites it everywhere': '被 S5 全部覆盖',
   'This is (d): an entry that was on a majority is gone. No promise was broken, because S1 never committed it.':
@@ -52,14 +52,14 @@ export const LABELS = {
   "An entry never changes its index. A follower deletes whatever conflicts with the leader's log.":
     '条目的索引永远不变。凡是与 Leader 日志冲突的条目，Follower 都会删除。',
   'A majority is not enough': '光有多数派还不够',
-  'So in (c), S1 must not commit entry 2. A leader commits by counting copies only if the entry is **from its own term**.':
-    '所以在 (c) 中，S1 不能提交条目 2。只有**自己任期内**的条目，Leader 才能靠数副本来提交。',
+  'So in (c), S1 must not commit entry 2. A majority commits an entry only if it is **from the term of the current leader**.':
+    '所以在 (c) 中，S1 不能提交条目 2。只有**现任 Leader 任期内**的条目，复制到多数派才算提交。',
   'In the second ending, S1 stays up long enough to replicate its entry from term 4.':
     '在第二种结局里，S1 撑得久一些，把任期 4 的条目复制了出去。',
   'S1 has committed entry 3': 'S1 提交条目 3',
   '(e) The second ending': '(e) 第二种结局',
   'The entry from term 4 is on a majority, so S1 commits it. That also commits every entry before it.':
-    '任期 4 的条目到了多数派上，于是 S1 提交了它。它之前的所有条目也随之提交。',
+    '任期 4 的条目已复制到多数派，于是 S1 提交了它。它之前的所有条目也随之提交。',
   "S5's log ends in term 3, and a majority now ends in term 4. Next, S1 crashes and S5 tries again.":
     'S5 的日志以任期 3 结尾，而多数派的日志现在以任期 4 结尾。接下来 S1 宕机，S5 再次参选。',
   'S5 has all replies': 'S5 收齐回复',
@@ -76,10 +76,10 @@ export const LABELS = {
   'S1 does not count the copies, so it commits no entry that another leader could overwrite.':
     'S1 不靠数副本提交，所以它提交的条目不会被其他 Leader 覆盖。',
   'S1 counts the copies. But once entry 3 is on a majority, S5 cannot win and overwrite them.':
-    'S1 靠数副本提交了。但条目 3 一旦到了多数派上，S5 就无法当选，也就覆盖不了。',
+    'S1 靠数副本提交了。但条目 3 一旦复制到多数派，S5 就无法当选，也就覆盖不了。',
   'Committed, and lost': '提交了，却丢了',
   'S1 committed the entry from term 2 as soon as three servers had it. Then S5 overwrote every copy.':
-    '任期 2 的条目刚到三个节点上，S1 就提交了它。随后 S5 覆盖了它的所有副本。',
+    '任期 2 的条目刚复制到三个节点，S1 就提交了它。随后 S5 覆盖了它的所有副本。',
   'That violates **Leader Completeness**: every leader must have all entries committed in earlier terms.':
     '这违反了**领导者完整性**：每个 Leader 都必须拥有之前任期提交的所有条目。',
   'In practice, a new leader appends a no-op right away. Committing the no-op commits every earlier entry.':

@@ -30,7 +30,7 @@ export const LABELS = {
     'S4 是**任期 2** 的 Leader，S1 却还以**任期 1** 的 Leader 自居。消息过不来，它不知道自己的任期已经结束。',
   'A follower': 'Follower',
   'S1 would step down if it heard of term 2. But no message gets through, and a leader has no timer that could run out.':
-    'S1 要是得知任期 2，就会退位。可消息过不来，而 Leader 又没有会超时的计时器。',
+    'S1 要是得知任期 2，就会退位。可消息过不来，而 Leader 自己又没有选举计时器。',
   'A candidate': 'Candidate',
   'Only followers and candidates have an election timer. A leader keeps sending heartbeats, even if nobody replies.':
     '只有 Follower 和 Candidate 才有选举计时器。即使没有节点回应，Leader 也会一直发心跳。',
@@ -53,8 +53,8 @@ export const LABELS = {
   'Raft never merges two logs. Only C1 could send `x=2` again, and it has given up.':
     'Raft 从不合并两份日志。只有 C1 才能重发 `x=2`，可它已经放弃了。',
   'It is removed from both logs': '从两份日志中删除',
-  'At index 3, `x=2` conflicted with an entry from the new leader, S4. So S1 and S2 replaced it.':
-    '在索引 3 处，`x=2` 与新 Leader S4 的条目冲突，所以 S1 和 S2 把它换掉了。',
+  'At index 3, the new leader S4 has an entry from another term. That is a **conflict**, so S1 and S2 replaced their `x=2`.':
+    '在索引 3 处，新 Leader S4 的条目来自另一个任期。这就是**冲突**，所以 S1 和 S2 换掉了自己的 `x=2`。',
   'It stays, on S1 and S2 only': '只留在 S1 和 S2 上',
   "Then the servers would apply different entries at index 3. A follower deletes whatever conflicts with the leader's log.":
     '那样各节点在索引 3 应用的条目就不一样了。凡是与 Leader 日志冲突的条目，Follower 都会删除。',

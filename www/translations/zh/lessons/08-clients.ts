@@ -58,10 +58,10 @@ export const LABELS = {
     '那样同一个请求就生效了两次，还会抹掉 C2 的写入。S1 认得这个编号，不会再应用一次。',
   'C1 is told that its write failed': '告诉 C1 写入失败',
   'That would be a lie: `y=7` did take effect, before `y=8`. C1 gets the answer that it missed.':
-    '这与事实不符：`y=7` 确实在 `y=8` 之前生效过。C1 会收到它之前错过的那个回复。',
+    '这与事实不符：`y=7` 确实在 `y=8` 之前生效过。C1 会拿到之前没收到的那条回复。',
   'C1 gets ok, but `y` stays 8': 'C1 成功，但 `y` 仍是 8',
   'The logs contain `y=7` twice, but it was applied only once: before `y=8`.':
-    '日志里有两条 `y=7`，但它只在 `y=8` 之前应用过一次。',
+    '日志里有两条 `y=7`，但只应用了 `y=8` 前面的那一条。',
   'Sent twice, applied once': '发送两次，应用一次',
   'The servers record which client requests they have applied. A duplicate gets the saved reply, and changes nothing.':
     '节点会记录哪些客户端请求已经应用过。重复的请求只会得到保存下来的回复，不会改变任何数据。',
@@ -98,12 +98,12 @@ export const LABELS = {
   'The servers still have sessions, so they recognize a repeated write and apply it only once.':
     '节点仍然有会话，能认出重复的写入，只应用一次。',
   'The rule is off. Now a client has to miss a reply and send its write again. The replay does that.':
-    '规则已关闭。现在得让客户端错过回复、再发一次写入，重放时就会这样。',
+    '规则已关闭。现在得让客户端收不到回复、重发写请求，重放一遍就能看到。',
   'What a client can rely on': '客户端得到哪些保证',
   "Without sessions, the repeated `y=7` undid C2's newer write, although C2 had been told that `y` is 8.":
     '没有会话，重复的 `y=7` 就抹掉了 C2 后来的写入，尽管 C2 已被告知 `y` 是 8。',
-  'After a timeout, a client cannot know whether its write happened. It can safely retry only while it has a session.':
-    '超时之后，客户端无法知道写入是否生效。只有会话还在，重试才是安全的。',
+  'After a timeout, a client cannot know whether its write happened. A retry is safe as long as the servers keep its session.':
+    '超时之后，客户端无法知道写入是否生效。只要节点还保留着它的会话，重试就是安全的。',
   'With sessions, each operation appears to happen once, at some instant between request and reply. This is **linearizability**.':
     '有了会话，每个操作看起来都只发生一次，就发生在请求与回复之间的某一瞬间。这就是**线性一致性**。',
   "C1's request is delayed on its way.": 'C1 的请求在途中被耽搁了。',

@@ -5,7 +5,7 @@ export const LABELS = {
   'the Raft paper, §5.4.1 and §5.4.3': 'Raft 论文 5.4.1、5.4.3 节',
   'Why does a voter compare logs?': '投票时为什么要比较日志？',
   'What happens if a majority of the servers is down?': '多数节点宕机会怎样？',
-  'A commit without two servers': '少两个节点的提交',
+  'A commit without two servers': '少两个节点也能提交',
   'A group of servers that is large enough to decide is called a **quorum**. In Raft, every majority is a quorum.':
     '一组节点如果多到足以做出决定，就叫一个 **Quorum**（法定人数）。在 Raft 中，任何多数派都是 Quorum。',
   'S4 and S5 are about to be split off, and then a client writes `x=1`. Can S1 commit it?':
@@ -26,7 +26,7 @@ export const LABELS = {
   'S3 wins with votes from S4 and S5. It is the only survivor with `x=1`, and the only one that can be elected.':
     'S3 靠 S4 和 S5 的票当选。剩下的节点中只有它有 `x=1`，也只有它能当选。',
   'This candidate needs the votes of all three survivors. S3 refuses, because it has an entry that the candidate lacks.':
-    '这个 Candidate 需要剩下三个节点的全部选票。但 S3 有一个它没有的条目，所以 S3 拒绝投票。',
+    '这个 Candidate 需要剩下三个节点的全部选票。但它比 S3 少一个条目，所以 S3 不会投给它。',
   'Only S1 crashes': '只有 S1 宕机',
   'This time, only S1 will crash. Then the network heals, and S4 starts an election.':
     '这次只有 S1 宕机。随后网络恢复，S4 发起选举。',
@@ -37,7 +37,7 @@ export const LABELS = {
   'S1 is down, and S2 and S3 refuse. A server does not vote for a candidate whose log is **behind its own**.':
     'S1 已宕机，S2 和 S3 都拒绝了。节点不会投票给日志**比自己落后**的 Candidate。',
   'S1, S2 and S3 store `x=1`, and any three voters include at least one of them: any two majorities **overlap**.':
-    'S1、S2 和 S3 存有 `x=1`，任选三个投票者，都至少包含其中一个：任意两个多数派必有**交集**。',
+    'S1、S2 和 S3 存有 `x=1`，无论哪三个节点投票，都至少有一个在其中：任意两个多数派必有**交集**。',
   'A log is *behind* if its **last entry** has an earlier term. If the terms are equal, as here, the shorter log is behind.':
     '**最后一个条目**的任期更低，日志就算“落后”。如果像这里一样任期相同，则较短的日志落后。',
   'So the term counts before the length: a log that ends in term 2 is ahead of any longer log that ends in term 1.':
@@ -46,8 +46,8 @@ export const LABELS = {
   'S3 has the entry': 'S3 有这个条目',
   'S3 started an election too, and won. It has `x=1`, so S2, S4 and S5 could all vote for it.':
     'S3 也发起了选举，并且当选了。它有 `x=1`，所以 S2、S4 和 S5 都可以投给它。',
-  'No running server knew that `x=1` was committed, yet the winner has it. This is **Leader Completeness**.':
-    '还在运行的节点都不知道 `x=1` 已提交，当选的节点却一定有它。这就是**领导者完整性**。',
+  'Nobody running knew that `x=1` was committed. Yet a new leader has every committed entry: this is **Leader Completeness**.':
+    '还在运行的节点都不知道 `x=1` 已提交，但新 Leader 一定存有所有已提交的条目。这就是**领导者完整性**。',
   'all running servers have applied `x=1`': '运行中的节点都应用了 `x=1`',
   'Why this always works': '为什么总是如此',
   'S3 has committed its no-op. Committing an entry commits all entries before it, so every running server has applied `x=1`.':
@@ -66,14 +66,14 @@ export const LABELS = {
   'Nobody restarts here, so no vote is forgotten. S2 and S3 still refuse S4.':
     '这里没有节点重启，投过的票不会被忘掉。S2 和 S3 仍然拒绝 S4。',
   'Every winner still needs a vote from a server that has `x=1`.':
-    '要想当选，仍然需要一票来自有 `x=1` 的节点。',
+    '要想当选，仍得从存有 `x=1` 的节点那里拿到一票。',
   'The rule is off. Now a server without `x=1` has to ask for votes first. The replay does that.':
     '规则已关闭。现在得让没有 `x=1` 的节点抢先拉票，重放时就会这样。',
   'Without overlap, committed entries are lost': '没有交集，已提交的条目就会丢',
   "S4 won with only its own vote and S5's. Neither of them has the committed `x=1`.":
     'S4 只靠自己和 S5 的票就当选了，而它们都没有已提交的 `x=1`。',
   'That is why Raft uses majorities: the servers that elect a leader always overlap those that committed an entry.':
-    '这就是 Raft 要求多数派的原因：选出 Leader 的节点，与提交过条目的节点，总会有交集。',
+    '这就是 Raft 要求多数派的原因：投票选出 Leader 的节点，与存有已提交条目的节点，总有交集。',
   'S4 and S5 are cut off.': 'S4 和 S5 被隔离。',
   'S1 crashes.': 'S1 宕机。',
   'The network heals.': '网络恢复。',

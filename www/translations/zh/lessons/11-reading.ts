@@ -23,7 +23,7 @@ export const LABELS = {
     'S5 察觉不到自己漏了一次写入。在它看来，自己的副本毫无问题。',
   'Three safe read modes': '三种安全的读取方式',
   'A **linearizable** read sees every write that finished before it began. The simplest way is to treat it like a write.':
-    '**线性一致**的读取，能看到在它开始之前完成的所有写入。最简单的做法是把读当成写来处理。',
+    '**线性一致**读能读到发起之前已完成的所有写入的结果。最简单的做法是把读当成写来处理。',
   'C2 has read through the log': 'C2 完成日志读',
   'The leader appends the read to its log, commits it, and then replies. This is always correct, but as slow as a write.':
     'Leader 把读请求追加到日志，提交之后再回复。这样总是正确的，但和写入一样慢。',
@@ -35,8 +35,8 @@ export const LABELS = {
   ReadIndex: 'ReadIndex',
   'C2 has read with a lease': 'C2 完成租约读',
   'With a lease': '租约读',
-  'With a **lease**, S1 skips the heartbeats too. A majority has recently promised not to vote for anyone else for a while.':
-    '有了**租约**，S1 连心跳也省了：多数派刚刚承诺过，一段时间内不会投票给其他节点。',
+  'With a **lease**, S1 skips the heartbeats too. Followers now promise, with each reply, to vote for nobody else for a while.':
+    '有了**租约**，S1 连心跳也省了：Follower 每次回复时都会承诺，一段时间内不投票给其他节点。',
   'The bar at S1 shows what is left of its lease. Leases depend on clocks, which have [a lesson of their own](12-leases).':
     'S1 旁的横条表示租约还剩多久。租约依赖时钟，这个话题[另有一课](12-leases)。',
   'the network splits': '网络断成两半',
@@ -45,8 +45,8 @@ export const LABELS = {
     'S1 和 C2 被隔离了，S1 却不知道。接下来，其他节点选出新 Leader，C1 把 `x` 改成 2。',
   "C1's write has succeeded": 'C1 写入成功',
   'S1 still has x=1': 'S1 上仍是 x=1',
-  'The new leader, S3, answered no reads until it had committed its no-op. Before that, its commit index could have been too low.':
-    '新 Leader S3 在提交自己的空操作之前不响应读请求，因为在那之前，它的提交索引可能偏低。',
+  'The new leader, S3, answered no reads until it had committed its no-op. Until then, it might not know of all committed writes.':
+    '新 Leader S3 在提交自己的空操作之前不响应读请求，因为在那之前，它未必知道哪些写入已经提交。',
   '`x` is now 2, but S1 still thinks it is the leader. C2 reads from S1 with ReadIndex. What does C2 get?':
     '`x` 现在是 2，但 S1 仍以为自己是 Leader。C2 用 ReadIndex 从 S1 读取，会得到什么？',
   'C2 gets a reply or times out': 'C2 收到回复或超时',
@@ -65,7 +65,7 @@ export const LABELS = {
   'a client has read a stale value': '客户端读到了过期的值',
   'Leader alone, no check': 'Leader 本地读，不检查',
   'No replaced leader has an old value now. Go back to try again.':
-    '现在没有哪个被取代的 Leader 还存着旧值。请返回重试。',
+    '现在找不到还存着旧值的旧 Leader。请返回重试。',
   "S1's lease has expired, and only a majority can renew it. So S1 does not answer from its copy.":
     'S1 的租约已到期，只有多数派才能为它续约。所以 S1 不会用自己的副本回答。',
   'With ReadIndex, S1 must first hear from a majority, and it cannot reach one.':
