@@ -22,6 +22,7 @@ mod large;
 mod live_fates;
 mod look_ahead;
 mod messages;
+mod names;
 mod outlook;
 mod past_end;
 mod procedures;

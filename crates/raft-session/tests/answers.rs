@@ -14,7 +14,7 @@ pub(crate) fn stories() -> BTreeMap<String, String> {
 
 fn stories_in(folder: &str) -> BTreeMap<String, String> {
     let mut stories = BTreeMap::new();
-    for slug in crate::built_in::names_in(folder, ".md") {
+    for slug in crate::names::names_in(folder, ".md") {
         if slug == "README" {
             continue;
         }

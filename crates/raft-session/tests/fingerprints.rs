@@ -18,7 +18,7 @@ fn every_scenario_has_its_committed_fingerprint() {
 fn fingerprints() -> String {
     let mut lines = String::new();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
-    for name in crate::built_in::scenario_names() {
+    for name in crate::names::scenario_names() {
         let text =
             fs::read_to_string(folder.join(&name).with_extension("raft")).expect("the scenario is there");
         let mut session = Session::parse(&text).expect("a scenario");

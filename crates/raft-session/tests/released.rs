@@ -4,7 +4,7 @@
 //! computed for each of them: the name, then fingerprint and number of events for each case. It holds only the texts that were new or
 //! changed in that release. These files never change. `today.txt` has what the current engine computes for the same texts.
 
-use crate::built_in::{names_in, scenario_names};
+use crate::names::{names_in, scenario_names};
 use raft_scenario::Scenario;
 use raft_session::{Run, resolve_steps};
 use raft_trace::Protocol;
