@@ -57,6 +57,7 @@ var pictures = (function(exports) {
 			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),
 			command: (lines) => ask("command", lines),
 			holds: (expectation) => ask("holds", expectation),
+			wholeLog: (server) => ask("wholeLog", server),
 			seek: (atUs) => ask("seek", atUs),
 			lookAhead: (untilUs) => ask("lookAhead", untilUs),
 			stepBack: () => ask("stepBack"),
@@ -111,1587 +112,8 @@ var pictures = (function(exports) {
 		/** There is no page to keep responsive, so steps are played when a text opens. */
 		resolveInSlices = () => [];
 	}));
-	// www/generated/picture-words.ts
-	var PICTURE_WORDS, PICTURE_LIST;
-	var init_picture_words = __esmMin((() => {
-		PICTURE_WORDS = {
-			"cluster": {
-				"layers": [
-					"leases",
-					"values",
-					"regions",
-					"voters",
-					"quorums",
-					"links",
-					"disks",
-					"arrows"
-				],
-				"time": "moment",
-				"isClickable": true
-			},
-			"logs": {
-				"layers": [
-					"indexes",
-					"values",
-					"state",
-					"disks"
-				],
-				"time": "moment"
-			},
-			"terms": {
-				"layers": ["indexes", "disks"],
-				"time": "moment"
-			},
-			"roles": {
-				"layers": [],
-				"time": "moment",
-				"hasFinePrint": true,
-				"isClickable": true
-			},
-			"timeline": {
-				"layers": [
-					"timers",
-					"leases",
-					"outages",
-					"leaders",
-					"members"
-				],
-				"time": "window",
-				"hasFinePrint": true
-			},
-			"flow": {
-				"layers": [],
-				"time": "clip"
-			},
-			"moves": {
-				"layers": ["messages"],
-				"time": "clip"
-			},
-			"sequence": {
-				"layers": [
-					"heartbeats",
-					"disks",
-					"numbers"
-				],
-				"time": "clip",
-				"field": "follow"
-			},
-			"space-time": {
-				"layers": [],
-				"time": "window"
-			},
-			"analysis": {
-				"layers": [],
-				"time": "moment",
-				"hasFinePrint": true
-			},
-			"compare": {
-				"layers": [],
-				"time": "none",
-				"field": "modes"
-			},
-			"costs": {
-				"layers": [],
-				"time": "moment",
-				"fillsStage": true
-			},
-			"reads": {
-				"layers": [],
-				"time": "moment"
-			}
-		};
-		/** For error messages. */
-		PICTURE_LIST = "cluster, logs, terms, roles, timeline, flow, moves, sequence or another";
-	}));
-	// www/diagrams/show.ts
-	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
-	function readFigurePictures(text) {
-		const words = [];
-		let layers = [];
-		let pictureAt = 0;
-		for (const word of wordsOf$2(text)) {
-			if (isPictureName(word) && !words.includes(word)) {
-				layers = layersOf$1(word);
-				pictureAt = words.length;
-			} else if (!layers.includes(word)) return void 0;
-			if (!words.includes(word, pictureAt)) words.push(word);
-		}
-		return words.length > 0 ? words : void 0;
-	}
-	var PICTURE_NAMES, isPictureName, traitsOf, layersOf$1, timeOf$2, isClickable, COMBINATIONS, readPictures, wordsOf$2;
-	var init_show = __esmMin((() => {
-		init_picture_words();
-		PICTURE_NAMES = Object.keys(PICTURE_WORDS);
-		isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
-		traitsOf = (name) => PICTURE_WORDS[name];
-		layersOf$1 = (name) => PICTURE_WORDS[name].layers;
-		/** `null` if the word is not a picture. */
-		timeOf$2 = (word) => isPictureName(word) ? traitsOf(word).time : null;
-		isClickable = (word) => isPictureName(word) && traitsOf(word).isClickable === true;
-		/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
-		COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
-		/** Returns `undefined` if these words need a figure instead of the stage. */
-		readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
-		/** The words of a list, with English or Chinese punctuation between them. */
-		wordsOf$2 = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
-	}));
-	// www/explain/analysis/line.ts
-	var LINE_IDS;
-	var init_line = __esmMin((() => {
-		LINE_IDS = [
-			"cluster",
-			"leader",
-			"writes",
-			"reads"
-		];
-	}));
-	// www/translations/phrase.ts
-	/** The parts of a label, with a value in place of each `#`. `#2` stands for the second value. */
-	function partsOf$5(label, values) {
-		let next = 0;
-		const parts = splitLabels.get(label) ?? label.split(/(#[1-9]?)/);
-		splitLabels.set(label, parts);
-		return parts.map((part, i) => {
-			if (i % 2 === 0) return part;
-			return values[part === "#" ? next++ : Number(part[1]) - 1] ?? part;
-		});
-	}
-	/** In the order of the English. */
-	function valuesOf(phrase) {
-		if (typeof phrase === "string") return [];
-		return "type" in phrase ? [phrase, ...valuesOf(phrase.words)] : phrase[1].flatMap(valuesOf);
-	}
-	/** Makes a sentence of each clause, unless it is only a fragment. */
-	function rendered(clauses, { labels, names }, isFragment = false) {
-		const runs = [];
-		for (const clause of clauses) {
-			const sentence = runsOf(/[.!?。！？]$/.test(labels?.get(outerLabel(clause)) ?? "") || isFragment ? clause : ["#.", [clause]], labels);
-			const [first, last] = [sentence[0], runs.at(-1)];
-			if (first && !isFragment && first.value?.type !== "command") first.text = first.text.charAt(0).toUpperCase() + first.text.slice(1);
-			if (last && !/[。！？]$/.test(last.text)) runs.push({ text: " " });
-			runs.push(...sentence);
-		}
-		for (const run of runs) {
-			const type = run.value?.type;
-			if (type === "server" || type === "client") run.text = names?.get(run.text) ?? run.text;
-			if (type === "printed") run.text = withIdsReplaced(run.text, names);
-		}
-		return runs;
-	}
-	function outerLabel(phrase) {
-		if (typeof phrase === "string") return "";
-		return "type" in phrase ? outerLabel(phrase.words) : phrase[0];
-	}
-	function runsOf(phrase, labels) {
-		if (typeof phrase === "string") return phrase === "" ? [] : [{ text: phrase }];
-		if ("type" in phrase) {
-			const words = runsOf(phrase.words, labels);
-			if (phrase.type === "log" || phrase.type === "heartbeats") return words;
-			return [{
-				text: plainText(words),
-				value: phrase
-			}];
-		}
-		const [label, values] = phrase;
-		const runs = [];
-		for (const part of partsOf$5(labelIn(labels, label), values)) {
-			const next = runsOf(part, labels);
-			if (labels?.size) closeUp(runs, next);
-			runs.push(...next);
-		}
-		return runs;
-	}
-	/** A label has spaces around a value, because most are names or numbers. Between Chinese words there is none. */
-	function closeUp(left, right) {
-		const [last, first] = [left.at(-1), right[0]];
-		const isTight = /[\p{sc=Han}）”] ?$/u.test(plainText(left)) && /^ ?[\p{sc=Han}（]/u.test(plainText(right));
-		if (!last || !first || !isTight) return;
-		last.text = last.text.trimEnd();
-		first.text = first.text.trimStart();
-	}
-	var splitLabels, labelIn, filledIn, ID, withIdsReplaced, plainText;
-	var init_phrase = __esmMin((() => {
-		/** The narrator renders the same few labels again and again. */
-		splitLabels = /* @__PURE__ */ new Map();
-		/** A label can end in a context that tells two meanings apart, as in `open|link`. English leaves it out. */
-		labelIn = (labels, label) => labels?.get(label) ?? label.replace(/\|\w+$/, "");
-		filledIn = (label, ...values) => values.length === 0 ? label : partsOf$5(label, values).join("");
-		/** Quotations, keys and values are matched so that they are skipped. After "write", a help text quotes a line of the scenario. */
-		ID = /(?<![Ww]rite )“.*?”|\bas "(?:\\.|[^"\\])*"|=?\b[SC]\d+\b=?/g;
-		/** For a text without typed values, such as a line of a scenario. The author's words, as in `x=S1`, stay. */
-		withIdsReplaced = (text, names) => names ? text.replace(ID, (id) => names.get(id) ?? id) : text;
-		plainText = (runs) => runs.map(({ text }) => text).join("");
-	}));
-	// www/translations/t.ts
-	/** Lets `t` use other labels while `draw` runs. Without labels, that is English. */
-	function withLabels(chosen, draw) {
-		const before = labels;
-		labels = chosen;
-		try {
-			return draw();
-		} finally {
-			labels = before;
-		}
-	}
-	/** Translates a phrase, or a label with a value in place of each `#`: `t('Link # – #', a, b)`. */
-	function t$3(label, ...values) {
-		const phrases = values.map((value) => typeof value === "number" ? String(value) : value);
-		return plainText(rendered([typeof label === "string" ? [label, phrases] : label], { labels }, true));
-	}
-	var labels, translatable;
-	var init_t = __esmMin((() => {
-		init_phrase();
-		/** Marks a label in a constant, which is evaluated before the language is known. Pass it to `t` where it is shown. */
-		translatable = (label) => label;
-	}));
-	// www/scenario/control-groups.ts
-	var GROUPS$2;
-	var init_control_groups = __esmMin((() => {
-		init_t();
-		/** The title of each group, in the order of the tabs. */
-		GROUPS$2 = {
-			faults: translatable("Faults"),
-			clients: translatable("Clients"),
-			network: translatable("Network"),
-			timing: translatable("Timing"),
-			log: translatable("Log"),
-			reads: translatable("Reading"),
-			disk: translatable("Disk"),
-			clocks: translatable("Clocks"),
-			members: translatable("Members"),
-			rules: translatable("Rules"),
-			start: translatable("Start")
-		};
-	}));
-	// www/scenario/server-names.ts
-	/** `S3` for the third name, in any case. Any other word stays as it is. */
-	function serverId(word, names) {
-		const place = names.includes(word) ? names.indexOf(word) : names.map(folded$1).indexOf(folded$1(word));
-		return place < 0 ? word : `S${place + 1}`;
-	}
-	/** For a text that is read before the engine has loaded. Only the engine can tell which server has which name. */
-	function likelyNames(text) {
-		let lines = "";
-		for (const [, before = "", rest] of text.matchAll(SERVERS_LINE)) if (isListMarker(before)) lines += ` ${rest}`;
-		return lines.match(/\p{L}[\p{L}\p{M}\p{N}_-]*/gu) ?? [];
-	}
-	var folded$1, NAME, withServerIds, SERVERS_LINE, isListMarker;
-	var init_server_names = __esmMin((() => {
-		folded$1 = (name) => name.normalize("NFKC").toLowerCase();
-		/** A word that can be a name, also in `A->B` or `A..C`. Keys and values cannot. */
-		NAME = /(?<![\p{L}\p{M}\p{N}_=]|\b(?:get|del) )\p{L}(?:[\p{L}\p{M}\p{N}_=]|-(?!>))*/gu;
-		/** `crash S1 S3` for `crash A C`. */
-		withServerIds = (text, names) => text.replace(NAME, (word) => serverId(word, names));
-		SERVERS_LINE = /(?:^|[;；])([^;；#\n]*?)servers\b([^;；#\n]*)/gim;
-		/**
-		* A list marker such as `a)` or `Step 1:` can come first. Its letters are replaced, because with `\p{L}` in this pattern, Chromium needs
-		* seconds for the first text that has a character beyond Latin-1.
-		*/
-		isListMarker = (text) => /^[^a]*(a{1,4}[^a]+)?$/.test(text.replace(/\p{L}/gu, "a"));
-	}));
-	// www/diagrams/geometry.ts
-	/**
-	* Keeps the playhead in sight. During playback it stays within the first four fifths of the window, so that the past
-	* remains visible. After a jump it is centred.
-	*/
-	function followPlayhead(window, atUs, playing) {
-		const span = window.toUs - window.fromUs;
-		const place = (atUs - window.fromUs) / span;
-		if (place >= 0 && place <= (playing ? .8 : 1)) return window;
-		const wasNear = playing && place > 0 && place < 1.2;
-		return clampWindow(atUs - span * (wasNear ? .8 : .5), atUs + span * (wasNear ? .2 : .5));
-	}
-	/** A window with an allowed length that does not begin before time 0. */
-	function clampWindow(fromUs, toUs) {
-		const span = clamp$1(Math.round(toUs - fromUs), WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most);
-		const from = Math.max(0, Math.round(fromUs));
-		return {
-			fromUs: from,
-			toUs: from + span
-		};
-	}
-	var round$1, clamp$1, memoize, interpolate, shorten, pathAround, pointOnPath, arc$1, exitPoint, edgePoint, overlap$2, within$1, isInBox, isWithin$1, pixelsPerUs, xOf, usAt, WINDOW_LENGTH_US, zoomWindow;
-	var init_geometry = __esmMin((() => {
-		/** Rounds to one decimal. A finer position is invisible and would only make the document longer. */
-		round$1 = (n) => Math.round(n * 10) / 10;
-		clamp$1 = (n, low, high) => Math.min(high, Math.max(low, n));
-		/**
-		* Memoizes a function of integers. All arguments but the first must be below 600. Meant for arguments that take few
-		* values, while the result is used in thousands of shapes.
-		*/
-		memoize = (compute) => {
-			const cache = /* @__PURE__ */ new Map();
-			return (...args) => {
-				const key = args.reduce((sum, n) => sum * 1024 + n + 360, 0);
-				const result = cache.get(key) ?? compute(...args);
-				cache.set(key, result);
-				return result;
-			};
-		};
-		/** The point between `a` (fraction 0) and `b` (fraction 1). */
-		interpolate = (a, b, fraction) => ({
-			x: a.x + (b.x - a.x) * fraction,
-			y: a.y + (b.y - a.y) * fraction
-		});
-		/**
-		* The line from `a` to `b` without its first `start` and last `end` pixels, moved `aside` pixels to the right of its
-		* direction.
-		*/
-		shorten = (a, b, start, end, aside = 0) => {
-			const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
-			const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
-			const at = (along) => ({
-				x: round$1(a.x + ux * along - uy * aside),
-				y: round$1(a.y + uy * along + ux * aside)
-			});
-			return [at(start), at(length - end)];
-		};
-		/** A path from `start` to `end` that passes the nearest obstacle in its way at a distance of `clearance`. */
-		pathAround = (start, end, obstacles, clearance) => {
-			const middle = interpolate(start, end, .5);
-			const [dx, dy] = [end.x - start.x, end.y - start.y];
-			const length = Math.hypot(dx, dy) || 1;
-			const distanceAside = (p) => ((p.x - start.x) * dy - (p.y - start.y) * dx) / length;
-			const along = (p) => ((p.x - start.x) * dx + (p.y - start.y) * dy) / length;
-			const [nearest] = obstacles.filter((p) => Math.abs(distanceAside(p)) < clearance && along(p) > 0 && along(p) < length).sort((p, q) => Math.abs(distanceAside(p)) - Math.abs(distanceAside(q)));
-			if (!nearest) return {
-				start,
-				control: middle,
-				end
-			};
-			const t = along(nearest) / length;
-			const offset = (clearance - Math.abs(distanceAside(nearest))) / Math.max(.2, 2 * t * (1 - t));
-			const shift = (distanceAside(nearest) > 0 ? -offset : offset) / length;
-			return {
-				start,
-				control: {
-					x: middle.x + dy * shift,
-					y: middle.y - dx * shift
-				},
-				end
-			};
-		};
-		/** The point of a path at `t` from 0 to 1, and the direction there in degrees. */
-		pointOnPath = ({ start, control, end }, t) => {
-			const first = interpolate(start, control, t);
-			const second = interpolate(control, end, t);
-			const turn = Math.atan2(second.y - first.y, second.x - first.x) * 180 / Math.PI;
-			const { x, y } = interpolate(first, second, t);
-			return {
-				x,
-				y,
-				turn
-			};
-		};
-		/** A circle around the origin, drawn clockwise from the top. Only the given fraction of it is drawn. */
-		arc$1 = (r, fraction) => {
-			if (fraction <= 0) return "";
-			const angle = Math.min(fraction, 1) * 2 * Math.PI;
-			const [x, y] = [round$1(r * Math.sin(angle)), round$1(-r * Math.cos(angle))];
-			if (x === 0 && fraction > .75) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
-			return `M0 ${-r}A${r} ${r} 0 ${fraction > .5 ? 1 : 0} 1 ${x} ${y}`;
-		};
-		/** The point where the line from a point in a box to `target` crosses the edge of the box. */
-		exitPoint = (box, from, target) => {
-			const share = (at, to, low, length) => to === at ? 1e400 : ((to > at ? low + length : low) - at) / (to - at);
-			const shares = [share(from.x, target.x, box.x, box.width), share(from.y, target.y, box.y, box.height)];
-			return interpolate(from, target, Math.min(1, ...shares));
-		};
-		/** The same from the middle of the box. */
-		edgePoint = (box, target) => exitPoint(box, {
-			x: box.x + box.width / 2,
-			y: box.y + box.height / 2
-		}, target);
-		/** Boxes that only touch do not overlap, even after rounding errors. */
-		overlap$2 = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
-		/** The nearest point that is at least `margin` from the edges of an area of this size. */
-		within$1 = (size, { x, y }, margin) => ({
-			x: clamp$1(x, margin, size.width - margin),
-			y: clamp$1(y, margin, size.height - margin)
-		});
-		isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-		/** Whether a point lies inside a closed polygon. */
-		isWithin$1 = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
-			const b = loop[(i + 1) % loop.length];
-			return a.y > y !== b.y > y && x < a.x + (y - a.y) / (b.y - a.y) * (b.x - a.x) ? !inside : inside;
-		}, false);
-		pixelsPerUs = (s) => (s.right - s.left) / Math.max(1, s.toUs - s.fromUs);
-		xOf = (s, us) => s.left + (us - s.fromUs) * pixelsPerUs(s);
-		usAt = (s, x) => s.fromUs + (x - s.left) / pixelsPerUs(s);
-		/** The shortest and longest window of the space-time diagram: a single disk write, and somewhat more than an hour. */
-		WINDOW_LENGTH_US = {
-			least: 50,
-			most: 4e9
-		};
-		/** A window `factor` times as long, in which the moment `aroundUs` keeps its place on the screen. */
-		zoomWindow = ({ fromUs, toUs }, factor, aroundUs) => {
-			const by = clamp$1((toUs - fromUs) * factor, WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most) / (toUs - fromUs);
-			return {
-				fromUs: aroundUs - (aroundUs - fromUs) * by,
-				toUs: aroundUs + (toUs - aroundUs) * by
-			};
-		};
-	}));
-	// www/scene/speed.ts
-	/** The position of the speed that is nearest to this one. */
-	function nearestSpeed(requested) {
-		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
-		return distances.indexOf(Math.min(...distances));
-	}
-	var SPEEDS$1, speedAt;
-	var init_speed = __esmMin((() => {
-		/** Simulated seconds per second. */
-		SPEEDS$1 = [
-			.001,
-			.002,
-			.005,
-			.01,
-			.02,
-			.05,
-			.1,
-			.2,
-			.5,
-			1,
-			2,
-			5,
-			10
-		];
-		/** Simulated seconds per second at a position in {@link SPEEDS}. */
-		speedAt = (position) => SPEEDS$1[position ?? 6] ?? 1;
-	}));
-	// www/scene/formats.ts
-	function oneOf(choices) {
-		const listed = choices.slice(0, MAX_LISTED).join(", ");
-		return {
-			expected: choices.length > MAX_LISTED ? `a word such as ${listed}` : `one of ${listed}`,
-			choices,
-			read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
-			write: (word) => word.toLowerCase()
-		};
-	}
-	function listOf$3(item) {
-		return {
-			expected: item.expected,
-			separator: "_",
-			read(text) {
-				const items = [...new Set(text.split(/_|[,，、;；] ?/))].map((one) => item.read(one));
-				return items.every((one) => one !== void 0) ? items : void 0;
-			},
-			write: (items) => items.map(item.write).join("_")
-		};
-	}
-	/** A name can contain a dash, so each dash of a link is tried. */
-	function readLink(text, names) {
-		for (const { index } of text.matchAll(/-/g)) {
-			const [from, to] = [serverId(text.slice(0, index), names), serverId(text.slice(index + 1), names)];
-			if (/^[SC]\d+$/.test(from) && /^[SC]\d+$/.test(to)) return {
-				type: "link",
-				from,
-				to
-			};
-		}
-	}
-	var MAX_LISTED, IDENTIFIER, TEXT, oneLine, QUESTION, COMMENT, FLAG, COUNT, POSITION, TIME, AT_END, MOMENT$1, RANGE_SIGN, withRangeDots, CLIP, TIME_RANGE, SPEED, PICTURES$1, LONGEST_LINK, SELECTION, CELL$1, READ;
-	var init_formats = __esmMin((() => {
-		init_geometry();
-		init_show();
-		init_picture_words();
-		init_server_names();
-		init_speed();
-		/** Nobody reads a longer list in an error. */
-		MAX_LISTED = 10;
-		/** The name of something, such as a lesson. Whoever looks it up checks it. */
-		IDENTIFIER = {
-			expected: "text",
-			read: (text) => text,
-			write: (text) => text
-		};
-		TEXT = {
-			...IDENTIFIER,
-			hasFreeText: true
-		};
-		/** One line of text, without the characters that XML forbids. */
-		oneLine = (longest) => ({
-			...TEXT,
-			read(text) {
-				const letters = [...text.replace(/[\s\p{Cc}\p{Cs}\ufffe\uffff]+/gu, " ").trim()];
-				if (letters.length > longest) letters.splice(longest - 1, 1e400, "…");
-				return letters.join("");
-			}
-		});
-		QUESTION = oneLine(200);
-		COMMENT = oneLine(600);
-		/** The name alone switches a flag on. */
-		FLAG = {
-			expected: "1 or 0",
-			read(text) {
-				if (/^(1|true|)$/i.test(text)) return true;
-				return /^(0|false)$/i.test(text) ? false : void 0;
-			},
-			write: (isOn) => isOn ? "" : "0"
-		};
-		/** The engine counts in 32 bits, so nine digits always fit. */
-		COUNT = {
-			expected: "a whole number",
-			read: (text) => /^\d{1,9}$/.test(text) ? Number(text) : void 0,
-			write: (count) => String(Math.round(count))
-		};
-		/** People count from 1, and arrays from 0. */
-		POSITION = {
-			expected: "a positive integer",
-			read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
-			write: (index) => String(index + 1)
-		};
-		/** In µs. A number without a unit means milliseconds. */
-		TIME = {
-			expected: "a time such as 600ms",
-			read(text) {
-				const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
-				if (number === void 0) return void 0;
-				return Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3));
-			},
-			write: (us) => `${us / 1e3}ms`
-		};
-		/** Stands for `at: end` until the scenario is known: see `withEndOf` in scene.ts. */
-		AT_END = Number.MAX_SAFE_INTEGER;
-		MOMENT$1 = {
-			expected: TIME.expected,
-			read: (text) => /^\s*end\s*$/i.test(text) ? AT_END : TIME.read(text),
-			write: (us) => us === AT_END ? "end" : TIME.write(us)
-		};
-		/** `..`, and what a Chinese keyboard or a word processor makes of it. */
-		RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
-		/** Spells a range with `..`. A hyphen can also be a minus, so it counts only if there is no other sign. */
-		withRangeDots = (text) => text.replace(RANGE_SIGN.test(text) ? RANGE_SIGN : /-(?=[^-]*$)/, "..");
-		CLIP = {
-			expected: "a range such as 100ms..500ms",
-			separator: "..",
-			read(text) {
-				const [fromUs, toUs, ...rest] = withRangeDots(text).split("..").map((one) => TIME.read(one));
-				if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
-				return {
-					fromUs,
-					toUs
-				};
-			},
-			write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`
-		};
-		/** A range that the space-time diagram can show. */
-		TIME_RANGE = {
-			...CLIP,
-			read(text) {
-				const range = CLIP.read(text);
-				return range && clampWindow(range.fromUs, range.toUs);
-			}
-		};
-		/** A position in {@link SPEEDS}. */
-		SPEED = {
-			expected: "a speed such as 0.1",
-			read(text) {
-				const [, over, under = "1"] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
-				const speed = Number(over) / Number(under);
-				return speed > 0 ? nearestSpeed(speed) : void 0;
-			},
-			write: (position) => String(SPEEDS$1[position])
-		};
-		PICTURES$1 = {
-			expected: `pictures (${PICTURE_LIST}), each followed by its layers as in “logs indexes”`,
-			separator: " ",
-			read: readFigurePictures,
-			write: (pictures) => pictures.join(" ")
-		};
-		/** Two names of 16 characters, even if each character is a surrogate pair. */
-		LONGEST_LINK = 65;
-		SELECTION = {
-			expected: "something in this run, such as S2, or S2.3 for an entry",
-			read(text, names = []) {
-				const [word = "", first, second, round] = text.split(".");
-				if (/^round\.\d{1,9}$/.test(text)) return {
-					type: "round",
-					seq: Number(first)
-				};
-				if (/^event\.\d{1,9}$/.test(text)) return {
-					type: "event",
-					seq: Number(first)
-				};
-				if (/^message(\.\d{1,9}){2,3}$/.test(text)) return {
-					type: "message",
-					id: Number(first),
-					seq: Number(second),
-					...round && { round: Number(round) }
-				};
-				const id = serverId(word, names);
-				const withId = id + text.slice(word.length);
-				if (/^S\d+$/.test(withId)) return {
-					type: "server",
-					id
-				};
-				if (/^C\d+$/.test(withId)) return {
-					type: "client",
-					id
-				};
-				if (/^S\d+\.[1-9]\d{0,8}$/.test(withId)) return {
-					type: "entry",
-					server: id,
-					index: Number(first)
-				};
-				return text.length > LONGEST_LINK ? void 0 : readLink(text, names);
-			},
-			write(selection) {
-				switch (selection.type) {
-					case "server":
-					case "client": return selection.id;
-					case "entry": return `${selection.server}.${selection.index}`;
-					case "link": return `${selection.from}-${selection.to}`;
-					case "event":
-					case "round": return `${selection.type}.${selection.seq}`;
-					case "message": return `message.${selection.id}.${selection.seq}${selection.round === void 0 ? "" : `.${selection.round}`}`;
-				}
-			}
-		};
-		/** Index 0 stands for the server itself. */
-		CELL$1 = {
-			expected: "a server or entry of these logs, such as S2 or S2.3",
-			read(text) {
-				const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
-				return server === void 0 ? void 0 : {
-					server: Number(server),
-					index: Number(index)
-				};
-			},
-			write: ({ server, index }) => index === 0 ? `S${server}` : `S${server}.${index}`
-		};
-		READ = {
-			expected: "a client, a server and a key, such as C1.S3.x",
-			separator: ".",
-			read(text, names = []) {
-				const [, client, word, key] = /^(C\d+)(?:\.([^.]+)(?:\.(.+))?)?$/.exec(text) ?? [];
-				const server = word && serverId(word, names);
-				if (client === void 0 || server && !/^S\d+$/.test(server)) return void 0;
-				return {
-					client,
-					...server && { server },
-					...key && { key }
-				};
-			},
-			write: ({ client = "C1", server, key }) => [
-				client,
-				server,
-				key
-			].filter(Boolean).join(".")
-		};
-	}));
-	// www/scene/figure-formats.ts
-	function someOf(choices) {
-		return {
-			expected: `any of ${choices.join(", ")}`,
-			words: choices,
-			separator: " ",
-			read(text) {
-				const words = [...new Set(wordsOf$2(text))];
-				return words.every((word) => choices.includes(word)) ? words : void 0;
-			},
-			write: (words) => words.join(" ")
-		};
-	}
-	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
-	function itemsOf(list) {
-		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
-		const withKeys = items.filter((item) => KEY.test(item)).length;
-		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
-		return list.match(/(?:\\.|[^,，])+/g) ?? [];
-	}
-	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
-	function readTexts(list, longest, keyAt) {
-		const items = itemsOf(list.trim());
-		if (items.length > (keyAt ? MAX_TEXTS.names : MAX_TEXTS.labels)) return void 0;
-		const texts = /* @__PURE__ */ new Map();
-		for (const item of items) {
-			const stated = KEY.exec(item)?.[0] ?? (keyAt ? void 0 : ESCAPED_KEY.exec(item)?.[0]);
-			const key = stated ?? keyAt?.(texts.size);
-			const written = stated === void 0 ? item : item.slice(stated.length + 1);
-			const text = unescaped$1(written);
-			if (!key || text === "" || [...text].length > longest || texts.has(unescaped$1(key))) return void 0;
-			texts.set(unescaped$1(key), text);
-		}
-		return Object.fromEntries(texts);
-	}
-	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$2, NAMES$3, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
-	var init_figure_formats = __esmMin((() => {
-		init_show();
-		init_server_names();
-		init_formats();
-		/** Some labels are sentences. */
-		LONGEST_LABEL = 120;
-		/** More than there are labels, and more than there are servers, clients and regions. */
-		MAX_TEXTS = {
-			labels: 1e3,
-			names: 500
-		};
-		/** Each button is checked again after every event. */
-		MAX_BUTTONS = 50;
-		/** In characters. That is room for several commands with a sentence each. */
-		LONGEST_BUTTON = 2e3;
-		escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
-		/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
-		KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
-		/** The key of a label can have escapes too. In a list of names, such an item is a name without a key. */
-		ESCAPED_KEY = /^(?:\\.|[^\\=])*(?==)/;
-		unescaped$1 = (text) => text.trim().replace(/\\([\\,，、;；=＝])/g, "$1");
-		TEXTS_IN_YAML = {
-			separator: ", ",
-			hasFreeText: true,
-			item: (text, key) => key ? `${escaped(key)}=${escaped(text)}` : escaped(text).replace("\\=", "=")
-		};
-		LABELS$2 = {
-			...TEXTS_IN_YAML,
-			expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
-			read: (text) => readTexts(text, LONGEST_LABEL),
-			write: (texts) => Object.entries(texts).map(([key, text]) => `${escaped(key)}=${escaped(text)}`).join(", ")
-		};
-		NAMES$3 = {
-			...TEXTS_IN_YAML,
-			expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
-			read(text, names = []) {
-				const texts = readTexts(text, 16, (i) => `S${i + 1}`);
-				return texts && Object.fromEntries(Object.entries(texts).map(([key, name]) => [serverId(key, names), name]));
-			},
-			write(names) {
-				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$2.write(names);
-			}
-		};
-		/** `nth` counts the client's operations from 1. */
-		FOLLOW = {
-			expected: "a client and the number of one of its operations, such as “C1 2”",
-			separator: " ",
-			read(text) {
-				const [, client, nth = 1] = /^(C\d)(?:[\s,，、]+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
-				return client === void 0 ? void 0 : {
-					client,
-					nth: Number(nth)
-				};
-			},
-			write: ({ client, nth }) => `${client} ${nth}`
-		};
-		LABELLED_IN_YAML = {
-			separator: "\n",
-			hasFreeText: true,
-			item: (text, label) => label ? `${label}: ${text}` : text
-		};
-		BUTTONS = {
-			...LABELLED_IN_YAML,
-			expected: `a label and a command on each line, such as “Crash the leader: crash leader” (up to ${MAX_BUTTONS} lines of ${LONGEST_BUTTON} characters)`,
-			read(text) {
-				const buttons = [];
-				for (const line of text.match(/\S.*/g) ?? []) {
-					if (buttons.length === MAX_BUTTONS || line.length > LONGEST_BUTTON) return void 0;
-					const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
-					if (!label || !action) return void 0;
-					buttons.push({
-						label,
-						action: action.trim()
-					});
-				}
-				return buttons;
-			},
-			write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
-		};
-		/** More versions of a run would not fit on a screen. */
-		MAX_CASES = 5;
-		CASES = {
-			...LABELLED_IN_YAML,
-			expected: `2 to ${MAX_CASES} lines, each with a label and a change, such as “With PreVote: set pre-vote on”`,
-			read(text) {
-				const cases = BUTTONS.read(text);
-				return cases && cases.length <= MAX_CASES ? cases : void 0;
-			},
-			write: BUTTONS.write
-		};
-		/** A single `max` is the slider's own word, even if a server has that name. */
-		SLIDER_RANGE = /^([a-z-]+)(?: (\S+))??( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/;
-		SLIDER = {
-			...LABELLED_IN_YAML,
-			expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “Size: servers 3..9”",
-			read(text, names = []) {
-				const [, label, range = ""] = /^(?:(.{1,80})(?:: |：))?(.*)$/s.exec(text.trim()) ?? [];
-				const [, name, word, max, from, to] = SLIDER_RANGE.exec(withRangeDots(range.trim())) ?? [];
-				const server = word && serverId(word, names);
-				if (!name || !from || !to || server && !/^S\d+$/.test(server)) return void 0;
-				const setting = server ? `${name} ${server}` : name;
-				return {
-					...label && { label },
-					setting,
-					...max && { isMax: true },
-					from,
-					to
-				};
-			},
-			write: ({ label, setting, isMax, from, to }) => `${label ? `${label}: ` : ""}${setting}${isMax ? " max" : ""} ${from}..${to}`
-		};
-		PARTS$2 = [
-			"timers",
-			"term-numbers",
-			"roles",
-			"servers",
-			"clients",
-			"heartbeats",
-			"changes",
-			"legend",
-			"arrows",
-			"rules",
-			"what-if"
-		];
-		HIDE = {
-			expected: `parts such as ${PARTS$2.slice(0, 8).join(", ")}, or servers and clients such as S3 and C1`,
-			words: PARTS$2,
-			separator: " ",
-			read(text, names = []) {
-				const words = [...new Set(wordsOf$2(text).map((word) => PARTS$2.includes(word) ? word : serverId(word, names)))];
-				const isPart = (word) => PARTS$2.includes(word) || /^[SC][1-9]\d{0,2}$/.test(word);
-				return words.every(isPart) ? words : void 0;
-			},
-			write: (words) => words.join(" ")
-		};
-	}));
-	// www/scene/fields.ts
-	function field(name, format, initial, options) {
-		return {
-			name,
-			format,
-			initial,
-			...options
-		};
-	}
-	function optional(name, format, options) {
-		return {
-			name,
-			format,
-			initial: null,
-			...options
-		};
-	}
-	var PANES, VIEWS$1, DRAWERS, WAYS$1, OPERATION, PUZZLE_TEXT, WORKBENCH, EMBED, FIELDS$1;
-	var init_fields = __esmMin((() => {
-		init_line();
-		init_control_groups();
-		init_figure_formats();
-		init_formats();
-		/** The parts of the stage that can be shown alone. */
-		PANES = [
-			"cluster",
-			"logs",
-			"space-time",
-			"events",
-			"reads",
-			"controls",
-			"scenario"
-		];
-		VIEWS$1 = [
-			"workbench",
-			...PANES,
-			"stage"
-		];
-		DRAWERS = [
-			"none",
-			"timers",
-			"space-time",
-			"events",
-			"logs",
-			"reads",
-			"checks",
-			"script"
-		];
-		WAYS$1 = [
-			"log",
-			"read-index",
-			"lease",
-			"leader-local",
-			"stale"
-		];
-		OPERATION = {
-			expected: "an event number or a read mode",
-			read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
-			write: String
-		};
-		/** `puzzles/puzzle.ts` parses these fields, so that only a page with a puzzle downloads their parsers. */
-		PUZZLE_TEXT = {
-			...IDENTIFIER,
-			expected: "at most 600 characters",
-			read: (text) => text.length > 600 ? void 0 : text
-		};
-		WORKBENCH = { only: "workbench" };
-		EMBED = { only: "embed" };
-		FIELDS$1 = {
-			/** In every mode */
-			common: {
-				/** Shows the stage, or one part of it. `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
-				view: field("view", oneOf(VIEWS$1), "workbench"),
-				/** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
-				pictures: optional("show", PICTURES$1),
-				/** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, `explore` the five main controls, and `all` everything that the playground's own stage has. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
-				controls: field("controls", oneOf([
-					"all",
-					"explore",
-					"time",
-					"play",
-					"steps",
-					"none"
-				]), "all", EMBED),
-				/** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
-				theme: optional("theme", oneOf([
-					"light",
-					"dark",
-					"page"
-				]), EMBED),
-				/** The figure caption: a text below an embed. In a `story`, it is the paragraph below the title. */
-				caption: optional("caption", TEXT, EMBED),
-				/** Describes a figure for readers who cannot see it. */
-				alt: optional("alt", TEXT, EMBED),
-				/** The answer that a `story` is based on, such as `partition`. The story links to it. */
-				source: optional("source", TEXT, EMBED),
-				/** The moves that a reader has made under *What if…?*. A story page writes them into its URL. */
-				variations: optional("variations", TEXT, EMBED),
-				/** A question of up to 200 characters, shown above a figure or the stage. In a `story` it replaces the title. */
-				asked: optional("asked", QUESTION),
-				/** The lines of the analysis that go below the question: any of `cluster`, `leader`, `writes` and `reads`. A `story` then also ends with all four. */
-				answers: optional("answers", someOf(LINE_IDS)),
-				/** The time that `answers` and `pointed` are about. The default is the end of the clip or the scenario. With panels, it is the last one, or the one that is `pointed` at. */
-				answeredUs: optional("answered", TIME),
-				/** Makes `answers` short: in their given order, and with what has led to them instead of their reasons. A `replay` then has no tabs, and smaller pictures. */
-				isBrief: field("brief", FLAG, false),
-				/** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. */
-				deciding: optional("deciding", COUNT),
-				/** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
-				isPointed: field("pointed", FLAG, false),
-				/** The event that the rule of a `pointed` caption is about, such as `commit 412.5ms entry 3`, or `none`. *Share* writes it for a run with times. Without it, the rule follows from the last event before the caption. */
-				ruleEvent: optional("rule", TEXT),
-				/** A text of up to 600 characters in the answer, marked as the sender's. In a `pointed` story, it replaces the panel's caption there. */
-				comment: optional("comment", COMMENT),
-				/** The time at which the run opens, such as `600ms`. `end` is the end of the clip or the scenario. */
-				atUs: field("at", MOMENT$1, 0),
-				/** Plays while visible, unless the user prefers reduced motion. */
-				playing: field("playing", FLAG, false, { inFragment: "play" }),
-				/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The default is `1/10`, and with `view=stage` a pace at which its captions can be read. */
-				speed: optional("speed", SPEED),
-				/** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
-				sinceUs: optional("since", TIME),
-				/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
-				selection: optional("select", SELECTION),
-				/** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
-				hasFlow: optional("flow", FLAG),
-				/** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
-				analysis: field("analysis", oneOf([
-					"auto",
-					"all",
-					"none"
-				]), "auto"),
-				/** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
-				drawer: field("drawer", oneOf(DRAWERS), "none"),
-				/** An alias of `drawer=timers`. */
-				hasLanes: field("lanes", FLAG, false),
-				/** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
-				isPresenting: field("present", FLAG, false),
-				/** The line whose reasons are open in the stage's analysis. */
-				openLine: optional("reasons", oneOf(LINE_IDS)),
-				/** How far the run was watched before the playhead went back, to a selection in the message flow or to `since`. */
-				watchedUs: optional("watched", TIME),
-				/** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
-				messagesOf: optional("messages", OPERATION),
-				/** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
-				window: field("zoom", TIME_RANGE, {
-					fromUs: 0,
-					toUs: 4e5
-				}),
-				/** The first log index shown. By default the latest entries are shown. */
-				logFrom: optional("index", COUNT),
-				/** Hides the notice about the violation at the event with this number. */
-				dismissedViolation: optional("dismissed", COUNT),
-				/** The open dialog. */
-				overlay: optional("dialog", oneOf([
-					"help",
-					"verdict",
-					"branches",
-					"export",
-					"lessons",
-					"scenarios",
-					"why"
-				])),
-				/** An alias of `drawer=script`. With a single view, it means `view=scenario`. */
-				editing: field("edit", FLAG, false, WORKBENCH),
-				/** Opens `events`, `reads` or `scenario` in the drawer, or `controls` as *More…*. */
-				tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
-				/** Like `tab`, and also opens `logs` or `space-time` in the drawer. */
-				activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
-				/** `controls` opens *More…*, also beside a single view. The card of a selection opens by itself. */
-				sheet: field("dock", oneOf([
-					"none",
-					"controls",
-					"inspector"
-				]), "none", WORKBENCH),
-				/** The open group of *More…*. */
-				group: optional("group", oneOf(Object.keys(GROUPS$2)), WORKBENCH),
-				/** The level of detail of the event list. */
-				level: field("detail", oneOf([
-					"story",
-					"messages",
-					"everything"
-				]), "story", WORKBENCH),
-				/** Lists the stale reads of this read mode in the view `reads`. */
-				staleReadsOf: optional("stale", IDENTIFIER)
-			},
-			/** Turning a figure on or off */
-			figureMode: { 
-			/** Shows the run as a figure. A field in a `#|` line, or any figure field, implies this. `#| figure: false` leaves a code block as code. */
-isOn: optional("figure", FLAG) },
-			/** In a figure */
-			figure: {
-				/** `auto` (the default) shows the narration and your captions, and pauses at a violation. `own` shows only your captions. */
-				narration: optional("narration", oneOf([
-					"auto",
-					"own",
-					"none"
-				])),
-				/** Where *Back* and *Next* stop in a scenario with steps and `say` lines. `say` (the default) stops at these lines and at the end. `all` also stops at each step, unless a `say` directly follows it. */
-				stops: optional("stops", oneOf(["say", "all"])),
-				/** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
-				names: optional("names", NAMES$3),
-				/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
-				hide: optional("hide", HIDE),
-				/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
-				clip: optional("clip", CLIP),
-				/** Restarts playback when it reaches the end. */
-				loop: field("loop", FLAG, false),
-				/** Replays a run from the stage. The first *Play* starts at the beginning of the clip, overwritten entries stay struck out until the next command, and `moves` folds its older rows. In a narrow column, the logs, the moves and the analysis become tabs. */
-				isRecap: field("replay", FLAG, false),
-				/** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
-				follow: optional("follow", FOLLOW),
-				/** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
-				modes: optional("modes", someOf(WAYS$1)),
-				/** Adds one button per line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
-				buttons: optional("buttons", BUTTONS),
-				/** Lets the reader take over at any moment, with *Write*, *Crash*, *Restart* and *Split* in place of `buttons`. The rest of the scenario is dropped and all timers run, until *Reset*. The pictures fill the figure's height, with a legend and text of at least 12 px. */
-				isPlayable: field("playable", FLAG, false),
-				/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
-				slider: optional("slider", SLIDER),
-				/** Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is. */
-				rerun: field("rerun", FLAG, false),
-				/** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
-				cases: optional("cases", CASES),
-				/** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26. */
-				storyboard: field("storyboard", FLAG, false),
-				/** Shows the title, a panel for each stop, and *Play*, as an answer does. With its own controls, `loop`, buttons or a slider, it shows the player below the title. */
-				story: field("story", FLAG, false),
-				/** The number of the panel after which a reader has continued a `story`. The later panels are marked, and show the cluster and all logs. */
-				whatIfAfter: optional("what-if-after", COUNT, { inFragment: "after" }),
-				/** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
-				serverClick: optional("server-click", oneOf(["crash", "cut"]), { inFragment: "click" }),
-				/** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
-				readouts: optional("readouts", someOf([
-					"quorum",
-					"messages-per-write",
-					"write-latency"
-				])),
-				/** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
-				lang: optional("lang", IDENTIFIER),
-				/** Replaces single labels, such as `leader=primary, follower=replica`. */
-				labels: optional("labels", LABELS$2),
-				/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
-				chart: optional("chart", {
-					...IDENTIFIER,
-					expected: "the name of an experiment, or nothing"
-				})
-			},
-			/** In a puzzle */
-			puzzle: {
-				/** Opens a built-in puzzle, such as `three-leaders`, which brings its own task, goal and moves. */
-				puzzleName: optional("puzzle", IDENTIFIER),
-				/** What the reader has to do, in up to 200 characters. */
-				task: optional("task", QUESTION),
-				/** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. */
-				goal: optional("goal", PUZZLE_TEXT),
-				/** The allowed kinds of moves, each with optional servers and `once`, such as `elect, replicate, crash S1 S2 once`. */
-				allow: optional("allow", {
-					...PUZZLE_TEXT,
-					separator: ","
-				}),
-				/** A hint of up to 200 characters. */
-				clue: optional("clue", QUESTION),
-				/** The steps of a solution, such as `elect S2 by S3; replicate via S2`. With `impossible`, they solve the puzzle without that rule. */
-				solve: optional("solve", {
-					...PUZZLE_TEXT,
-					separator: ";"
-				}),
-				/** What the puzzle teaches, in up to 200 characters. It appears when the puzzle is solved. */
-				point: optional("point", QUESTION),
-				/** The rule that makes the goal impossible, such as `up-to-date-vote`. */
-				impossible: optional("impossible", PUZZLE_TEXT),
-				/** The rule that the reader has chosen under *It cannot be done*. */
-				claim: optional("claim", PUZZLE_TEXT),
-				/** Whether the reader has seen the hint or the solution, or made a wrong claim. */
-				isHelped: field("helped", FLAG, false)
-			},
-			/** In free play, the default mode */
-			play: {
-				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
-				panel: optional("panel", oneOf([
-					"timeouts",
-					"reads",
-					"more"
-				])),
-				/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
-				read: field("read", READ, {}, { inFragment: "ask" }),
-				/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
-				question: optional("question", TEXT),
-				/** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
-				clientNames: optional("client-names", NAMES$3, { inFragment: "clientnames" })
-			},
-			/** In a lesson */
-			lesson: {
-				/** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
-				name: field("lesson", IDENTIFIER, ""),
-				/** The step of the lesson, from 1. */
-				step: field("step", POSITION, 0),
-				/** The paragraph of that step, from 1. */
-				screen: field("screen", POSITION, 0),
-				/** Shows that the previous step's task has been completed. */
-				isJustDone: field("done", FLAG, false),
-				/** Shows the hint for the step's task. */
-				isHintShown: field("hint", FLAG, false),
-				/** The options that the user has chosen in the step's question, such as `1_3`. */
-				options: field("options", listOf$3(POSITION), []),
-				/** Reveals the answer, with the explanation of this option. */
-				explained: optional("explain", POSITION)
-			},
-			/** In *Ask the logs* */
-			logs: {
-				/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
-				logs: field("logs", IDENTIFIER, ""),
-				/** Hides the answers until the user has answered: `all`, or any of `win` (who can win), `safe` (which entries are safe), `lost` (which will be lost) and `arise` (whether the logs can arise). */
-				ask: optional("ask", {
-					...IDENTIFIER,
-					separator: ","
-				}),
-				/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
-				cursor: optional("cell", CELL$1),
-				/** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
-				chosen: field("chosen", listOf$3(CELL$1), []),
-				/** The user's answer to a multiple-choice question. */
-				guess: optional("guess", oneOf([
-					"Safe",
-					"CanBeLost",
-					"WillBeLost",
-					"CanArise",
-					"CannotArise"
-				])),
-				/** Whether the answer was checked or revealed. */
-				phase: field("answer", oneOf([
-					"open",
-					"checked",
-					"told"
-				]), "open"),
-				/** Shows a run that produces the logs. */
-				showsStory: field("origin", FLAG, false)
-			},
-			/** Written by *Share* */
-			history: {
-				/** The number of the next event, if several events happen at the time `at`. */
-				seq: optional("event", COUNT),
-				/** How far the run was simulated beyond the playhead. */
-				knownUs: optional("known", TIME),
-				/** Whether the run has continued past the scenario's `end`. */
-				isPastEnd: optional("pastend", FLAG),
-				/** Selects the evidence for the violation at the event with this number. */
-				evidenceOf: optional("evidence", COUNT),
-				/** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
-				others: optional("others", TEXT),
-				/** In *Present*, which variation the talk begins with, and which ones were made during it. */
-				talk: optional("talk", TEXT),
-				/** The name of the current variation. */
-				branchName: optional("branch", TEXT),
-				/** The compared variation, as its difference from the scenario. */
-				otherBranch: optional("versus", TEXT),
-				/** The time and the command at which the current variation began. With `versusfork`, it says which of the two came first. */
-				branchOrigin: optional("fork", TEXT),
-				/** The time and the command at which the compared variation began. */
-				otherBranchOrigin: optional("versusfork", TEXT),
-				/** The name of the compared variation. */
-				otherBranchName: optional("versusname", TEXT),
-				/** The read mode that the user chose to play in *Compare reads*. */
-				playedWay: optional("way", oneOf(WAYS$1)),
-				/** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
-				beganUs: optional("began", TIME),
-				/** The lesson's run with the user's solutions, as its difference from the scenario. */
-				solution: optional("solution", TEXT),
-				/** What a reader has changed in a figure. *Reset* removes it. */
-				changes: optional("changes", TEXT),
-				/** The time at which a figure opens, paused, after a reader has changed it or moved to another stop. */
-				seenUs: optional("seen", TIME)
-			}
-		};
-	}));
-	// www/scene/scene.ts
-	function initial(section) {
-		return Object.fromEntries(rowsOf$6(section).map(([key, field]) => [key, field.initial]));
-	}
-	function modeOf(type, values = {}) {
-		return {
-			...initial(type),
-			...values,
-			type
-		};
-	}
-	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
-	function hasFigureFields(scene) {
-		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
-		const { pictures, controls } = scene;
-		if (controls === "steps") return true;
-		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
-	}
-	/** Chooses between free play and a figure. Older links and elements do not say `figure`, so its fields imply it. */
-	function modeFor(scene) {
-		const { mode, view, controls } = scene;
-		if (isGuided(mode)) return mode;
-		const canBeFigure = view === "stage" && controls !== "explore";
-		if (mode.type === "figure") return canBeFigure ? mode : modeOf("play", { read: mode.read });
-		return canBeFigure && hasFigureFields(scene) ? {
-			type: "figure",
-			read: mode.read
-		} : mode;
-	}
-	/** Completes a stated scene. A few defaults depend on other fields. */
-	function withDefaults({ history: _, ...stated }) {
-		const needsStage = stated.mode !== void 0 && stated.mode.type !== "play";
-		const scene = {
-			...INITIAL_SCENE,
-			...(needsStage || stated.isPresenting || stated.puzzleName || stated.goal || stated.pictures || hasFigureFields({
-				...INITIAL_SCENE,
-				...stated
-			})) && { view: "stage" },
-			...stated.clip && {
-				atUs: stated.clip.fromUs,
-				window: stated.clip
-			},
-			...stated
-		};
-		const view = scene.editing && scene.view === "stage" ? "workbench" : scene.view;
-		return {
-			...scene,
-			view,
-			mode: modeFor({
-				...scene,
-				view
-			})
-		};
-	}
-	/** Reads the fields. One that is damaged is left out and reported; unknown fields are ignored. `names` are those of the scenario. */
-	function readScene(text, names = []) {
-		const damaged = [];
-		function read(section) {
-			const values = {};
-			for (const [key, field] of rowsOf$6(section)) {
-				const written = text.get(field.name);
-				if (written === void 0) continue;
-				const value = field.format.read(written, names);
-				if (value === void 0) damaged.push(field);
-				else values[key] = value;
-			}
-			return values;
-		}
-		let mode;
-		if (text.has("logs")) mode = modeOf("logs", read("logs"));
-		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
-		else if (read("figureMode").isOn) mode = {
-			type: "figure",
-			read: read("play").read ?? {}
-		};
-		else mode = modeOf("play", read("play"));
-		let stated = {
-			...read("common"),
-			...read("figure"),
-			...read("puzzle"),
-			mode,
-			history: read("history")
-		};
-		if (stated.controls) stated = {
-			...stated,
-			statedControls: stated.controls
-		};
-		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
-			narration: "auto",
-			...stated
-		};
-		return {
-			stated: text.get("lesson") === "" ? {
-				...stated,
-				overlay: "lessons"
-			} : stated,
-			damaged
-		};
-	}
-	var rowsOf$6, ALL_FIELDS, NO_FIGURE, NO_PUZZLE, INITIAL_SCENE, FIGURE_ROWS, isFigure, hasPuzzle, hasOwnNarration, isGuided;
-	var init_scene = __esmMin((() => {
-		init_show();
-		init_fields();
-		init_formats();
-		rowsOf$6 = (section) => Object.entries(FIELDS$1[section]);
-		ALL_FIELDS = Object.values(FIELDS$1).flatMap(Object.values);
-		/** The changes that turn a figure into an ordinary stage. */
-		NO_FIGURE = {
-			...initial("figure"),
-			pictures: null
-		};
-		/** The changes that end a puzzle. */
-		NO_PUZZLE = initial("puzzle");
-		INITIAL_SCENE = {
-			...initial("common"),
-			...NO_FIGURE,
-			...NO_PUZZLE,
-			mode: modeOf("play")
-		};
-		/** `lang` is missing, because any HTML element can have it. */
-		FIGURE_ROWS = rowsOf$6("figure").filter(([key]) => key !== "lang");
-		isFigure = ({ mode }) => mode.type === "figure";
-		hasPuzzle = ({ goal, puzzleName }) => Boolean(goal || puzzleName);
-		hasOwnNarration = ({ narration }) => narration === "own" || narration === "none";
-		/** Whether a lesson or a question determines the run. */
-		isGuided = (mode) => mode?.type === "lesson" || mode?.type === "logs";
-	}));
-	// www/scene/yaml-values.ts
-	init_engine$1();
-	init_scene();
-	init_formats();
-	var BLOCK_SCALAR = /^[|>][+\d-]{0,2}(?:\s+#.*)?$/;
-	var LIST_ITEM = /^-\s+/;
-	var QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'`;
-	var QUOTED_SCALAR = new RegExp(String.raw`^(${QUOTED})(?:\s+#\s.*)?$`, "s");
-	var QUOTED_LIST = new RegExp(String.raw`^(?:${QUOTED})(?:,\s*(?:${QUOTED}))+$`);
-	var PAIR = new RegExp(String.raw`^(?:(${QUOTED}):|([^"'].*?)(?::\s|：))(.*)$`);
-	/** In `[A], [B]` the brackets belong to the names. */
-	var FLOW = /^(?:\[((?:"[^"]*"|[^"[\]])*)\]|\{((?:"[^"]*"|[^"{}])*)\})(?:\s+#.*)?$/;
-	var FLOW_ITEM = new RegExp(String.raw`(?:\B(?:${QUOTED})|[^,，、{}])+`, "g");
-	var ON = /^(?:true|yes|on|y)$/i;
-	var OFF = /^(?:false|no|off|n)$/i;
-	/**
-	* Reads what follows a field's colon, and the lines below it. Returns text that the format accepts, `null` for the field's default, or
-	* `undefined` if the value is invalid.
-	*/
-	function yamlValue(format, first, below = [], names = []) {
-		if (below.length === 0 && /^(?:~|null)$/.test(withoutComment(first))) return null;
-		for (const text of readings$1(format, first, below)) {
-			if (format.read(text, names) !== void 0) return text;
-			if (!ON.test(text) && !OFF.test(text)) continue;
-			if (format === FLAG) return String(ON.test(text));
-			if (format.choices?.includes("none")) return ON.test(text) ? null : "none";
-		}
-	}
-	/** What a value can mean, the likeliest first. */
-	function readings$1(format, first, below) {
-		if (below.length === 0) return inlineReadings(format, first);
-		if (BLOCK_SCALAR.test(first)) return [blockScalar(format, first.startsWith(">"), below)];
-		const lines = [first, ...below].filter((line) => line !== "" && !line.startsWith("#"));
-		const [start = ""] = lines;
-		const isMap = format.item && !/^[[{]/.test(start) && lines.every((line) => PAIR.test(line));
-		if (format.separator && (isMap || LIST_ITEM.test(start))) return [joined$3(format, lines.map((line) => uncommentedItem(line.replace(LIST_ITEM, ""))))];
-		return inlineReadings(format, (format.separator ? lines.map(uncommentedItem) : lines).join(" "));
-	}
-	function blockScalar({ separator }, isFolded, lines) {
-		if (separator && (!isFolded || separator === "\n")) return lines.filter(Boolean).map((line) => line.replace(/,$/, "")).join(separator);
-		const text = lines.join("\n").trim();
-		return isFolded ? text.replace(/\n+/g, (breaks) => breaks.slice(1) || " ") : text;
-	}
-	function inlineReadings(format, value) {
-		const [, list, map] = FLOW.exec(QUOTED_LIST.test(value) ? `[${value}]` : value) ?? [];
-		const flow = list ?? map;
-		if (format.separator && flow !== void 0) return [joined$3(format, flow.match(FLOW_ITEM) ?? []), value];
-		if (QUOTED_SCALAR.test(value)) return [unquoted(value)];
-		const bare = unquoted(withoutComment(value));
-		return format.hasFreeText ? [value, bare] : [bare];
-	}
-	function joined$3(format, items) {
-		const texts = [];
-		for (const item of items.map((one) => one.trim()).filter(Boolean)) {
-			const [, quotedKey, key = quotedKey, value = item] = (format.item && PAIR.exec(item)) ?? [];
-			const text = unquoted(value.trim());
-			texts.push(format.item?.(text, key && unquoted(key)) ?? text);
-		}
-		return texts.join(format.separator);
-	}
-	var withoutComment = (value) => value.replace(/(?:^|\s)#.*/s, "").trim();
-	/** `#` is text in `node #1`, in a quotation, and in a label with a number, such as `term #: round # of the vote`. */
-	var uncommentedItem = (item) => item.replace(/^([^#]*)\s#\s[^"]*$/, "$1");
-	function unquoted(value) {
-		const quoted = QUOTED_SCALAR.exec(value)?.[1];
-		if (quoted === void 0) return value;
-		if (quoted.startsWith("'")) return quoted.slice(1, -1).replaceAll("''", "'");
-		try {
-			return JSON.parse(quoted);
-		} catch {
-			return value;
-		}
-	}
-	// www/scene/field-entries.ts
-	var MARKED_LINE = /^\s*#[|｜](\s*)(.*)$/s;
-	var FIELD_LINE = /^\s*#[|｜]\s*([a-z][\w-]*)\s*([:：])?(.*)$/is;
-	var OPEN_LIST = /^[[{][^\]}]*$/;
-	var isMarkedLine = (line) => MARKED_LINE.test(line);
-	/** `null` for a line that does not begin with `#|` and a name. */
-	function fieldLineOf(line) {
-		const [, written, colon, value = ""] = FIELD_LINE.exec(line) ?? [];
-		if (written === void 0) return null;
-		const name = written.toLowerCase();
-		return {
-			name,
-			field: ALL_FIELDS.find((one) => one.name === name),
-			hasColon: colon !== void 0,
-			value: value.trim()
-		};
-	}
-	function fieldEntries(lines) {
-		const entries = [];
-		for (let at = 0; at < lines.length; at++) {
-			const first = fieldLineOf(lines[at] ?? "");
-			if (!first) continue;
-			const below = first.hasColon ? linesBelow(first, lines, at) : [];
-			entries.push({
-				...first,
-				line: at + 1,
-				below
-			});
-			at += below.length;
-		}
-		return entries;
-	}
-	var indentationOf = (line) => MARKED_LINE.exec(line)?.[1]?.replaceAll("	", "  ").length ?? 0;
-	function linesBelow({ field, value }, lines, first) {
-		const margin = indentationOf(lines[first] ?? "") || 1;
-		const isEmpty = value === "" || value.startsWith("# ");
-		const takesAnyLine = BLOCK_SCALAR.test(value) || OPEN_LIST.test(value) || isEmpty && field?.format.item !== void 0;
-		const below = [];
-		for (let at = first + 1; at < lines.length; at++) {
-			const [line, , rest = ""] = MARKED_LINE.exec(lines[at] ?? "") ?? [];
-			if (line === void 0) break;
-			const own = fieldLineOf(line);
-			const isField = own?.field && (own.hasColon || own.value === "" && !isEmpty);
-			if (!(indentationOf(line) > margin && (takesAnyLine || !isField)) && !/^[\]}]?\s*$/.test(rest) && !(isEmpty && LIST_ITEM.test(rest))) break;
-			below.push(rest.trimEnd());
-		}
-		while (below.at(-1) === "") below.pop();
-		return below;
-	}
-	// www/scene/figure-text.ts
-	init_show();
-	init_server_names();
-	init_fields();
-	init_formats();
-	/** Fields with one item on each line. For any other field, the last line wins. */
-	var LIST_FIELDS = ["buttons", "cases"];
-	var CASE_LINE = /^(?:[^#"'“「\n]*;)?[ \t]*case[ \t]*["'“「]/im;
-	var BOTH_CASES = "A text cannot have both “case” lines and “#| cases:”. Write each of these as a “case”.";
-	function readFigureText(text) {
-		const fields = /* @__PURE__ */ new Map();
-		const errors = [];
-		const entries = fieldEntries(text.split("\n"));
-		const names = entries.length > 0 ? likelyNames(text) : [];
-		for (const entry of entries) {
-			const message = addField(fields, entry, names);
-			if (!message) continue;
-			const meant = meantLine(entry, names);
-			const hint = meant && entry.field && entry.hasColon ? ` Did you mean “${meant}”?` : "";
-			errors.push({
-				line: entry.line,
-				message: message + hint,
-				...meant && { meant }
-			});
-		}
-		const cases = entries.find(({ name }) => name === "cases");
-		if (cases && fields.has("cases") && CASE_LINE.test(text)) errors.push({
-			line: cases.line,
-			message: BOTH_CASES
-		});
-		if (FLAG.read(fields.get("figure") ?? "") === false) return {
-			fields: /* @__PURE__ */ new Map(),
-			errors: [],
-			isFigure: false
-		};
-		return {
-			fields,
-			errors,
-			isFigure: errors.length > 0 || entries.some(({ field }) => field)
-		};
-	}
-	/** The fields that a text states. Any `#|` line implies `figure`. */
-	function textFields(text) {
-		const { fields, isFigure } = readFigureText(text);
-		return new Map(isFigure ? [...fields, ["figure", ""]] : []);
-	}
-	/** Returns what is wrong with the line, if anything. */
-	function addField(fields, { name, field, hasColon, value, below }, names) {
-		if (!field) {
-			const meant = hasColon || value === "" ? nearMiss(name) : void 0;
-			return meant ? `There is no field “${name}”. Did you mean “${meant}”?` : null;
-		}
-		const isFlag = field.format === FLAG;
-		if (!hasColon && !(isFlag && value === "")) return `Expected a colon after “${name}”.`;
-		let text = yamlValue(field.format, value, below, names);
-		if (text === void 0) text = yamlValue(field.format, value, [], names);
-		if (text === void 0) return whatItTakes(field);
-		if (text === null) {
-			fields.delete(name);
-			return null;
-		}
-		const before = LIST_FIELDS.includes(name) ? fields.get(name) : void 0;
-		const whole = before === void 0 ? text : `${before}\n${text}`;
-		if (field.format.read(whole, names) === void 0) return whatItTakes(field);
-		fields.set(name, whole);
-		return null;
-	}
-	var whatItTakes = ({ name, format }) => `“${name}” takes ${format === FLAG ? "true or false" : format.expected}.`;
-	/** The line with the typos in its name and in the words of its value corrected, if that makes it valid. */
-	function meantLine(entry, names) {
-		const field = entry.field ?? authorsFields().find(({ name }) => name === nearMiss(entry.name));
-		if (!field || entry.below.length > 0) return void 0;
-		const { format } = field;
-		const isValid = (value) => addField(/* @__PURE__ */ new Map(), {
-			...entry,
-			name: field.name,
-			field,
-			hasColon: true,
-			value
-		}, names) === null;
-		const known = [...format.words ?? format.choices?.map(format.write) ?? []];
-		if (format === FLAG) known.push("true", "false");
-		if (field === FIELDS$1.common.pictures) known.push(...PICTURE_NAMES, ...PICTURE_NAMES.flatMap(layersOf$1));
-		const corrected = entry.value.replace(/[a-z][\w-]*/gi, (word) => nearestWord(word, known) ?? word);
-		const value = [entry.value, corrected].find(isValid);
-		if (value === void 0 || value === "" && format !== FLAG) return void 0;
-		return `#| ${field.name}: ${value || "true"}`;
-	}
-	function authorsFields() {
-		return [
-			FIELDS$1.figureMode,
-			FIELDS$1.figure,
-			FIELDS$1.common,
-			FIELDS$1.puzzle
-		].flatMap(Object.values).filter((field) => field.only !== "workbench");
-	}
-	/** The field of a figure that a name is a typo of. `steps` is a word of its own, and no typo of `stops`. */
-	function nearMiss(typed) {
-		const names = authorsFields().map(({ name }) => name);
-		return typed === "steps" ? void 0 : nearestWord(typed, names);
-	}
-	function nearestWord(typed, known) {
-		const typos = typed.length >= 7 ? 2 : typed.length >= 3 ? 1 : 0;
-		return known.includes(typed) ? typed : known.find((word) => isWithin(typos, typed.toLowerCase(), word));
-	}
-	/** Whether this many missing, extra, wrong or swapped letters turn one word into the other. */
-	function isWithin(typos, a, b) {
-		if (a === b) return true;
-		if (a[0] === b[0]) return isWithin(typos, a.slice(1), b.slice(1));
-		if (typos === 0) return false;
-		const isSwap = a[0] === b[1] && a[1] === b[0];
-		return isWithin(typos - 1, a.slice(1), b) || isWithin(typos - 1, a, b.slice(1)) || isWithin(typos - 1, a.slice(isSwap ? 2 : 1), b.slice(isSwap ? 2 : 1));
-	}
 	// puzzles/acknowledged-write.md?raw
+	init_engine$1();
 	var acknowledged_write_default = "---\nanswer: up-to-date-vote\ntwin: careless-voters\n---\n\n# A broken promise\n\n```raft\nraft 1\n#| task: C1 was told that x=1 is written, but S3 does not have it. Get x=1 out of every log.\n#| goal: copies x=1 0\n#| allow: elect, replicate\n#| clue: Only a leader without x=1 could overwrite it. Who would vote for that leader?\n#| impossible: up-to-date-vote\n#| point: Every majority includes a server with the committed entry, and that server refuses to vote for a log without it.\nservers 3\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/applied-and-lost.md?raw
 	var applied_and_lost_default = "---\nanswer: own-term-commit\ntwin: counted-copies\n---\n\n# Applied, then lost\n\n```raft\nraft 1\n#| task: Get S1 to apply x=1, and then get x=1 out of every log. In this cluster, a new leader does not append a no-op.\n#| goal: state x=1 on S1 then copies x=1 0\n#| allow: elect, replicate\n#| clue: S1 leads term 3, and x=1 is from term 1. When does S1 consider it committed?\n#| impossible: own-term-commit\n#| point: A leader never commits an entry of an earlier term by counting its copies, because that entry can still be overwritten.\nservers 5\nset no-op off\nleader S1\nput x=1 to S2\ncrash S1\nelect S5 by S3 S4\nput x=2 to nobody\ncrash S5\nrestart S1\nelect S1 by S2 S3\nrestart S5\nstart\nmove-by-move\n```\n";
@@ -1715,6 +137,8 @@ isOn: optional("figure", FLAG) },
 	var ghost_default = "---\nanswer: write-reappears\n---\n\n# The ghost\n\n```raft\nraft 1\n#| task: Only S1 has x=1, and its message to S2 is delayed. Get x=1 out of every log, and then get S2 to apply it.\n#| goal: copies x=1 0 then state x=1 on S2\n#| allow: elect, replicate, deliver\n#| clue: S2 accepts the delayed message only if it has not heard of a later term. It will then need two voters with older logs.\n#| solve: elect S3 by S4 S5; replicate via S3 to S1; deliver all S1->S2; elect S2; replicate via S2\n#| point: A message in flight is a copy too, so a write that is in no log can still be committed.\nservers 5\nleader S1\nhold all S1->S2\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/hasty-changes.md?raw
 	var hasty_changes_default = "---\nanswer: one-change-at-a-time\npar: 2\n---\n\n# Hasty changes\n\n```raft\nraft 1\n#| task: Now a leader need not wait for one membership change before it starts the next. Get C1’s write to succeed.\n#| goal: C1 ok\n#| allow: remove, replicate\n#| clue: A server uses a new configuration as soon as it is in its log.\n#| solve: remove S3; remove S4\n#| point: With two changes at once, the old and the new majority need not overlap, so both sides of a partition can commit.\nservers 5\noff one-change-at-a-time\nleader S1\nisolate S1 S2\nput x=1\nstart\nmove-by-move\n```\n";
+	// puzzles/late-message.md?raw
+	var late_message_default = "---\nanswer: leader-dies-mid-write\npar: 3\n---\n\n# A late message\n\n```raft\nraft 1\n#| task: S1 crashed before it could answer C1, and its message with x=1 to S2 is delayed. Get S2 to apply x=1.\n#| goal: state x=1 on S2\n#| allow: elect, replicate, deliver\n#| clue: A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?\n#| solve: deliver all S1->S2; elect S2; replicate via S2\n#| point: A write without an answer can still take effect, even after its leader has crashed. But a late message counts only until its receiver hears of a later term.\nservers 3\nleader S1\nhold all S1->S2\nput x=1 to S2\ncrash S1\nstart\nmove-by-move\n```\n";
 	// puzzles/longest-log.md?raw
 	var longest_log_default = "---\nanswer: term-before-index\npar: 2\n---\n\n# The longest log\n\n```raft\nraft 1\n#| task: S1 and S2 have by far the longest logs. Make them the only servers that cannot win an election.\n#| goal: can-win S3 S4 S5\n#| allow: elect, replicate\n#| clue: Voters first compare the terms of the last entries, and only then the lengths. S1 and S2 must stay behind all three others.\n#| solve: elect S3; replicate via S3 to S4 S5\n#| point: One entry of a later term beats any number of older entries.\nservers 5\nleader S1\nput x=1 to S2\nput x=2 to S2\nput x=3 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/lost-write.md?raw
@@ -1735,6 +159,8 @@ isOn: optional("figure", FLAG) },
 	var one_disk_default = "---\nanswer: lost-disk\npar: 3\n---\n\n# One disk\n\n```raft\nraft 1\n#| task: C1 was told that x=1 is written. Get it out of every log, although you may wipe only one disk.\n#| goal: copies x=1 0\n#| allow: wipe once, elect, replicate\n#| clue: One copy will be left. Its server must lose the next election.\n#| solve: wipe S1; elect S3; replicate via S3\n#| point: A server with an empty disk votes for anyone, so one lost disk can lose a committed write. Such a server must rejoin as a new member.\nservers 3\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/one-restart.md?raw
 	var one_restart_default = "---\nanswer: survivors-elect-nobody\npar: 3\n---\n\n# Choose a survivor\n\n```raft\nraft 1\n#| task: Three servers are down, and you may restart one of them. Get S5 to apply x=1, but not y=2.\n#| goal: state x=1 on S5 and no-state y on S5\n#| allow: restart once, elect, replicate\n#| clue: With three servers running, only the most up-to-date of their logs can win. Which log do you want that to be?\n#| solve: restart S3; elect S4; replicate via S4\n#| point: An uncommitted entry survives or not depending on who takes part in the next election. Even the emptiest log can decide that.\nservers 5\nleader S1\nput x=1 to S4\nput y=2 to nobody\nelect S2 by S3 S5\ncrash S1 S2 S3\nstart\nmove-by-move\n```\n";
+	// puzzles/quiet-election.md?raw
+	var quiet_election_default = "---\nanswer: how-election-works\npar: 1\n---\n\n# A quiet election\n\n```raft\nraft 1\n#| task: No timer runs out here: you decide who runs for leader. Make S3 the leader, while S1 and S2 stay in term 0.\n#| goal: leader S3 and term 0 on S1 S2\n#| allow: elect\n#| clue: A server enters a term when it is asked for its vote. Whom does S3 have to ask?\n#| solve: elect S3 by S4 S5\n#| point: Three of five votes elect a leader, including its own. The other servers learn of the new term only from a message.\nservers 5\nstart\nmove-by-move\n```\n";
 	// puzzles/safe-write.md?raw
 	var safe_write_default = "---\nanswer: leader-dies-mid-write\npar: 2\n---\n\n# Safe, but unanswered\n\n```raft\nraft 1\n#| task: S1 and S2 have x=1 as entry 2. Make sure that every future leader will have it, while C1 still waits for its answer.\n#| goal: entry 2 safe on S2 and C1 open\n#| allow: elect, replicate\n#| clue: If S1 makes the third copy, it commits x=1 and answers C1. Who else could make that copy?\n#| solve: elect S2 by S3 S4; replicate via S2 to S3\n#| point: An entry is safe once no server without it can win, whether or not its client knows. So an unanswered write may still take effect.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/same-term.md?raw
@@ -1747,6 +173,8 @@ isOn: optional("figure", FLAG) },
 	var split_vote_default = "---\nanswer: split-vote\npar: 3\n---\n\n# A wasted term\n\n```raft\nraft 1\n#| task: Get all five servers into term 1, without any of them becoming leader.\n#| goal: term 1 and no-leader\n#| allow: elect\n#| clue: A server enters term 1 when it runs, or when it is asked for its vote. No candidate may get three votes.\n#| solve: elect S1 by S2; elect S3 by S4; elect S5 by S4\n#| point: With five voters, two candidates cannot tie. It takes three to split the vote, and the term then ends without a leader.\nservers 5\nstart\nmove-by-move\n```\n";
 	// puzzles/there-and-back.md?raw
 	var there_and_back_default = "---\nanswer: write-reappears\npar: 4\n---\n\n# There and back\n\n```raft\nraft 1\n#| task: First get x=1 out of S2’s log. Then get S2 to apply it after all.\n#| goal: not entry x=1 on S2 then state x=1 on S2\n#| allow: elect, replicate\n#| clue: S1 must keep its copy, and it needs two voters that have no entry of a later term.\n#| solve: elect S5; replicate via S5 to S2; elect S1; replicate via S1\n#| point: An overwritten entry can come back, as long as one server that has it can still win an election.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
+	// puzzles/three-copies.md?raw
+	var three_copies_default = "---\nanswer: how-write-works\npar: 1\n---\n\n# No copy to spare\n\n```raft\nraft 1\n#| task: Only S1 has x=1, and it sends nothing until you tell it to. Get C1 its answer, with x=1 in exactly three logs.\n#| goal: C1 ok and copies x=1 3\n#| allow: replicate\n#| clue: Choose which servers get the log of S1. Its own copy counts too.\n#| solve: replicate via S1 to S2 S3\n#| point: A leader commits its new entry once a majority has it, including itself. It does not wait for the others.\nservers 5\nleader S1\nput x=1 to nobody\nstart\nmove-by-move\n```\n";
 	// puzzles/three-leaders.md?raw
 	var three_leaders_default = "---\nanswer: leader-steps-down\npar: 2\n---\n\n# Three leaders\n\n```raft\nraft 1\n#| task: Make three servers act as leader at the same time.\n#| goal: leaders 3\n#| allow: elect\n#| clue: A leader stays leader until it hears of a later term. Whom should a candidate not ask for a vote?\n#| solve: elect S2 by S3 S4; elect S3 by S4 S5\n#| point: A leader learns that it has been replaced only from a message, so several can act at once, each in a different term.\nservers 5\nleader S1\nstart\nmove-by-move\n```\n";
 	// puzzles/two-of-five.md?raw
@@ -1755,25 +183,199 @@ isOn: optional("figure", FLAG) },
 	var unchecked_log_default = "---\nanswer: log-check\npar: 2\n---\n\n# An unchecked log\n\n```raft\nraft 1\n#| task: Now followers do not check the entry before the new ones. Get an entry of term 3 into the logs of S1 and S3, while they still differ at index 2.\n#| goal: log 1 1 3 on S1 and log 1 2 3 on S3\n#| allow: elect, replicate\n#| clue: S1 must not hear from the leader of term 2. A new leader first sends only its own entry.\n#| solve: elect S3; replicate via S3 to S1\n#| point: Without the check, two logs can end with the same entry and still differ before it, so their servers apply different commands.\nservers 3\nleader S1\nput x=1 to nobody\nleader S2 by S3\noff log-check\nstart\nmove-by-move\n```\n";
 	// puzzles/unconfirmed-read.md?raw
 	var unconfirmed_read_default = "---\nanswer: read-round\npar: 3\n---\n\n# An unconfirmed read\n\n```raft\nraft 1\n#| task: Now a leader answers reads without confirming that it still leads. Get S1 to return an outdated value.\n#| goal: violation ReadFreshness\n#| allow: elect S2 S3, write once, read S1 once\n#| clue: S1 must hear neither of the election nor of the write.\n#| solve: elect S2 by S3; put x=2 via S2 to S3; C2 get x via S1\n#| point: A replaced leader does not know it, so without a round of heartbeats it answers from a state that the others have left behind.\nservers 3\noff read-round\nclients 2\nset reads read-index\nleader S1\nput x=1\nreplicate\nstart\nmove-by-move\n```\n";
-	// puzzles/order?raw
-	var order_raw_default$2 = "# First moves\nnew-leader\nlost-write\nthree-leaders\nacknowledged-write\none-crash\n\n# Votes and logs\nlongest-log\nsame-term\nsplit-vote\none-restart\nmixed-log\n\n# Commitment\nsafe-write\none-disk\napplied-and-lost\nthere-and-back\n\n# Clients and members\napplied-twice\ntwo-of-five\nold-leader\ndisruption\nsmall-side\n\n# The long way\nfresh-leader\nlying-disk\nsleeping-leader\nfigure-8\nghost\nexam-logs\n";
-	/** @type {(text: string) => string} */
-	var normalized = (text) => text.replace(/^\ufeff|[ \t\r]+$/gm, "");
-	/**
-	* Parses a list of slugs under `#` headings.
-	*
-	* @type {(text: string) => { heading: string, slugs: string[] }[]}
-	*/
-	function parseOrder(text) {
-		const [, ...groups] = normalized(text).split(/^# /m);
-		return groups.map((group) => {
-			const [heading = "", ...slugs] = group.trim().split(/\n+/);
-			return {
-				heading,
-				slugs
-			};
-		});
-	}
+	// \0virtual:topics/puzzles
+	var puzzles_default = [
+		{
+			"slug": "log",
+			"title": "The replicated log",
+			"items": [{
+				"name": "three-copies",
+				"title": "No copy to spare",
+				"isListed": true
+			}]
+		},
+		{
+			"slug": "elections",
+			"title": "Elections",
+			"items": [
+				{
+					"name": "quiet-election",
+					"title": "A quiet election",
+					"isListed": true
+				},
+				{
+					"name": "same-term",
+					"title": "Two winners",
+					"isListed": true
+				},
+				{
+					"name": "split-vote",
+					"title": "A wasted term",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "partitions",
+			"title": "Partitions",
+			"items": [
+				{
+					"name": "three-leaders",
+					"title": "Three leaders",
+					"isListed": true
+				},
+				{
+					"name": "lost-write",
+					"title": "A write disappears",
+					"isListed": true
+				},
+				{
+					"name": "one-crash",
+					"title": "The weak spot",
+					"isListed": true
+				},
+				{
+					"name": "disruption",
+					"title": "Trouble from afar",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "voting-rule",
+			"title": "Who may be elected",
+			"items": [
+				{
+					"name": "new-leader",
+					"title": "A new leader",
+					"isListed": true
+				},
+				{
+					"name": "acknowledged-write",
+					"title": "A broken promise",
+					"isListed": true
+				},
+				{
+					"name": "longest-log",
+					"title": "The longest log",
+					"isListed": true
+				},
+				{
+					"name": "one-restart",
+					"title": "Choose a survivor",
+					"isListed": true
+				},
+				{
+					"name": "exam-logs",
+					"title": "The exam question",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "clients",
+			"title": "Clients and retries",
+			"items": [
+				{
+					"name": "late-message",
+					"title": "A late message",
+					"isListed": true
+				},
+				{
+					"name": "applied-twice",
+					"title": "Once more",
+					"isListed": true
+				},
+				{
+					"name": "safe-write",
+					"title": "Safe, but unanswered",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "reads",
+			"title": "Reads and leases",
+			"items": [
+				{
+					"name": "old-leader",
+					"title": "The old leader",
+					"isListed": true
+				},
+				{
+					"name": "fresh-leader",
+					"title": "Behind the times",
+					"isListed": true
+				},
+				{
+					"name": "sleeping-leader",
+					"title": "The sleeping leader",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "figure-8",
+			"title": "Figure 8",
+			"items": [
+				{
+					"name": "applied-and-lost",
+					"title": "Applied, then lost",
+					"isListed": true
+				},
+				{
+					"name": "there-and-back",
+					"title": "There and back",
+					"isListed": true
+				},
+				{
+					"name": "figure-8",
+					"title": "A third copy",
+					"isListed": true
+				},
+				{
+					"name": "ghost",
+					"title": "The ghost",
+					"isListed": true
+				}
+			]
+		},
+		{
+			"slug": "repair",
+			"title": "Log repair and snapshots",
+			"items": [{
+				"name": "mixed-log",
+				"title": "A mixed log",
+				"isListed": true
+			}]
+		},
+		{
+			"slug": "disks",
+			"title": "Crashes and disks",
+			"items": [{
+				"name": "one-disk",
+				"title": "One disk",
+				"isListed": true
+			}, {
+				"name": "lying-disk",
+				"title": "A lying disk",
+				"isListed": true
+			}]
+		},
+		{
+			"slug": "membership",
+			"title": "Membership changes",
+			"items": [{
+				"name": "two-of-five",
+				"title": "Two of five",
+				"isListed": true
+			}, {
+				"name": "small-side",
+				"title": "The small side",
+				"isListed": true
+			}]
+		}
+	];
 	// www/engine/scenario.ts
 	function scenarioShape(scenario) {
 		if (scenario.fork) return scenario.fork.isTimed ? "timesThenMoves" : "stepsThenMoves";
@@ -2228,6 +830,1591 @@ isOn: optional("figure", FLAG) },
 		for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 16777619);
 		return hash >>> 0;
 	}
+	// www/generated/picture-words.ts
+	var PICTURE_WORDS, PICTURE_LIST;
+	var init_picture_words = __esmMin((() => {
+		PICTURE_WORDS = {
+			"cluster": {
+				"layers": [
+					"leases",
+					"values",
+					"regions",
+					"voters",
+					"quorums",
+					"links",
+					"disks",
+					"arrows"
+				],
+				"time": "moment",
+				"isClickable": true
+			},
+			"logs": {
+				"layers": [
+					"indexes",
+					"values",
+					"state",
+					"disks"
+				],
+				"time": "moment"
+			},
+			"terms": {
+				"layers": ["indexes", "disks"],
+				"time": "moment"
+			},
+			"roles": {
+				"layers": [],
+				"time": "moment",
+				"hasFinePrint": true,
+				"isClickable": true
+			},
+			"timeline": {
+				"layers": [
+					"timers",
+					"leases",
+					"outages",
+					"leaders",
+					"members"
+				],
+				"time": "window",
+				"hasFinePrint": true
+			},
+			"flow": {
+				"layers": [],
+				"time": "clip"
+			},
+			"moves": {
+				"layers": ["messages"],
+				"time": "clip"
+			},
+			"sequence": {
+				"layers": [
+					"heartbeats",
+					"disks",
+					"numbers"
+				],
+				"time": "clip",
+				"field": "follow"
+			},
+			"space-time": {
+				"layers": [],
+				"time": "window"
+			},
+			"analysis": {
+				"layers": [],
+				"time": "moment",
+				"hasFinePrint": true
+			},
+			"compare": {
+				"layers": [],
+				"time": "none",
+				"field": "modes"
+			},
+			"costs": {
+				"layers": [],
+				"time": "moment",
+				"fillsStage": true
+			},
+			"reads": {
+				"layers": [],
+				"time": "moment"
+			}
+		};
+		/** For error messages. */
+		PICTURE_LIST = "cluster, logs, terms, roles, timeline, flow, moves, sequence or another";
+	}));
+	// www/diagrams/show.ts
+	/** A figure grows with its content, so it can combine any pictures. Each may appear once. A repeated layer counts once. */
+	function readFigurePictures(text) {
+		const words = [];
+		let layers = [];
+		let pictureAt = 0;
+		for (const word of wordsOf$2(text)) {
+			if (isPictureName(word) && !words.includes(word)) {
+				layers = layersOf$1(word);
+				pictureAt = words.length;
+			} else if (!layers.includes(word)) return void 0;
+			if (!words.includes(word, pictureAt)) words.push(word);
+		}
+		return words.length > 0 ? words : void 0;
+	}
+	var PICTURE_NAMES, isPictureName, traitsOf, layersOf$1, timeOf$2, isClickable, COMBINATIONS, readPictures, wordsOf$2;
+	var init_show = __esmMin((() => {
+		init_picture_words();
+		PICTURE_NAMES = Object.keys(PICTURE_WORDS);
+		isPictureName = (word) => Object.hasOwn(PICTURE_WORDS, word);
+		traitsOf = (name) => PICTURE_WORDS[name];
+		layersOf$1 = (name) => PICTURE_WORDS[name].layers;
+		/** `null` if the word is not a picture. */
+		timeOf$2 = (word) => isPictureName(word) ? traitsOf(word).time : null;
+		isClickable = (word) => isPictureName(word) && traitsOf(word).isClickable === true;
+		/** Published links open these on the ordinary stage. All others, and so all new pictures, make a figure. */
+		COMBINATIONS = /^(cluster( leases)?( values)?|(cluster( leases)? )?((logs|terms)( indexes)?|logs values|space-time|sequence|reads)|costs)$/;
+		/** Returns `undefined` if these words need a figure instead of the stage. */
+		readPictures = (text) => COMBINATIONS.test(text) ? text.split(" ") : void 0;
+		/** The words of a list, with English or Chinese punctuation between them. */
+		wordsOf$2 = (list) => list.match(/[^\s,，、;；]+/g) ?? [];
+	}));
+	// www/scenario/server-names.ts
+	/** `S3` for the third name, in any case. Any other word stays as it is. */
+	function serverId(word, names) {
+		const place = names.includes(word) ? names.indexOf(word) : names.map(folded$1).indexOf(folded$1(word));
+		return place < 0 ? word : `S${place + 1}`;
+	}
+	/** For a text that is read before the engine has loaded. Only the engine can tell which server has which name. */
+	function likelyNames(text) {
+		let lines = "";
+		for (const [, before = "", rest] of text.matchAll(SERVERS_LINE)) if (isListMarker(before)) lines += ` ${rest}`;
+		return lines.match(/\p{L}[\p{L}\p{M}\p{N}_-]*/gu) ?? [];
+	}
+	var folded$1, NAME, withServerIds, SERVERS_LINE, isListMarker;
+	var init_server_names = __esmMin((() => {
+		folded$1 = (name) => name.normalize("NFKC").toLowerCase();
+		/** A word that can be a name, also in `A->B` or `A..C`. Keys and values cannot. */
+		NAME = /(?<![\p{L}\p{M}\p{N}_=]|\b(?:get|del) )\p{L}(?:[\p{L}\p{M}\p{N}_=]|-(?!>))*/gu;
+		/** `crash S1 S3` for `crash A C`. */
+		withServerIds = (text, names) => text.replace(NAME, (word) => serverId(word, names));
+		SERVERS_LINE = /(?:^|[;；])([^;；#\n]*?)servers\b([^;；#\n]*)/gim;
+		/**
+		* A list marker such as `a)` or `Step 1:` can come first. Its letters are replaced, because with `\p{L}` in this pattern, Chromium needs
+		* seconds for the first text that has a character beyond Latin-1.
+		*/
+		isListMarker = (text) => /^[^a]*(a{1,4}[^a]+)?$/.test(text.replace(/\p{L}/gu, "a"));
+	}));
+	// www/explain/analysis/line.ts
+	var LINE_IDS;
+	var init_line = __esmMin((() => {
+		LINE_IDS = [
+			"cluster",
+			"leader",
+			"writes",
+			"reads"
+		];
+	}));
+	// www/translations/phrase.ts
+	/** The parts of a label, with a value in place of each `#`. `#2` stands for the second value. */
+	function partsOf$5(label, values) {
+		let next = 0;
+		const parts = splitLabels.get(label) ?? label.split(/(#[1-9]?)/);
+		splitLabels.set(label, parts);
+		return parts.map((part, i) => {
+			if (i % 2 === 0) return part;
+			return values[part === "#" ? next++ : Number(part[1]) - 1] ?? part;
+		});
+	}
+	/** In the order of the English. */
+	function valuesOf(phrase) {
+		if (typeof phrase === "string") return [];
+		return "type" in phrase ? [phrase, ...valuesOf(phrase.words)] : phrase[1].flatMap(valuesOf);
+	}
+	/** Makes a sentence of each clause, unless it is only a fragment. */
+	function rendered(clauses, { labels, names }, isFragment = false) {
+		const runs = [];
+		for (const clause of clauses) {
+			const sentence = runsOf(/[.!?。！？]$/.test(labels?.get(outerLabel(clause)) ?? "") || isFragment ? clause : ["#.", [clause]], labels);
+			const [first, last] = [sentence[0], runs.at(-1)];
+			if (first && !isFragment && first.value?.type !== "command") first.text = first.text.charAt(0).toUpperCase() + first.text.slice(1);
+			if (last && !/[。！？]$/.test(last.text)) runs.push({ text: " " });
+			runs.push(...sentence);
+		}
+		for (const run of runs) {
+			const type = run.value?.type;
+			if (type === "server" || type === "client") run.text = names?.get(run.text) ?? run.text;
+			if (type === "printed") run.text = withIdsReplaced(run.text, names);
+		}
+		return runs;
+	}
+	function outerLabel(phrase) {
+		if (typeof phrase === "string") return "";
+		return "type" in phrase ? outerLabel(phrase.words) : phrase[0];
+	}
+	function runsOf(phrase, labels) {
+		if (typeof phrase === "string") return phrase === "" ? [] : [{ text: phrase }];
+		if ("type" in phrase) {
+			const words = runsOf(phrase.words, labels);
+			if (phrase.type === "log" || phrase.type === "heartbeats") return words;
+			return [{
+				text: plainText(words),
+				value: phrase
+			}];
+		}
+		const [label, values] = phrase;
+		const runs = [];
+		for (const part of partsOf$5(labelIn(labels, label), values)) {
+			const next = runsOf(part, labels);
+			if (labels?.size) closeUp(runs, next);
+			runs.push(...next);
+		}
+		return runs;
+	}
+	/** A label has spaces around a value, because most are names or numbers. Between Chinese words there is none. */
+	function closeUp(left, right) {
+		const [last, first] = [left.at(-1), right[0]];
+		const isTight = /[\p{sc=Han}）”] ?$/u.test(plainText(left)) && /^ ?[\p{sc=Han}（]/u.test(plainText(right));
+		if (!last || !first || !isTight) return;
+		last.text = last.text.trimEnd();
+		first.text = first.text.trimStart();
+	}
+	var splitLabels, labelIn, filledIn, ID, withIdsReplaced, plainText;
+	var init_phrase = __esmMin((() => {
+		/** The narrator renders the same few labels again and again. */
+		splitLabels = /* @__PURE__ */ new Map();
+		/** A label can end in a context that tells two meanings apart, as in `open|link`. English leaves it out. */
+		labelIn = (labels, label) => labels?.get(label) ?? label.replace(/\|\w+$/, "");
+		filledIn = (label, ...values) => values.length === 0 ? label : partsOf$5(label, values).join("");
+		/** Quotations, keys and values are matched so that they are skipped. After "write", a help text quotes a line of the scenario. */
+		ID = /(?<![Ww]rite )“.*?”|\bas "(?:\\.|[^"\\])*"|=?\b[SC]\d+\b=?/g;
+		/** For a text without typed values, such as a line of a scenario. The author's words, as in `x=S1`, stay. */
+		withIdsReplaced = (text, names) => names ? text.replace(ID, (id) => names.get(id) ?? id) : text;
+		plainText = (runs) => runs.map(({ text }) => text).join("");
+	}));
+	// www/translations/t.ts
+	/** Lets `t` use other labels while `draw` runs. Without labels, that is English. */
+	function withLabels(chosen, draw) {
+		const before = labels;
+		labels = chosen;
+		try {
+			return draw();
+		} finally {
+			labels = before;
+		}
+	}
+	/** Translates a phrase, or a label with a value in place of each `#`: `t('Link # – #', a, b)`. */
+	function t$3(label, ...values) {
+		const phrases = values.map((value) => typeof value === "number" ? String(value) : value);
+		return plainText(rendered([typeof label === "string" ? [label, phrases] : label], { labels }, true));
+	}
+	var labels, translatable;
+	var init_t = __esmMin((() => {
+		init_phrase();
+		/** Marks a label in a constant, which is evaluated before the language is known. Pass it to `t` where it is shown. */
+		translatable = (label) => label;
+	}));
+	// www/scenario/control-groups.ts
+	var GROUPS$1;
+	var init_control_groups = __esmMin((() => {
+		init_t();
+		/** The title of each group, in the order of the tabs. */
+		GROUPS$1 = {
+			faults: translatable("Faults"),
+			clients: translatable("Clients"),
+			network: translatable("Network"),
+			timing: translatable("Timing"),
+			log: translatable("Log"),
+			reads: translatable("Reading"),
+			disk: translatable("Disk"),
+			clocks: translatable("Clocks"),
+			members: translatable("Members"),
+			rules: translatable("Rules"),
+			start: translatable("Start")
+		};
+	}));
+	// www/diagrams/geometry.ts
+	/**
+	* Keeps the playhead in sight. During playback it stays within the first four fifths of the window, so that the past
+	* remains visible. After a jump it is centred.
+	*/
+	function followPlayhead(window, atUs, playing) {
+		const span = window.toUs - window.fromUs;
+		const place = (atUs - window.fromUs) / span;
+		if (place >= 0 && place <= (playing ? .8 : 1)) return window;
+		const wasNear = playing && place > 0 && place < 1.2;
+		return clampWindow(atUs - span * (wasNear ? .8 : .5), atUs + span * (wasNear ? .2 : .5));
+	}
+	/** A window with an allowed length that does not begin before time 0. */
+	function clampWindow(fromUs, toUs) {
+		const span = clamp$1(Math.round(toUs - fromUs), WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most);
+		const from = Math.max(0, Math.round(fromUs));
+		return {
+			fromUs: from,
+			toUs: from + span
+		};
+	}
+	var round$1, clamp$1, memoize, interpolate, shorten, pathAround, pointOnPath, arc$1, exitPoint, edgePoint, overlap$2, within$1, isInBox, isWithin$1, pixelsPerUs, xOf, usAt, WINDOW_LENGTH_US, zoomWindow;
+	var init_geometry = __esmMin((() => {
+		/** Rounds to one decimal. A finer position is invisible and would only make the document longer. */
+		round$1 = (n) => Math.round(n * 10) / 10;
+		clamp$1 = (n, low, high) => Math.min(high, Math.max(low, n));
+		/**
+		* Memoizes a function of integers. All arguments but the first must be below 600. Meant for arguments that take few
+		* values, while the result is used in thousands of shapes.
+		*/
+		memoize = (compute) => {
+			const cache = /* @__PURE__ */ new Map();
+			return (...args) => {
+				const key = args.reduce((sum, n) => sum * 1024 + n + 360, 0);
+				const result = cache.get(key) ?? compute(...args);
+				cache.set(key, result);
+				return result;
+			};
+		};
+		/** The point between `a` (fraction 0) and `b` (fraction 1). */
+		interpolate = (a, b, fraction) => ({
+			x: a.x + (b.x - a.x) * fraction,
+			y: a.y + (b.y - a.y) * fraction
+		});
+		/**
+		* The line from `a` to `b` without its first `start` and last `end` pixels, moved `aside` pixels to the right of its
+		* direction.
+		*/
+		shorten = (a, b, start, end, aside = 0) => {
+			const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+			const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+			const at = (along) => ({
+				x: round$1(a.x + ux * along - uy * aside),
+				y: round$1(a.y + uy * along + ux * aside)
+			});
+			return [at(start), at(length - end)];
+		};
+		/** A path from `start` to `end` that passes the nearest obstacle in its way at a distance of `clearance`. */
+		pathAround = (start, end, obstacles, clearance) => {
+			const middle = interpolate(start, end, .5);
+			const [dx, dy] = [end.x - start.x, end.y - start.y];
+			const length = Math.hypot(dx, dy) || 1;
+			const distanceAside = (p) => ((p.x - start.x) * dy - (p.y - start.y) * dx) / length;
+			const along = (p) => ((p.x - start.x) * dx + (p.y - start.y) * dy) / length;
+			const [nearest] = obstacles.filter((p) => Math.abs(distanceAside(p)) < clearance && along(p) > 0 && along(p) < length).sort((p, q) => Math.abs(distanceAside(p)) - Math.abs(distanceAside(q)));
+			if (!nearest) return {
+				start,
+				control: middle,
+				end
+			};
+			const t = along(nearest) / length;
+			const offset = (clearance - Math.abs(distanceAside(nearest))) / Math.max(.2, 2 * t * (1 - t));
+			const shift = (distanceAside(nearest) > 0 ? -offset : offset) / length;
+			return {
+				start,
+				control: {
+					x: middle.x + dy * shift,
+					y: middle.y - dx * shift
+				},
+				end
+			};
+		};
+		/** The point of a path at `t` from 0 to 1, and the direction there in degrees. */
+		pointOnPath = ({ start, control, end }, t) => {
+			const first = interpolate(start, control, t);
+			const second = interpolate(control, end, t);
+			const turn = Math.atan2(second.y - first.y, second.x - first.x) * 180 / Math.PI;
+			const { x, y } = interpolate(first, second, t);
+			return {
+				x,
+				y,
+				turn
+			};
+		};
+		/** A circle around the origin, drawn clockwise from the top. Only the given fraction of it is drawn. */
+		arc$1 = (r, fraction) => {
+			if (fraction <= 0) return "";
+			const angle = Math.min(fraction, 1) * 2 * Math.PI;
+			const [x, y] = [round$1(r * Math.sin(angle)), round$1(-r * Math.cos(angle))];
+			if (x === 0 && fraction > .75) return `M0 ${-r}A${r} ${r} 0 1 1 0 ${r}A${r} ${r} 0 1 1 0 ${-r}`;
+			return `M0 ${-r}A${r} ${r} 0 ${fraction > .5 ? 1 : 0} 1 ${x} ${y}`;
+		};
+		/** The point where the line from a point in a box to `target` crosses the edge of the box. */
+		exitPoint = (box, from, target) => {
+			const share = (at, to, low, length) => to === at ? 1e400 : ((to > at ? low + length : low) - at) / (to - at);
+			const shares = [share(from.x, target.x, box.x, box.width), share(from.y, target.y, box.y, box.height)];
+			return interpolate(from, target, Math.min(1, ...shares));
+		};
+		/** The same from the middle of the box. */
+		edgePoint = (box, target) => exitPoint(box, {
+			x: box.x + box.width / 2,
+			y: box.y + box.height / 2
+		}, target);
+		/** Boxes that only touch do not overlap, even after rounding errors. */
+		overlap$2 = (a, b) => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > .01 && Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > .01;
+		/** The nearest point that is at least `margin` from the edges of an area of this size. */
+		within$1 = (size, { x, y }, margin) => ({
+			x: clamp$1(x, margin, size.width - margin),
+			y: clamp$1(y, margin, size.height - margin)
+		});
+		isInBox = ({ x, y }, box) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+		/** Whether a point lies inside a closed polygon. */
+		isWithin$1 = ({ x, y }, loop) => loop.reduce((inside, a, i) => {
+			const b = loop[(i + 1) % loop.length];
+			return a.y > y !== b.y > y && x < a.x + (y - a.y) / (b.y - a.y) * (b.x - a.x) ? !inside : inside;
+		}, false);
+		pixelsPerUs = (s) => (s.right - s.left) / Math.max(1, s.toUs - s.fromUs);
+		xOf = (s, us) => s.left + (us - s.fromUs) * pixelsPerUs(s);
+		usAt = (s, x) => s.fromUs + (x - s.left) / pixelsPerUs(s);
+		/** The shortest and longest window of the space-time diagram: a single disk write, and somewhat more than an hour. */
+		WINDOW_LENGTH_US = {
+			least: 50,
+			most: 4e9
+		};
+		/** A window `factor` times as long, in which the moment `aroundUs` keeps its place on the screen. */
+		zoomWindow = ({ fromUs, toUs }, factor, aroundUs) => {
+			const by = clamp$1((toUs - fromUs) * factor, WINDOW_LENGTH_US.least, WINDOW_LENGTH_US.most) / (toUs - fromUs);
+			return {
+				fromUs: aroundUs - (aroundUs - fromUs) * by,
+				toUs: aroundUs + (toUs - aroundUs) * by
+			};
+		};
+	}));
+	// www/scene/speed.ts
+	/** The position of the speed that is nearest to this one. */
+	function nearestSpeed(requested) {
+		const distances = SPEEDS$1.map((speed) => Math.abs(Math.log(speed / requested)));
+		return distances.indexOf(Math.min(...distances));
+	}
+	var SPEEDS$1, speedAt;
+	var init_speed = __esmMin((() => {
+		/** Simulated seconds per second. */
+		SPEEDS$1 = [
+			.001,
+			.002,
+			.005,
+			.01,
+			.02,
+			.05,
+			.1,
+			.2,
+			.5,
+			1,
+			2,
+			5,
+			10
+		];
+		/** Simulated seconds per second at a position in {@link SPEEDS}. */
+		speedAt = (position) => SPEEDS$1[position ?? 6] ?? 1;
+	}));
+	// www/scene/formats.ts
+	function oneOf(choices) {
+		const listed = choices.slice(0, MAX_LISTED).join(", ");
+		return {
+			expected: choices.length > MAX_LISTED ? `a word such as ${listed}` : `one of ${listed}`,
+			choices,
+			read: (text) => choices.find((word) => word.toLowerCase() === text.trim().toLowerCase()),
+			write: (word) => word.toLowerCase()
+		};
+	}
+	function listOf$3(item) {
+		return {
+			expected: item.expected,
+			separator: "_",
+			read(text) {
+				const items = [...new Set(text.split(/_|[,，、;；] ?/))].map((one) => item.read(one));
+				return items.every((one) => one !== void 0) ? items : void 0;
+			},
+			write: (items) => items.map(item.write).join("_")
+		};
+	}
+	/** A name can contain a dash, so each dash of a link is tried. */
+	function readLink(text, names) {
+		for (const { index } of text.matchAll(/-/g)) {
+			const [from, to] = [serverId(text.slice(0, index), names), serverId(text.slice(index + 1), names)];
+			if (/^[SC]\d+$/.test(from) && /^[SC]\d+$/.test(to)) return {
+				type: "link",
+				from,
+				to
+			};
+		}
+	}
+	var MAX_LISTED, IDENTIFIER, TEXT, oneLine, QUESTION, COMMENT, FLAG, COUNT, TALK, POSITION, TIME, AT_END, MOMENT$1, RANGE_SIGN, withRangeDots, CLIP, TIME_RANGE, SPEED, PICTURES$1, LONGEST_LINK, SELECTION, CELL$1, READ;
+	var init_formats = __esmMin((() => {
+		init_geometry();
+		init_show();
+		init_picture_words();
+		init_server_names();
+		init_speed();
+		/** Nobody reads a longer list in an error. */
+		MAX_LISTED = 10;
+		/** The name of something, such as a lesson. Whoever looks it up checks it. */
+		IDENTIFIER = {
+			expected: "text",
+			read: (text) => text,
+			write: (text) => text
+		};
+		TEXT = {
+			...IDENTIFIER,
+			hasFreeText: true
+		};
+		/** One line of text, without the characters that XML forbids. */
+		oneLine = (longest) => ({
+			...TEXT,
+			read(text) {
+				const letters = [...text.replace(/[\s\p{Cc}\p{Cs}\ufffe\uffff]+/gu, " ").trim()];
+				if (letters.length > longest) letters.splice(longest - 1, 1e400, "…");
+				return letters.join("");
+			}
+		});
+		QUESTION = oneLine(200);
+		COMMENT = oneLine(600);
+		/** The name alone switches a flag on. */
+		FLAG = {
+			expected: "1 or 0",
+			read(text) {
+				if (/^(1|true|)$/i.test(text)) return true;
+				return /^(0|false)$/i.test(text) ? false : void 0;
+			},
+			write: (isOn) => isOn ? "" : "0"
+		};
+		/** The engine counts in 32 bits, so nine digits always fit. */
+		COUNT = {
+			expected: "a whole number",
+			read: (text) => /^\d{1,9}$/.test(text) ? Number(text) : void 0,
+			write: (count) => String(Math.round(count))
+		};
+		/** The variations of a talk, as `talkField` writes them. */
+		TALK = {
+			...IDENTIFIER,
+			expected: "numbers of variations, such as -1_0",
+			read: (text) => /^(?=.)(-?\d{1,9})?(_-?\d{1,9})*$/.test(text) ? text : void 0
+		};
+		/** People count from 1, and arrays from 0. */
+		POSITION = {
+			expected: "a positive integer",
+			read: (text) => /^[1-9]\d{0,3}$/.test(text) ? Number(text) - 1 : void 0,
+			write: (index) => String(index + 1)
+		};
+		/** In µs. A number without a unit means milliseconds. */
+		TIME = {
+			expected: "a time such as 600ms",
+			read(text) {
+				const [, number, unit] = /^\s*(\d{0,15}\.?\d{1,20})\s*(ms|s)?\s*$/.exec(text) ?? [];
+				if (number === void 0) return void 0;
+				return Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3));
+			},
+			write: (us) => `${us / 1e3}ms`
+		};
+		/** Stands for `at: end` until the scenario is known: see `withEndOf` in scene.ts. */
+		AT_END = Number.MAX_SAFE_INTEGER;
+		MOMENT$1 = {
+			expected: TIME.expected,
+			read: (text) => /^\s*end\s*$/i.test(text) ? AT_END : TIME.read(text),
+			write: (us) => us === AT_END ? "end" : TIME.write(us)
+		};
+		/** `..`, and what a Chinese keyboard or a word processor makes of it. */
+		RANGE_SIGN = /\.\.|。。|…+|[~～–]/;
+		/** Spells a range with `..`. A hyphen can also be a minus, so it counts only if there is no other sign. */
+		withRangeDots = (text) => text.replace(RANGE_SIGN.test(text) ? RANGE_SIGN : /-(?=[^-]*$)/, "..");
+		CLIP = {
+			expected: "a range such as 100ms..500ms",
+			separator: "..",
+			read(text) {
+				const [fromUs, toUs, ...rest] = withRangeDots(text).split("..").map((one) => TIME.read(one));
+				if (fromUs === void 0 || toUs === void 0 || toUs <= fromUs || rest.length > 0) return void 0;
+				return {
+					fromUs,
+					toUs
+				};
+			},
+			write: ({ fromUs, toUs }) => `${TIME.write(fromUs)}..${TIME.write(toUs)}`
+		};
+		/** A range that the space-time diagram can show. */
+		TIME_RANGE = {
+			...CLIP,
+			read(text) {
+				const range = CLIP.read(text);
+				return range && clampWindow(range.fromUs, range.toUs);
+			}
+		};
+		/** A position in {@link SPEEDS}. */
+		SPEED = {
+			expected: "a speed such as 0.1",
+			read(text) {
+				const [, over, under = "1"] = /^\s*([\d.]+)(?:\s*\/\s*([\d.]+))?\s*[x×]?\s*$/.exec(text) ?? [];
+				const speed = Number(over) / Number(under);
+				return speed > 0 ? nearestSpeed(speed) : void 0;
+			},
+			write: (position) => String(SPEEDS$1[position])
+		};
+		PICTURES$1 = {
+			expected: `pictures (${PICTURE_LIST}), each followed by its layers as in “logs indexes”`,
+			separator: " ",
+			read: readFigurePictures,
+			write: (pictures) => pictures.join(" ")
+		};
+		/** Two names of 16 characters, even if each character is a surrogate pair. */
+		LONGEST_LINK = 65;
+		SELECTION = {
+			expected: "something in this run, such as S2, or S2.3 for an entry",
+			read(text, names = []) {
+				const [word = "", first, second, round] = text.split(".");
+				if (/^round\.\d{1,9}$/.test(text)) return {
+					type: "round",
+					seq: Number(first)
+				};
+				if (/^event\.\d{1,9}$/.test(text)) return {
+					type: "event",
+					seq: Number(first)
+				};
+				if (/^message(\.\d{1,9}){2,3}$/.test(text)) return {
+					type: "message",
+					id: Number(first),
+					seq: Number(second),
+					...round && { round: Number(round) }
+				};
+				const id = serverId(word, names);
+				const withId = id + text.slice(word.length);
+				if (/^S\d+$/.test(withId)) return {
+					type: "server",
+					id
+				};
+				if (/^C\d+$/.test(withId)) return {
+					type: "client",
+					id
+				};
+				if (/^S\d+\.[1-9]\d{0,8}$/.test(withId)) return {
+					type: "entry",
+					server: id,
+					index: Number(first)
+				};
+				return text.length > LONGEST_LINK ? void 0 : readLink(text, names);
+			},
+			write(selection) {
+				switch (selection.type) {
+					case "server":
+					case "client": return selection.id;
+					case "entry": return `${selection.server}.${selection.index}`;
+					case "link": return `${selection.from}-${selection.to}`;
+					case "event":
+					case "round": return `${selection.type}.${selection.seq}`;
+					case "message": return `message.${selection.id}.${selection.seq}${selection.round === void 0 ? "" : `.${selection.round}`}`;
+				}
+			}
+		};
+		/** Index 0 stands for the server itself. */
+		CELL$1 = {
+			expected: "a server or entry of these logs, such as S2 or S2.3",
+			read(text) {
+				const [, server, index = 0] = /^S([1-9]\d?)(?:\.(\d{1,3}))?$/.exec(text) ?? [];
+				return server === void 0 ? void 0 : {
+					server: Number(server),
+					index: Number(index)
+				};
+			},
+			write: ({ server, index }) => index === 0 ? `S${server}` : `S${server}.${index}`
+		};
+		READ = {
+			expected: "a client, a server and a key, such as C1.S3.x",
+			separator: ".",
+			read(text, names = []) {
+				const [, client, word, key] = /^(C\d+)(?:\.([^.]+)(?:\.(.+))?)?$/.exec(text) ?? [];
+				const server = word && serverId(word, names);
+				if (client === void 0 || server && !/^S\d+$/.test(server)) return void 0;
+				return {
+					client,
+					...server && { server },
+					...key && { key }
+				};
+			},
+			write: ({ client = "C1", server, key }) => [
+				client,
+				server,
+				key
+			].filter(Boolean).join(".")
+		};
+	}));
+	// www/scene/figure-formats.ts
+	function someOf(choices) {
+		return {
+			expected: `any of ${choices.join(", ")}`,
+			words: choices,
+			separator: " ",
+			read(text) {
+				const words = [...new Set(wordsOf$2(text))];
+				return words.every((word) => choices.includes(word)) ? words : void 0;
+			},
+			write: (words) => words.join(" ")
+		};
+	}
+	/** Commas always separate items. `、` and semicolons can also be part of a text, as in `S1=甲、乙` or `A;B, C`. */
+	function itemsOf(list) {
+		const items = list.match(/(?:\\.|[^,，、;；])+/g) ?? [];
+		const withKeys = items.filter((item) => KEY.test(item)).length;
+		if (withKeys === items.length || withKeys === 0 && !list.includes(", ")) return items;
+		return list.match(/(?:\\.|[^,，])+/g) ?? [];
+	}
+	/** Reads `key=text, key=text`. A backslash escapes the next character. `keyAt` gives the key of an item that has none. */
+	function readTexts(list, longest, keyAt) {
+		const items = itemsOf(list.trim());
+		if (items.length > (keyAt ? MAX_TEXTS.names : MAX_TEXTS.labels)) return void 0;
+		const texts = /* @__PURE__ */ new Map();
+		for (const item of items) {
+			const stated = KEY.exec(item)?.[0] ?? (keyAt ? void 0 : ESCAPED_KEY.exec(item)?.[0]);
+			const key = stated ?? keyAt?.(texts.size);
+			const written = stated === void 0 ? item : item.slice(stated.length + 1);
+			const text = unescaped$1(written);
+			if (!key || text === "" || [...text].length > longest || texts.has(unescaped$1(key))) return void 0;
+			texts.set(unescaped$1(key), text);
+		}
+		return Object.fromEntries(texts);
+	}
+	var LONGEST_LABEL, MAX_TEXTS, MAX_BUTTONS, LONGEST_BUTTON, escaped, KEY, ESCAPED_KEY, unescaped$1, TEXTS_IN_YAML, LABELS$2, NAMES$2, FOLLOW, LABELLED_IN_YAML, BUTTONS, MAX_CASES, CASES, SLIDER_RANGE, SLIDER, PARTS$2, HIDE;
+	var init_figure_formats = __esmMin((() => {
+		init_show();
+		init_server_names();
+		init_formats();
+		/** Some labels are sentences. */
+		LONGEST_LABEL = 120;
+		/** More than there are labels, and more than there are servers, clients and regions. */
+		MAX_TEXTS = {
+			labels: 1e3,
+			names: 500
+		};
+		/** Each button is checked again after every event. */
+		MAX_BUTTONS = 50;
+		/** In characters. That is room for several commands with a sentence each. */
+		LONGEST_BUTTON = 2e3;
+		escaped = (text) => text.replace(/[\\,，、;；=＝]/g, "\\$&");
+		/** The key of an item. The full-width equals sign can also be part of a name, so it counts only after an ASCII key. */
+		KEY = /^[^\\=]*(?==)|^[\s!-[\]-~]+(?=＝)/;
+		/** The key of a label can have escapes too. In a list of names, such an item is a name without a key. */
+		ESCAPED_KEY = /^(?:\\.|[^\\=])*(?==)/;
+		unescaped$1 = (text) => text.trim().replace(/\\([\\,，、;；=＝])/g, "$1");
+		TEXTS_IN_YAML = {
+			separator: ", ",
+			hasFreeText: true,
+			item: (text, key) => key ? `${escaped(key)}=${escaped(text)}` : escaped(text).replace("\\=", "=")
+		};
+		LABELS$2 = {
+			...TEXTS_IN_YAML,
+			expected: `up to ${MAX_TEXTS} labels of at most ${LONGEST_LABEL} characters, such as “leader=primary, follower=replica”`,
+			read: (text) => readTexts(text, LONGEST_LABEL),
+			write: (texts) => Object.entries(texts).map(([key, text]) => `${escaped(key)}=${escaped(text)}`).join(", ")
+		};
+		NAMES$2 = {
+			...TEXTS_IN_YAML,
+			expected: `up to ${MAX_TEXTS} names of at most 16 characters, such as “A, B, C” or “S1=leader, C1=client”`,
+			read(text, names = []) {
+				const texts = readTexts(text, 16, (i) => `S${i + 1}`);
+				return texts && Object.fromEntries(Object.entries(texts).map(([key, name]) => [serverId(key, names), name]));
+			},
+			write(names) {
+				return Object.keys(names).every((id, i) => id === `S${i + 1}`) ? Object.values(names).map(escaped).join(", ") : LABELS$2.write(names);
+			}
+		};
+		/** `nth` counts the client's operations from 1. */
+		FOLLOW = {
+			expected: "a client and the number of one of its operations, such as “C1 2”",
+			separator: " ",
+			read(text) {
+				const [, client, nth = 1] = /^(C\d)(?:[\s,，、]+([1-9]\d{0,5}))?$/.exec(text.trim()) ?? [];
+				return client === void 0 ? void 0 : {
+					client,
+					nth: Number(nth)
+				};
+			},
+			write: ({ client, nth }) => `${client} ${nth}`
+		};
+		LABELLED_IN_YAML = {
+			separator: "\n",
+			hasFreeText: true,
+			item: (text, label) => label ? `${label}: ${text}` : text
+		};
+		BUTTONS = {
+			...LABELLED_IN_YAML,
+			expected: `a label and a command on each line, such as “Crash the leader: crash leader” (up to ${MAX_BUTTONS} lines of ${LONGEST_BUTTON} characters)`,
+			read(text) {
+				const buttons = [];
+				for (const line of text.match(/\S.*/g) ?? []) {
+					if (buttons.length === MAX_BUTTONS || line.length > LONGEST_BUTTON) return void 0;
+					const [, label, action] = /^(.{1,80})(?:: |：)((?:[^"]|"[^"]*")+)$/.exec(line.trim()) ?? [];
+					if (!label || !action) return void 0;
+					buttons.push({
+						label,
+						action: action.trim()
+					});
+				}
+				return buttons;
+			},
+			write: (buttons) => buttons.map(({ label, action }) => `${label}: ${action}`).join("\n")
+		};
+		/** More versions of a run would not fit on a screen. */
+		MAX_CASES = 5;
+		CASES = {
+			...LABELLED_IN_YAML,
+			expected: `2 to ${MAX_CASES} lines, each with a label and a change, such as “With PreVote: set pre-vote on”`,
+			read(text) {
+				const cases = BUTTONS.read(text);
+				return cases && cases.length <= MAX_CASES ? cases : void 0;
+			},
+			write: BUTTONS.write
+		};
+		/** A single `max` is the slider's own word, even if a server has that name. */
+		SLIDER_RANGE = /^([a-z-]+)(?: (\S+))??( max)?\s+(\S{1,20}) ?\.\. ?(\S{1,20})$/;
+		SLIDER = {
+			...LABELLED_IN_YAML,
+			expected: "a numeric setting and a range, such as “election-timeout 20ms..600ms” or “Size: servers 3..9”",
+			read(text, names = []) {
+				const [, label, range = ""] = /^(?:(.{1,80})(?:: |：))?(.*)$/s.exec(text.trim()) ?? [];
+				const [, name, word, max, from, to] = SLIDER_RANGE.exec(withRangeDots(range.trim())) ?? [];
+				const server = word && serverId(word, names);
+				if (!name || !from || !to || server && !/^S\d+$/.test(server)) return void 0;
+				const setting = server ? `${name} ${server}` : name;
+				return {
+					...label && { label },
+					setting,
+					...max && { isMax: true },
+					from,
+					to
+				};
+			},
+			write: ({ label, setting, isMax, from, to }) => `${label ? `${label}: ` : ""}${setting}${isMax ? " max" : ""} ${from}..${to}`
+		};
+		PARTS$2 = [
+			"timers",
+			"term-numbers",
+			"roles",
+			"servers",
+			"clients",
+			"heartbeats",
+			"changes",
+			"legend",
+			"arrows",
+			"rules",
+			"what-if"
+		];
+		HIDE = {
+			expected: `parts such as ${PARTS$2.slice(0, 8).join(", ")}, or servers and clients such as S3 and C1`,
+			words: PARTS$2,
+			separator: " ",
+			read(text, names = []) {
+				const words = [...new Set(wordsOf$2(text).map((word) => PARTS$2.includes(word) ? word : serverId(word, names)))];
+				const isPart = (word) => PARTS$2.includes(word) || /^[SC][1-9]\d{0,2}$/.test(word);
+				return words.every(isPart) ? words : void 0;
+			},
+			write: (words) => words.join(" ")
+		};
+	}));
+	// www/scene/fields.ts
+	function field(name, format, initial, options) {
+		return {
+			name,
+			format,
+			initial,
+			...options
+		};
+	}
+	function optional(name, format, options) {
+		return {
+			name,
+			format,
+			initial: null,
+			...options
+		};
+	}
+	var PANES, VIEWS$1, DRAWERS, WAYS$1, OPERATION, PUZZLE_TEXT, WORKBENCH, EMBED, FIELDS;
+	var init_fields = __esmMin((() => {
+		init_line();
+		init_control_groups();
+		init_figure_formats();
+		init_formats();
+		/** The parts of the stage that can be shown alone. */
+		PANES = [
+			"cluster",
+			"logs",
+			"space-time",
+			"events",
+			"reads",
+			"controls",
+			"scenario"
+		];
+		VIEWS$1 = [
+			"workbench",
+			...PANES,
+			"stage"
+		];
+		DRAWERS = [
+			"none",
+			"timers",
+			"space-time",
+			"events",
+			"logs",
+			"reads",
+			"checks",
+			"script"
+		];
+		WAYS$1 = [
+			"log",
+			"read-index",
+			"lease",
+			"leader-local",
+			"stale"
+		];
+		OPERATION = {
+			expected: "an event number or a read mode",
+			read: (text) => COUNT.read(text) ?? oneOf(WAYS$1).read(text),
+			write: String
+		};
+		/** `puzzles/puzzle.ts` parses these fields, so that only a page with a puzzle downloads their parsers. */
+		PUZZLE_TEXT = {
+			...IDENTIFIER,
+			expected: "at most 600 characters",
+			read: (text) => text.length > 600 ? void 0 : text
+		};
+		WORKBENCH = { only: "workbench" };
+		EMBED = { only: "embed" };
+		FIELDS = {
+			/** In every mode */
+			common: {
+				/** Shows the stage, or one part of it. `workbench` is the stage at a fixed speed, with its drawer open. The default is `stage` for a figure, a lesson or `logs`, otherwise `workbench`. */
+				view: field("view", oneOf(VIEWS$1), "workbench"),
+				/** The pictures to draw, each followed by its layers: `cluster links logs indexes`. */
+				pictures: optional("show", PICTURES$1),
+				/** The controls of an embed. On the stage, `play` (the default) gives a play button and a time slider, `explore` the five main controls, and `all` everything that the playground's own stage has. `steps` gives *Back* and *Next*, and is the default for a figure with steps. Other views default to `all`, and treat these three as `time`. */
+				controls: field("controls", oneOf([
+					"all",
+					"explore",
+					"time",
+					"play",
+					"steps",
+					"none"
+				]), "all", EMBED),
+				/** The colours of an embed. `page` follows the colour of the surrounding text, and is the default for a figure. Other embeds follow the user's system. */
+				theme: optional("theme", oneOf([
+					"light",
+					"dark",
+					"page"
+				]), EMBED),
+				/** The figure caption: a text below an embed. In a `story`, it is the paragraph below the title. */
+				caption: optional("caption", TEXT, EMBED),
+				/** Describes a figure for readers who cannot see it. */
+				alt: optional("alt", TEXT, EMBED),
+				/** The answer that a `story` is based on, such as `partition`. The story links to it. */
+				source: optional("source", TEXT, EMBED),
+				/** The moves that a reader has made under *What if…?*. A story page writes them into its URL. */
+				variations: optional("variations", TEXT, EMBED),
+				/** A question of up to 200 characters, shown above a figure or the stage. In a `story` it replaces the title. */
+				asked: optional("asked", QUESTION),
+				/** The lines of the analysis that go below the question: any of `cluster`, `leader`, `writes` and `reads`. A `story` then also ends with all four. */
+				answers: optional("answers", someOf(LINE_IDS)),
+				/** The time that `answers` and `pointed` are about. The default is the end of the clip or the scenario. With panels, it is the last one, or the one that is `pointed` at. */
+				answeredUs: optional("answered", TIME),
+				/** Makes `answers` short: in their given order, and with what has led to them instead of their reasons. A `replay` then has no tabs, and smaller pictures. */
+				isBrief: field("brief", FLAG, false),
+				/** The number of the panel that a `story` shows beside its answer, before all others. It counts through all cases. */
+				deciding: optional("deciding", COUNT),
+				/** Answers with one moment, and names the rule behind it. In a `story`, that is the panel `deciding`, whose caption becomes the answer. Otherwise it is the time `answered`. */
+				isPointed: field("pointed", FLAG, false),
+				/** The event that the rule of a `pointed` caption is about, such as `commit 412.5ms entry 3`, or `none`. *Share* writes it for a run with times. Without it, the rule follows from the last event before the caption. */
+				ruleEvent: optional("rule", TEXT),
+				/** A text of up to 600 characters in the answer, marked as the sender's. In a `pointed` story, it replaces the panel's caption there. */
+				comment: optional("comment", COMMENT),
+				/** The time at which the run opens, such as `600ms`. `end` is the end of the clip or the scenario. */
+				atUs: field("at", MOMENT$1, 0),
+				/** Plays while visible, unless the user prefers reduced motion. */
+				playing: field("playing", FLAG, false, { inFragment: "play" }),
+				/** The ratio of simulated time to real time, from `0.001` to `10`. An attribute also takes a fraction. The default is `1/10`, and with `view=stage` a pace at which its captions can be read. */
+				speed: optional("speed", SPEED),
+				/** Offers a replay from this time to `at`. If both are the same, the replay ends at `watched`. */
+				sinceUs: optional("since", TIME),
+				/** Selects a server (`S2`), client (`C1`), entry (`S2.3`), network link (`S1-S2`), event (`event.57`) or message (`message.12.57` is message 12, sent by event 57). In the message flow, `round.55` is the row that begins with event 55, and `message.12.57.55` a message in that row. */
+				selection: optional("select", SELECTION),
+				/** Opens or closes the message flow on the full stage. By default it is open from a width of 1,200 px. A figure uses `show: flow`. */
+				hasFlow: optional("flow", FLAG),
+				/** The analysis on the full stage. `auto` (the default) shows its most important line, `all` shows all four, and `none` hides it. */
+				analysis: field("analysis", oneOf([
+					"auto",
+					"all",
+					"none"
+				]), "auto"),
+				/** The open tab of the drawer below the full stage. With `view=workbench`, the default is `space-time`. */
+				drawer: field("drawer", oneOf(DRAWERS), "none"),
+				/** An alias of `drawer=timers`. */
+				hasLanes: field("lanes", FLAG, false),
+				/** Opens the playground's own stage in *Present*, for a talk. The moves and the analysis then show only with `flow=1` and `analysis=all`. */
+				isPresenting: field("present", FLAG, false),
+				/** The line whose reasons are open in the stage's analysis. */
+				openLine: optional("reasons", oneOf(LINE_IDS)),
+				/** How far the run was watched before the playhead went back, to a selection in the message flow or to `since`. */
+				watchedUs: optional("watched", TIME),
+				/** Opens the sequence diagram of one operation, or of one round of the message flow. Give the number of its first event, or a read mode of *Compare reads*, such as `lease`. */
+				messagesOf: optional("messages", OPERATION),
+				/** The time range of the space-time diagram, such as `100ms..500ms`. By default it follows the playhead. */
+				window: field("zoom", TIME_RANGE, {
+					fromUs: 0,
+					toUs: 4e5
+				}),
+				/** The first log index shown. By default the latest entries are shown. */
+				logFrom: optional("index", COUNT),
+				/** Hides the notice about the violation at the event with this number. */
+				dismissedViolation: optional("dismissed", COUNT),
+				/** The open dialog. */
+				overlay: optional("dialog", oneOf([
+					"help",
+					"verdict",
+					"branches",
+					"export",
+					"lessons",
+					"scenarios",
+					"why"
+				])),
+				/** An alias of `drawer=script`. With a single view, it means `view=scenario`. */
+				editing: field("edit", FLAG, false, WORKBENCH),
+				/** Opens `events`, `reads` or `scenario` in the drawer, or `controls` as *More…*. */
+				tab: field("tab", oneOf([...PANES, "inspector"]), "logs", WORKBENCH),
+				/** Like `tab`, and also opens `logs` or `space-time` in the drawer. */
+				activeView: field("pane", oneOf(PANES), "cluster", WORKBENCH),
+				/** `controls` opens *More…*, also beside a single view. The card of a selection opens by itself. */
+				sheet: field("dock", oneOf([
+					"none",
+					"controls",
+					"inspector"
+				]), "none", WORKBENCH),
+				/** The open group of *More…*. */
+				group: optional("group", oneOf(Object.keys(GROUPS$1)), WORKBENCH),
+				/** The level of detail of the event list. */
+				level: field("detail", oneOf([
+					"story",
+					"messages",
+					"everything"
+				]), "story", WORKBENCH),
+				/** Lists the stale reads of this read mode in the view `reads`. */
+				staleReadsOf: optional("stale", IDENTIFIER)
+			},
+			/** Turning a figure on or off */
+			figureMode: { 
+			/** Shows the run as a figure. A field in a `#|` line, or any figure field, implies this. `#| figure: false` leaves a code block as code. */
+isOn: optional("figure", FLAG) },
+			/** In a figure */
+			figure: {
+				/** `auto` (the default) shows the narration and your captions, and pauses at a violation. `own` shows only your captions. */
+				narration: optional("narration", oneOf([
+					"auto",
+					"own",
+					"none"
+				])),
+				/** Where *Back* and *Next* stop in a scenario with steps and `say` lines. `say` (the default) stops at these lines and at the end. `all` also stops at each step, unless a `say` directly follows it. */
+				stops: optional("stops", oneOf(["say", "all"])),
+				/** Names for servers, clients and regions, of up to 16 characters each: `A, B, C` or `S1=leader, C1=client, north=北京`. The scenario still uses `S1`, or the names of its `servers` line. */
+				names: optional("names", NAMES$2),
+				/** What the pictures leave out: any of `timers`, `term-numbers`, `roles`, `servers`, `clients`, `heartbeats`, `changes`, `legend`, `what-if`, `arrows` and `rules`, or single servers and clients, such as `S3` or `C1`. Like every field, it also takes the names of a line such as `servers A B C`. */
+				hide: optional("hide", HIDE),
+				/** The part of the run that plays, such as `450ms..1200ms`. `at` defaults to its start. */
+				clip: optional("clip", CLIP),
+				/** Restarts playback when it reaches the end. */
+				loop: field("loop", FLAG, false),
+				/** Replays a run from the stage. The first *Play* starts at the beginning of the clip, overwritten entries stay struck out until the next command, and `moves` folds its older rows. In a narrow column, the logs, the moves and the analysis become tabs. */
+				isRecap: field("replay", FLAG, false),
+				/** Limits the sequence diagram to one operation: `C1 2` is the second operation of C1. */
+				follow: optional("follow", FOLLOW),
+				/** The rows of the picture `compare`: any of `log`, `read-index`, `lease`, `leader-local` and `stale`. */
+				modes: optional("modes", someOf(WAYS$1)),
+				/** Adds one button per line, such as `Crash the leader: crash leader` or `Like etcd: preset etcd`, optionally followed by `when` and a condition. `Another run: reseed` takes the next seed. */
+				buttons: optional("buttons", BUTTONS),
+				/** Lets the reader take over at any moment, with *Write*, *Crash*, *Restart* and *Split* in place of `buttons`. The rest of the scenario is dropped and all timers run, until *Reset*. The pictures fill the figure's height, with a legend and text of at least 12 px. */
+				isPlayable: field("playable", FLAG, false),
+				/** A slider for one setting, such as `election-timeout 20ms..600ms`, or `servers 3..9`. `election-timeout max 150ms..300ms` moves only the upper end. It can begin with a label, as a button does. */
+				slider: optional("slider", SLIDER),
+				/** Makes the slider, and buttons that change settings, rerun the scenario from its start. The playhead stays where it is. */
+				rerun: field("rerun", FLAG, false),
+				/** Draws two to five versions of the run together. Write one per line, such as `With PreVote: set pre-vote on` or `etcd: preset etcd`. */
+				cases: optional("cases", CASES),
+				/** Draws a still for each `say` line of the clip, up to twelve, instead of an animation. A scenario with steps gets one for each stop, up to 26. */
+				storyboard: field("storyboard", FLAG, false),
+				/** Shows the title, a panel for each stop, and *Play*, as an answer does. With its own controls, `loop`, buttons or a slider, it shows the player below the title. */
+				story: field("story", FLAG, false),
+				/** The number of the panel after which a reader has continued a `story`. The later panels are marked, and show the cluster and all logs. */
+				whatIfAfter: optional("what-if-after", COUNT, { inFragment: "after" }),
+				/** What a click on a server does: `crash` crashes or restarts it, and `cut` cuts it off or reconnects it. */
+				serverClick: optional("server-click", oneOf(["crash", "cut"]), { inFragment: "click" }),
+				/** Shows numbers beside the picture: any of `quorum`, `messages-per-write` and `write-latency`. */
+				readouts: optional("readouts", someOf([
+					"quorum",
+					"messages-per-write",
+					"write-latency"
+				])),
+				/** The language of a figure's labels, and of the results of its steps: `zh`, `zh-CN` and `zh-Hans` give simplified Chinese, and anything else English. This field alone does not make a figure. */
+				lang: optional("lang", IDENTIFIER),
+				/** Replaces single labels, such as `leader=primary, follower=replica`. */
+				labels: optional("labels", LABELS$2),
+				/** Shows the chart of a built-in experiment, such as `batching`. If it is empty, the experiment is the element's content. */
+				chart: optional("chart", {
+					...IDENTIFIER,
+					expected: "the name of an experiment, or nothing"
+				})
+			},
+			/** In a puzzle */
+			puzzle: {
+				/** Opens a built-in puzzle, such as `three-leaders`, which brings its own task, goal and moves. */
+				puzzleName: optional("puzzle", IDENTIFIER),
+				/** What the reader has to do, in up to 200 characters. */
+				task: optional("task", QUESTION),
+				/** Makes the scenario a puzzle. It has conditions joined by `and` or `then`, such as `copies x=1 3+ then copies x=1 0`. `never` forbids one. */
+				goal: optional("goal", PUZZLE_TEXT),
+				/** The allowed kinds of moves, each with optional servers and `once`, such as `elect, crash S1 S2 once, wait 1s`. */
+				allow: optional("allow", {
+					...PUZZLE_TEXT,
+					separator: ","
+				}),
+				/** A hint of up to 200 characters. */
+				clue: optional("clue", QUESTION),
+				/** The steps of a solution, such as `elect S2 by S3; replicate via S2`. With `impossible`, they solve the puzzle without that rule. */
+				solve: optional("solve", {
+					...PUZZLE_TEXT,
+					separator: ";"
+				}),
+				/** What the puzzle teaches, in up to 200 characters. It appears when the puzzle is solved. */
+				point: optional("point", QUESTION),
+				/** The rule that makes the goal impossible, such as `up-to-date-vote`. */
+				impossible: optional("impossible", PUZZLE_TEXT),
+				/** The rule that the reader has chosen under *It cannot be done*. */
+				claim: optional("claim", PUZZLE_TEXT),
+				/** Whether the reader has seen the hint or the solution, or made a wrong claim. */
+				isHelped: field("helped", FLAG, false)
+			},
+			/** In free play, the default mode */
+			play: {
+				/** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
+				panel: optional("panel", oneOf([
+					"timeouts",
+					"reads",
+					"more"
+				])),
+				/** The client, server and key of *Compare reads*, such as `C1.S3.x`. */
+				read: field("read", READ, {}, { inFragment: "ask" }),
+				/** Offers *Back to the question*, which opens *Ask the logs* with these logs. */
+				question: optional("question", TEXT),
+				/** Names for the clients on the stage, such as `C1=Ann`. Unlike `names`, it does not make a figure. */
+				clientNames: optional("client-names", NAMES$2, { inFragment: "clientnames" })
+			},
+			/** In a lesson */
+			lesson: {
+				/** Opens a lesson, such as `01-consensus`. If it is empty, it opens the list of lessons. */
+				name: field("lesson", IDENTIFIER, ""),
+				/** The step of the lesson, from 1. */
+				step: field("step", POSITION, 0),
+				/** The paragraph of that step, from 1. */
+				screen: field("screen", POSITION, 0),
+				/** Shows that the previous step's task has been completed. */
+				isJustDone: field("done", FLAG, false),
+				/** Shows the hint for the step's task. */
+				isHintShown: field("hint", FLAG, false),
+				/** The options that the user has chosen in the step's question, such as `1_3`. */
+				options: field("options", listOf$3(POSITION), []),
+				/** Reveals the answer, with the explanation of this option. */
+				explained: optional("explain", POSITION)
+			},
+			/** In *Ask the logs* */
+			logs: {
+				/** Opens *Ask the logs* with these logs, such as `1 1 2 / 1 1 / 1 3`, `figure-8` or `puzzle-3`. If it is empty, the logs are those of the run. */
+				logs: field("logs", IDENTIFIER, ""),
+				/** Hides the answers until the user has answered: `all`, or any of `win` (who can win), `safe` (which entries are safe), `lost` (which will be lost) and `arise` (whether the logs can arise). */
+				ask: optional("ask", {
+					...IDENTIFIER,
+					separator: ","
+				}),
+				/** The server or entry that the sentence explains, such as `S2` or `S2.3`. */
+				cursor: optional("cell", CELL$1),
+				/** The servers or entries that the user has chosen as an answer, such as `S1_S3`. */
+				chosen: field("chosen", listOf$3(CELL$1), []),
+				/** The user's answer to a multiple-choice question. */
+				guess: optional("guess", oneOf([
+					"Safe",
+					"CanBeLost",
+					"WillBeLost",
+					"CanArise",
+					"CannotArise"
+				])),
+				/** Whether the answer was checked or revealed. */
+				phase: field("answer", oneOf([
+					"open",
+					"checked",
+					"told"
+				]), "open"),
+				/** Shows a run that produces the logs. */
+				showsStory: field("origin", FLAG, false)
+			},
+			/** Written by *Share* */
+			history: {
+				/** The number of the next event, if several events happen at the time `at`. */
+				seq: optional("event", COUNT),
+				/** How far the run was simulated beyond the playhead. */
+				knownUs: optional("known", TIME),
+				/** Whether the run has continued past the scenario's `end`. */
+				isPastEnd: optional("pastend", FLAG),
+				/** Selects the evidence for the violation at the event with this number. */
+				evidenceOf: optional("evidence", COUNT),
+				/** The run’s other variations, as their differences from the scenario. A lesson or a figure ignores them. */
+				others: optional("others", TEXT),
+				/** In *Present*, which variation the talk begins with, and which ones were made during it. */
+				talk: optional("talk", TALK),
+				/** The name of the current variation. */
+				branchName: optional("branch", TEXT),
+				/** The compared variation, as its difference from the scenario. */
+				otherBranch: optional("versus", TEXT),
+				/** The time and the command at which the current variation began. With `versusfork`, it says which of the two came first. */
+				branchOrigin: optional("fork", TEXT),
+				/** The time and the command at which the compared variation began. */
+				otherBranchOrigin: optional("versusfork", TEXT),
+				/** The name of the compared variation. */
+				otherBranchName: optional("versusname", TEXT),
+				/** The read mode that the user chose to play in *Compare reads*. */
+				playedWay: optional("way", oneOf(WAYS$1)),
+				/** The time at which the read of `way`, or the lesson's current step, started. Without this field, a lesson ignores the link's scenario. */
+				beganUs: optional("began", TIME),
+				/** The lesson's run with the user's solutions, as its difference from the scenario. */
+				solution: optional("solution", TEXT),
+				/** What a reader has changed in a figure. *Reset* removes it. */
+				changes: optional("changes", TEXT),
+				/** The time at which a figure opens, paused, after a reader has changed it or moved to another stop. */
+				seenUs: optional("seen", TIME)
+			}
+		};
+	}));
+	// www/scene/scene.ts
+	function initial(section) {
+		return Object.fromEntries(rowsOf$6(section).map(([key, field]) => [key, field.initial]));
+	}
+	function modeOf(type, values = {}) {
+		return {
+			...initial(type),
+			...values,
+			type
+		};
+	}
+	/** Whether an author has set a field of figures. Names, labels and the clip then apply in every view. */
+	function hasFigureFields(scene) {
+		if (FIGURE_ROWS.some(([key, field]) => scene[key] !== field.initial)) return true;
+		const { pictures, controls } = scene;
+		if (controls === "steps") return true;
+		return pictures !== null && (controls === "play" || controls === "none" || !readPictures(pictures.join(" ")));
+	}
+	/** Chooses between free play and a figure. Older links and elements do not say `figure`, so its fields imply it. */
+	function modeFor(scene) {
+		const { mode, view, controls } = scene;
+		if (isGuided(mode)) return mode;
+		const canBeFigure = view === "stage" && controls !== "explore";
+		if (mode.type === "figure") return canBeFigure ? mode : modeOf("play", { read: mode.read });
+		return canBeFigure && hasFigureFields(scene) ? {
+			type: "figure",
+			read: mode.read
+		} : mode;
+	}
+	/** Completes a stated scene. A few defaults depend on other fields. */
+	function withDefaults({ history: _, ...stated }) {
+		const needsStage = stated.mode !== void 0 && stated.mode.type !== "play";
+		const scene = {
+			...INITIAL_SCENE,
+			...(needsStage || stated.isPresenting || stated.puzzleName || stated.goal || stated.pictures || hasFigureFields({
+				...INITIAL_SCENE,
+				...stated
+			})) && { view: "stage" },
+			...stated.clip && {
+				atUs: stated.clip.fromUs,
+				window: stated.clip
+			},
+			...stated
+		};
+		const view = scene.editing && scene.view === "stage" ? "workbench" : scene.view;
+		return {
+			...scene,
+			view,
+			mode: modeFor({
+				...scene,
+				view
+			})
+		};
+	}
+	/** Reads the fields. One that is damaged is left out and reported; unknown fields are ignored. `names` are those of the scenario. */
+	function readScene(text, names = []) {
+		const damaged = [];
+		function read(section) {
+			const values = {};
+			for (const [key, field] of rowsOf$6(section)) {
+				const written = text.get(field.name);
+				if (written === void 0) continue;
+				const value = field.format.read(written, names);
+				if (value === void 0) damaged.push(field);
+				else values[key] = value;
+			}
+			return values;
+		}
+		let mode;
+		if (text.has("logs")) mode = modeOf("logs", read("logs"));
+		else if (text.get("lesson")) mode = modeOf("lesson", read("lesson"));
+		else if (read("figureMode").isOn) mode = {
+			type: "figure",
+			read: read("play").read ?? {}
+		};
+		else mode = modeOf("play", read("play"));
+		let stated = {
+			...read("common"),
+			...read("figure"),
+			...read("puzzle"),
+			mode,
+			history: read("history")
+		};
+		if (stated.controls) stated = {
+			...stated,
+			statedControls: stated.controls
+		};
+		if (FIGURE_ROWS.some(([, field]) => damaged.includes(field))) stated = {
+			narration: "auto",
+			...stated
+		};
+		return {
+			stated: text.get("lesson") === "" ? {
+				...stated,
+				overlay: "lessons"
+			} : stated,
+			damaged
+		};
+	}
+	var rowsOf$6, ALL_FIELDS, NO_FIGURE, NO_PUZZLE, INITIAL_SCENE, FIGURE_ROWS, isFigure, hasPuzzle, hasOwnNarration, isGuided;
+	var init_scene = __esmMin((() => {
+		init_show();
+		init_fields();
+		init_formats();
+		rowsOf$6 = (section) => Object.entries(FIELDS[section]);
+		ALL_FIELDS = Object.values(FIELDS).flatMap(Object.values);
+		/** The changes that turn a figure into an ordinary stage. */
+		NO_FIGURE = {
+			...initial("figure"),
+			pictures: null
+		};
+		/** The changes that end a puzzle. */
+		NO_PUZZLE = initial("puzzle");
+		INITIAL_SCENE = {
+			...initial("common"),
+			...NO_FIGURE,
+			...NO_PUZZLE,
+			mode: modeOf("play")
+		};
+		/** `lang` is missing, because any HTML element can have it. */
+		FIGURE_ROWS = rowsOf$6("figure").filter(([key]) => key !== "lang");
+		isFigure = ({ mode }) => mode.type === "figure";
+		hasPuzzle = ({ goal, puzzleName }) => Boolean(goal || puzzleName);
+		hasOwnNarration = ({ narration }) => narration === "own" || narration === "none";
+		/** Whether a lesson or a question determines the run. */
+		isGuided = (mode) => mode?.type === "lesson" || mode?.type === "logs";
+	}));
+	// www/scene/yaml-values.ts
+	init_scene();
+	init_formats();
+	var BLOCK_SCALAR = /^[|>][+\d-]{0,2}(?:\s+#.*)?$/;
+	var LIST_ITEM = /^-\s+/;
+	var QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'`;
+	var QUOTED_SCALAR = new RegExp(String.raw`^(${QUOTED})(?:\s+#\s.*)?$`, "s");
+	var QUOTED_LIST = new RegExp(String.raw`^(?:${QUOTED})(?:,\s*(?:${QUOTED}))+$`);
+	var PAIR = new RegExp(String.raw`^(?:(${QUOTED}):|([^"'].*?)(?::\s|：))(.*)$`);
+	/** In `[A], [B]` the brackets belong to the names. */
+	var FLOW = /^(?:\[((?:"[^"]*"|[^"[\]])*)\]|\{((?:"[^"]*"|[^"{}])*)\})(?:\s+#.*)?$/;
+	var FLOW_ITEM = new RegExp(String.raw`(?:\B(?:${QUOTED})|[^,，、{}])+`, "g");
+	var ON = /^(?:true|yes|on|y)$/i;
+	var OFF = /^(?:false|no|off|n)$/i;
+	/**
+	* Reads what follows a field's colon, and the lines below it. Returns text that the format accepts, `null` for the field's default, or
+	* `undefined` if the value is invalid.
+	*/
+	function yamlValue(format, first, below = [], names = []) {
+		if (below.length === 0 && /^(?:~|null)$/.test(withoutComment(first))) return null;
+		for (const text of readings$1(format, first, below)) {
+			if (format.read(text, names) !== void 0) return text;
+			if (!ON.test(text) && !OFF.test(text)) continue;
+			if (format === FLAG) return String(ON.test(text));
+			if (format.choices?.includes("none")) return ON.test(text) ? null : "none";
+		}
+	}
+	/** What a value can mean, the likeliest first. */
+	function readings$1(format, first, below) {
+		if (below.length === 0) return inlineReadings(format, first);
+		if (BLOCK_SCALAR.test(first)) return [blockScalar(format, first.startsWith(">"), below)];
+		const lines = [first, ...below].filter((line) => line !== "" && !line.startsWith("#"));
+		const [start = ""] = lines;
+		const isMap = format.item && !/^[[{]/.test(start) && lines.every((line) => PAIR.test(line));
+		if (format.separator && (isMap || LIST_ITEM.test(start))) return [joined$3(format, lines.map((line) => uncommentedItem(line.replace(LIST_ITEM, ""))))];
+		return inlineReadings(format, (format.separator ? lines.map(uncommentedItem) : lines).join(" "));
+	}
+	function blockScalar({ separator }, isFolded, lines) {
+		if (separator && (!isFolded || separator === "\n")) return lines.filter(Boolean).map((line) => line.replace(/,$/, "")).join(separator);
+		const text = lines.join("\n").trim();
+		return isFolded ? text.replace(/\n+/g, (breaks) => breaks.slice(1) || " ") : text;
+	}
+	function inlineReadings(format, value) {
+		const [, list, map] = FLOW.exec(QUOTED_LIST.test(value) ? `[${value}]` : value) ?? [];
+		const flow = list ?? map;
+		if (format.separator && flow !== void 0) return [joined$3(format, flow.match(FLOW_ITEM) ?? []), value];
+		if (QUOTED_SCALAR.test(value)) return [unquoted(value)];
+		const bare = unquoted(withoutComment(value));
+		return format.hasFreeText ? [value, bare] : [bare];
+	}
+	function joined$3(format, items) {
+		const texts = [];
+		for (const item of items.map((one) => one.trim()).filter(Boolean)) {
+			const [, quotedKey, key = quotedKey, value = item] = (format.item && PAIR.exec(item)) ?? [];
+			const text = unquoted(value.trim());
+			texts.push(format.item?.(text, key && unquoted(key)) ?? text);
+		}
+		return texts.join(format.separator);
+	}
+	var withoutComment = (value) => value.replace(/(?:^|\s)#.*/s, "").trim();
+	/** `#` is text in `node #1`, in a quotation, and in a label with a number, such as `term #: round # of the vote`. */
+	var uncommentedItem = (item) => item.replace(/^([^#]*)\s#\s[^"]*$/, "$1");
+	function unquoted(value) {
+		const quoted = QUOTED_SCALAR.exec(value)?.[1];
+		if (quoted === void 0) return value;
+		if (quoted.startsWith("'")) return quoted.slice(1, -1).replaceAll("''", "'");
+		try {
+			return JSON.parse(quoted);
+		} catch {
+			return value;
+		}
+	}
+	// www/scene/field-entries.ts
+	var MARKED_LINE = /^\s*#[|｜](\s*)(.*)$/s;
+	var FIELD_LINE = /^\s*#[|｜]\s*([a-z][\w-]*)\s*([:：])?(.*)$/is;
+	var OPEN_LIST = /^[[{][^\]}]*$/;
+	var isMarkedLine = (line) => MARKED_LINE.test(line);
+	/** `null` for a line that does not begin with `#|` and a name. */
+	function fieldLineOf(line) {
+		const [, written, colon, value = ""] = FIELD_LINE.exec(line) ?? [];
+		if (written === void 0) return null;
+		const name = written.toLowerCase();
+		return {
+			name,
+			field: ALL_FIELDS.find((one) => one.name === name),
+			hasColon: colon !== void 0,
+			value: value.trim()
+		};
+	}
+	function fieldEntries(lines) {
+		const entries = [];
+		for (let at = 0; at < lines.length; at++) {
+			const first = fieldLineOf(lines[at] ?? "");
+			if (!first) continue;
+			const below = first.hasColon ? linesBelow(first, lines, at) : [];
+			entries.push({
+				...first,
+				line: at + 1,
+				below
+			});
+			at += below.length;
+		}
+		return entries;
+	}
+	var indentationOf = (line) => MARKED_LINE.exec(line)?.[1]?.replaceAll("	", "  ").length ?? 0;
+	function linesBelow({ field, value }, lines, first) {
+		const margin = indentationOf(lines[first] ?? "") || 1;
+		const isEmpty = value === "" || value.startsWith("# ");
+		const takesAnyLine = BLOCK_SCALAR.test(value) || OPEN_LIST.test(value) || isEmpty && field?.format.item !== void 0;
+		const below = [];
+		for (let at = first + 1; at < lines.length; at++) {
+			const [line, , rest = ""] = MARKED_LINE.exec(lines[at] ?? "") ?? [];
+			if (line === void 0) break;
+			const own = fieldLineOf(line);
+			const isField = own?.field && (own.hasColon || own.value === "" && !isEmpty);
+			if (!(indentationOf(line) > margin && (takesAnyLine || !isField)) && !/^[\]}]?\s*$/.test(rest) && !(isEmpty && LIST_ITEM.test(rest))) break;
+			below.push(rest.trimEnd());
+		}
+		while (below.at(-1) === "") below.pop();
+		return below;
+	}
+	// www/scene/figure-text.ts
+	init_show();
+	init_server_names();
+	init_fields();
+	init_formats();
+	/** Fields with one item on each line. For any other field, the last line wins. */
+	var LIST_FIELDS = ["buttons", "cases"];
+	var CASE_LINE = /^(?:[^#"'“「\n]*;)?[ \t]*case[ \t]*["'“「]/im;
+	var BOTH_CASES = "A text cannot have both “case” lines and “#| cases:”. Write each of these as a “case”.";
+	function readFigureText(text) {
+		const fields = /* @__PURE__ */ new Map();
+		const errors = [];
+		const entries = fieldEntries(text.split("\n"));
+		const names = entries.length > 0 ? likelyNames(text) : [];
+		for (const entry of entries) {
+			const message = addField(fields, entry, names);
+			if (!message) continue;
+			const meant = meantLine(entry, names);
+			const hint = meant && entry.field && entry.hasColon ? ` Did you mean “${meant}”?` : "";
+			errors.push({
+				line: entry.line,
+				message: message + hint,
+				...meant && { meant }
+			});
+		}
+		const cases = entries.find(({ name }) => name === "cases");
+		if (cases && fields.has("cases") && CASE_LINE.test(text)) errors.push({
+			line: cases.line,
+			message: BOTH_CASES
+		});
+		if (FLAG.read(fields.get("figure") ?? "") === false) return {
+			fields: /* @__PURE__ */ new Map(),
+			errors: [],
+			isFigure: false
+		};
+		return {
+			fields,
+			errors,
+			isFigure: errors.length > 0 || entries.some(({ field }) => field)
+		};
+	}
+	/** The fields that a text states. Any `#|` line implies `figure`. */
+	function textFields(text) {
+		const { fields, isFigure } = readFigureText(text);
+		return new Map(isFigure ? [...fields, ["figure", ""]] : []);
+	}
+	/** Returns what is wrong with the line, if anything. */
+	function addField(fields, { name, field, hasColon, value, below }, names) {
+		if (!field) {
+			const meant = hasColon || value === "" ? nearMiss(name) : void 0;
+			return meant ? `There is no field “${name}”. Did you mean “${meant}”?` : null;
+		}
+		const isFlag = field.format === FLAG;
+		if (!hasColon && !(isFlag && value === "")) return `Expected a colon after “${name}”.`;
+		let text = yamlValue(field.format, value, below, names);
+		if (text === void 0) text = yamlValue(field.format, value, [], names);
+		if (text === void 0) return whatItTakes(field);
+		if (text === null) {
+			fields.delete(name);
+			return null;
+		}
+		const before = LIST_FIELDS.includes(name) ? fields.get(name) : void 0;
+		const whole = before === void 0 ? text : `${before}\n${text}`;
+		if (field.format.read(whole, names) === void 0) return whatItTakes(field);
+		fields.set(name, whole);
+		return null;
+	}
+	var whatItTakes = ({ name, format }) => `“${name}” takes ${format === FLAG ? "true or false" : format.expected}.`;
+	/** The line with the typos in its name and in the words of its value corrected, if that makes it valid. */
+	function meantLine(entry, names) {
+		const field = entry.field ?? authorsFields().find(({ name }) => name === nearMiss(entry.name));
+		if (!field || entry.below.length > 0) return void 0;
+		const { format } = field;
+		const isValid = (value) => addField(/* @__PURE__ */ new Map(), {
+			...entry,
+			name: field.name,
+			field,
+			hasColon: true,
+			value
+		}, names) === null;
+		const known = [...format.words ?? format.choices?.map(format.write) ?? []];
+		if (format === FLAG) known.push("true", "false");
+		if (field === FIELDS.common.pictures) known.push(...PICTURE_NAMES, ...PICTURE_NAMES.flatMap(layersOf$1));
+		const corrected = entry.value.replace(/[a-z][\w-]*/gi, (word) => nearestWord(word, known) ?? word);
+		const value = [entry.value, corrected].find(isValid);
+		if (value === void 0 || value === "" && format !== FLAG) return void 0;
+		return `#| ${field.name}: ${value || "true"}`;
+	}
+	function authorsFields() {
+		return [
+			FIELDS.figureMode,
+			FIELDS.figure,
+			FIELDS.common,
+			FIELDS.puzzle
+		].flatMap(Object.values).filter((field) => field.only !== "workbench");
+	}
+	/** The field of a figure that a name is a typo of. `steps` is a word of its own, and no typo of `stops`. */
+	function nearMiss(typed) {
+		const names = authorsFields().map(({ name }) => name);
+		return typed === "steps" ? void 0 : nearestWord(typed, names);
+	}
+	function nearestWord(typed, known) {
+		const typos = typed.length >= 7 ? 2 : typed.length >= 3 ? 1 : 0;
+		return known.includes(typed) ? typed : known.find((word) => isWithin(typos, typed.toLowerCase(), word));
+	}
+	/** Whether this many missing, extra, wrong or swapped letters turn one word into the other. */
+	function isWithin(typos, a, b) {
+		if (a === b) return true;
+		if (a[0] === b[0]) return isWithin(typos, a.slice(1), b.slice(1));
+		if (typos === 0) return false;
+		const isSwap = a[0] === b[1] && a[1] === b[0];
+		return isWithin(typos - 1, a.slice(1), b) || isWithin(typos - 1, a, b.slice(1)) || isWithin(typos - 1, a.slice(isSwap ? 2 : 1), b.slice(isSwap ? 2 : 1));
+	}
 	// www/puzzles/allowed.ts
 	init_refusal();
 	init_server_names();
@@ -2257,18 +2444,22 @@ isOn: optional("figure", FLAG) },
 		"snapshot",
 		"wait"
 	];
-	var WITHOUT_SERVERS$1 = [
-		"retry",
-		"heal",
-		"wait"
+	var READ_MODES$1 = [
+		"stale",
+		"leader-local",
+		"read-index",
+		"lease"
 	];
+	/** The page simulates a move at once, so a longer wait would freeze it. */
+	var LONGEST_WAIT_US$1 = 6e7;
+	var WITHOUT_SERVERS$1 = ["retry", "heal"];
 	/** Throws a refusal if the cluster has no such server. */
 	function serverIn$1({ ids, names }, word) {
 		const id = serverId(word, names);
 		if (ids.includes(id)) return id;
 		throw new Refusal(`Expected a server such as ${names[0] ?? "S1"}, found “${word}”.`);
 	}
-	/** Parses `elect, crash A B once`. Throws a refusal. */
+	/** Parses `elect, crash A B once, wait 1s`. Throws a refusal. */
 	function parseAllowed(text, cluster) {
 		const allowed = [];
 		for (const item of text.split(/[,，、\n]/)) {
@@ -2277,24 +2468,335 @@ isOn: optional("figure", FLAG) },
 			const kind = ALLOWED_KINDS.find((one) => one === word);
 			if (!kind) throw new Refusal(`There is no move “${word}”. Expected one of ${ALLOWED_KINDS.join(", ")}.`);
 			if (allowed.some((other) => other.kind === kind)) throw new Refusal(`“${kind}” is there twice. List all its servers in one place.`);
-			const servers = words.filter((one) => one !== "once").map((one) => serverIn$1(cluster, one));
-			if (servers.length > 0 && WITHOUT_SERVERS$1.includes(kind)) throw new Refusal(`“${kind}” takes no servers.`);
-			allowed.push({
-				kind,
-				servers: servers.length > 0 ? cluster.ids.filter((id) => servers.includes(id)) : null,
-				isOnce: words.includes("once")
-			});
+			allowed.push(parseAllowance(kind, words, cluster));
 		}
 		if (allowed.length === 0) throw new Refusal("Expected the allowed moves, such as “elect, replicate”.");
 		return allowed;
 	}
-	/** The same text for all ways to write the same moves. */
-	var allowedText = (allowed) => allowed.map(({ kind, servers, isOnce }) => [
-		kind,
-		...servers ?? [],
-		...isOnce ? ["once"] : []
-	].join(" ")).sort().join(", ");
+	function parseAllowance(kind, words, cluster) {
+		const isOnce = words.includes("once");
+		const rest = words.filter((word) => word !== "once");
+		if (kind === "wait" && rest.length > 0) return {
+			kind,
+			servers: null,
+			isOnce,
+			...parseWait(rest.join(" "))
+		};
+		if (rest.length > 0 && WITHOUT_SERVERS$1.includes(kind)) throw new Refusal(`“${kind}” takes no servers.`);
+		const servers = [];
+		let value = null;
+		for (const word of rest) if (cluster.ids.includes(serverId(word, cluster.names)) || kind !== "read") servers.push(serverIn$1(cluster, word));
+		else if (value === null && READ_MODES$1.some((mode) => mode === word)) value = word;
+		else throw new Refusal(`Expected servers and one of the modes ${READ_MODES$1.join(", ")}, found “${word}”.`);
+		const named = cluster.ids.filter((id) => servers.includes(id));
+		return {
+			kind,
+			servers: named.length > 0 ? named : null,
+			isOnce,
+			value
+		};
+	}
+	function parseWait(text) {
+		const length = text.replace(/ without elections$/, "");
+		const us = parseValue("time", length);
+		if (typeof us !== "number" || us <= 0 || us > LONGEST_WAIT_US$1) throw new Refusal(`Expected a wait of up to 60s, such as “wait 1s”, found “${text}”.`);
+		return {
+			value: valueText$1("time", us),
+			holdsElections: length !== text
+		};
+	}
+	/** The same text for all ways to write the same moves. The puzzle's ID depends on this text. */
+	var allowedText = (allowed) => allowed.map(allowanceText).sort().join(", ");
+	function allowanceText({ kind, servers, isOnce, value, holdsElections }) {
+		return [
+			kind,
+			value,
+			holdsElections && "without elections",
+			...servers ?? [],
+			isOnce && "once"
+		].filter(Boolean).join(" ");
+	}
+	// www/explain/quorum.ts
+	/** The running servers that a server or client reaches in both directions. A server reaches itself. */
+	function reachedBy({ reach, servers }, name) {
+		const { unreachable } = reachOf(reach, name);
+		return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
+	}
+	/** For each set of voters that must agree in a server's configuration: which of them are in `ids`. Joint consensus has two sets. */
+	function majorities(configuration, ids, decision = "majority") {
+		return (configuration.needed?.[decision] ?? []).map((needed, i) => {
+			const voters = i === 0 ? configuration.voters : configuration.outgoing;
+			return {
+				voters,
+				counted: voters.filter((id) => ids.includes(id)),
+				needed
+			};
+		}).filter(({ voters }) => voters.length > 0);
+	}
+	/** A server's place in the cluster, unless it is an ordinary voter. */
+	function membership({ id }, frame) {
+		if (frame.protocol !== "raft") return null;
+		const { voters, outgoing, learners } = currentConfiguration(frame);
+		if (voters.includes(id)) return outgoing.length > 0 && !outgoing.includes(id) ? "joins" : null;
+		if (outgoing.includes(id)) return "leaves";
+		return learners.includes(id) ? "learner" : "not a member";
+	}
+	var leadersOf$1, leaderOf, UNKNOWN_REACH, reachOf, peersOf, isPartitioned, hasMajority, isDeposed, currentConfiguration, isMajority$1;
+	var init_quorum = __esmMin((() => {
+		/** The running servers that consider themselves the leader. */
+		leadersOf$1 = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader");
+		/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
+		leaderOf = (cluster) => leadersOf$1(cluster).sort((a, b) => b.term - a.term)[0];
+		/** For a frame that the engine has not made. */
+		UNKNOWN_REACH = {
+			from: [],
+			unreachable: [],
+			canElect: true,
+			canCommit: true
+		};
+		reachOf = (all, name) => all.find(({ from }) => from.includes(name)) ?? all[0] ?? UNKNOWN_REACH;
+		/** The other running servers that a server reaches in both directions. */
+		peersOf = (frame, id) => reachedBy(frame, id).filter((other) => other !== id);
+		/** Whether the network is partitioned or a link is cut, so that it can heal. */
+		isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
+		hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
+		/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
+		isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority$1(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
+		/** The members of the cluster. Single servers may know others. */
+		currentConfiguration = (frame) => frame.configuration;
+		/** Whether every set of voters has a majority. */
+		isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
+	}));
+	// www/scenario/step-lines.ts
+	/** The first number that the text does not write yet. */
+	function freeValue(text, least = 1) {
+		const taken = new Set(text.match(/(?<==)\d+/g));
+		let value = least;
+		while (taken.has(String(value))) value += 1;
+		return value;
+	}
+	var clause, putLine, getLine, replicateLine, allMessagesLine;
+	var init_step_lines = __esmMin((() => {
+		clause = (word, who) => who === "" ? "" : ` ${word} ${who}`;
+		putLine = (write, via = "") => `put ${write}${clause("via", via)}`;
+		getLine = (key, mode = "", via = "") => `get ${key}${mode && ` ${mode}`}${clause("via", via)}`;
+		replicateLine = (via = "") => `replicate${clause("via", via)}`;
+		allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
+	}));
+	// www/moves/typed/kinds.ts
+	function step(label, values, line) {
+		return {
+			label,
+			values,
+			line
+		};
+	}
+	/** A server on no side of a partition would reach all sides. So it starts on the leader's, or else on the largest. */
+	function startServer(frame) {
+		const { servers, groups } = frame;
+		const count = servers.length + 1;
+		if (!groups) return [`servers ${count}`];
+		const leader = leaderOf(frame);
+		const [largest] = groups.toSorted((a, b) => b.length - a.length);
+		const side = leader ? groups.find((group) => group.includes(leader.id)) : largest;
+		const sides = groups.map((group) => (group === side ? [...group, `S${count}`] : group).join(" "));
+		return [`servers ${count}`, `partition ${sides.join(" | ")}`];
+	}
+	/** The step lists all voters, so in another cluster it would change more than its label says. */
+	function prepareReplacement(frame, old, successor, voters) {
+		const staying = frame.configuration.voters.filter((id) => id !== old);
+		if (serverSet([...staying, successor]) !== voters) throw new Refusal("This cluster has other voters.");
+		return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
+	}
+	/** `null` if the kind is unknown, or if the values do not fit it. */
+	function readMove([word = "", ...values]) {
+		if (!Object.hasOwn(MOVES, word)) return null;
+		const kind = word;
+		const types = MOVES[kind].values;
+		return values.length === types.length && types.every((type, i) => VALUE_FORMS[type].test(values[i] ?? "")) ? [kind, ...values] : null;
+	}
+	/** `A, B and C` */
+	function listOf$2([first = "", ...others]) {
+		if (others.length === 0) return printed$1(first);
+		return [others.length === 1 ? "# and #" : "#, #", [printed$1(first), listOf$2(others)]];
+	}
+	/** `the network heals` */
+	function clauseOf$2([kind, ...values]) {
+		const { label, singular = label, values: types } = MOVES[kind];
+		const lists = values.map((value, i) => {
+			if (types[i] === "sides") return [spacedSides(value)];
+			return types[i] === "servers" ? serversIn$1(value) : [value];
+		});
+		return [lists.some(({ length }) => length > 1) ? label : singular, lists.map(listOf$2)];
+	}
+	var VALUE_FORMS, serverSet, serversIn$1, spaced, spacedSides, fault, faultOfSet, writeLine, lostReplyLine, read$1, unfinishedWrite, prepared, replacement$1, endPartition, TIMED_MOVES, STEP_MOVES, MOVES, lineOf$2, clientOf$2, printed$1;
+	var init_kinds = __esmMin((() => {
+		init_refusal();
+		init_quorum();
+		init_step_lines();
+		VALUE_FORMS = {
+			server: /^S\d+$/,
+			servers: /^S\d+(\.S\d+)*$/,
+			/** `S1.S2.C1-S3` */
+			sides: /^[SC]\d+([.-][SC]\d+)+$/,
+			client: /^C\d$/,
+			key: /^[\w.-]+$/,
+			write: /^[\w.-]+=[\w.-]+$/,
+			message: /^\w+$/,
+			time: /^[\w.]+$/
+		};
+		/** A set of servers as one word, such as `S1.S2.S5`, because each move has a fixed number of values. It must not be empty. */
+		serverSet = (ids) => ids.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1))).join(".");
+		serversIn$1 = (set) => set.split(".");
+		spaced = (set) => serversIn$1(set).join(" ");
+		spacedSides = (sides) => sides.split("-").map(spaced).join(" | ");
+		fault = (label, values, line) => ({
+			label,
+			values,
+			line,
+			isFault: true
+		});
+		faultOfSet = (label, singular, verb) => ({
+			...fault(label, ["servers"], (set) => `${verb} ${spaced(set)}`),
+			singular
+		});
+		writeLine = (client, write, via = "") => `${client} ${putLine(write, via)}`;
+		lostReplyLine = (server, client) => `drop Response ${server}->${client}`;
+		read$1 = (label, mode) => step(label, [
+			"client",
+			"key",
+			"server"
+		], (client, key, via) => `${client} ${getLine(key, mode, via)}`);
+		unfinishedWrite = (label, until) => step(label, [
+			"client",
+			"write",
+			"server"
+		], (client, write, via) => `${client} ${putLine(write, via)} until ${until}`);
+		prepared = (preparation, move) => ({
+			...move,
+			preparation
+		});
+		replacement$1 = (label, until) => prepared(prepareReplacement, step(label, [
+			"server",
+			"server",
+			"servers"
+		], (_old, _successor, voters) => `voters ${spaced(voters)}${clause("until", until)}`));
+		/** `heal` also mends the links that were cut one by one. */
+		endPartition = ({ cuts }) => ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)];
+		/** A command makes the same move while time runs, and the stage uses that command's name for both. */
+		TIMED_MOVES = {
+			crash: fault("# crashes", ["server"], (id) => `crash ${id}`),
+			crashAll: faultOfSet("# crash", "# crashes", "crash"),
+			powerOff: fault("# loses power", ["server"], (id) => `power-off ${id}`),
+			wipe: fault("# loses its disk", ["server"], (id) => `wipe ${id}`),
+			restart: fault("# restarts", ["server"], (id) => `restart ${id}`),
+			restartAll: faultOfSet("# restart", "# restarts", "restart"),
+			pause: fault("# pauses", ["server"], (id) => `pause ${id}`),
+			freeze: fault("# freezes, and its clock stops", ["server"], (id) => `freeze ${id}`),
+			resume: fault("# resumes", ["server"], (id) => `resume ${id}`),
+			isolate: fault("# is cut off", ["server"], (id) => `isolate ${id}`),
+			isolateTwo: fault("# and # are cut off", ["server", "server"], (a, b) => `isolate ${a} ${b}`),
+			split: faultOfSet("# are cut off", "# is cut off", "isolate"),
+			regroup: prepared(endPartition, faultOfSet("# are cut off instead", "# is cut off instead", "isolate")),
+			sides: fault("the network splits into #", ["sides"], (sides) => `partition ${spacedSides(sides)}`),
+			cut: fault("the link between # and # fails", ["server", "server"], (a, b) => `cut ${a}<->${b}`),
+			cutOneWay: fault("#’s messages to # are lost", ["server", "server"], (from, to) => `cut ${from}->${to}`),
+			mend: fault("the link between # and # is repaired", ["server", "server"], (a, b) => `mend ${a}<->${b}`),
+			mendOneWay: fault("the link from # to # is repaired", ["server", "server"], (from, to) => `mend ${from}->${to}`),
+			heal: fault("the network heals", [], () => "heal"),
+			timeout: step("# misses the heartbeats and times out", ["server"], (id) => `timeout ${id}`),
+			timeoutAll: {
+				...step("# time out together", ["servers"], (set) => `timeout ${spaced(set)}`),
+				singular: "# misses the heartbeats and times out"
+			},
+			transfer: step("# hands over to #", ["server", "server"], (from, to) => `transfer ${from}->${to}`),
+			snapshot: step("# takes a snapshot", ["server"], (id) => `snapshot ${id}`),
+			add: step("# becomes a voter", ["server"], (id) => `add ${id}`),
+			join: prepared(startServer, step("# joins as a voter", ["server"], (id) => `add ${id}`)),
+			joinLearner: prepared(startServer, step("# joins as a learner", ["server"], (id) => `learner ${id}`)),
+			remove: step("# is removed", ["server"], (id) => `remove ${id}`),
+			retire: step("# is removed and shut down", ["server"], (id) => `retire ${id}`),
+			write: step("# writes #", ["client", "write"], writeLine),
+			writeTo: step("# sends # to #", [
+				"client",
+				"write",
+				"server"
+			], writeLine),
+			retry: step("# retries", ["client"], (client) => `${client} retry`),
+			read: step("# reads #", ["client", "key"], (client, key) => `${client} ${getLine(key)}`),
+			readFrom: read$1("# reads # from #", ""),
+			stale: read$1("# reads # from # (Any server)", "stale"),
+			"leader-local": read$1("# reads # from # (Leader alone)", "leader-local"),
+			"read-index": read$1("# reads # from # with ReadIndex", "read-index"),
+			lease: read$1("# reads # under #’s lease", "lease")
+		};
+		/** Only steps can make these moves, for example because they decide who gets a message. The stage names them by their labels. */
+		STEP_MOVES = {
+			run: step("let it run", ["time"], (time) => `wait ${time}`),
+			runWithoutElections: step("wait # without elections", ["time"], (time) => `wait ${time} without elections`),
+			delay: fault("#’s messages to # are delayed", ["server", "server"], (from, to) => allMessagesLine("hold", from, to)),
+			release: step("#’s messages reach # again", ["server", "server"], (from, to) => allMessagesLine("deliver", from, to)),
+			deliver: step("#’s delayed message reaches #", [
+				"server",
+				"server",
+				"message"
+			], (from, to, kind) => `deliver ${kind} ${from}->${to}`),
+			continue: step("the messages in flight arrive", [], () => "continue"),
+			elect: step("# runs for leader", ["server"], (id) => `elect ${id}`),
+			electBy: step("# runs for leader and asks only #", ["server", "servers"], (id, voters) => `elect ${id} by ${spaced(voters)}`),
+			forceElection: step("# runs for leader while all of #’s heartbeats are lost", ["server", "server"], (id) => `elect ${id}`),
+			replicate: step("# replicates its log", ["server"], (via) => replicateLine(via)),
+			replicateTo: step("# replicates its log only to #", ["server", "servers"], (via, followers) => replicateLine(via) + clause("to", spaced(followers))),
+			sendLog: step("#’s log reaches #", ["server", "server"], (via, to) => replicateLine(via) + clause("to", to)),
+			sendEntry: step("# reaches #", [
+				"write",
+				"server",
+				"server"
+			], (_write, to, via) => replicateLine(via) + clause("to", to)),
+			replace: replacement$1("# is replaced by #", ""),
+			beginReplacing: replacement$1("replacing # by # stops in the joint phase", "stored"),
+			append: step("#’s # reaches only #", [
+				"client",
+				"write",
+				"server"
+			], (client, write, via) => `${client} ${putLine(write, via)} to nobody`),
+			writeReaching: step("# sends # to #, which replicates it only to #", [
+				"client",
+				"write",
+				"server",
+				"servers"
+			], (client, write, via, followers) => `${client} ${putLine(write, via)} to ${spaced(followers)}`),
+			writeReachingOne: step("#’s # reaches only # and #", [
+				"client",
+				"write",
+				"server",
+				"server"
+			], (client, write, via, follower) => `${client} ${putLine(write, via)} to ${follower}`),
+			writeStored: unfinishedWrite("# writes #, and # still waits for the replies", "stored"),
+			writeCommitted: unfinishedWrite("# writes #, and only # knows it is committed", "committed"),
+			writeUnanswered: prepared((_frame, client, _write, via) => [lostReplyLine(via, client)], step("# writes #, and #’s reply is lost", [
+				"client",
+				"write",
+				"server"
+			], writeLine)),
+			loseReply: fault("#’s reply to # is lost", ["server", "client"], lostReplyLine),
+			otherWrite: step("another client, #, writes #", ["client", "write"], writeLine),
+			logRead: prepared(() => ["set reads log"], read$1("# reads # from # through the log", ""))
+		};
+		/** URLs contain these keys and the order of the values, so neither can change. `test/released-moves.json` has a link for each. */
+		MOVES = {
+			...TIMED_MOVES,
+			...STEP_MOVES
+		};
+		lineOf$2 = ([kind, ...values]) => MOVES[kind].line(...values);
+		clientOf$2 = ([kind, first]) => MOVES[kind].values[0] === "client" ? first : void 0;
+		printed$1 = (words) => ({
+			type: "printed",
+			words
+		});
+	}));
 	// www/generated/language.ts
+	init_kinds();
 	/** Words that can follow expect. */
 	var EXPECTATIONS = [
 		"violation",
@@ -2430,58 +2932,8 @@ isOn: optional("figure", FLAG) },
 		] : [value];
 		isSameValue = (a, b) => String(partsOf$4(a)) === String(partsOf$4(b));
 	}));
-	// www/explain/quorum.ts
-	/** The running servers that a server or client reaches in both directions. A server reaches itself. */
-	function reachedBy({ reach, servers }, name) {
-		const { unreachable } = reachOf(reach, name);
-		return servers.map(({ id }) => id).filter((id) => !unreachable.includes(id));
-	}
-	/** For each set of voters that must agree in a server's configuration: which of them are in `ids`. Joint consensus has two sets. */
-	function majorities(configuration, ids, decision = "majority") {
-		return (configuration.needed?.[decision] ?? []).map((needed, i) => {
-			const voters = i === 0 ? configuration.voters : configuration.outgoing;
-			return {
-				voters,
-				counted: voters.filter((id) => ids.includes(id)),
-				needed
-			};
-		}).filter(({ voters }) => voters.length > 0);
-	}
-	/** A server's place in the cluster, unless it is an ordinary voter. */
-	function membership({ id }, frame) {
-		if (frame.protocol !== "raft") return null;
-		const { voters, outgoing, learners } = currentConfiguration(frame);
-		if (voters.includes(id)) return outgoing.length > 0 && !outgoing.includes(id) ? "joins" : null;
-		if (outgoing.includes(id)) return "leaves";
-		return learners.includes(id) ? "learner" : "not a member";
-	}
-	var leadersOf$1, leaderOf, UNKNOWN_REACH, reachOf, isPartitioned, hasMajority, isDeposed, currentConfiguration, isMajority$1;
-	var init_quorum = __esmMin((() => {
-		/** The running servers that consider themselves the leader. */
-		leadersOf$1 = ({ servers }) => servers.filter(({ up, role }) => up && role === "leader");
-		/** The running leader with the highest term. A leader of an earlier term may not know yet that it has been replaced. */
-		leaderOf = (cluster) => leadersOf$1(cluster).sort((a, b) => b.term - a.term)[0];
-		/** For a frame that the engine has not made. */
-		UNKNOWN_REACH = {
-			from: [],
-			unreachable: [],
-			canElect: true,
-			canCommit: true
-		};
-		reachOf = (all, name) => all.find(({ from }) => from.includes(name)) ?? all[0] ?? UNKNOWN_REACH;
-		/** Whether the network is partitioned or a link is cut, so that it can heal. */
-		isPartitioned = ({ groups, cuts }) => groups !== null || cuts.length > 0;
-		hasMajority = ({ reach }, server) => reachOf(reach, server).canCommit;
-		/** Whether a majority of its voters is in a higher term than this leader. Such a leader has been replaced or soon will be, but does not know it. */
-		isDeposed = ({ role, term, configuration }, frame) => role === "leader" && isMajority$1(majorities(configuration, frame.servers.filter((other) => other.term > term).map(({ id }) => id)));
-		/** The members of the cluster. Single servers may know others. */
-		currentConfiguration = (frame) => frame.configuration;
-		/** Whether every set of voters has a majority. */
-		isMajority$1 = (sets) => sets.every(({ counted, needed }) => counted.length >= needed);
-	}));
 	// www/lessons/lines.ts
 	init_settings$1();
-	init_quorum();
 	/** Whether an entry has the content that a lesson names, such as `x=1` or `no-op`. A lesson quotes other entries as the engine prints them. */
 	function hasContent({ kind, operation, record, text }, content) {
 		if (kind === "noop") return content === "no-op";
@@ -2489,6 +2941,8 @@ isOn: optional("figure", FLAG) },
 		return content === text;
 	}
 	// www/lessons/conditions.ts
+	init_engine$1();
+	init_quorum();
 	init_server_names();
 	/** Parses a count: `3` means exactly three, `3+` means three or more. */
 	function parseCount(word) {
@@ -2685,451 +3139,9 @@ isOn: optional("figure", FLAG) },
 			holds: parse(words)
 		};
 	}
-	// www/scenario/step-lines.ts
-	/** The first number that the text does not write yet. */
-	function freeValue(text, least = 1) {
-		const taken = new Set(text.match(/(?<==)\d+/g));
-		let value = least;
-		while (taken.has(String(value))) value += 1;
-		return value;
-	}
-	var clause, putLine, getLine, replicateLine, allMessagesLine;
-	var init_step_lines = __esmMin((() => {
-		clause = (word, who) => who === "" ? "" : ` ${word} ${who}`;
-		putLine = (write, via = "") => `put ${write}${clause("via", via)}`;
-		getLine = (key, mode = "", via = "") => `get ${key}${mode && ` ${mode}`}${clause("via", via)}`;
-		replicateLine = (via = "") => `replicate${clause("via", via)}`;
-		allMessagesLine = (verb, from, to) => `${verb} all ${from}->${to}`;
-	}));
-	// www/moves/typed/kinds.ts
-	function step(label, values, line) {
-		return {
-			label,
-			values,
-			line
-		};
-	}
-	/** A server on no side of a partition would reach all sides. So it starts on the leader's, or else on the largest. */
-	function startServer(frame) {
-		const { servers, groups } = frame;
-		const count = servers.length + 1;
-		if (!groups) return [`servers ${count}`];
-		const leader = leaderOf(frame);
-		const [largest] = groups.toSorted((a, b) => b.length - a.length);
-		const side = leader ? groups.find((group) => group.includes(leader.id)) : largest;
-		const sides = groups.map((group) => (group === side ? [...group, `S${count}`] : group).join(" "));
-		return [`servers ${count}`, `partition ${sides.join(" | ")}`];
-	}
-	/** The step lists all voters, so in another cluster it would change more than its label says. */
-	function prepareReplacement(frame, old, successor, voters) {
-		const staying = frame.configuration.voters.filter((id) => id !== old);
-		if (serverSet([...staying, successor]) !== voters) throw new Refusal("This cluster has other voters.");
-		return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
-	}
-	/** `null` if the kind is unknown, or if the values do not fit it. */
-	function readMove([word = "", ...values]) {
-		if (!Object.hasOwn(MOVES, word)) return null;
-		const kind = word;
-		const types = MOVES[kind].values;
-		return values.length === types.length && types.every((type, i) => VALUE_FORMS[type].test(values[i] ?? "")) ? [kind, ...values] : null;
-	}
-	/** `A, B and C` */
-	function listOf$2([first = "", ...others]) {
-		if (others.length === 0) return printed$1(first);
-		return [others.length === 1 ? "# and #" : "#, #", [printed$1(first), listOf$2(others)]];
-	}
-	/** `the network heals` */
-	function clauseOf$2([kind, ...values]) {
-		const { label, singular = label, values: types } = MOVES[kind];
-		const lists = values.map((value, i) => {
-			if (types[i] === "sides") return [spacedSides(value)];
-			return types[i] === "servers" ? serversIn$1(value) : [value];
-		});
-		return [lists.some(({ length }) => length > 1) ? label : singular, lists.map(listOf$2)];
-	}
-	var VALUE_FORMS, serverSet, serversIn$1, spaced, spacedSides, fault, faultOfSet, writeLine, lostReplyLine, read$1, unfinishedWrite, prepared, replacement$1, endPartition, TIMED_MOVES, STEP_MOVES, MOVES, lineOf$2, clientOf$2, printed$1;
-	var init_kinds = __esmMin((() => {
-		init_refusal();
-		init_quorum();
-		init_step_lines();
-		VALUE_FORMS = {
-			server: /^S\d+$/,
-			servers: /^S\d+(\.S\d+)*$/,
-			/** `S1.S2.C1-S3` */
-			sides: /^[SC]\d+([.-][SC]\d+)+$/,
-			client: /^C\d$/,
-			key: /^[\w.-]+$/,
-			write: /^[\w.-]+=[\w.-]+$/,
-			message: /^\w+$/,
-			time: /^[\w.]+$/
-		};
-		/** A set of servers as one word, such as `S1.S2.S5`, because each move has a fixed number of values. It must not be empty. */
-		serverSet = (ids) => ids.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1))).join(".");
-		serversIn$1 = (set) => set.split(".");
-		spaced = (set) => serversIn$1(set).join(" ");
-		spacedSides = (sides) => sides.split("-").map(spaced).join(" | ");
-		fault = (label, values, line) => ({
-			label,
-			values,
-			line,
-			isFault: true
-		});
-		faultOfSet = (label, singular, verb) => ({
-			...fault(label, ["servers"], (set) => `${verb} ${spaced(set)}`),
-			singular
-		});
-		writeLine = (client, write, via = "") => `${client} ${putLine(write, via)}`;
-		lostReplyLine = (server, client) => `drop Response ${server}->${client}`;
-		read$1 = (label, mode) => step(label, [
-			"client",
-			"key",
-			"server"
-		], (client, key, via) => `${client} ${getLine(key, mode, via)}`);
-		unfinishedWrite = (label, until) => step(label, [
-			"client",
-			"write",
-			"server"
-		], (client, write, via) => `${client} ${putLine(write, via)} until ${until}`);
-		prepared = (preparation, move) => ({
-			...move,
-			preparation
-		});
-		replacement$1 = (label, until) => prepared(prepareReplacement, step(label, [
-			"server",
-			"server",
-			"servers"
-		], (_old, _successor, voters) => `voters ${spaced(voters)}${clause("until", until)}`));
-		/** `heal` also mends the links that were cut one by one. */
-		endPartition = ({ cuts }) => ["heal", ...cuts.map(({ from, to }) => `cut ${from}->${to}`)];
-		/** A command makes the same move while time runs, and the stage uses that command's name for both. */
-		TIMED_MOVES = {
-			crash: fault("# crashes", ["server"], (id) => `crash ${id}`),
-			crashAll: faultOfSet("# crash", "# crashes", "crash"),
-			powerOff: fault("# loses power", ["server"], (id) => `power-off ${id}`),
-			wipe: fault("# loses its disk", ["server"], (id) => `wipe ${id}`),
-			restart: fault("# restarts", ["server"], (id) => `restart ${id}`),
-			restartAll: faultOfSet("# restart", "# restarts", "restart"),
-			pause: fault("# pauses", ["server"], (id) => `pause ${id}`),
-			freeze: fault("# freezes, and its clock stops", ["server"], (id) => `freeze ${id}`),
-			resume: fault("# resumes", ["server"], (id) => `resume ${id}`),
-			isolate: fault("# is cut off", ["server"], (id) => `isolate ${id}`),
-			isolateTwo: fault("# and # are cut off", ["server", "server"], (a, b) => `isolate ${a} ${b}`),
-			split: faultOfSet("# are cut off", "# is cut off", "isolate"),
-			regroup: prepared(endPartition, faultOfSet("# are cut off instead", "# is cut off instead", "isolate")),
-			sides: fault("the network splits into #", ["sides"], (sides) => `partition ${spacedSides(sides)}`),
-			cut: fault("the link between # and # fails", ["server", "server"], (a, b) => `cut ${a}<->${b}`),
-			cutOneWay: fault("#’s messages to # are lost", ["server", "server"], (from, to) => `cut ${from}->${to}`),
-			mend: fault("the link between # and # is repaired", ["server", "server"], (a, b) => `mend ${a}<->${b}`),
-			mendOneWay: fault("the link from # to # is repaired", ["server", "server"], (from, to) => `mend ${from}->${to}`),
-			heal: fault("the network heals", [], () => "heal"),
-			timeout: step("# misses the heartbeats and times out", ["server"], (id) => `timeout ${id}`),
-			timeoutAll: {
-				...step("# time out together", ["servers"], (set) => `timeout ${spaced(set)}`),
-				singular: "# misses the heartbeats and times out"
-			},
-			transfer: step("# hands over to #", ["server", "server"], (from, to) => `transfer ${from}->${to}`),
-			snapshot: step("# takes a snapshot", ["server"], (id) => `snapshot ${id}`),
-			add: step("# becomes a voter", ["server"], (id) => `add ${id}`),
-			join: prepared(startServer, step("# joins as a voter", ["server"], (id) => `add ${id}`)),
-			joinLearner: prepared(startServer, step("# joins as a learner", ["server"], (id) => `learner ${id}`)),
-			remove: step("# is removed", ["server"], (id) => `remove ${id}`),
-			retire: step("# is removed and shut down", ["server"], (id) => `retire ${id}`),
-			write: step("# writes #", ["client", "write"], writeLine),
-			writeTo: step("# sends # to #", [
-				"client",
-				"write",
-				"server"
-			], writeLine),
-			retry: step("# retries", ["client"], (client) => `${client} retry`),
-			read: step("# reads #", ["client", "key"], (client, key) => `${client} ${getLine(key)}`),
-			readFrom: read$1("# reads # from #", ""),
-			stale: read$1("# reads # from # (Any server)", "stale"),
-			"leader-local": read$1("# reads # from # (Leader alone)", "leader-local"),
-			"read-index": read$1("# reads # from # with ReadIndex", "read-index"),
-			lease: read$1("# reads # under #’s lease", "lease")
-		};
-		/** Only steps can make these moves, for example because they decide who gets a message. The stage names them by their labels. */
-		STEP_MOVES = {
-			run: step("let it run", ["time"], (time) => `wait ${time}`),
-			delay: fault("#’s messages to # are delayed", ["server", "server"], (from, to) => allMessagesLine("hold", from, to)),
-			release: step("#’s messages reach # again", ["server", "server"], (from, to) => allMessagesLine("deliver", from, to)),
-			deliver: step("#’s delayed message reaches #", [
-				"server",
-				"server",
-				"message"
-			], (from, to, kind) => `deliver ${kind} ${from}->${to}`),
-			continue: step("the messages in flight arrive", [], () => "continue"),
-			elect: step("# runs for leader", ["server"], (id) => `elect ${id}`),
-			electBy: step("# runs for leader and asks only #", ["server", "servers"], (id, voters) => `elect ${id} by ${spaced(voters)}`),
-			forceElection: step("# runs for leader while all of #’s heartbeats are lost", ["server", "server"], (id) => `elect ${id}`),
-			replicate: step("# replicates its log", ["server"], (via) => replicateLine(via)),
-			replicateTo: step("# replicates its log only to #", ["server", "servers"], (via, followers) => replicateLine(via) + clause("to", spaced(followers))),
-			sendLog: step("#’s log reaches #", ["server", "server"], (via, to) => replicateLine(via) + clause("to", to)),
-			sendEntry: step("# reaches #", [
-				"write",
-				"server",
-				"server"
-			], (_write, to, via) => replicateLine(via) + clause("to", to)),
-			replace: replacement$1("# is replaced by #", ""),
-			beginReplacing: replacement$1("replacing # by # stops in the joint phase", "stored"),
-			append: step("#’s # reaches only #", [
-				"client",
-				"write",
-				"server"
-			], (client, write, via) => `${client} ${putLine(write, via)} to nobody`),
-			writeReaching: step("# sends # to #, which replicates it only to #", [
-				"client",
-				"write",
-				"server",
-				"servers"
-			], (client, write, via, followers) => `${client} ${putLine(write, via)} to ${spaced(followers)}`),
-			writeReachingOne: step("#’s # reaches only # and #", [
-				"client",
-				"write",
-				"server",
-				"server"
-			], (client, write, via, follower) => `${client} ${putLine(write, via)} to ${follower}`),
-			writeStored: unfinishedWrite("# writes #, and # still waits for the replies", "stored"),
-			writeCommitted: unfinishedWrite("# writes #, and only # knows it is committed", "committed"),
-			writeUnanswered: prepared((_frame, client, _write, via) => [lostReplyLine(via, client)], step("# writes #, and #’s reply is lost", [
-				"client",
-				"write",
-				"server"
-			], writeLine)),
-			loseReply: fault("#’s reply to # is lost", ["server", "client"], lostReplyLine),
-			otherWrite: step("another client, #, writes #", ["client", "write"], writeLine),
-			logRead: prepared(() => ["set reads log"], read$1("# reads # from # through the log", ""))
-		};
-		/** URLs contain these keys and the order of the values, so neither can change. `test/released-moves.json` has a link for each. */
-		MOVES = {
-			...TIMED_MOVES,
-			...STEP_MOVES
-		};
-		lineOf$2 = ([kind, ...values]) => MOVES[kind].line(...values);
-		clientOf$2 = ([kind, first]) => MOVES[kind].values[0] === "client" ? first : void 0;
-		printed$1 = (words) => ({
-			type: "printed",
-			words
-		});
-	}));
-	// www/puzzles/goal-words.ts
-	init_kinds();
-	var ROWS = [
-		[/^copies (\S+) 0$/, "# is in no log"],
-		[/^copies (\S+) 1\+$/, "# is in a log"],
-		[/^copies (\S+) 1$/, "# is in exactly one log"],
-		[/^copies (\S+) (\d+)\+$/, "# is in at least # logs"],
-		[/^copies (\S+) (\d+)$/, "# is in exactly # logs"],
-		[/^stuck$/, "the cluster is stuck, however long it runs"],
-		[/^commits$/, "the cluster can commit writes"],
-		[/^(?:no-leader|leaders 0)$/, "there is no leader"],
-		[/^leaders 1\+$/, "the cluster has a leader"],
-		[/^leaders 1$/, "the cluster has exactly one leader"],
-		[/^leaders (\d+)\+?$/, "# servers act as leader at the same time"],
-		[/^leader (S\d+)$/, "# is the leader of the latest term"],
-		[
-			/^role leader on (.+)$/,
-			"# acts as leader",
-			"# act as leaders"
-		],
-		[/^not role leader on (S\d+)$/, "# does not act as leader"],
-		[
-			/^role follower on (.+)$/,
-			"# is a follower",
-			"# are followers"
-		],
-		[/^term (\d+)$/, "all running servers are in term #"],
-		[
-			/^term (\d+) on (.+)$/,
-			"#2 is in term #1",
-			"#2 are in term #1"
-		],
-		[
-			/^term (\d+)\+ on (.+)$/,
-			"#2 is in term #1 or later",
-			"#2 are in term #1 or later"
-		],
-		[
-			/^log ([\d ]+) on (.+)$/,
-			"#2’s log has the terms #1",
-			"the logs of #2 have the terms #1"
-		],
-		[
-			/^entry (\S+=\S+) on (.+)$/,
-			"#2 has #1 in its log",
-			"#2 have #1 in their logs"
-		],
-		[/^not entry (\S+=\S+) on (S\d+)$/, "#2 does not have #1 in its log"],
-		[/^entry (\d+) safe on (S\d+)$/, "#2’s entry #1 can never be lost"],
-		[
-			/^state (\S+) on (.+)$/,
-			"#2 has applied #1",
-			"#2 have applied #1"
-		],
-		[
-			/^no-state (\S+) on (.+)$/,
-			"#2 has applied no write to #1",
-			"#2 have applied no write to #1"
-		],
-		[/^some state (\S+)$/, "a server has applied #"],
-		[/^can-win (S.+)$/, "only # can win an election"],
-		[/^crashed 1$/, "one server is down"],
-		[/^crashed (\d+)$/, "# servers are down"],
-		[
-			/^down on (.+)$/,
-			"# is down",
-			"# are down"
-		],
-		[
-			/^up on (.+)$/,
-			"# is running",
-			"# are running"
-		],
-		[/^(C\d) ok$/, "# is told that its request has succeeded"],
-		[/^(C\d) (?:open|waiting)$/, "# still waits for an answer"],
-		[/^(C\d) read (\S+)$/, "# reads the value #"],
-		[/^(C\d) read-nothing$/, "# reads, and finds no value"],
-		[/^not-linearizable$/, "a client gets an outdated or impossible result"],
-		[/^violation ElectionSafety$/, "two servers have won the same term"],
-		[/^violation LeaderCompleteness$/, "a leader lacks a committed entry"],
-		[/^violation StateMachineSafety$/, "two servers have applied different entries at the same index"],
-		[/^violation ReadFreshness$/, "a read returns an outdated value"],
-		[/^violation ExactlyOnce$/, "a write takes effect twice"]
-	];
-	function knownWords(condition) {
-		for (const [pattern, label, several = label] of ROWS) {
-			const values = pattern.exec(condition)?.slice(1);
-			if (!values) continue;
-			const lists = values.map((value) => /^S\d/.test(value) ? value.split(" ") : [value]);
-			return [lists.some(({ length }) => length > 1) ? several : label, lists.map(listOf$2)];
-		}
-	}
-	/** A clause without a capital or a full stop. `condition` has `S1` for a server's name. */
-	function goalWords(condition, isNegated) {
-		const words = knownWords(condition) ?? printed$1(condition);
-		if (!isNegated) return words;
-		return knownWords(`not ${condition}`) ?? ["it is not true that #", [words]];
-	}
-	// www/puzzles/goal.ts
-	init_engine$1();
-	init_refusal();
-	/** A longer list would push the moves off the screen. */
-	var MOST_PARTS = 8;
-	/** Throws a refusal. */
-	function parseGoal(text, cluster) {
-		const stages = text.trim().split(/\s+then\s+/).map((stage) => stage.split(/\s+and\s+/));
-		if (stages.flat().length > MOST_PARTS) throw new Refusal(`A goal can have at most ${MOST_PARTS} conditions.`);
-		return stages.map((stage) => stage.map((part) => parsePart(part, cluster)));
-	}
-	var goalText = (goal) => goal.map((stage) => stage.map(({ text }) => text).join(" and ")).join(" then ");
-	function parsePart(written, cluster) {
-		let words = written.split(/\s+/);
-		let isNegated = false;
-		for (; words[0] === "not"; words = words.slice(1)) isNegated = !isNegated;
-		const condition = withIds(words, cluster).join(" ");
-		const { test, needsEvents = false } = parseTest(condition, cluster);
-		return {
-			text: isNegated ? `not ${condition}` : condition,
-			words: goalWords(condition, isNegated),
-			needsEvents,
-			holds: (context) => test(context) === !isNegated
-		};
-	}
-	function withIds(words, cluster) {
-		let areServers = false;
-		return words.map((word, i) => {
-			const isServer = areServers && word !== "on" && word !== "nobody";
-			areServers ||= [
-				"on",
-				"voters",
-				"voted-for",
-				"can-win"
-			].includes(word) || word === "leader" && i === 0;
-			return isServer && words[0] !== "setting" ? serverIn$1(cluster, word) : word;
-		});
-	}
-	function parseTest(text, cluster) {
-		if (text === "") throw new Refusal("Expected a condition, such as “leaders 2”.");
-		if (text === "stuck") return { test: isStuck };
-		if (text === "commits") return { test: commits };
-		if (/^(?:did|succeeded)\b/.test(text)) throw new Refusal(`Only a lesson can use “${text}”.`);
-		let parsed;
-		try {
-			if (/^copies\b/.test(text)) return { test: parseCopies(text) };
-			parsed = parseCondition(text.replace(/^(C\d) open$/, "$1 waiting"));
-		} catch (thrown) {
-			throw new Refusal(`In “${text}”: ${thrown.message}.`);
-		}
-		checkExpectation(text, cluster);
-		return {
-			needsEvents: parsed.needsEvents,
-			test: (context) => parsed.holds(context) || (isDecided$1(text, context) ? false : null)
-		};
-	}
-	/** To the engine, an expectation that it cannot parse does not hold. Its `not` would then hold at once. */
-	function checkExpectation(text, { ids }) {
-		const expectation = text.replace(/^some /, "");
-		if (/^(?:term |committed |entry \D|C\d waiting$)/.test(expectation)) return;
-		const [name = ""] = expectation.split(" ");
-		if (!/^C\d$/.test(name) && !EXPECTATIONS.some((word) => word === name)) return;
-		if (/[;；#]/.test(text)) throw new Refusal(`In “${text}”: conditions are joined by “and” or “then”.`);
-		try {
-			parseScenario(`raft 1\nservers ${ids.length}\nclients 9\nexpect ${expectation}`);
-		} catch (thrown) {
-			throw isRefusal$1(thrown) ? new Refusal(`In “${text}”: ${thrown.message}`) : thrown;
-		}
-	}
-	/** Whether a condition that does not hold is known to be false. */
-	function isDecided$1(text, { session, frame }) {
-		const condition = text.replace(/^some /, "");
-		if (/^(?:not-)?linearizable$/.test(condition)) return frame.linearizable.verdict !== "unknown";
-		if (/^can(?:not)?-arise$/.test(condition)) return session.holds("can-arise") || session.holds("cannot-arise");
-		const ids = condition.split(" on ")[1]?.split(" ");
-		const servers = frame.servers.filter(({ id, up }) => ids?.includes(id) ?? up);
-		const [, index] = /^entry (\d+) /.exec(condition) ?? [];
-		if (index) {
-			const fates = [
-				"safe",
-				"can-be-lost",
-				"will-be-lost"
-			];
-			return servers.every(({ id }) => fates.some((fate) => session.holds(`entry ${index} ${fate} on ${id}`)));
-		}
-		if (condition.startsWith("can-win ")) {
-			let sets = [""];
-			for (const { id } of frame.servers) sets = sets.flatMap((set) => [set, `${set} ${id}`]);
-			return sets.some((set) => session.holds(`can-win${set || " nobody"}`));
-		}
-		if (/^(?:state|no-state|committed) /.test(condition)) return servers.length > 0 && servers.every(({ up }) => up);
-		return true;
-	}
-	/** Counts the logs that have a write, also those of servers that are down. */
-	function parseCopies(text) {
-		const [, write, count] = /^copies (\S+=\S+) (\S+)$/.exec(text) ?? [];
-		if (!write) throw new Error("expected a write and a number, as in \"copies x=1 3+\"");
-		const fits = parseCount(count);
-		const hasIt = ({ log }) => log.some((entry) => hasContent(entry, write));
-		const mayHaveIt = (server) => hasIt(server) || server.log.length < server.lastIndex;
-		return ({ frame }) => {
-			const [least, most] = [frame.servers.filter(hasIt).length, frame.servers.filter(mayHaveIt).length];
-			for (let copies = least + 1; copies <= most; copies++) if (fits(copies) !== fits(least)) return null;
-			return fits(least);
-		};
-	}
-	function isStuck({ session }) {
-		const { state, unsure } = session.analysis()?.cluster ?? {};
-		if (state === "Stuck") return unsure ? null : true;
-		return state === "Commits" || state === "CommitsForNow" || state === "NoLeaderYet" ? false : null;
-	}
-	function commits({ session }) {
-		const { state, unsure } = session.analysis()?.cluster ?? {};
-		if (state === "Commits" || state === "CommitsForNow") return true;
-		return state === "Stuck" && !unsure ? false : null;
-	}
 	// www/moves/typed/append.ts
 	init_engine$1();
 	init_settings$1();
-	init_kinds();
 	var openAfter = (text, base) => base?.reopen(text) ?? openSession(text);
 	/** Offers look only at the ends of the logs. */
 	var LAST_ENTRIES = 9;
@@ -3411,7 +3423,6 @@ isOn: optional("figure", FLAG) },
 		const next = pick.follow?.(pick.candidates[0] ?? "");
 		return next && isQuestion(next) ? next : pick;
 	}
-	var peersOf = (frame, id) => reachedBy(frame, id).filter((other) => other !== id);
 	/** Asks which servers take part in a move of `id`. `none` is the move without any, if there is one. */
 	function withPeers(frame, id, question, { all, some, none, note }) {
 		const candidates = peersOf(frame, id);
@@ -3432,6 +3443,23 @@ isOn: optional("figure", FLAG) },
 	function ofOneServer(question, action, kind) {
 		return ({ frame, only }) => one$1(question, only(candidatesFor(frame, action)), (id) => made(kind, id));
 	}
+	/** One move can affect several servers. A move that is allowed once affects only one, or `crash once` would limit nothing. */
+	function ofServers([ofOne, ofSeveral], kind) {
+		return ({ frame, only, isOnce }) => {
+			const candidates = only(candidatesFor(frame, kind));
+			if (isOnce || candidates.length < 2) return one$1(ofOne, candidates, (id) => made(kind, id));
+			function movesFor(chosen) {
+				if (chosen.length === 0) return [];
+				return [[chosen.length === 1 ? kind : `${kind}All`, serverSet(chosen)]];
+			}
+			return {
+				question: ofSeveral,
+				candidates,
+				movesFor,
+				offersAll: true
+			};
+		};
+	}
 	function ofLink(first, second, kind) {
 		return ({ frame, only }) => one$1(first, only(candidatesFor(frame, "any")), (from) => ({
 			question: second,
@@ -3450,26 +3478,47 @@ isOn: optional("figure", FLAG) },
 		some: ["replicateTo", id],
 		note: "It sends them the entries that they lack, and gets their replies."
 	}));
+	/** A write that has been sent is not offered again. A second x=1 would meet a goal that is about the first. */
+	function offeredWrites(situation) {
+		const writes = new Set(situation.goalWrites);
+		for (const { command } of situation.scenario.script) if ("operation" in command && command.operation.type === "Put") writes.delete(`${command.operation.key}=${command.operation.value}`);
+		return [...writes.add(operandsOf(situation).write)];
+	}
 	var write$1 = (choosing) => {
 		const { frame, only } = choosing;
-		const pair = operandsOf(choosing).write;
+		const writes = offeredWrites(choosing);
 		return one$1("Which leader gets the write?", only(candidatesFor(frame, "replicate")), (id) => {
-			const values = [
-				clientsFor(frame, id).writer,
-				pair,
-				id
-			];
-			return withPeers(frame, id, "Which servers get the write, besides #?", {
-				all: ["writeTo", ...values],
-				some: ["writeReaching", ...values],
-				none: ["append", ...values]
-			});
+			function follow(pair) {
+				const values = [
+					clientsFor(frame, id).writer,
+					pair,
+					id
+				];
+				return withPeers(frame, id, "Which servers get the write, besides #?", {
+					all: ["writeTo", ...values],
+					some: ["writeReaching", ...values],
+					none: ["append", ...values]
+				});
+			}
+			const [first = "", second] = writes;
+			return second ? {
+				question: "Which write does # get?",
+				subject: id,
+				candidates: writes,
+				follow,
+				note: "Choose one of these writes."
+			} : follow(first);
 		});
 	};
 	var read = (choosing) => {
-		const { frame, only } = choosing;
+		const { frame, only, value } = choosing;
 		const { key } = operandsOf(choosing);
-		return one$1("Which server gets the read?", only(candidatesFor(frame, "receive")), (id) => made("readFrom", clientsFor(frame, id).reader, key, id));
+		const kind = READ_MODES$1.find((mode) => mode === value) ?? "readFrom";
+		return one$1("Which server gets the read?", only(candidatesFor(frame, "receive")), (id) => made(kind, clientsFor(frame, id).reader, key, id));
+	};
+	var wait = ({ frame, value, holdsElections }) => {
+		if (value === null) return letItRun(frame.settings, frame.servers.length);
+		return made(holdsElections ? "runWithoutElections" : "run", value);
 	};
 	var retry = ({ frame }) => {
 		const client = frame.clients.find(({ current, last }) => current || last?.outcome === "failed");
@@ -3502,15 +3551,15 @@ isOn: optional("figure", FLAG) },
 	};
 	var KINDS$1 = {
 		elect: ["Run for leader…", elect],
-		timeout: ["Time out…", ofOneServer("Which server times out?", "timeout", "timeout")],
+		timeout: ["Time out…", ofServers(["Which server times out?", "Which servers time out?"], "timeout")],
 		replicate: ["Replicate…", replicate],
 		write: ["Write…", write$1],
 		read: ["Read…", read],
 		retry: ["Retry the request", retry],
-		crash: ["Crash…", ofOneServer("Which server crashes?", "crash", "crash")],
+		crash: ["Crash…", ofServers(["Which server crashes?", "Which servers crash?"], "crash")],
 		"power-off": ["Cut the power…", ofOneServer("Which server loses power?", "powerOff", "powerOff")],
 		wipe: ["Wipe a disk…", ofOneServer("Which server loses its disk?", "wipe", "wipe")],
-		restart: ["Restart…", ofOneServer("Which server restarts?", "restart", "restart")],
+		restart: ["Restart…", ofServers(["Which server restarts?", "Which servers restart?"], "restart")],
 		pause: ["Pause…", ofOneServer("Which server pauses, while its clock keeps running?", "pause", "pause")],
 		freeze: ["Freeze…", ofOneServer("Which server freezes, so that its clock stops too?", "pause", "freeze")],
 		resume: ["Resume…", ofOneServer("Which server resumes?", "resume", "resume")],
@@ -3523,18 +3572,18 @@ isOn: optional("figure", FLAG) },
 		remove: ["Remove a server…", ofOneServer("Which server is removed?", "remove", "remove")],
 		transfer: ["Hand over…", transfer],
 		snapshot: ["Take a snapshot…", ofOneServer("Which server takes a snapshot?", "snapshot", "snapshot")],
-		wait: ["Let time pass", ({ frame }) => letItRun(frame.settings, frame.servers.length)]
+		wait: ["Let time pass", wait]
 	};
 	/** In the order of `allow`. `used` has the kind of each move so far. */
-	function puzzleOffers(allowed, { frame, scenario }, used) {
+	function puzzleOffers(allowed, situation, used) {
 		return allowed.map((allowance) => {
 			const { kind, servers, isOnce } = allowance;
 			const [label, picker] = KINDS$1[kind];
 			const isUsedUp = isOnce && used.includes(kind);
 			const only = (ids) => ids.filter((id) => servers?.includes(id) ?? true);
 			let pick = isUsedUp ? null : picker({
-				frame,
-				scenario,
+				...situation,
+				...allowance,
 				only
 			});
 			if (servers === null) pick = withoutSoleAnswer(pick);
@@ -3572,18 +3621,27 @@ isOn: optional("figure", FLAG) },
 	/** A move of a solution may fail, as an election does in a split vote. */
 	var withTry = (step) => /^(?:try|wait) /.test(step) ? step : `try ${step}`;
 	var withoutTry = (step) => step.replace(/^try /, "");
+	/** The canonical spelling shortens five or more servers in a row to `S1..S5`. This lists them again. */
+	var withoutRanges = (line) => line.replace(/(?<= )S(\d+)\.\.S(\d+)(?= |$)/g, (_, first, last) => Array.from({ length: last - first + 1 }, (_, i) => `S${Number(first) + i}`).join(" "));
+	/** A canonical step as a move writes it. */
+	var plainStep = (step) => withoutRanges(withoutTry(step));
 	/** Adding a client changes nothing by itself. */
 	var isPreparation = (step) => /^clients \d$/.test(withoutTry(step));
 	var changesRules = (line) => /^(?:set|off|on) /.test(withoutTry(line));
-	/** A step for each move: `crash S1 S3` is two crashes. The step must be in its canonical spelling. */
+	/** A step for each server: `wipe S1 S3` is two moves, because only one disk at a time is offered. The step must be plain. */
 	function singleSteps(step) {
-		const [, verb, servers] = FAULT_OF_SEVERAL.exec(withoutTry(step)) ?? [];
-		return servers?.match(/S\d+/g)?.map((id) => `${verb} ${id}`) ?? [withoutTry(step)];
+		const [, verb, servers] = FAULT_OF_SEVERAL.exec(step) ?? [];
+		return servers?.match(/S\d+/g)?.map((id) => `${verb} ${id}`) ?? [step];
 	}
 	/** The same text for all ways to write a step: it names its leader, and its servers in order unless all take part. */
 	function normalForm(step, frame) {
 		const line = step.replace(/^C1 /, "").replace(TO_LEADER, `$1 via ${leaderOf(frame)?.id}`);
-		if (line.startsWith("isolate ")) return `isolate ${serverSet(line.split(" ").slice(1))}`;
+		const [verb = "", ...servers] = line.split(" ");
+		if ([
+			"isolate",
+			"crash",
+			"restart"
+		].includes(verb)) return `${verb} ${serverSet(servers)}`;
 		const [, start = line, actor, peers] = WITH_PEERS.exec(line) ?? [];
 		if (!actor || !peers) return line;
 		const set = serverSet(peers.trim().split(" "));
@@ -3593,14 +3651,548 @@ isOn: optional("figure", FLAG) },
 		put: "write",
 		get: "read"
 	};
-	/** The offer for the kind of a single step, if that kind is allowed. */
-	function offerFor(step, offers) {
+	/** The word that `allow` has for a step, if it has any. */
+	function kindOfStep(step) {
 		const [verb = ""] = step.replace(/^C\d /, "").split(" ");
-		return offers.find(({ kind }) => kind === verb || kind === KIND_OF_VERB[verb]);
+		return KIND_OF_VERB[verb] ?? verb;
 	}
+	/** The offer for the kind of a single step, if that kind is allowed. */
+	var offerFor = (step, offers) => offers.find(({ kind }) => kind === kindOfStep(step));
 	function offeredMove(step, { pick }, frame) {
 		const wanted = normalForm(step, frame);
 		return movesOf$1(pick).find((move) => normalForm(lineOf$2(move), frame) === wanted);
+	}
+	// www/puzzles/goal-conditions.ts
+	init_engine$1();
+	init_refusal();
+	init_format();
+	/** `text` has `S1` for a server's name. Throws a refusal. */
+	function parseGoalCondition(text, cluster) {
+		if (text === "") throw new Refusal("Expected a condition, such as “leaders 2”.");
+		if (/^(?:did|succeeded)\b/.test(text)) throw new Refusal(`Only a lesson can use “${text}”.`);
+		const condition = canonical$1(text, cluster);
+		try {
+			return {
+				condition,
+				...ownCondition(condition) ?? lessonCondition(condition)
+			};
+		} catch (thrown) {
+			throw new Refusal(`In “${text}”: ${thrown.message}.`);
+		}
+	}
+	/** Splits a condition on servers, such as `some entry x=1 on S1 S2`. `ids` is `null` if it is about the running servers. */
+	function splitAtServers(condition) {
+		const [fact = "", servers] = condition.replace(/^some /, "").split(" on ");
+		return {
+			isSome: condition.startsWith("some "),
+			fact,
+			ids: servers?.split(" ") ?? null
+		};
+	}
+	/** The engine must parse each expectation, because one that it cannot parse does not hold. Its `not` would then hold at once. */
+	function canonical$1(text, { ids }) {
+		const expectation = text.replace(/^some /, "");
+		if (/^(?:term |committed |entry \D|C\d waiting$)/.test(expectation)) return text;
+		const [name = ""] = expectation.split(" ");
+		if (!/^C\d$/.test(name) && !EXPECTATIONS.some((word) => word === name)) return text;
+		if (/[;；#]/.test(text)) throw new Refusal(`In “${text}”: conditions are joined by “and” or “then”.`);
+		try {
+			const scenario = editScenario(`raft 1\nservers ${ids.length}\nclients 9\nexpect ${expectation}`, {});
+			const [, spelt = expectation] = /^expect (.+)$/m.exec(scenario) ?? [];
+			return text.replace(expectation, () => withoutRanges(spelt));
+		} catch (thrown) {
+			throw isRefusal$1(thrown) ? new Refusal(`In “${text}”: ${thrown.message}`) : thrown;
+		}
+	}
+	function ownCondition(condition) {
+		if (condition === "stuck") return { test: isStuck };
+		if (condition === "commits") return { test: commits };
+		if (condition === "lost-write") return { test: hasLostWrite };
+		const [name, ...values] = condition.split(" ");
+		if (name === "copies") return { test: copies(values) };
+		if (name === "failed-elections") return {
+			test: failedElections(values[0]),
+			needsEvents: true
+		};
+		const { fact } = splitAtServers(condition);
+		const [, content] = /^entry (?!\d+ )(.+)$/.exec(fact) ?? [];
+		if (content) return { test: ofLogs(condition, (log) => log.some((entry) => hasContent(entry, content))) };
+		if (fact.startsWith("log ")) return { test: ofLogs(condition, (log) => fact === `log ${termsOf$1(log)}`) };
+		return null;
+	}
+	function lessonCondition(condition) {
+		const { holds, needsEvents, needsClock } = parseCondition(condition.replace(/^(C\d) open$/, "$1 waiting"));
+		function test(context) {
+			if (holds(context)) return true;
+			return isDecided$1(condition, context) ? false : null;
+		}
+		return {
+			test,
+			needsEvents,
+			needsClock
+		};
+	}
+	/** Whether a condition that does not hold is known to be false. */
+	function isDecided$1(condition, { session, frame }) {
+		const { fact, ids } = splitAtServers(condition);
+		if (/^(?:not-)?linearizable$/.test(fact)) return frame.linearizable.verdict !== "unknown";
+		if (/^can(?:not)?-arise$/.test(fact)) return session.holds("can-arise") || session.holds("cannot-arise");
+		const servers = frame.servers.filter(({ id, up }) => ids?.includes(id) ?? up);
+		const [, index] = /^entry (\d+) /.exec(fact) ?? [];
+		if (index) {
+			const fates = [
+				"safe",
+				"can-be-lost",
+				"will-be-lost"
+			];
+			return servers.every(({ id }) => fates.some((fate) => session.holds(`entry ${index} ${fate} on ${id}`)));
+		}
+		if (fact.startsWith("can-win ")) {
+			let sets = [""];
+			for (const { id } of frame.servers) sets = sets.flatMap((set) => [set, `${set} ${id}`]);
+			return sets.some((set) => session.holds(`can-win${set || " nobody"}`));
+		}
+		if (/^(?:state|no-state|committed) /.test(fact)) return servers.length > 0 && servers.every(({ up }) => up);
+		return true;
+	}
+	var termsOf$1 = (log) => log.map(({ term }) => term).join(" ") || "empty";
+	function ofLogs(condition, fits) {
+		const { isSome, ids } = splitAtServers(condition);
+		return ({ session, frame }) => {
+			const servers = frame.servers.filter(({ id, up }) => ids?.includes(id) ?? up);
+			const fitting = servers.filter(({ id }) => fits(session.wholeLog(serverNumber(id))));
+			return fitting.length > 0 && (isSome || fitting.length === servers.length);
+		};
+	}
+	/** The writes that each server has, such as `x=1`, whether it is running or down. */
+	function heldWrites({ session, frame }) {
+		return frame.servers.map(({ id }) => {
+			const writes = /* @__PURE__ */ new Set();
+			for (const { operation } of session.wholeLog(serverNumber(id))) if (operation?.type === "Put") writes.add(`${operation.key}=${operation.value}`);
+			return writes;
+		});
+	}
+	function copies([write = "", count, ...rest]) {
+		if (!/.=./.test(write) || count === void 0 || rest.length > 0) throw new Error("expected a write and a number, as in \"copies x=1 3+\"");
+		const fits = parseCount(count);
+		return (context) => fits(heldWrites(context).filter((writes) => writes.has(write)).length);
+	}
+	/** Unlike in a lesson, the writes of the position count too. */
+	function hasLostWrite(context) {
+		const held = heldWrites(context);
+		for (const { operation, isAcknowledged } of context.session.writeFates()) {
+			if (!isAcknowledged || operation.type !== "Put") continue;
+			if (!held.some((writes) => writes.has(`${operation.key}=${operation.value}`))) return true;
+		}
+		return false;
+	}
+	/**
+	* Counts the terms since the position, or since the last leader's. A lesson counts a term when the next one begins. Here no timer
+	* begins that one, so the latest term counts as soon as its votes have arrived.
+	*/
+	function failedElections(count) {
+		const fits = parseCount(count);
+		return ({ frame: { servers, messages }, start, since }) => {
+			if (servers.some(({ up, role }) => up && role === "leader")) return false;
+			const before = Math.max(since.leaderTerm, ...start.servers.map(({ term }) => term));
+			const latest = Math.max(before, ...servers.map(({ term }) => term));
+			const isVoting = servers.some(({ up, role, votes }) => up && role === "candidate" && votes.length === 0) || messages.some(({ kind }) => kind === "RequestVote" || kind === "RequestVoteReply");
+			return fits(isVoting && latest > before ? latest - before - 1 : latest - before);
+		};
+	}
+	function isStuck({ session }) {
+		const { state, unsure } = session.analysis()?.cluster ?? {};
+		if (state === "Stuck") return unsure ? null : true;
+		return state === "Commits" || state === "CommitsForNow" || state === "NoLeaderYet" ? false : null;
+	}
+	/** The question is about the present leader, so it always has an answer: without a leader, the cluster does not commit. */
+	function commits({ session }) {
+		const state = session.analysis()?.cluster.state;
+		return state === "Commits" || state === "CommitsForNow";
+	}
+	// www/generated/engine.ts
+	var MESSAGES, KINDS;
+	var init_engine = __esmMin((() => {
+		/** For each kind of message: whether it is a reply, the protocol if only one has it, and what its sender does. */
+		MESSAGES = {
+			RequestVote: {
+				isReply: false,
+				protocol: "raft",
+				does: "requests a vote"
+			},
+			RequestVoteReply: {
+				isReply: true,
+				protocol: "raft",
+				does: "replies to a vote request"
+			},
+			PreVote: {
+				isReply: false,
+				protocol: "raft",
+				does: "requests a pre-vote"
+			},
+			PreVoteReply: {
+				isReply: true,
+				protocol: "raft",
+				does: "replies to a pre-vote request"
+			},
+			AppendEntries: {
+				isReply: false,
+				protocol: "raft",
+				does: "sends entries"
+			},
+			Heartbeat: {
+				isReply: false,
+				protocol: "raft",
+				does: "sends a heartbeat"
+			},
+			AppendEntriesReply: {
+				isReply: true,
+				protocol: "raft",
+				does: "replies to AppendEntries"
+			},
+			InstallSnapshot: {
+				isReply: false,
+				protocol: "raft",
+				does: "sends a snapshot"
+			},
+			InstallSnapshotReply: {
+				isReply: true,
+				protocol: "raft",
+				does: "replies to a snapshot"
+			},
+			TimeoutNow: {
+				isReply: false,
+				protocol: "raft",
+				does: "requests an election at once"
+			},
+			ReadIndex: {
+				isReply: false,
+				protocol: "raft",
+				does: "requests a read index"
+			},
+			ReadIndexReply: {
+				isReply: true,
+				protocol: "raft",
+				does: "replies to a read index request"
+			},
+			Request: {
+				isReply: false,
+				protocol: null,
+				does: "sends a request"
+			},
+			Query: {
+				isReply: false,
+				protocol: "raft",
+				does: "sends a request"
+			},
+			Response: {
+				isReply: true,
+				protocol: null,
+				does: "sends a reply"
+			},
+			Prepare: {
+				isReply: false,
+				protocol: "twoPhaseCommit",
+				does: "asks for a vote on a transaction"
+			},
+			Vote: {
+				isReply: true,
+				protocol: "twoPhaseCommit",
+				does: "votes on a transaction"
+			},
+			Decision: {
+				isReply: false,
+				protocol: "twoPhaseCommit",
+				does: "announces the decision"
+			},
+			Acknowledgement: {
+				isReply: true,
+				protocol: "twoPhaseCommit",
+				does: "acknowledges the decision"
+			},
+			Inquiry: {
+				isReply: false,
+				protocol: "twoPhaseCommit",
+				does: "asks for the decision"
+			},
+			Uncertain: {
+				isReply: true,
+				protocol: "twoPhaseCommit",
+				does: "does not know the decision"
+			}
+		};
+		/** The kinds of messages, in the order in which the engine numbers them. */
+		KINDS = Object.keys(MESSAGES);
+	}));
+	// www/puzzles/goal-words.ts
+	init_engine();
+	init_kinds();
+	/** The first row that matches counts. */
+	var OF_CLUSTER = [
+		[/^copies (\S+) 0$/, "# is in no log"],
+		[/^copies (\S+) 1\+$/, "# is in a log"],
+		[/^copies (\S+) 1$/, "# is in exactly one log"],
+		[/^copies (\S+) (\d+)\+$/, "# is in at least # logs"],
+		[/^copies (\S+) (\d+)$/, "# is in exactly # logs"],
+		[/^stuck$/, "the cluster is stuck, however long it runs"],
+		[/^commits$/, "the cluster can commit writes"],
+		[/^uncommitted$/, "the oldest leader has an entry that is not committed"],
+		[/^(?:no-leader|leaders 0)$/, "there is no leader"],
+		[/^leaders 1\+$/, "the cluster has a leader"],
+		[/^leaders 1$/, "the cluster has exactly one leader"],
+		[/^leaders (\d+\+?)$/, "# servers act as leader at the same time"],
+		[/^leader (S\d+)$/, "# is the leader of the latest term"],
+		[/^leader-has-majority$/, "a leader reaches a majority"],
+		[/^new-leader(?: 1\+)?$/, "a new leader has been elected"],
+		[/^new-leader (\d+\+?)$/, "a leader’s term exceeds the latest term at the start by #"],
+		[/^failed-elections 1$/, "there is no leader, and one election has failed"],
+		[/^failed-elections 1\+$/, "there is no leader, and an election has failed"],
+		[/^failed-elections (\d+\+?)$/, "there is no leader, and # elections in a row have failed"],
+		[/^undisturbed$/, "a server has asked for pre-votes, and still follows the leader of its term"],
+		[/^deposed-lease$/, "a deposed leader still holds a lease"],
+		[/^deposed-stale$/, "a deposed leader lacks a value that the new leader has applied"],
+		[/^term (\d+)$/, "all running servers are in term #"],
+		[/^some state (\S+)$/, "a server has applied #"],
+		[/^can-win nobody$/, "no server can win an election"],
+		[/^can-win (S[S\d ]+)$/, "only # can win an election"],
+		[/^can-arise$/, "Raft can produce these logs"],
+		[/^cannot-arise$/, "Raft cannot produce these logs"],
+		[/^new-voter$/, "the leader has committed a configuration with a new voter"],
+		[/^crashed 0$/, "all servers are running"],
+		[/^crashed 1$/, "one server is down"],
+		[/^crashed 1\+$/, "a server is down"],
+		[/^crashed (\d+\+?)$/, "# servers are down"],
+		[/^unavailable (\d+\+?)$/, "the number of servers that are down, paused or cut off is #"],
+		[/^split$/, "the network is partitioned"],
+		[/^whole$/, "the network has no partition and no cut link"],
+		[/^(C\d) ok$/, "# is told that its request has succeeded"],
+		[/^(C\d) failed$/, "# is told that its request has failed"],
+		[/^(C\d) unknown$/, "# has given up without learning the result"],
+		[/^(C\d) (?:open|waiting)$/, "# still waits for an answer"],
+		[/^(C\d) read (.+)$/, "# reads the value #"],
+		[/^(C\d) read-nothing$/, "# reads, and finds no value"],
+		[/^written$/, "a client is told that its write has succeeded"],
+		[/^written without (\d+\+?)$/, "a write succeeds while the number of unavailable servers is #"],
+		[/^written within (\d+ms)$/, "a write succeeds within #"],
+		[/^gave-up$/, "a client has given up on a write"],
+		[/^stored-unknown$/, "a write has been applied although its client gave up"],
+		[/^lost-write$/, "an acknowledged write is in no log"],
+		[/^linearizable$/, "no client has got an outdated or impossible result"],
+		[/^not-linearizable$/, "a client gets an outdated or impossible result"],
+		[/^no-violation$/, "all of Raft’s guarantees hold"],
+		[/^setting (.+)$/, "the setting “#” is in force"],
+		[/^equal-timeouts$/, "all election timeouts are equal"],
+		[/^at (\d+ms)$/, "the run has reached #"]
+	];
+	var OF_SERVERS$1 = [
+		[
+			/^role leader$/,
+			"# acts as leader",
+			"# act as leaders"
+		],
+		[
+			/^role follower$/,
+			"# is a follower",
+			"# are followers"
+		],
+		[
+			/^role candidate$/,
+			"# is a candidate",
+			"# are candidates"
+		],
+		[/^role pre-candidate$/, "# is asking for pre-votes"],
+		[
+			/^term (\d+)$/,
+			"#2 is in term #1",
+			"#2 are in term #1"
+		],
+		[
+			/^term (\d+)\+$/,
+			"#2 is in term #1 or later",
+			"#2 are in term #1 or later"
+		],
+		[/^voted-for nobody$/, "# has not voted in its current term"],
+		[/^voted-for (S\d+)$/, "#2 has voted for #1 in its current term"],
+		[/^log empty$/, "# has an empty log"],
+		[
+			/^log ([\d ]+)$/,
+			"#2’s log has the terms #1",
+			"the logs of #2 have the terms #1"
+		],
+		[
+			/^entry (\d+) safe$/,
+			"#2’s entry #1 can never be lost",
+			"entry #1 of #2 can never be lost"
+		],
+		[/^entry (\d+) can-be-lost$/, "entry #1 of #2 can still be lost"],
+		[/^entry (\d+) will-be-lost$/, "entry #1 of #2 will be lost"],
+		[
+			/^entry (no-op|\S+=\S+|del \S+|get \S+)$/,
+			"#2 has #1 in its log",
+			"#2 have #1 in their logs"
+		],
+		[/^entries (\d+\+?)$/, "#2 has a log of length #1"],
+		[/^synced (\d+\+?)$/, "#2 has synced its log up to index #1"],
+		[/^snapshot 0$/, "# has no snapshot"],
+		[/^snapshot 1\+$/, "# has a snapshot"],
+		[/^snapshot (\d+\+?)$/, "#2 has a snapshot up to index #1"],
+		[/^committed (\d+\+?)$/, "#2 has a commit index of #1"],
+		[/^next (\d+\+?)$/, "the leader’s nextIndex for #2 is #1"],
+		[
+			/^state (\S+)$/,
+			"#2 has applied #1",
+			"#2 have applied #1"
+		],
+		[
+			/^no-state (\S+)$/,
+			"#2 has applied no write to #1",
+			"#2 have applied no write to #1"
+		],
+		[/^voters (S[S\d ]+)$/, "#2 regards #1 as the voters"],
+		[/^voter$/, "# is a voter"],
+		[/^learner$/, "# is a learner"],
+		[/^lease$/, "# holds a lease"],
+		[
+			/^down$/,
+			"# is down",
+			"# are down"
+		],
+		[
+			/^up$/,
+			"# is running",
+			"# are running"
+		]
+	];
+	/** These are about one server, or about any. */
+	var OF_EVENTS = [
+		[/^removed (\d+)$/, "#2 has removed its entry #1"],
+		[/^seen Truncated$/, "# has removed entries from its log"],
+		[/^seen VoteGranted$/, "# has granted a vote"],
+		[/^seen VoteRefused$/, "# has refused a vote"],
+		[/^seen AppendRefused$/, "# has refused entries"],
+		[/^seen ChangeRefused$/, "# has refused a membership change"],
+		[/^seen QuorumLost$/, "# has stepped down for lack of replies"],
+		[/^seen Committed$/, "# has advanced its commit index"],
+		[/^seen Restored$/, "# has loaded a snapshot"],
+		[/^seen Crashed$/, "# has crashed"],
+		[/^seen Restarted$/, "# has restarted"],
+		[new RegExp(`^seen (${Object.keys(MESSAGES).join("|")})$`), "#2 has sent a message of the type #1"],
+		[/^seen (\w+)$/, "the event “#1” has occurred on #2"]
+	];
+	var VIOLATIONS = {
+		ElectionSafety: "two servers have won the same term",
+		LeaderAppendOnly: "a leader has removed entries from its own log",
+		LogMatching: "two logs share an entry, but differ before it",
+		LeaderCompleteness: "a leader lacks a committed entry",
+		StateMachineSafety: "two servers have applied different entries at the same index",
+		Durability: "a server has lost a vote or an entry that it had promised to keep",
+		ReadFreshness: "a read returns an outdated value",
+		Progress: "the cluster makes no progress, although it could",
+		ExactlyOnce: "a write takes effect twice",
+		MonotonicTerm: "a server’s term has decreased",
+		OneVotePerTerm: "a server has voted twice in one term",
+		MonotonicCommit: "a server’s commit index has decreased",
+		QuorumDurability: "a committed entry is not on the disks of a majority",
+		ConfigurationOverlap: "a membership change has begun too early, or changes too much",
+		Linearizability: "a client gets an outdated or impossible result"
+	};
+	var NEGATED = [
+		[/^commits$/, "no leader can commit writes"],
+		[/^role leader on (S\d+)$/, "# does not act as leader"],
+		[/^entry (\S+=\S+) on (S\d+)$/, "#2 does not have #1 in its log"],
+		[/^some entry (\S+=\S+)$/, "no running server has # in its log"],
+		[/^seen Truncated$/, "no server has removed entries from its log"]
+	];
+	var puzzlePhrase = (label, ...values) => [label, values];
+	/** A clause without a capital or a full stop, or `null` if the condition has no valid form. `condition` is canonical. */
+	function conditionWords(condition) {
+		const ofCluster = wordsFrom(OF_CLUSTER, condition);
+		if (ofCluster) return ofCluster;
+		for (const [property, label] of Object.entries(VIOLATIONS)) if (condition === `violation ${property}`) return puzzlePhrase(label);
+		const { isSome, fact, ids } = splitAtServers(condition);
+		if (ids === null) {
+			if (fact === "down") return puzzlePhrase(isSome ? "a server is down" : "all servers are down");
+			return wordsFrom(OF_SERVERS$1, fact, puzzlePhrase(isSome ? "a running server" : "every running server")) ?? wordsFrom(OF_EVENTS, fact, puzzlePhrase("a server"));
+		}
+		const list = listOf$2(ids);
+		if (ids.length === 1) return wordsFrom([...OF_SERVERS$1, ...OF_EVENTS], fact, list);
+		if (isSome) return wordsFrom(OF_SERVERS$1, fact, anyOf(ids));
+		return wordsFrom(OF_SERVERS$1, fact, puzzlePhrase("each of #", list), list);
+	}
+	/** `words` are those of the condition itself. */
+	var negatedWords = (condition, words) => wordsFrom(NEGATED, condition) ?? puzzlePhrase("it is not true that #", words);
+	/** `subject` takes a verb in the singular, and `plural` names the same servers for a row that has a plural. */
+	function wordsFrom(rows, text, subject, plural) {
+		for (const [pattern, label, several] of rows) {
+			const values = pattern.exec(text)?.slice(1).map(valueWords$1);
+			if (!values) continue;
+			if (several && plural) return [several, [...values, plural]];
+			return [label, subject ? [...values, subject] : values];
+		}
+		return null;
+	}
+	function valueWords$1(value) {
+		if (/^\d+\+$/.test(value)) return puzzlePhrase("# or more", value.slice(0, -1));
+		return /^S\d/.test(value) ? listOf$2(value.split(" ")) : printed$1(value);
+	}
+	function anyOf([first = "", ...others]) {
+		return others.length === 0 ? printed$1(first) : ["# or #", [printed$1(first), anyOf(others)]];
+	}
+	// www/puzzles/goal.ts
+	init_refusal();
+	init_kinds();
+	/** A longer list would push the moves off the screen. */
+	var MOST_PARTS = 8;
+	/** Throws a refusal. */
+	function parseGoal(text, cluster) {
+		const stages = text.trim().split(/\s+then\s+/).map((stage) => stage.split(/\s+and\s+/));
+		if (stages.flat().length > MOST_PARTS) throw new Refusal(`A goal can have at most ${MOST_PARTS} conditions.`);
+		const goal = stages.map((stage) => stage.map((part) => parsePart(part, cluster)));
+		if (goal.some((stage) => stage.every(({ isNever }) => isNever))) throw new Refusal("Join “never” to what the reader must reach, as in “term 2 and never leaders 1+”.");
+		return goal;
+	}
+	var goalText = (goal) => goal.map((stage) => stage.map(({ text }) => text).join(" and ")).join(" then ");
+	/** The writes that a goal names, such as `x=1`. */
+	function writesIn(goal) {
+		const words = goal.flat().flatMap(({ condition }) => condition.split(" "));
+		return [...new Set(words.filter((word) => /^[\w.-]+=[\w.-]+$/.test(word)))];
+	}
+	function parsePart(written, cluster) {
+		const words = written.split(/\s+/);
+		const isNever = words[0] === "never";
+		if (isNever) words.shift();
+		let isNegated = false;
+		while (words[0] === "not") {
+			words.shift();
+			isNegated = !isNegated;
+		}
+		const stated = withIds(words, cluster).join(" ");
+		const { condition, test, needsEvents = false, needsClock = false } = parseGoalCondition(stated, cluster);
+		const known = conditionWords(condition);
+		const plain = known ?? printed$1(condition);
+		return {
+			text: `${isNever ? "never " : ""}${isNegated ? "not " : ""}${stated}`,
+			condition,
+			words: isNegated ? negatedWords(condition, plain) : plain,
+			isWorded: known !== null,
+			isNever,
+			needsEvents,
+			needsClock,
+			holds: (context) => test(context) === !isNegated
+		};
+	}
+	function withIds(words, cluster) {
+		let areServers = false;
+		return words.map((word, i) => {
+			const isServer = areServers && word !== "on" && word !== "nobody";
+			areServers ||= [
+				"on",
+				"voters",
+				"voted-for",
+				"can-win"
+			].includes(word) || word === "leader" && i === 0;
+			return isServer && words[0] !== "setting" ? serverIn$1(cluster, word) : word;
+		});
 	}
 	// www/puzzles/puzzle.ts
 	init_engine$1();
@@ -3670,6 +4262,8 @@ isOn: optional("figure", FLAG) },
 		...NO_PUZZLE,
 		...readScene(readFigureText(text).fields).stated
 	}, text);
+	/** Such as `The puzzle’s “allow” is wrong. There is no move “fly”. …` */
+	var puzzleErrorText = ({ field, message }) => `The puzzle’s “${field}” is wrong. ${message}`;
 	function readPosition(text) {
 		const scenario = parseScenario(text);
 		const { fork, steps, script, names } = scenario;
@@ -3714,6 +4308,7 @@ isOn: optional("figure", FLAG) },
 		"../../puzzles/fresh-leader.md": fresh_leader_default,
 		"../../puzzles/ghost.md": ghost_default,
 		"../../puzzles/hasty-changes.md": hasty_changes_default,
+		"../../puzzles/late-message.md": late_message_default,
 		"../../puzzles/longest-log.md": longest_log_default,
 		"../../puzzles/lost-write.md": lost_write_default,
 		"../../puzzles/lying-disk.md": lying_disk_default,
@@ -3724,12 +4319,14 @@ isOn: optional("figure", FLAG) },
 		"../../puzzles/one-crash.md": one_crash_default,
 		"../../puzzles/one-disk.md": one_disk_default,
 		"../../puzzles/one-restart.md": one_restart_default,
+		"../../puzzles/quiet-election.md": quiet_election_default,
 		"../../puzzles/safe-write.md": safe_write_default,
 		"../../puzzles/same-term.md": same_term_default,
 		"../../puzzles/sleeping-leader.md": sleeping_leader_default,
 		"../../puzzles/small-side.md": small_side_default,
 		"../../puzzles/split-vote.md": split_vote_default,
 		"../../puzzles/there-and-back.md": there_and_back_default,
+		"../../puzzles/three-copies.md": three_copies_default,
 		"../../puzzles/three-leaders.md": three_leaders_default,
 		"../../puzzles/two-of-five.md": two_of_five_default,
 		"../../puzzles/unchecked-log.md": unchecked_log_default,
@@ -3752,27 +4349,46 @@ isOn: optional("figure", FLAG) },
 			...placing
 		};
 	}
-	var GROUPS$1 = parseOrder(order_raw_default$2);
-	var NAMES$2 = GROUPS$1.flatMap(({ slugs }) => slugs);
-	/** In the order of the list, each followed by its twin. */
-	var BUILT_IN_PUZZLES = GROUPS$1.map(({ heading, slugs }) => ({
-		heading,
-		puzzles: slugs.map((name, i) => parseFile(name, {
-			set: heading,
-			place: i + 1,
-			next: NAMES$2[NAMES$2.indexOf(name) + 1] ?? null,
+	var listedIn = ({ items }) => items.filter(({ isListed }) => isListed).map(({ name }) => name);
+	var LISTED = puzzles_default.flatMap(listedIn);
+	function withTwin(name, group) {
+		const topic = {
+			slug: group.slug,
+			title: group.title
+		};
+		const place = listedIn(group).indexOf(name) + 1;
+		const next = place === 0 ? null : LISTED[LISTED.indexOf(name) + 1] ?? null;
+		const puzzle = parseFile(name, {
+			topic,
+			place,
+			next,
 			twinOf: null
-		}))
-	})).flatMap(({ puzzles }) => puzzles).flatMap((puzzle) => {
-		const { name, twin, set, place, next } = puzzle;
-		return twin ? [puzzle, parseFile(twin, {
-			set,
+		});
+		return puzzle.twin ? [puzzle, parseFile(puzzle.twin, {
+			topic,
 			place,
 			next,
 			twinOf: name
 		})] : [puzzle];
-	});
+	}
+	/** All that open by name, in the order of the list. Each is followed by its twin. */
+	var BUILT_IN_PUZZLES = puzzles_default.flatMap((group) => group.items.flatMap(({ name }) => withTwin(name, group)));
+	puzzles_default.map((group) => ({
+		...group,
+		items: BUILT_IN_PUZZLES.filter(({ name }) => listedIn(group).includes(name))
+	}));
 	var builtInPuzzle = (name) => BUILT_IN_PUZZLES.find((puzzle) => puzzle.name === name);
+	/** Needs the engine. Judge a link with `puzzle=NAME` by this puzzle, whatever its other fields and its scenario say. */
+	function readBuiltIn({ name, text }) {
+		const { puzzle, errors } = readPuzzleText(text);
+		if (!puzzle || errors.length > 0) throw new Error(`puzzles/${name}.md: ${errors.map(puzzleErrorText).join(" ")}`);
+		return puzzle;
+	}
+	// www/puzzles/claims.ts
+	function judgeClaim({ impossible, fields }, rule) {
+		if (impossible !== null) return rule === impossible ? "right" : "otherRule";
+		return fields.solve === null ? "unknown" : "possible";
+	}
 	// www/lessons/since.ts
 	var Since = class {
 		/** The names of the events, each also with its server: `Truncated`, `Truncated S5`. */
@@ -3890,19 +4506,82 @@ isOn: optional("figure", FLAG) },
 			from: packet.type === "Response" || packet.type === "Forwarded" ? nameOf$2(packet.from) : `C${packet.from}`
 		};
 	}
+	// www/puzzles/goal-watch.ts
+	/** The offers and the conditions need no entries, but the search tells its states apart by them. */
+	var SHOWN_ENTRIES = 64;
+	/** Most of a run consists of these events, and they change no server's state by themselves. */
+	var ROUTINE$2 = [
+		"Sent",
+		"Delivered",
+		"Lost",
+		"TimerSet",
+		"TimerFired"
+	];
+	var frameOf$1 = (session) => session.frame(1, SHOWN_ENTRIES);
+	/** The watch moves the session's playhead, and only forwards. */
+	var GoalWatch = class {
+		#session;
+		#start;
+		#since;
+		#needsEvents;
+		/** The first event that `#since` lacks. */
+		#seq;
+		/** `start` is the position, which `session` must have reached. `parts` are those that will be checked. */
+		constructor(session, start, parts) {
+			this.#session = session;
+			this.#start = start;
+			this.#since = new Since(start);
+			this.#needsEvents = parts.some(({ needsEvents }) => needsEvents);
+			this.#seq = start.seq;
+			if (!this.#needsEvents || start.clients.every(({ current }) => current === null)) return;
+			for (const event of session.events(0, start.seq)) if (event.event.type === "Invoked") this.#since.add(event);
+			this.#since.names.clear();
+		}
+		at(atUs) {
+			const session = this.#session;
+			session.seek(atUs);
+			const frame = frameOf$1(session);
+			if (this.#needsEvents) for (const event of session.events(this.#seq, frame.seq - this.#seq)) this.#since.add(event);
+			this.#seq = frame.seq;
+			return {
+				session,
+				frame,
+				start: this.#start,
+				since: this.#since
+			};
+		}
+		/** Those of `parts` that hold at some moment of a move. `before` is the moment before that move. */
+		heldDuring(parts, before, toUs) {
+			if (parts.length === 0) return [];
+			const session = this.#session;
+			session.seek(toUs);
+			const needsClock = parts.some((part) => part.needsClock);
+			const times = /* @__PURE__ */ new Set();
+			for (const { atUs, event } of session.events(before.seq, session.seq() - before.seq)) {
+				if (needsClock) times.add(atUs - 1);
+				if (needsClock || !ROUTINE$2.includes(event.type)) times.add(atUs);
+			}
+			for (const atUs of times.add(toUs)) {
+				const context = this.at(atUs);
+				const held = parts.filter((part) => part.holds(context));
+				if (held.length > 0) return held;
+			}
+			return [];
+		}
+	};
 	// www/puzzles/judge.ts
 	init_kinds();
-	/** More than the logs of any puzzle that fits on a screen. */
-	var MOST_ENTRIES$1 = 64;
-	var phrase$3 = (label, ...values) => [label, values];
 	/** Keep one judge for a puzzle. It remembers the steps that it has seen, so a new move costs one frame, and *Undo* nothing. */
 	var PuzzleJudge = class {
 		puzzle;
 		#position;
+		#forbidden;
 		#start;
+		#goalWrites = [];
 		constructor(puzzle) {
 			this.puzzle = puzzle;
 			this.#position = positionLines(puzzle.position);
+			this.#forbidden = puzzle.goal.flat().filter(({ isNever }) => isNever);
 		}
 		/** Returns the same object for the same steps. */
 		progress({ text, scenario, base, untilUs = 1e400 }) {
@@ -3920,7 +4599,8 @@ isOn: optional("figure", FLAG) },
 				let point = this.#start;
 				for (const [place, step] of steps.entries()) {
 					if (place <= fork.step || !isMove(step)) continue;
-					if (point.isSolved || point.freePlay || !step.result || step.result.toUs > untilUs) break;
+					if (point.isSolved || point.freePlay || point.broken.length > 0) break;
+					if (!step.result || step.result.toUs > untilUs) break;
 					const { toUs } = step.result;
 					const next = point.next.get(step.text) ?? this.#after(point, () => at(toUs), scenario, place);
 					point.next.set(step.text, next);
@@ -3935,7 +4615,9 @@ isOn: optional("figure", FLAG) },
 			const withoutRules = (all) => all.filter((line) => !changesRules(line)).join("\n");
 			const freePlay = withoutRules(lines) === withoutRules(this.#position) ? OTHER_RULES : OTHER_POSITION;
 			return {
-				parts: this.#parts(0),
+				parts: this.#parts(0, [], []),
+				stages: 0,
+				broken: [],
 				moves: [],
 				isSolved: false,
 				freePlay,
@@ -3944,94 +4626,127 @@ isOn: optional("figure", FLAG) },
 			};
 		}
 		#first(session, scenario, place) {
-			const frame = session.frame(1, MOST_ENTRIES$1);
-			return {
-				parts: this.#parts(0, this.#met(0, session, frame, frame)),
+			const { goal } = this.puzzle;
+			const start = frameOf$1(session);
+			const context = new GoalWatch(session, start, []).at(start.atUs);
+			const held = heldWrites(context);
+			this.#goalWrites = writesIn(goal).filter((write) => !held.some((writes) => writes.has(write)));
+			const broken = this.#forbidden.filter((part) => part.holds(context));
+			return this.#checkpoint({
 				moves: [],
-				isSolved: false,
-				freePlay: null,
-				offers: puzzleOffers(this.puzzle.allowed, {
-					frame,
-					scenario: upTo(scenario, place, frame)
-				}, []),
-				frame,
-				stages: 0,
-				used: [],
-				next: /* @__PURE__ */ new Map()
-			};
+				used: []
+			}, 0, broken, context, upTo(scenario, place, start));
 		}
 		#after(point, play, scenario, place) {
-			const { goal, allowed } = this.puzzle;
-			const step = scenario.steps[place]?.text ?? "";
+			const played = withStep(point, scenario.steps[place]?.text ?? "");
 			const ended = (freePlay) => ({
 				...point,
 				freePlay,
 				offers: [],
 				next: /* @__PURE__ */ new Map()
 			});
-			if (changesRules(step)) return ended(OTHER_RULES);
-			const [moves, used] = [[...point.moves], [...point.used]];
-			for (const single of singleSteps(step)) {
-				const offer = offerFor(single, point.offers);
-				if (offer?.isOnce && used.includes(offer.kind)) return ended({
-					reason: "move",
-					words: phrase$3("“#” is allowed only once", offer.kind)
-				});
-				const move = offer && point.frame && offeredMove(single, offer, point.frame);
-				if (!move) return ended({
-					reason: "move",
-					words: phrase$3("“#” is not an allowed move", printed$1(single))
-				});
-				moves.push(move);
-				used.push(offer.kind);
-			}
+			if ("reason" in played) return ended(played);
 			const session = play();
-			const frame = session.frame(1, MOST_ENTRIES$1);
-			const met = this.#met(point.stages, session, frame, this.#start?.frame ?? frame);
-			const isComplete = met.every(Boolean);
-			const stages = point.stages + Number(isComplete);
+			const toUs = session.atUs();
+			const before = point.frame ?? frameOf$1(session);
+			if (this.#forbidden.length > 0 && session.seq() - before.seq > 1e5) return ended(TOO_LONG);
+			const checked = [...this.puzzle.goal[point.stages] ?? [], ...this.#forbidden];
+			const watch = new GoalWatch(session, this.#start?.frame ?? before, checked);
+			const broken = watch.heldDuring(this.#forbidden, before, toUs);
+			const context = watch.at(toUs);
+			return this.#checkpoint(played, point.stages, broken, context, upTo(scenario, place, context.frame));
+		}
+		/** Checks `stage`, the first that was not complete before `context`. */
+		#checkpoint({ moves, used }, stage, broken, context, scenario) {
+			const { goal, allowed } = this.puzzle;
+			const { frame } = context;
+			const wanted = goal[stage]?.filter(({ isNever }) => !isNever) ?? [];
+			const met = wanted.filter((part) => part.holds(context));
+			const stages = broken.length === 0 && (moves.length > 0 || goal.length > 1) && met.length === wanted.length ? stage + 1 : stage;
 			const isSolved = stages === goal.length;
+			let offers = isSolved ? [] : puzzleOffers(allowed, {
+				frame,
+				scenario,
+				goalWrites: this.#goalWrites
+			}, used);
+			if (broken.length > 0) offers = offers.map((offer) => ({
+				...offer,
+				pick: null
+			}));
 			return {
-				parts: this.#parts(stages, isComplete ? [] : met),
+				parts: this.#parts(stages, met, broken),
+				stages,
+				broken,
 				moves,
 				isSolved,
 				freePlay: null,
-				offers: isSolved ? [] : puzzleOffers(allowed, {
-					frame,
-					scenario: upTo(scenario, place, frame)
-				}, used),
+				offers,
 				frame,
-				stages,
 				used,
 				next: /* @__PURE__ */ new Map()
 			};
 		}
-		#met(stage, session, frame, start) {
-			const parts = this.puzzle.goal[stage] ?? [];
-			const since = new Since(start);
-			if (parts.some(({ needsEvents }) => needsEvents)) for (const event of session.events(start.seq, frame.seq - start.seq)) since.add(event);
-			return parts.map((part) => part.holds({
-				session,
-				frame,
-				start,
-				since
-			}));
-		}
-		/** `met` is for the first stage that is not complete. */
-		#parts(stages, met = []) {
-			return this.puzzle.goal.flatMap((parts, stage) => parts.map(({ words }, i) => ({
-				words: stage > 0 && i === 0 ? phrase$3("then #", words) : words,
-				isMet: stage < stages || stage === stages && met[i] === true
-			})));
+		/** `met` are the parts that hold in the stage that was checked last. */
+		#parts(stages, met, broken) {
+			const ticked = [];
+			for (const [stage, parts] of this.puzzle.goal.entries()) for (const [i, part] of parts.entries()) {
+				if (part.isNever) continue;
+				const isFirst = parts.slice(0, i).every(({ isNever }) => isNever);
+				const words = stage > 0 && isFirst ? puzzlePhrase("then #", part.words) : part.words;
+				ticked.push({
+					words,
+					isMet: stage < stages || met.includes(part)
+				});
+			}
+			for (const part of this.#forbidden) {
+				const isMet = !broken.includes(part);
+				ticked.push({
+					words: puzzlePhrase(isMet ? "never: #" : "forbidden, but it has happened: #", part.words),
+					isMet
+				});
+			}
+			return ticked;
 		}
 	};
+	/** Adds the moves that a step makes, or says why it ends the puzzle. */
+	function withStep(point, step) {
+		if (changesRules(step)) return OTHER_RULES;
+		const { offers, frame } = point;
+		const [moves, used] = [[...point.moves], [...point.used]];
+		const whole = plainStep(step);
+		const offer = offerFor(whole, offers);
+		const moveOf = (line) => offer && frame && offeredMove(line, offer, frame);
+		const wholeMove = moveOf(whole);
+		for (const line of wholeMove ? [whole] : singleSteps(whole)) {
+			if (offer?.isOnce && used.includes(offer.kind)) return {
+				reason: "move",
+				words: puzzlePhrase("“#” is allowed only once", offer.kind)
+			};
+			const move = wholeMove ?? moveOf(line);
+			if (!offer || !move) return {
+				reason: "move",
+				words: puzzlePhrase("“#” is not an allowed move", printed$1(line)),
+				step: whole
+			};
+			moves.push(move);
+			used.push(offer.kind);
+		}
+		return {
+			moves,
+			used
+		};
+	}
 	var OTHER_RULES = {
 		reason: "rules",
-		words: phrase$3("the rules have been changed")
+		words: puzzlePhrase("the rules have been changed")
+	};
+	var TOO_LONG = {
+		reason: "move",
+		words: puzzlePhrase("a move has too many events to check")
 	};
 	var OTHER_POSITION = {
 		reason: "position",
-		words: phrase$3("this is not the puzzle’s position")
+		words: puzzlePhrase("this is not the puzzle’s position")
 	};
 	var isMove = ({ kind, text }) => (kind === "action" || kind === "wait") && !isPreparation(text);
 	/** The offers after a step must not depend on the steps that follow it. */
@@ -4065,25 +4780,33 @@ isOn: optional("figure", FLAG) },
 	init_refusal();
 	init_phrase();
 	var MOST_STEPS$1 = 20;
-	/**
-	* The moves to append to `puzzle.position`. `null` if the puzzle is impossible, or if its solution was left out, which does not mean that
-	* there is none. Throws a refusal if the solution is not allowed, or does not reach the goal.
-	*/
-	function solutionOf(puzzle) {
-		const { position, impossible, fields, cluster } = puzzle;
-		if (impossible !== null || fields.solve === null) return null;
-		const lines = fields.solve.split(/[;；\n]/).flatMap((line) => line.trim() || []);
-		if (lines.length > MOST_STEPS$1) throw new Refusal(`A solution can have at most ${MOST_STEPS$1} steps.`);
-		const text = editScenario(position, { steps: [...stepsIn(position), ...lines.map(withTry)] });
-		const { isSolved, freePlay, parts, moves } = new PuzzleJudge(puzzle).progress({
+	/** The steps of the field `solve`. Throws a refusal if there are too many. */
+	function solutionSteps({ fields }) {
+		const steps = (fields.solve ?? "").split(/[;；\n]/).flatMap((line) => line.trim() || []);
+		if (steps.length > MOST_STEPS$1) throw new Refusal(`A solution can have at most ${MOST_STEPS$1} steps.`);
+		return steps;
+	}
+	/** Plays steps from the puzzle's position. Throws a refusal if one cannot be parsed. */
+	function playedSteps(judge, steps) {
+		const { position } = judge.puzzle;
+		const text = editScenario(position, { steps: [...stepsIn(position), ...steps.map(withTry)] });
+		return judge.progress({
 			text,
 			scenario: parseScenario(text)
 		});
-		if (isSolved) return moves;
+	}
+	/** A clause in English, with the author's names for the servers. */
+	function inAuthorsWords(words, { cluster }) {
 		const names = new Map(cluster.names.map((name, i) => [`S${i + 1}`, name]));
-		const words = freePlay?.words ?? parts.find(({ isMet }) => !isMet)?.words ?? "";
-		const clause = plainText(rendered([words], { names }, true));
-		throw new Refusal(freePlay ? `In the solution, ${clause}.` : `The solution does not reach “${clause}”.`);
+		return plainText(rendered([words], { names }, true));
+	}
+	/** A sentence that says why the moves of a solution or an answer do not solve their puzzle. */
+	function whyUnsolved(what, progress, puzzle) {
+		const { freePlay, broken, parts, moves } = progress;
+		if (freePlay) return `In the ${what}, ${inAuthorsWords(freePlay.words, puzzle)}.`;
+		const [forbidden] = broken;
+		if (forbidden) return `In move ${moves.length} of the ${what}, ${inAuthorsWords(forbidden.words, puzzle)}, which the goal forbids.`;
+		return `The ${what} does not reach “${inAuthorsWords(parts.find(({ isMet }) => !isMet)?.words ?? "", puzzle)}”.`;
 	}
 	var stepsIn = (text) => parseScenario(text).steps.flatMap((step) => step.kind === "end" ? [] : step.text);
 	/** What a reader sees of a position. */
@@ -4115,8 +4838,1026 @@ isOn: optional("figure", FLAG) },
 			point: null
 		}, text).puzzle;
 	}
+	// www/puzzles/answer.ts
+	init_engine$1();
+	var notRight = (sentence) => ({
+		isRight: false,
+		sentence
+	});
+	/** `text` is the link's scenario. A built-in puzzle is judged by its file, whatever the other fields say. */
+	function judgeAnswer(fields, text) {
+		const { puzzleName, claim } = fields;
+		const builtIn = builtInPuzzle(puzzleName ?? "");
+		if (!builtIn && fields.goal === null) return notRight(`There is no puzzle “${puzzleName ?? ""}”.`);
+		const { puzzle, errors } = builtIn ? {
+			puzzle: readBuiltIn(builtIn),
+			errors: []
+		} : readPuzzle(fields, text);
+		if (!puzzle) return notRight(errors.map(puzzleErrorText).join(" "));
+		const run = editScenario(text, {});
+		const progress = new PuzzleJudge(puzzle).progress({
+			text: run,
+			scenario: parseScenario(run)
+		});
+		const { isSolved, moves, freePlay } = progress;
+		const id = `The puzzle’s ID is ${puzzle.code}.`;
+		if (isSolved) return {
+			isRight: true,
+			sentence: `Solved in ${moves.length} ${moves.length === 1 ? "move" : "moves"}. ${id}`
+		};
+		if (claim === null && moves.length === 0 && !freePlay) return notRight("The link has a puzzle, but no answer.");
+		if (claim === null || freePlay) return notRight(whyUnsolved("answer", progress, puzzle));
+		const answer = `The answer is that “${claim}” prevents the goal`;
+		if (!builtIn) return notRight(`${answer}. Only the puzzle’s author can judge that. ${id}`);
+		if (judgeClaim(puzzle, claim) !== "right") return notRight(`${answer}, which is wrong.`);
+		return {
+			isRight: true,
+			sentence: `${answer}, which is right. ${id}`
+		};
+	}
+	// node_modules/minisearch/dist/es/SearchableMap.js
+	/** @ignore */
+	var ENTRIES$1 = "ENTRIES";
+	/** @ignore */
+	var KEYS$2 = "KEYS";
+	/** @ignore */
+	var VALUES$2 = "VALUES";
+	/** @ignore */
+	var LEAF = "";
+	/**
+	* @private
+	*/
+	var TreeIterator = class {
+		constructor(set, type) {
+			const node = set._tree;
+			const keys = Array.from(node.keys());
+			this.set = set;
+			this._type = type;
+			this._path = keys.length > 0 ? [{
+				node,
+				keys
+			}] : [];
+		}
+		next() {
+			const value = this.dive();
+			this.backtrack();
+			return value;
+		}
+		dive() {
+			while (this._path.length > 0) {
+				const { node, keys } = last$1(this._path);
+				const key = last$1(keys);
+				if (key === LEAF) {
+					if (node.has(LEAF)) return {
+						done: false,
+						value: this.result()
+					};
+				} else {
+					const child = node.get(key) || findSubtree(node, key);
+					if (child !== void 0 && child.size > 0) {
+						this._path.push({
+							node: child,
+							keys: Array.from(child.keys())
+						});
+						continue;
+					}
+				}
+				this.backtrack();
+			}
+			return {
+				done: true,
+				value: void 0
+			};
+		}
+		backtrack() {
+			if (this._path.length === 0) return;
+			const keys = last$1(this._path).keys;
+			keys.pop();
+			if (keys.length > 0) return;
+			this._path.pop();
+			this.backtrack();
+		}
+		key() {
+			return this.set._prefix + this._path.map(({ keys }) => last$1(keys)).filter((key) => key !== LEAF).join("");
+		}
+		value() {
+			return last$1(this._path).node.get(LEAF);
+		}
+		result() {
+			switch (this._type) {
+				case VALUES$2: return this.value();
+				case KEYS$2: return this.key();
+				default: return [this.key(), this.value()];
+			}
+		}
+		[Symbol.iterator]() {
+			return this;
+		}
+	};
+	var last$1 = (array) => {
+		return array[array.length - 1];
+	};
+	var findSubtree = (node, key) => {
+		for (const k of node.keys()) {
+			if (k === LEAF) continue;
+			if (key.startsWith(k)) {
+				const child = node.get(k);
+				return key.length === k.length ? child : findSubtree(child, key.slice(k.length));
+			}
+			if (k.startsWith(key)) {
+				const subtree = /* @__PURE__ */ new Map();
+				subtree.set(k.slice(key.length), node.get(k));
+				return subtree;
+			}
+		}
+	};
+	/**
+	* @ignore
+	*/
+	var fuzzySearch = (node, query, maxDistance) => {
+		const results = /* @__PURE__ */ new Map();
+		if (query === void 0) return results;
+		const n = query.length + 1;
+		const m = n + maxDistance;
+		const matrix = new Uint8Array(m * n).fill(maxDistance + 1);
+		for (let j = 0; j < n; ++j) matrix[j] = j;
+		for (let i = 1; i < m; ++i) matrix[i * n] = i;
+		recurse(node, query, maxDistance, results, matrix, 1, n, "");
+		return results;
+	};
+	var recurse = (node, query, maxDistance, results, matrix, m, n, prefix) => {
+		const offset = m * n;
+		key: for (const key of node.keys()) if (key === LEAF) {
+			const distance = matrix[offset - 1];
+			if (distance <= maxDistance) results.set(prefix, [node.get(key), distance]);
+		} else {
+			let i = m;
+			for (let pos = 0; pos < key.length; ++pos, ++i) {
+				const char = key[pos];
+				const thisRowOffset = n * i;
+				const prevRowOffset = thisRowOffset - n;
+				let minDistance = matrix[thisRowOffset];
+				const jmin = Math.max(0, i - maxDistance - 1);
+				const jmax = Math.min(n - 1, i + maxDistance);
+				for (let j = jmin; j < jmax; ++j) {
+					const different = char !== query[j];
+					const rpl = matrix[prevRowOffset + j] + +different;
+					const del = matrix[prevRowOffset + j + 1] + 1;
+					const ins = matrix[thisRowOffset + j] + 1;
+					const dist = matrix[thisRowOffset + j + 1] = Math.min(rpl, del, ins);
+					if (dist < minDistance) minDistance = dist;
+				}
+				if (minDistance > maxDistance) continue key;
+			}
+			recurse(node.get(key), query, maxDistance, results, matrix, i, n, prefix + key);
+		}
+	};
+	/**
+	* A class implementing the same interface as a standard JavaScript
+	* [`Map`](https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map)
+	* with string keys, but adding support for efficiently searching entries with
+	* prefix or fuzzy search. This class is used internally by {@link MiniSearch}
+	* as the inverted index data structure. The implementation is a radix tree
+	* (compressed prefix tree).
+	*
+	* Since this class can be of general utility beyond _MiniSearch_, it is
+	* exported by the `minisearch` package and can be imported (or required) as
+	* `minisearch/SearchableMap`.
+	*
+	* @typeParam T  The type of the values stored in the map.
+	*/
+	var SearchableMap = class SearchableMap {
+		/**
+		* The constructor is normally called without arguments, creating an empty
+		* map. In order to create a {@link SearchableMap} from an iterable or from an
+		* object, check {@link SearchableMap.from} and {@link
+		* SearchableMap.fromObject}.
+		*
+		* The constructor arguments are for internal use, when creating derived
+		* mutable views of a map at a prefix.
+		*/
+		constructor(tree = /* @__PURE__ */ new Map(), prefix = "") {
+			this._size = void 0;
+			this._tree = tree;
+			this._prefix = prefix;
+		}
+		/**
+		* Creates and returns a mutable view of this {@link SearchableMap},
+		* containing only entries that share the given prefix.
+		*
+		* ### Usage:
+		*
+		* ```javascript
+		* let map = new SearchableMap()
+		* map.set("unicorn", 1)
+		* map.set("universe", 2)
+		* map.set("university", 3)
+		* map.set("unique", 4)
+		* map.set("hello", 5)
+		*
+		* let uni = map.atPrefix("uni")
+		* uni.get("unique") // => 4
+		* uni.get("unicorn") // => 1
+		* uni.get("hello") // => undefined
+		*
+		* let univer = map.atPrefix("univer")
+		* univer.get("unique") // => undefined
+		* univer.get("universe") // => 2
+		* univer.get("university") // => 3
+		* ```
+		*
+		* @param prefix  The prefix
+		* @return A {@link SearchableMap} representing a mutable view of the original
+		* Map at the given prefix
+		*/
+		atPrefix(prefix) {
+			if (!prefix.startsWith(this._prefix)) throw new Error("Mismatched prefix");
+			const [node, path] = trackDown(this._tree, prefix.slice(this._prefix.length));
+			if (node === void 0) {
+				const [parentNode, key] = last(path);
+				for (const k of parentNode.keys()) if (k !== LEAF && k.startsWith(key)) {
+					const node = /* @__PURE__ */ new Map();
+					node.set(k.slice(key.length), parentNode.get(k));
+					return new SearchableMap(node, prefix);
+				}
+			}
+			return new SearchableMap(node, prefix);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/clear
+		*/
+		clear() {
+			this._size = void 0;
+			this._tree.clear();
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/delete
+		* @param key  Key to delete
+		*/
+		delete(key) {
+			this._size = void 0;
+			return remove(this._tree, key);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/entries
+		* @return An iterator iterating through `[key, value]` entries.
+		*/
+		entries() {
+			return new TreeIterator(this, ENTRIES$1);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/forEach
+		* @param fn  Iteration function
+		*/
+		forEach(fn) {
+			for (const [key, value] of this) fn(key, value, this);
+		}
+		/**
+		* Returns a Map of all the entries that have a key within the given edit
+		* distance from the search key. The keys of the returned Map are the matching
+		* keys, while the values are two-element arrays where the first element is
+		* the value associated to the key, and the second is the edit distance of the
+		* key to the search key.
+		*
+		* ### Usage:
+		*
+		* ```javascript
+		* let map = new SearchableMap()
+		* map.set('hello', 'world')
+		* map.set('hell', 'yeah')
+		* map.set('ciao', 'mondo')
+		*
+		* // Get all entries that match the key 'hallo' with a maximum edit distance of 2
+		* map.fuzzyGet('hallo', 2)
+		* // => Map(2) { 'hello' => ['world', 1], 'hell' => ['yeah', 2] }
+		*
+		* // In the example, the "hello" key has value "world" and edit distance of 1
+		* // (change "e" to "a"), the key "hell" has value "yeah" and edit distance of 2
+		* // (change "e" to "a", delete "o")
+		* ```
+		*
+		* @param key  The search key
+		* @param maxEditDistance  The maximum edit distance (Levenshtein)
+		* @return A Map of the matching keys to their value and edit distance
+		*/
+		fuzzyGet(key, maxEditDistance) {
+			return fuzzySearch(this._tree, key, maxEditDistance);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/get
+		* @param key  Key to get
+		* @return Value associated to the key, or `undefined` if the key is not
+		* found.
+		*/
+		get(key) {
+			if (this._prefix) {
+				if (!key.startsWith(this._prefix)) return;
+				key = key.slice(this._prefix.length);
+			}
+			const node = lookup(this._tree, key);
+			return node !== void 0 ? node.get(LEAF) : void 0;
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/has
+		* @param key  Key
+		* @return True if the key is in the map, false otherwise
+		*/
+		has(key) {
+			if (this._prefix) {
+				if (!key.startsWith(this._prefix)) return false;
+				key = key.slice(this._prefix.length);
+			}
+			const node = lookup(this._tree, key);
+			return node !== void 0 && node.has(LEAF);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/keys
+		* @return An `Iterable` iterating through keys
+		*/
+		keys() {
+			return new TreeIterator(this, KEYS$2);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/set
+		* @param key  Key to set
+		* @param value  Value to associate to the key
+		* @return The {@link SearchableMap} itself, to allow chaining
+		*/
+		set(key, value) {
+			if (typeof key !== "string") throw new Error("key must be a string");
+			this._size = void 0;
+			createPath(this._tree, key).set(LEAF, value);
+			return this;
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/size
+		*/
+		get size() {
+			if (this._size) return this._size;
+			/** @ignore */
+			this._size = 0;
+			const iter = this.entries();
+			while (!iter.next().done) this._size += 1;
+			return this._size;
+		}
+		/**
+		* Updates the value at the given key using the provided function. The function
+		* is called with the current value at the key, and its return value is used as
+		* the new value to be set.
+		*
+		* ### Example:
+		*
+		* ```javascript
+		* // Increment the current value by one
+		* searchableMap.update('somekey', (currentValue) => currentValue == null ? 0 : currentValue + 1)
+		* ```
+		*
+		* If the value at the given key is or will be an object, it might not require
+		* re-assignment. In that case it is better to use `fetch()`, because it is
+		* faster.
+		*
+		* @param key  The key to update
+		* @param fn  The function used to compute the new value from the current one
+		* @return The {@link SearchableMap} itself, to allow chaining
+		*/
+		update(key, fn) {
+			if (typeof key !== "string") throw new Error("key must be a string");
+			this._size = void 0;
+			const node = createPath(this._tree, key);
+			node.set(LEAF, fn(node.get(LEAF)));
+			return this;
+		}
+		/**
+		* Fetches the value of the given key. If the value does not exist, calls the
+		* given function to create a new value, which is inserted at the given key
+		* and subsequently returned.
+		*
+		* ### Example:
+		*
+		* ```javascript
+		* const map = searchableMap.fetch('somekey', () => new Map())
+		* map.set('foo', 'bar')
+		* ```
+		*
+		* @param key  The key to update
+		* @param initial  A function that creates a new value if the key does not exist
+		* @return The existing or new value at the given key
+		*/
+		fetch(key, initial) {
+			if (typeof key !== "string") throw new Error("key must be a string");
+			this._size = void 0;
+			const node = createPath(this._tree, key);
+			let value = node.get(LEAF);
+			if (value === void 0) node.set(LEAF, value = initial());
+			return value;
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/values
+		* @return An `Iterable` iterating through values.
+		*/
+		values() {
+			return new TreeIterator(this, VALUES$2);
+		}
+		/**
+		* @see https://developer.mozilla.org/en-US/docs/Web/JavaScript/Reference/Global_Objects/Map/@@iterator
+		*/
+		[Symbol.iterator]() {
+			return this.entries();
+		}
+		/**
+		* Creates a {@link SearchableMap} from an `Iterable` of entries
+		*
+		* @param entries  Entries to be inserted in the {@link SearchableMap}
+		* @return A new {@link SearchableMap} with the given entries
+		*/
+		static from(entries) {
+			const tree = new SearchableMap();
+			for (const [key, value] of entries) tree.set(key, value);
+			return tree;
+		}
+		/**
+		* Creates a {@link SearchableMap} from the iterable properties of a JavaScript object
+		*
+		* @param object  Object of entries for the {@link SearchableMap}
+		* @return A new {@link SearchableMap} with the given entries
+		*/
+		static fromObject(object) {
+			return SearchableMap.from(Object.entries(object));
+		}
+		/**
+		* Returns a function that sets entries in the given map, like `map.set`, but
+		* starting from the deepest node shared with the previous key instead of the
+		* root. This is much faster when keys with a common prefix are contiguous, like
+		* in a serialized index. The map must not be changed in other ways meanwhile.
+		*
+		* @ignore
+		*/
+		static sequentialSetter(map) {
+			const visited = [{
+				node: map._tree,
+				depth: 0
+			}];
+			let previousKey = "";
+			return (key, value) => {
+				if (typeof key !== "string") throw new Error("key must be a string");
+				let shared = 0;
+				while (shared < key.length && key[shared] === previousKey[shared]) ++shared;
+				while (last(visited).depth > shared) visited.pop();
+				const { node, depth } = last(visited);
+				map._size = void 0;
+				createPath(node, key, visited, depth).set(LEAF, value);
+				previousKey = key;
+			};
+		}
+	};
+	var trackDown = (tree, key, path = []) => {
+		if (key.length === 0 || tree == null) return [tree, path];
+		for (const k of tree.keys()) if (k !== LEAF && key.startsWith(k)) {
+			path.push([tree, k]);
+			return trackDown(tree.get(k), key.slice(k.length), path);
+		}
+		path.push([tree, key]);
+		return trackDown(void 0, "", path);
+	};
+	var lookup = (tree, key) => {
+		if (key.length === 0 || tree == null) return tree;
+		for (const k of tree.keys()) if (k !== LEAF && key.startsWith(k)) return lookup(tree.get(k), key.slice(k.length));
+	};
+	var createPath = (node, key, visited, start = 0) => {
+		const keyLength = key.length;
+		outer: for (let pos = start; node && pos < keyLength;) {
+			for (const k of node.keys()) if (k !== LEAF && key[pos] === k[0]) {
+				const len = Math.min(keyLength - pos, k.length);
+				let offset = 1;
+				while (offset < len && key[pos + offset] === k[offset]) ++offset;
+				const child = node.get(k);
+				if (offset === k.length) node = child;
+				else {
+					const intermediate = /* @__PURE__ */ new Map();
+					intermediate.set(k.slice(offset), child);
+					node.set(key.slice(pos, pos + offset), intermediate);
+					node.delete(k);
+					node = intermediate;
+				}
+				pos += offset;
+				if (visited) visited.push({
+					node,
+					depth: pos
+				});
+				continue outer;
+			}
+			const child = /* @__PURE__ */ new Map();
+			node.set(key.slice(pos), child);
+			if (visited) visited.push({
+				node: child,
+				depth: keyLength
+			});
+			return child;
+		}
+		return node;
+	};
+	var remove = (tree, key) => {
+		const [node, path] = trackDown(tree, key);
+		if (node === void 0) return;
+		node.delete(LEAF);
+		if (node.size === 0) cleanup(path);
+		else if (node.size === 1) {
+			const [key, value] = node.entries().next().value;
+			merge(path, key, value);
+		}
+	};
+	var cleanup = (path) => {
+		if (path.length === 0) return;
+		const [node, key] = last(path);
+		node.delete(key);
+		if (node.size === 0) cleanup(path.slice(0, -1));
+		else if (node.size === 1) {
+			const [key, value] = node.entries().next().value;
+			if (key !== LEAF) merge(path.slice(0, -1), key, value);
+		}
+	};
+	var merge = (path, key, value) => {
+		if (path.length === 0) return;
+		const [node, nodeKey] = last(path);
+		node.set(nodeKey + key, value);
+		node.delete(nodeKey);
+	};
+	var last = (array) => {
+		return array[array.length - 1];
+	};
+	// www/puzzles/event-names.ts
+	/** Compiles only if the list has every name. */
+	var allNames = (names) => names;
+	var EVENT_NAMES = allNames([
+		"Became",
+		"VoteGranted",
+		"PreVoteGranted",
+		"VoteRefused",
+		"VoteCounted",
+		"LeaderKnown",
+		"Truncated",
+		"ConfigurationChanged",
+		"ChangeRefused",
+		"AppendRefused",
+		"Progress",
+		"QuorumLost",
+		"TransferStarted",
+		"TransferRefused",
+		"TransferAborted",
+		"Ignored",
+		"RequestVote",
+		"RequestVoteReply",
+		"PreVote",
+		"PreVoteReply",
+		"TimeoutNow",
+		"AppendEntries",
+		"AppendEntriesReply",
+		"InstallSnapshot",
+		"InstallSnapshotReply",
+		"ReadIndex",
+		"ReadIndexReply",
+		"Request",
+		"Query",
+		"Response",
+		"Forwarded",
+		"Began",
+		"Crashed",
+		"PoweredOff",
+		"Restarted",
+		"Wiped",
+		"Recovered",
+		"Paused",
+		"Resumed",
+		"Frozen",
+		"ClockJumped",
+		"TimerSet",
+		"TimerMoved",
+		"TimerStopped",
+		"TimerFired",
+		"Written",
+		"Synced",
+		"SyncClaimed",
+		"SyncPostponed",
+		"DiskFull",
+		"DiskStalled",
+		"Committed",
+		"Restored",
+		"Applied",
+		"Noted",
+		"Sent",
+		"Duplicated",
+		"Delivered",
+		"Lost",
+		"Planned",
+		"Held",
+		"Hastened",
+		"Queued",
+		"Invoked",
+		"Returned",
+		"Ordered",
+		"OrderLost",
+		"Partitioned",
+		"ClientsAdded",
+		"ServersAdded",
+		"Healed",
+		"LinkCut",
+		"LinkMended",
+		"SettingChanged",
+		"Said",
+		"Ended",
+		"BackedUp",
+		"BackupRestored",
+		"BeganWith",
+		"Kept",
+		"Steered"
+	]);
+	var MOST_TYPOS = 3;
+	/** The name that an author probably meant. */
+	function nearestEventName(name) {
+		return [...SearchableMap.from(EVENT_NAMES.map((known) => [known.toLowerCase(), known])).fuzzyGet(name.toLowerCase(), MOST_TYPOS).values()].sort(([, a], [, b]) => a - b)[0]?.[0];
+	}
+	// node_modules/diff/libesm/util/yield.js
+	var enqueueTaskCalls = 0;
+	var lastSetTimeoutTime = 0;
+	function enqueueTask(callback) {
+		if (++enqueueTaskCalls % 10 == 0 && Date.now() - lastSetTimeoutTime >= 50) {
+			lastSetTimeoutTime = Date.now();
+			setTimeout(callback, 0);
+			return;
+		}
+		const { port1, port2 } = new MessageChannel();
+		port1.onmessage = () => {
+			port1.close();
+			callback();
+		};
+		port2.postMessage(void 0);
+	}
+	// node_modules/diff/libesm/diff/base.js
+	var Diff = class Diff {
+		diff(oldStr, newStr, options = {}) {
+			let callback;
+			if (typeof options === "function") {
+				callback = options;
+				options = {};
+			} else if ("callback" in options) callback = options.callback;
+			const oldString = this.castInput(oldStr, options);
+			const newString = this.castInput(newStr, options);
+			const oldTokens = this.removeEmpty(this.tokenize(oldString, options));
+			const newTokens = this.removeEmpty(this.tokenize(newString, options));
+			return this.diffWithOptionsObj(oldTokens, newTokens, options, callback);
+		}
+		diffWithOptionsObj(oldTokens, newTokens, options, callback) {
+			var _a;
+			const done = (lastComponent) => {
+				let components = [];
+				for (let component = lastComponent; component;) {
+					const previous = component.previousComponent;
+					delete component.previousComponent;
+					components.push(component);
+					component = previous;
+				}
+				components.reverse();
+				if (plan) components = this.expandDiscarded(components, plan, options);
+				let value = this.buildValues(components, newTokens, oldTokens);
+				value = this.postProcess(value, options);
+				if (callback) {
+					enqueueTask(function() {
+						callback(value);
+					});
+					return;
+				} else return value;
+			};
+			let editLength = 1;
+			let maxEditLength = oldTokens.length + newTokens.length;
+			if (options.maxEditLength != null) maxEditLength = Math.min(maxEditLength, options.maxEditLength);
+			const maxExecutionTime = (_a = options.timeout) !== null && _a !== void 0 ? _a : 1e400;
+			const abortAfterTimestamp = Date.now() + maxExecutionTime;
+			const oldNormalizedAll = oldTokens.map((token) => this.normalizeToken(token, options)), newNormalizedAll = newTokens.map((token) => this.normalizeToken(token, options));
+			const plan = this.buildDiscardPlan(oldTokens, newTokens, oldNormalizedAll, newNormalizedAll, options);
+			const oldNormalized = plan ? plan.discard.oldSkNorm : oldNormalizedAll;
+			const newNormalized = plan ? plan.discard.newSkNorm : newNormalizedAll;
+			const newLen = newNormalized.length, oldLen = oldNormalized.length;
+			if (plan) maxEditLength -= plan.discard.discardedOld + plan.discard.discardedNew;
+			if (maxEditLength < 0) {
+				if (callback) enqueueTask(function() {
+					callback(void 0);
+				});
+				return;
+			}
+			const initialPath = {
+				oldPos: -1,
+				lastComponent: void 0
+			};
+			let newPos = this.extractCommon(initialPath, newNormalized, oldNormalized, 0, options);
+			if (initialPath.oldPos + 1 >= oldLen && newPos + 1 >= newLen) return done(initialPath.lastComponent);
+			const offset = newLen + 1;
+			const bestPath = new Array(oldLen + newLen + 3);
+			bestPath[offset] = initialPath;
+			let minDiagonalToConsider = -1e400, maxDiagonalToConsider = 1e400;
+			if (initialPath.oldPos + 1 >= oldLen) maxDiagonalToConsider = -1;
+			if (newPos + 1 >= newLen) minDiagonalToConsider = 1;
+			const execEditLength = () => {
+				for (let k = Math.max(minDiagonalToConsider, -editLength); k <= Math.min(maxDiagonalToConsider, editLength); k += 2) {
+					let basePath;
+					const removePath = bestPath[offset + k - 1], addPath = bestPath[offset + k + 1];
+					if (removePath) bestPath[offset + k - 1] = void 0;
+					const canAdd = addPath && addPath.oldPos - k < newLen;
+					const canRemove = removePath && removePath.oldPos + 1 < oldLen;
+					if (!canAdd && !canRemove) {
+						bestPath[offset + k] = void 0;
+						continue;
+					}
+					if (!canRemove || canAdd && removePath.oldPos < addPath.oldPos) basePath = this.addToPath(addPath, true, false, 0, options);
+					else basePath = this.addToPath(removePath, false, true, 1, options);
+					newPos = this.extractCommon(basePath, newNormalized, oldNormalized, k, options);
+					if (basePath.oldPos + 1 >= oldLen && newPos + 1 >= newLen) return done(basePath.lastComponent) || true;
+					else {
+						bestPath[offset + k] = basePath;
+						if (basePath.oldPos + 1 >= oldLen) maxDiagonalToConsider = Math.min(maxDiagonalToConsider, k - 1);
+						if (newPos + 1 >= newLen) minDiagonalToConsider = Math.max(minDiagonalToConsider, k + 1);
+					}
+				}
+				editLength++;
+			};
+			if (callback) (function exec() {
+				enqueueTask(function() {
+					if (editLength > maxEditLength || Date.now() > abortAfterTimestamp) return callback(void 0);
+					if (!execEditLength()) exec();
+				});
+			})();
+			else while (editLength <= maxEditLength && Date.now() <= abortAfterTimestamp) {
+				const ret = execEditLength();
+				if (ret) return ret;
+			}
+		}
+		addToPath(path, added, removed, oldPosInc, options) {
+			const last = path.lastComponent;
+			if (last && !options.oneChangePerToken && last.added === added && last.removed === removed) return {
+				oldPos: path.oldPos + oldPosInc,
+				lastComponent: {
+					count: last.count + 1,
+					added,
+					removed,
+					previousComponent: last.previousComponent
+				}
+			};
+			else return {
+				oldPos: path.oldPos + oldPosInc,
+				lastComponent: {
+					count: 1,
+					added,
+					removed,
+					previousComponent: last
+				}
+			};
+		}
+		extractCommon(basePath, newTokens, oldTokens, k, options) {
+			const newLen = newTokens.length, oldLen = oldTokens.length;
+			let oldPos = basePath.oldPos, newPos = oldPos - k, commonCount = 0;
+			while (newPos + 1 < newLen && oldPos + 1 < oldLen && this.equals(oldTokens[oldPos + 1], newTokens[newPos + 1], options)) {
+				newPos++;
+				oldPos++;
+				commonCount++;
+				if (options.oneChangePerToken) basePath.lastComponent = {
+					count: 1,
+					previousComponent: basePath.lastComponent,
+					added: false,
+					removed: false
+				};
+			}
+			if (commonCount && !options.oneChangePerToken) basePath.lastComponent = {
+				count: commonCount,
+				previousComponent: basePath.lastComponent,
+				added: false,
+				removed: false
+			};
+			basePath.oldPos = oldPos;
+			return newPos;
+		}
+		equals(left, right, options) {
+			if (options.comparator) return options.comparator(left, right);
+			else return left === right;
+		}
+		normalizeToken(token, options) {
+			if (options.ignoreCase && typeof token === "string") return token.toLowerCase();
+			return token;
+		}
+		/**
+		* Builds a DiscardPlan by first cutting the maximal common prefix, then collecting the distinct
+		* (normalized) token values on both sides of the rump and dropping every token whose value
+		* does not occur on the other side, unless a custom comparator was passed or equals was
+		* overridden. NaN is a special case that is dropped.
+		*
+		* (Note that our default equals() method just uses `===`, which is ALMOST an equivalence
+		* relation except when one operand is NaN, in which case it always returns false, and is also
+		* identical to the notion of equality used by `Set`s for all values except NaN. Thus under our
+		* default notion of token equality, NaN tokens are never equal to anything, including other NaN
+		* tokens, so ALWAYS represent insertions or deletions. Really this is a fairly silly special
+		* case that is unlikely to come up, but we handle it just in case somebody calls diffArrays with
+		* an array with NaN in it.)
+		*
+		* Returns undefined - and leaves the caller running the plain, unoptimised algorithm - if a
+		* custom `comparator` was passed or `equals` is overridden by a subclass, since then we can't
+		* collect each side's items in a Set to determine which items are unique to one side (as the
+		* set's notion of equality may differ from the comparator's).
+		*/
+		buildDiscardPlan(oldTokens, newTokens, oldNormalized, newNormalized, options) {
+			if (options.comparator) return;
+			if (this.equals !== Diff.prototype.equals) return;
+			const minLen = Math.min(oldNormalized.length, newNormalized.length);
+			let prefixLen = 0;
+			while (prefixLen < minLen && oldNormalized[prefixLen] === newNormalized[prefixLen]) prefixLen++;
+			const oldValues = /* @__PURE__ */ new Set();
+			for (let i = prefixLen; i < oldNormalized.length; i++) oldValues.add(oldNormalized[i]);
+			const newValues = /* @__PURE__ */ new Set();
+			for (let i = prefixLen; i < newNormalized.length; i++) newValues.add(newNormalized[i]);
+			function buildSkeleton(norm, otherValues) {
+				const skNorm = [];
+				const skToOrig = [];
+				for (let i = prefixLen; i < norm.length; i++) if (!Number.isNaN(norm[i]) && otherValues.has(norm[i])) {
+					skNorm.push(norm[i]);
+					skToOrig.push(i);
+				}
+				return {
+					skNorm,
+					skToOrig
+				};
+			}
+			const oldS = buildSkeleton(oldNormalized, newValues);
+			const newS = buildSkeleton(newNormalized, oldValues);
+			return {
+				prefixLen,
+				discard: {
+					oldSkNorm: oldS.skNorm,
+					newSkNorm: newS.skNorm,
+					oldSkToOrig: oldS.skToOrig,
+					newSkToOrig: newS.skToOrig,
+					discardedOld: oldNormalized.length - prefixLen - oldS.skNorm.length,
+					discardedNew: newNormalized.length - prefixLen - newS.skNorm.length
+				}
+			};
+		}
+		/**
+		* Reinstates both the common prefix and unique-to-one-side tokens dropped by buildDiscardPlan
+		* into the main loop's output. Both `components` and the return value are in output order.
+		*/
+		expandDiscarded(components, plan, options) {
+			const { prefixLen, discard } = plan;
+			const endOld = prefixLen + discard.discardedOld + discard.oldSkNorm.length;
+			const endNew = prefixLen + discard.discardedNew + discard.newSkNorm.length;
+			const out = [];
+			function emit(count, added, removed) {
+				if (options.oneChangePerToken) for (let i = 0; i < count; i++) out.push({
+					added,
+					removed,
+					count: 1
+				});
+				else if (count) out.push({
+					added,
+					removed,
+					count
+				});
+			}
+			emit(prefixLen, false, false);
+			let skOld = 0, skNew = 0;
+			let oldGapStart = prefixLen, newGapStart = prefixLen;
+			for (const component of components) if (component.added) skNew += component.count;
+			else if (component.removed) skOld += component.count;
+			else {
+				let equalCount = 0;
+				for (let i = 0; i < component.count; i++) {
+					const oldGapEnd = discard.oldSkToOrig[skOld++];
+					const newGapEnd = discard.newSkToOrig[skNew++];
+					if (oldGapEnd !== oldGapStart || newGapEnd !== newGapStart) {
+						emit(equalCount, false, false);
+						equalCount = 0;
+						emit(oldGapEnd - oldGapStart, false, true);
+						emit(newGapEnd - newGapStart, true, false);
+					}
+					equalCount++;
+					oldGapStart = oldGapEnd + 1;
+					newGapStart = newGapEnd + 1;
+				}
+				emit(equalCount, false, false);
+			}
+			emit(endOld - oldGapStart, false, true);
+			emit(endNew - newGapStart, true, false);
+			return out;
+		}
+		removeEmpty(array) {
+			const ret = [];
+			for (let i = 0; i < array.length; i++) if (array[i]) ret.push(array[i]);
+			return ret;
+		}
+		castInput(value, options) {
+			return value;
+		}
+		tokenize(value, options) {
+			return Array.from(value);
+		}
+		join(chars) {
+			return chars.join("");
+		}
+		postProcess(changeObjects, options) {
+			return changeObjects;
+		}
+		get useLongestToken() {
+			return false;
+		}
+		buildValues(components, newTokens, oldTokens) {
+			const componentLen = components.length;
+			let componentPos = 0, newPos = 0, oldPos = 0;
+			for (; componentPos < componentLen; componentPos++) {
+				const component = components[componentPos];
+				if (!component.removed) {
+					if (!component.added && this.useLongestToken) {
+						let value = newTokens.slice(newPos, newPos + component.count);
+						value = value.map(function(value, i) {
+							const oldValue = oldTokens[oldPos + i];
+							return oldValue.length > value.length ? oldValue : value;
+						});
+						component.value = this.join(value);
+					} else component.value = this.join(newTokens.slice(newPos, newPos + component.count));
+					newPos += component.count;
+					if (!component.added) oldPos += component.count;
+				} else {
+					component.value = this.join(oldTokens.slice(oldPos, oldPos + component.count));
+					oldPos += component.count;
+				}
+			}
+			return components;
+		}
+	};
+	// node_modules/diff/libesm/diff/array.js
+	var ArrayDiff = class extends Diff {
+		tokenize(value) {
+			return value.slice();
+		}
+		join(value) {
+			return value;
+		}
+		removeEmpty(value) {
+			return value;
+		}
+	};
+	var arrayDiff = new ArrayDiff();
+	function diffArrays(oldArr, newArr, options) {
+		return arrayDiff.diff(oldArr, newArr, options);
+	}
+	// www/puzzles/nearest-step.ts
+	init_kinds();
+	/** Each candidate costs a run of the whole solution. */
+	var MOST_TRIED$1 = 8;
+	/** Steps that no puzzle offers, each with the kind of move that comes closest. */
+	var SIMILAR_KINDS = {
+		leader: "elect",
+		del: "write",
+		partition: "isolate",
+		mend: "heal",
+		drop: "cut",
+		join: "add",
+		retire: "remove"
+	};
+	/** Up to two sentences. `refused` is the canonical form of the first of the solution's `steps` that is not offered. */
+	function adviceOnStep(refused, steps, judge) {
+		const place = steps.findIndex((_, i) => playedSteps(judge, steps.slice(0, i + 1)).freePlay);
+		const { offers, frame } = playedSteps(judge, steps.slice(0, place));
+		const lines = frame ? nearestLines(refused, offers, frame) : [];
+		const line = lines.find((one) => playedSteps(judge, steps.with(place, one)).isSolved) ?? lines[0];
+		return [line && `The nearest allowed move is “${inAuthorsWords(printed$1(line), judge.puzzle)}”.`, howToAllow(refused, offers)].filter(Boolean).join(" ");
+	}
+	/** The nearest line comes first. If the step's own kind of move is possible, no other kind is considered. */
+	function nearestLines(step, offers, frame) {
+		const own = offerFor(step, offers) ?? offers.find(({ kind }) => kind === SIMILAR_KINDS[kindOfStep(step)]);
+		const moves = (own?.pick ? [own] : offers).flatMap(({ pick }) => movesOf$1(pick));
+		const wordsOf = (line) => normalForm(line, frame).split(/[ .]|<?->/);
+		const wanted = wordsOf(step);
+		const ranked = moves.map((move) => {
+			const line = lineOf$2(move).replace(/^C1 /, "");
+			let distance = 0;
+			for (const { added, removed, count } of diffArrays(wanted, wordsOf(line))) if (added || removed) distance += count;
+			return {
+				line,
+				distance
+			};
+		});
+		ranked.sort((a, b) => a.distance - b.distance);
+		return ranked.slice(0, MOST_TRIED$1).map(({ line }) => line);
+	}
+	/** Empty if no change of the puzzle's fields offers the step. */
+	function howToAllow(step, offers) {
+		const kind = kindOfStep(step);
+		if (!ALLOWED_KINDS.some((known) => known === kind)) return "";
+		const words = step.split(" ");
+		const mode = READ_MODES$1.find((one) => kind === "read" && words.includes(one));
+		const value = kind === "wait" ? words.slice(1).join(" ") : mode;
+		const offer = offerFor(step, offers);
+		if (offer && kind !== "wait" && (mode === void 0 || mode === offer.value)) return "";
+		return `To allow this ${offer ? "one instead" : "kind of move"}, write “${value ? `${kind} ${value}` : kind}” in “allow”.`;
+	}
 	// www/puzzles/mistakes.ts
 	init_engine$1();
+	init_kinds();
 	/** Each is on the line of its field, or on that of the goal if the field is missing. `text` must be a valid scenario. */
 	function puzzleMistakes(text) {
 		const entries = fieldEntries(text.split("\n"));
@@ -4138,10 +5879,22 @@ isOn: optional("figure", FLAG) },
 			field: "goal",
 			message: "The steps after “move-by-move” would be the reader’s moves. Put a solution into “solve”."
 		}];
+		for (const part of puzzle.goal.flat()) {
+			const message = faultOfCondition(part, puzzle);
+			if (message) return [{
+				field: "goal",
+				message
+			}];
+		}
 		const start = new PuzzleJudge(puzzle).progress({
 			text: position,
 			scenario: parseScenario(position)
 		});
+		const [forbidden] = start.broken;
+		if (forbidden) return [{
+			field: "goal",
+			message: `In the position, ${inAuthorsWords(forbidden.words, puzzle)}, which the goal forbids.`
+		}];
 		if (start.parts.every(({ isMet }) => isMet)) return [{
 			field: "goal",
 			message: "The position already meets this goal, before the first move."
@@ -4152,10 +5905,7 @@ isOn: optional("figure", FLAG) },
 		}];
 		const { impossible, fields } = puzzle;
 		if (fields.solve === null) return [];
-		const fault = faultOfSolution({
-			...puzzle,
-			impossible: null
-		});
+		const fault = faultOfSolution(puzzle);
 		if (impossible === null) return fault === null ? [] : [{
 			field: "solve",
 			message: fault
@@ -4171,16 +5921,34 @@ isOn: optional("figure", FLAG) },
 			message
 		}];
 	}
+	/** A link with such a condition still opens, as it did when it was made. */
+	function faultOfCondition({ condition, isWorded }, puzzle) {
+		const [, event] = /^seen (\S+)/.exec(condition) ?? [];
+		if (event && !EVENT_NAMES.includes(event)) {
+			const meant = nearestEventName(event);
+			return `There is no event “${event}”. ${meant ? `Did you mean “${meant}”?` : "Expected one such as Truncated, VoteRefused or InstallSnapshot."}`;
+		}
+		if (isWorded) return null;
+		return `“${inAuthorsWords(printed$1(condition), puzzle)}” is not a condition. Expected one such as “entry x=1 on S1”, “term 2+” or “seen Truncated on S1”.`;
+	}
 	function faultOfSolution(puzzle) {
 		try {
-			solutionOf(puzzle);
-			return null;
+			const judge = new PuzzleJudge(puzzle);
+			const steps = solutionSteps(puzzle);
+			const progress = playedSteps(judge, steps);
+			if (progress.isSolved) return null;
+			const refused = progress.freePlay?.step;
+			const fault = whyUnsolved("solution", progress, puzzle);
+			return refused ? `${fault} ${adviceOnStep(refused, steps, judge)}`.trim() : fault;
 		} catch (thrown) {
 			if (!isRefusal$1(thrown)) throw thrown;
 			return thrown.message;
 		}
 	}
+	// www/scenario/link-escapes.ts
+	var unescaped = (value) => value.replaceAll("+", " ").replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 	// www/export/headless/check-puzzle.ts
+	init_scene();
 	init_engine$1();
 	/** Returns the JSON of `PuzzleCheck` in raft-cli/src/picture/script.rs. */
 	function checkPuzzle(ask, text) {
@@ -4189,6 +5957,20 @@ isOn: optional("figure", FLAG) },
 		return JSON.stringify({
 			mistakes,
 			note: mistakes.length === 0 ? uncheckedPart(text) : null
+		});
+	}
+	/** `json` has the text and the notes of a link. Returns the same JSON as `checkPuzzle`. */
+	function checkAnswer(ask, json) {
+		connect(ask);
+		const { text, notes } = JSON.parse(json);
+		const { stated } = readScene(new Map(notes.map(([name, value]) => [name, unescaped(value)])));
+		const { isRight, sentence } = judgeAnswer(withDefaults(stated), text);
+		return JSON.stringify(isRight ? {
+			mistakes: [],
+			note: sentence
+		} : {
+			mistakes: [sentence],
+			note: null
 		});
 	}
 	function uncheckedPart(text) {
@@ -4628,13 +6410,13 @@ isOn: optional("figure", FLAG) },
 		init_spotlight$1();
 		nameOf$1 = ({ appearance, names }, id) => (appearance?.names ?? names)?.get(id) ?? id;
 		vocabularyOf = ({ appearance, names, translations }) => ({
-			labels: appearance?.resultLabels ?? translations,
+			labels: translations ?? appearance?.resultLabels,
 			names: appearance?.names ?? names
 		});
 		/** Puts the author's names into a text. A caption with phrases needs {@link captionText}. */
 		withNames = ({ appearance, names }, text) => withIdsReplaced(text, appearance?.names ?? names);
 		/** Translates a text if it is one of the labels. For texts from the engine or from explain/. */
-		translated = ({ appearance, translations }, text) => (appearance?.labels ?? translations)?.get(text) ?? text;
+		translated = ({ appearance, translations }, text) => (translations ?? appearance?.labels)?.get(text) ?? text;
 		/** A label in the figure's language, with a value in place of each `#`. */
 		labelOf$1 = (ui, label, ...values) => filledIn(translated(ui, label), ...values);
 		INTRODUCED = [
@@ -5339,121 +7121,7 @@ isOn: optional("figure", FLAG) },
 		}
 	};
 	/** To be bound to any property of the diagram's element. */
-	var glide$1 = e$1(Glide);
-	// www/generated/engine.ts
-	var MESSAGES, KINDS;
-	var init_engine = __esmMin((() => {
-		/** For each kind of message: whether it is a reply, the protocol if only one has it, and what its sender does. */
-		MESSAGES = {
-			RequestVote: {
-				isReply: false,
-				protocol: "raft",
-				does: "requests a vote"
-			},
-			RequestVoteReply: {
-				isReply: true,
-				protocol: "raft",
-				does: "replies to a vote request"
-			},
-			PreVote: {
-				isReply: false,
-				protocol: "raft",
-				does: "requests a pre-vote"
-			},
-			PreVoteReply: {
-				isReply: true,
-				protocol: "raft",
-				does: "replies to a pre-vote request"
-			},
-			AppendEntries: {
-				isReply: false,
-				protocol: "raft",
-				does: "sends entries"
-			},
-			Heartbeat: {
-				isReply: false,
-				protocol: "raft",
-				does: "sends a heartbeat"
-			},
-			AppendEntriesReply: {
-				isReply: true,
-				protocol: "raft",
-				does: "replies to AppendEntries"
-			},
-			InstallSnapshot: {
-				isReply: false,
-				protocol: "raft",
-				does: "sends a snapshot"
-			},
-			InstallSnapshotReply: {
-				isReply: true,
-				protocol: "raft",
-				does: "replies to a snapshot"
-			},
-			TimeoutNow: {
-				isReply: false,
-				protocol: "raft",
-				does: "requests an election at once"
-			},
-			ReadIndex: {
-				isReply: false,
-				protocol: "raft",
-				does: "requests a read index"
-			},
-			ReadIndexReply: {
-				isReply: true,
-				protocol: "raft",
-				does: "replies to a read index request"
-			},
-			Request: {
-				isReply: false,
-				protocol: null,
-				does: "sends a request"
-			},
-			Query: {
-				isReply: false,
-				protocol: "raft",
-				does: "sends a request"
-			},
-			Response: {
-				isReply: true,
-				protocol: null,
-				does: "sends a reply"
-			},
-			Prepare: {
-				isReply: false,
-				protocol: "twoPhaseCommit",
-				does: "asks for a vote on a transaction"
-			},
-			Vote: {
-				isReply: true,
-				protocol: "twoPhaseCommit",
-				does: "votes on a transaction"
-			},
-			Decision: {
-				isReply: false,
-				protocol: "twoPhaseCommit",
-				does: "announces the decision"
-			},
-			Acknowledgement: {
-				isReply: true,
-				protocol: "twoPhaseCommit",
-				does: "acknowledges the decision"
-			},
-			Inquiry: {
-				isReply: false,
-				protocol: "twoPhaseCommit",
-				does: "asks for the decision"
-			},
-			Uncertain: {
-				isReply: true,
-				protocol: "twoPhaseCommit",
-				does: "does not know the decision"
-			}
-		};
-		/** The kinds of messages, in the order in which the engine numbers them. */
-		KINDS = Object.keys(MESSAGES);
-	})), 
+	var glide$1 = e$1(Glide), 
 	// www/diagrams/large-clusters.ts
 	MOST_STATES, alikeOf, shownName, spokenName, drawnCount, namesOrCount, summarize, summarizeBySide, lastSummaries, summaryOf, namesInFocus, subjectsOf$2, choose, stateOf, FAR_BEHIND, numberOf$2, groupBy, placesOf;
 	var init_large_clusters = __esmMin((() => {
@@ -6707,14 +8375,15 @@ isOn: optional("figure", FLAG) },
 	/** In a log of up to this many entries, all that are committed look alike. */
 	var SHORT_LOG = 8;
 	var LOWEST_MARKED_ROW = 24;
-	/** `frame` has the rows that are drawn of `whole`. */
-	function newsIn(whole, frame, ui) {
+	/** `frame` has the rows that are drawn of `whole`. Guided logs have only the marks that the opening has taught, unless a leader is selected. */
+	function newsIn(whole, frame, ui, isGuided = false) {
 		const removed = removedIn(frame, ui);
 		const columns = removedColumns(removed, ui);
 		const last = lastIndexOf(frame);
 		const selected = selectedLeader(whole, ui);
 		const leader = selected ?? leaderOf(whole);
-		const followers = frame.servers.filter((s) => selected || ui.spotlight?.nextIndexOf?.includes(s.id) || leader && isBeingRepaired(s, leader, whole));
+		const isNews = (s) => ui.spotlight?.nextIndexOf?.includes(s.id) || !isGuided && leader && isBeingRepaired(s, leader, whole);
+		const followers = frame.servers.filter((s) => selected || isNews(s));
 		const marks = progressLayer(leader, (id) => followers.some((s) => s.id === id), { hasMatch: false });
 		const lastIndex = Math.max(last, ...(selected?.progress ?? []).map(({ nextIndex }) => nextIndex));
 		const hasLater = ({ from, count }) => from + count <= lastIndex;
@@ -6727,10 +8396,10 @@ isOn: optional("figure", FLAG) },
 				isShown: followers.length > 0
 			}))
 		};
-		const settledIndex = settledIndexOf(whole);
+		const settledIndex = isGuided ? 0 : settledIndexOf(whole);
 		return {
 			settledIndex,
-			entries: { legend: () => legendInColour(frame, ui, settledIndex) },
+			entries: { legend: () => legendInColour(frame, ui, settledIndex, isGuided) },
 			progress,
 			lastIndex,
 			removed,
@@ -6748,7 +8417,7 @@ isOn: optional("figure", FLAG) },
 	/** A sample without this share of its width, so that the previous one shows on its left. */
 	var stripe = (look, share) => b`<g transform="translate(${round$1(6.5 * share)} 0) scale(${round$1(1 - share)} 1)">${sample(look)}</g>`;
 	/** The legend of the entries, in the colours of their terms. Of several terms, a sample shows the last three. */
-	function legendInColour(frame, ui, settledIndex) {
+	function legendInColour(frame, ui, settledIndex, isGuided) {
 		const [committed, open] = ENTRIES.legend?.(frame, ui) ?? [];
 		if (!committed || !open || frame.protocol !== "raft") return [...ENTRIES.legend?.(frame, ui) ?? []];
 		const terms = {
@@ -6762,11 +8431,13 @@ isOn: optional("figure", FLAG) },
 			latest = Math.max(latest, term);
 		}
 		const lastOf = (all) => all.size > 0 ? [...all].sort((a, b) => a - b).slice(-3) : [latest];
+		const explaining = (all) => isGuided && { isShown: all.size > 0 };
 		const stripes = (look, all) => b`${lastOf(all).map((term, i, { length }) => stripe(`${look} ${termClass(term)}`, i / length))}`;
 		return [
 			{
 				...committed,
-				mark: stripes("committed", terms.committed)
+				mark: stripes("committed", terms.committed),
+				...explaining(terms.committed)
 			},
 			...terms.settled.size > 0 ? [{
 				mark: stripes("committed settled", terms.settled),
@@ -6774,7 +8445,8 @@ isOn: optional("figure", FLAG) },
 			}] : [],
 			{
 				...open,
-				mark: sample(`open ${termClass(lastOf(terms.open).at(-1) ?? latest)}`)
+				mark: sample(`open ${termClass(lastOf(terms.open).at(-1) ?? latest)}`),
+				...explaining(terms.open)
 			}
 		];
 	}
@@ -7167,7 +8839,7 @@ isOn: optional("figure", FLAG) },
 		const frame = summarizeBySide(whole, ui);
 		const notes = ui.annotations?.inLogs(frame, ui, look.hasCluster ?? false);
 		const rows = rowsOf$5(frame, leaderOf(whole), ui, look, notes);
-		const news = look.showsNews ? newsIn(whole, frame, ui) : null;
+		const news = look.showsNews ? newsIn(whole, frame, ui, look.isGuided) : null;
 		const { layers, items, hasIndexes } = layersOf(frame, leaderOf(whole), rows, ui, look, news);
 		const { removedWidth = 0, lastIndex = lastIndexOf(frame) } = news ?? {};
 		const planWith = (margin) => planFor(frame, rows, look.sharesLegend ? [] : styledLegend(items, ui), ui, {
@@ -7187,12 +8859,14 @@ isOn: optional("figure", FLAG) },
 			layers,
 			items,
 			lastIndex,
+			hasIndexes,
 			plan,
 			counts
 		};
 	}
 	function stageLogs(whole, ui, look, dispatch) {
-		const { frame, notes, rows, news, layers, lastIndex, plan, counts } = layOutLogs(whole, ui, look);
+		const layout = layOutLogs(whole, ui, look);
+		const { frame, notes, rows, news, layers, lastIndex, plan, counts } = layout;
 		const { aside } = look;
 		const { isNarrow, width, height, right, asideWidth } = plan;
 		const scroll = look.scrolls ? stageScroll(lastIndex, plan, ui, dispatch) : null;
@@ -7222,7 +8896,7 @@ isOn: optional("figure", FLAG) },
 			bottom: topOf(row) + grid.row + row.below
 		});
 		const arrangement = `${look.isGrouped ? arrangementOf$1(zonesOf(whole)) : ""} ${rows.map(({ above, below }) => above + below)}`;
-		const used = news ? clamp$1(news.lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
+		const used = news || look.isGuided && !layout.hasIndexes ? clamp$1(lastIndex + 1 - grid.from, 1, grid.count) : grid.count;
 		const backdrop = look.backdrop?.(grid, rows.map((row) => ({
 			server: row.server,
 			y: topOf(row)
@@ -7241,10 +8915,7 @@ isOn: optional("figure", FLAG) },
 			y: 7
 		}, 11, "log-index") : A$1}
       ${rows.map((row) => stageRow(row.server, topOf(row), plan, look, view))}
-      ${lastIndexOf(frame) > 0 && isNamed("commits", ui.spotlight) ? plan.legend.draw(translate({
-			x: plan.legendLeft,
-			y: plan.legendTop
-		})) : A$1}
+      ${lastIndexOf(frame) > 0 && isNamed("commits", ui.spotlight) ? legendOf$2(layout, ui, look) : A$1}
       ${notes?.draw({
 			grid,
 			rows: rows.map(extentOf),
@@ -7256,6 +8927,22 @@ isOn: optional("figure", FLAG) },
       role="group" aria-label=${t$3("Logs")} @click=${scroll?.click} @wheel=${scroll?.wheel} @pointerdown=${scroll?.down} @pointermove=${scroll?.move} @pointerup=${scroll?.up} @pointercancel=${scroll?.up}
       .glides=${glide$1(ui.glides ? arrangement : null)}>${content}</svg>`;
 	}
+	function legendOf$2({ plan, items, lastIndex, news }, ui, { isGuided, aside }) {
+		const { legend, legendLeft, legendTop, grid } = plan;
+		const width = plan.width - plan.x;
+		const below = translate({
+			x: legendLeft,
+			y: legendTop
+		});
+		if (!isGuided) return legend.draw(below);
+		const shown = styledLegend(items, ui).filter(({ isShown }) => isShown !== false);
+		if (legend.height > 0 || aside) return logLegend(shown, plan.width, legend.height / 17).draw(below);
+		const beside = logLegend(shown, width - (columnAt(lastIndex + 1, grid) + Math.max(43, news?.removedWidth ?? 0) + 4), Math.floor((legendTop - HEADER_HEIGHT) / 17));
+		return beside.draw(translate({
+			x: width - beside.width,
+			y: legendTop - beside.height - 4
+		}));
+	}
 	/** What is drawn on top of the entries, and the legend. The marks of `news` come and go, so the rows keep no room for them. */
 	function layersOf(frame, leader, rows, ui, look, news) {
 		const passing = news?.progress;
@@ -7263,9 +8950,10 @@ isOn: optional("figure", FLAG) },
 		const hasIndexes = !passing && (look.hasIndexes || labelled.length > 0);
 		const progress = hasIndexes ? [progressLayer(leader, (id) => look.hasIndexes || labelled.includes(id))] : [];
 		const others = [...look.layers ?? [], ...passing ? [passing] : []];
+		const entries = look.isGuided ? { legend: () => legendInColour(frame, ui, 0, true) } : look.entries;
 		const items = legendItems([
 			...progress,
-			news?.entries ?? look.entries ?? ENTRIES,
+			news?.entries ?? entries ?? ENTRIES,
 			look.aside ?? {}
 		], frame, ui);
 		if (frame.protocol === "raft" && !look.hasOnlyTerms) items.push(termItem(ui, look));
@@ -7425,12 +9113,12 @@ isOn: optional("figure", FLAG) },
     ${hiddenSnapshot}${counter("before", before, left - 2)}${counter("after", after, columnAt(from + count, view.grid) + 2)}${look.aside?.draw(s, right, asideWidth, view)}`, name, view);
 	}
 	/** A digit as its mark would be read as the value of the item before it. */
-	var termItem = (ui, { isPlain, fills }) => ({
+	var termItem = (ui, { isPlain, fills, isGuided }) => ({
 		mark: b`<rect class="body" x="-6.5" y="-6" width="13" height="12" rx="2" />${label("n", {
 			x: 0,
 			y: -1
 		}, 11, "term-sample soft strong")}`,
-		texts: isPlain && !fills ? ["term of the entry", "term"] : ["term"],
+		texts: isPlain && !fills && !isGuided ? ["term of the entry", "term"] : ["term"],
 		isShown: !isHidden(ui, "term-numbers")
 	});
 	// www/diagrams/memo.ts
@@ -8338,7 +10026,8 @@ isOn: optional("figure", FLAG) },
 		const result = op ? `${operationResult(op)}${op.stale ? `, ${staleWord(op, ui.spotlight?.lostWrites)}` : ""}${c.waiting > 0 ? t$3(", # more to do", c.waiting) : ""}` : t$3("idle");
 		const lines = clientLines(c, room, ui);
 		const [first, second] = lines;
-		const spoken = ui.isEnlarged && op ? `${lines.join(" ")}, ${result}` : result;
+		let spoken = result;
+		if (ui.isEnlarged && op) spoken = lines.join(" ") + (ui.translations && isRead(op.operation) ? "" : `, ${result}`);
 		const [width, height] = [widthOf$1(c, lines, room, ui), second ? room.height : Math.min(ONE_LINE, room.height)];
 		const [x, y, radius] = [
 			-width / 2,
@@ -9027,6 +10716,11 @@ isOn: optional("figure", FLAG) },
 		withSign = (n, text) => `${n < 0 ? "−" : "+"}${text}`;
 	}));
 	// www/diagrams/cluster/server-labels.ts
+	/** How many lines the spotlight needs below each server of this radius. */
+	function noteCount(ui, r) {
+		const { key, keepsValueRoom, hasLeases } = ui.spotlight ?? {};
+		return (keepsValueRoom || key !== void 0 && !hasValueInside(ui, r) ? 1 : 0) + (hasLeases ? 1 : 0);
+	}
 	function labelsOf$1(subject) {
 		const { server: s, layout, ui } = subject;
 		const role = roleOf(subject);
@@ -9146,6 +10840,7 @@ isOn: optional("figure", FLAG) },
 			`${said} ✗`,
 			`${value ?? labelOf$1(ui, "none")} ✗`
 		] : [said, value ?? labelOf$1(ui, "none")];
+		if (!isOld && ui.spotlight?.hasAllKeys && s.state.length > 1) ways.unshift(s.state.map((pair) => `${pair.key}=${pair.value}`).join(" "));
 		const text = fitted(ways, textRoom(layout), 12, true);
 		const drawn = b`<text class=${classes("value", isOld && "old")} y=${y}>${text}</text>`;
 		return {
@@ -9156,7 +10851,7 @@ isOn: optional("figure", FLAG) },
 			said: isOld ? t$3("#, an old value", said) : said
 		};
 	}
-	var SMALLEST_WITH_VALUE, hasValueInside, noteCount, valueAt, hasNameBelow, nameLine, signLine, showsVotes, textBelow, roleOf, detailOf, voteText, votesText;
+	var SMALLEST_WITH_VALUE, hasValueInside, valueAt, hasNameBelow, nameLine, signLine, showsVotes, textBelow, roleOf, detailOf, voteText, votesText;
 	var init_server_labels = __esmMin((() => {
 		init_lit_html();
 		init_operation();
@@ -9173,10 +10868,8 @@ isOn: optional("figure", FLAG) },
 		init_server_room();
 		/** A smaller circle has no room for a value below its name. */
 		SMALLEST_WITH_VALUE = 17;
-		/** Whether the value stands in the circle, in place of the term. */
-		hasValueInside = (ui, r) => ui.spotlight?.key !== void 0 && isHidden(ui, "term-numbers") && r >= SMALLEST_WITH_VALUE;
-		/** How many lines the spotlight needs below each server of this radius. */
-		noteCount = (ui, r) => (ui.spotlight?.key === void 0 || hasValueInside(ui, r) ? 0 : 1) + (ui.spotlight?.hasLeases ? 1 : 0);
+		/** Whether the value stands in the circle, in place of the term. On the playground's own stage, it is always below. */
+		hasValueInside = (ui, r) => ui.spotlight?.key !== void 0 && !ui.isEnlarged && isHidden(ui, "term-numbers") && r >= SMALLEST_WITH_VALUE;
 		/** The server's value of the key in the spotlight. */
 		valueAt = ({ state }, { spotlight }) => state.find(({ key }) => key === spotlight?.key)?.value;
 		hasNameBelow = (s, { namesBelow }) => alikeOf(s).length === 1 && (namesBelow?.has(s.id) ?? false);
@@ -11286,9 +12979,10 @@ isOn: optional("figure", FLAG) },
 	var ofScenarios = memo();
 	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario))), 
 	// www/diagrams/message-rows.ts
-	END_COLUMN, LOST_FATES, REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, arrowAt, arrowCount, areArrowsVisible;
+	END_COLUMN, LOST_FATES, REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, APPEND_REPLY, EMPTY_APPEND, isRoutine$4, arrowAt, arrowCount, areArrowsVisible;
 	var init_message_rows = __esmMin((() => {
 		init_settings$1();
+		init_engine();
 		/** The column with the time at which the message arrives or is lost. */
 		END_COLUMN = 7;
 		/** The fates of a message that was lost on its way, and on arrival. */
@@ -11307,6 +13001,10 @@ isOn: optional("figure", FLAG) },
 			routine: 4,
 			any: 1
 		};
+		APPEND_REPLY = KINDS.indexOf("AppendEntriesReply");
+		EMPTY_APPEND = KINDS.indexOf("Heartbeat");
+		/** Whether a message is a heartbeat, the reply to one, or another AppendEntries without entries, such as a probe. */
+		isRoutine$4 = ({ kind, isHeartbeat }) => isHeartbeat || kind === EMPTY_APPEND;
 		arrowAt = (rows, row) => {
 			const value = (column) => rows[row * 10 + column];
 			const kind = value(4);
@@ -11554,7 +13252,7 @@ isOn: optional("figure", FLAG) },
 		link: 28
 	};
 	/** The height of a sentence's line, in em. */
-	var LEADING$1 = 1.4;
+	var LEADING$2 = 1.4;
 	/** Empty if the scene leaves the choice to the scenario. */
 	function statedPictures(scene) {
 		if (scene.chart !== null) return ["chart"];
@@ -11646,7 +13344,7 @@ isOn: optional("figure", FLAG) },
 	}
 	// www/figure/height.ts
 	function besidesPictures(lines, controlRows, { textSize, hasCard }) {
-		return (lines > 0 ? HEIGHTS$2.sentenceGap + lines * LEADING$1 * textSize : 0) + (controlRows > 0 ? controlRows * HEIGHTS$2.controlRow : HEIGHTS$2.link) + (hasCard ? 24 : 0);
+		return (lines > 0 ? HEIGHTS$2.sentenceGap + lines * LEADING$2 * textSize : 0) + (controlRows > 0 ? controlRows * HEIGHTS$2.controlRow : HEIGHTS$2.link) + (hasCard ? 24 : 0);
 	}
 	// www/diagrams/past.ts
 	var init_past = __esmMin((() => {}));
@@ -12618,9 +14316,8 @@ isOn: optional("figure", FLAG) },
 			case "AppendEntries": {
 				if (purpose === "commit") return labelOf$1(ui, "commit #", body.leaderCommit);
 				if (purpose === "probe") return labelOf$1(ui, "have entry #?", body.prevLogIndex);
-				const [first] = body.entries;
-				if (first === void 0) return labelOf$1(ui, "heartbeat");
-				return labelOf$1(ui, "append #", body.entries.length > 1 ? labelOf$1(ui, "# entries", body.entries.length) : entryText(ui, first));
+				const entries = entriesText(ui, body.entries);
+				return entries === null ? labelOf$1(ui, "heartbeat") : labelOf$1(ui, "append #", entries);
 			}
 			case "AppendEntriesReply": return labelOf$1(ui, body.success ? "ok" : "no");
 			case "InstallSnapshot": return labelOf$1(ui, "snapshot");
@@ -12629,6 +14326,11 @@ isOn: optional("figure", FLAG) },
 			case "ReadIndex": return labelOf$1(ui, "ReadIndex?");
 			case "ReadIndexReply": return body.index === null ? labelOf$1(ui, "not the leader") : labelOf$1(ui, "index #", body.index);
 		}
+	}
+	/** A single entry is named, and several are counted. `null` if there are none. */
+	function entriesText(ui, entries) {
+		if (entries.length > 1) return labelOf$1(ui, "# entries", entries.length);
+		return entries[0] ? entryText(ui, entries[0]) : null;
 	}
 	function entryText(ui, { payload }) {
 		if (payload.type === "noop") return labelOf$1(ui, "no-op");
@@ -12639,9 +14341,7 @@ isOn: optional("figure", FLAG) },
 	function twoPhaseText(ui, body) {
 		switch (body.type) {
 			case "Prepare": return labelOf$1(ui, "prepare #", shortened$1(changeText$1(body.change), 20));
-			case "Vote":
-				if (body.refused === null) return labelOf$1(ui, "yes");
-				return noBecause(ui, labelOf$1(ui, body.refused.type === "Locked" ? "the key is locked" : "already decided"));
+			case "Vote": return body.refused === null ? labelOf$1(ui, "yes") : noBecause(ui, noVoteText(ui, body.refused));
 			case "Decided": return labelOf$1(ui, body.decision);
 			case "Acknowledged": return labelOf$1(ui, "ok");
 			case "Inquiry": return labelOf$1(ui, "decision?");
@@ -12653,7 +14353,7 @@ isOn: optional("figure", FLAG) },
 		const [current = "", old] = sets.map(({ counted, voters }) => labelOf$1(ui, "# of #", counted.length, voters.length));
 		return old === void 0 ? current : `${labelOf$1(ui, "# new", current)}, ${labelOf$1(ui, "# old", old)}`;
 	}
-	var noBecause;
+	var noBecause, noVoteText;
 	var init_words = __esmMin((() => {
 		init_format();
 		init_operation();
@@ -12663,6 +14363,8 @@ isOn: optional("figure", FLAG) },
 		init_members$1();
 		init_transmission();
 		noBecause = (ui, reason) => labelOf$1(ui, "#: #", labelOf$1(ui, "no"), reason);
+		/** Why a participant of two-phase commit votes no. */
+		noVoteText = (ui, { type }) => labelOf$1(ui, type === "Locked" ? "the key is locked" : "already decided");
 	}));
 	// www/diagrams/changes/compare.ts
 	/** The servers and clients of `frame` that differ. Beside its log, a server shows only its term and whether it runs or leads. */
@@ -15092,7 +16794,7 @@ isOn: optional("figure", FLAG) },
 	/** Adds them to `cases`, which the caller frees however this ends. `chosen` is what the user's buttons have changed. Throws a `FieldError`. */
 	function* openCases(cases, base, scene, presets, chosen, added) {
 		const written = base.scenario().cases;
-		if (written && scene.cases) throw new FieldError(FIELDS$1.figure.cases, "This scenario has “case” lines. Use only one of the two.");
+		if (written && scene.cases) throw new FieldError(FIELDS.figure.cases, "This scenario has “case” lines. Use only one of the two.");
 		for (const [i, label] of written?.labels.entries() ?? []) {
 			const text = withCase(added?.text ?? base.text(), i);
 			yield* resolveInSlices(text);
@@ -15119,7 +16821,7 @@ isOn: optional("figure", FLAG) },
 		} catch (thrown) {
 			if (!isRefusal$1(thrown)) throw thrown;
 			const reason = "reason" in thrown ? thrown.reason : thrown.message;
-			throw new FieldError(FIELDS$1.figure.cases, `In “${label}”: ${reason}`);
+			throw new FieldError(FIELDS.figure.cases, `In “${label}”: ${reason}`);
 		}
 	}
 	/** A scenario without commands can go on with times or with steps. It gets steps if a case is valid only that way. */
@@ -16472,7 +18174,7 @@ isOn: optional("figure", FLAG) },
 			...clip,
 			toUs
 		};
-		note$1(new FieldError(FIELDS$1.figure.clip, `This scenario ends at ${duration(toUs)}.`), errors);
+		note$1(new FieldError(FIELDS.figure.clip, `This scenario ends at ${duration(toUs)}.`), errors);
 		return null;
 	}
 	/** What the pictures are about, in all cases. */
@@ -16523,9 +18225,9 @@ isOn: optional("figure", FLAG) },
 		const errors = [];
 		const isKnown = (key) => /^[SC]\d+$/.test(key) || regions.some(({ name }) => name === key);
 		const name = Object.keys(names ?? {}).find((key) => !isKnown(key));
-		if (name !== void 0) errors.push(new FieldError(FIELDS$1.figure.names, `“${name}” is not a server, a client or a region of this scenario.`));
+		if (name !== void 0) errors.push(new FieldError(FIELDS.figure.names, `“${name}” is not a server, a client or a region of this scenario.`));
 		const label = wording && Object.keys(labels ?? {}).find((key) => !wording.isKnownLabel(key));
-		if (label !== void 0) errors.push(new FieldError(FIELDS$1.figure.labels, `There is no label “${label}”.`));
+		if (label !== void 0) errors.push(new FieldError(FIELDS.figure.labels, `There is no label “${label}”.`));
 		return errors;
 	}
 	/** The most that a picture of a replay takes. A partitioned cluster would otherwise push the controls out of the window. */
@@ -17854,14 +19556,15 @@ ${[...lines, ...below].join("\n")}
 		const bursts = [];
 		const known = /* @__PURE__ */ new Set();
 		for (let row = 0; row < arrowCount(rows); row++) {
-			const { from, to, kind, term, entries, refused, isHeartbeat, sentUs, endUs } = arrowAt(rows, row);
-			if (isHeartbeat || kind === EMPTY_APPEND$1 || sentUs < range.fromUs || sentUs > range.toUs) continue;
+			const arrow = arrowAt(rows, row);
+			const { from, to, kind, term, entries, refused, sentUs, endUs } = arrow;
+			if (isRoutine$4(arrow) || sentUs < range.fromUs || sentUs > range.toUs) continue;
 			const key = `${from} ${to} ${kind} ${term} ${entries} ${refused}`;
 			if (REQUESTS.includes(kind)) known.clear();
 			if (known.has(key)) continue;
 			known.add(key);
 			const last = bursts.at(-1);
-			if (kind === APPEND_REPLY$1 && !refused && sentUs > (last?.toUs ?? 0) + pauseUs / 4) continue;
+			if (kind === APPEND_REPLY && !refused && sentUs > (last?.toUs ?? 0) + pauseUs / 4) continue;
 			if (last && sentUs <= last.toUs + pauseUs) bursts[bursts.length - 1] = {
 				...last,
 				toUs: Math.max(last.toUs, endUs)
@@ -17873,7 +19576,8 @@ ${[...lines, ...below].join("\n")}
 		}
 		return bursts;
 	}
-	function moveWindow(session, scenario, { atUs, settings }, width) {
+	function moveWindow(session, scenario, frame, width) {
+		const { atUs, settings } = frame;
 		const { minUs, maxUs } = settingValue(settings, "latency");
 		const flightUs = Math.max(1e3, (minUs + maxUs) / 2);
 		const moveUs = movesOf(scenario).moves.findLast((move) => move.atUs <= atUs)?.atUs ?? 0;
@@ -17883,7 +19587,10 @@ ${[...lines, ...below].join("\n")}
 		}, FLIGHTS.pause * flightUs);
 		const backUs = FLIGHTS.back * flightUs;
 		let bursts = burstsIn(Math.max(moveUs, atUs - backUs), atUs);
-		if (bursts.length === 0 && atUs - backUs > moveUs) bursts = burstsIn(moveUs, Math.min(atUs, moveUs + backUs));
+		if (bursts.length === 0 && atUs - backUs > moveUs) {
+			const aftermathUs = Math.max(backUs, AFTERMATH_TIMEOUTS * longest(frame, "election-timeout"));
+			bursts = burstsIn(moveUs, Math.min(atUs, moveUs + aftermathUs));
+		}
 		const used = 1 - MARGIN$3.before - MARGIN$3.after;
 		const longestUs = flightUs * Math.max(FLIGHTS.shortest, width / LEAST_FLIGHT);
 		const around = (fromUs, lengthUs) => clampWindow(Math.round(fromUs - MARGIN$3.before * lengthUs), Math.round(fromUs + (1 - MARGIN$3.before) * lengthUs));
@@ -17898,12 +19605,13 @@ ${[...lines, ...below].join("\n")}
 		while (used * lengthUs < last.toUs - fromUs) lengthUs *= GROWTH;
 		return around(fromUs, Math.min(lengthUs, longestUs));
 	}
-	var LEAST_FLIGHT, FLIGHTS, GROWTH, MARGIN$3, EMPTY_APPEND$1, APPEND_REPLY$1, REQUESTS;
+	var LEAST_FLIGHT, FLIGHTS, AFTERMATH_TIMEOUTS, GROWTH, MARGIN$3, REQUESTS;
 	var init_move_window = __esmMin((() => {
 		init_geometry();
 		init_settings$1();
 		init_engine();
 		init_run_moves();
+		init_narration();
 		/** A message needs this many pixels for its label. */
 		LEAST_FLIGHT = 26;
 		/** The shortest window, the pause that ends a burst and how far to look back, as multiples of a message's delay. */
@@ -17912,6 +19620,8 @@ ${[...lines, ...below].join("\n")}
 			pause: 2,
 			back: 150
 		};
+		/** What a move causes is looked for during this many election timeouts. */
+		AFTERMATH_TIMEOUTS = 4;
 		/** A window grows in steps of this factor, so that it holds still while a burst goes on. */
 		GROWTH = 1.3;
 		/** The share of the window before the move, and after its last message. */
@@ -17919,7 +19629,6 @@ ${[...lines, ...below].join("\n")}
 			before: .1,
 			after: .08
 		};
-		[EMPTY_APPEND$1, APPEND_REPLY$1] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
 		REQUESTS = [KINDS.indexOf("Request"), KINDS.indexOf("Query")];
 	}));
 	// www/explain/written-stories.ts
@@ -20076,9 +21785,6 @@ ${[...lines, ...below].join("\n")}
 	var [LOST$2, LOST_ON_ARRIVAL$1] = LOST_FATES;
 	/** The largest number of arrows that a browser draws smoothly. */
 	var MAX_ARROWS = 1500;
-	var [EMPTY_APPEND, APPEND_REPLY] = [KINDS.indexOf("Heartbeat"), KINDS.indexOf("AppendEntriesReply")];
-	/** Without a label, a commit or a probe is faint too. Otherwise it would seem to carry entries. */
-	var isFaint = ({ kind, isHeartbeat }) => isHeartbeat || kind === EMPTY_APPEND;
 	var ZOOM_HINT = "zoom in to see messages";
 	/** The arrows to draw: all, all but heartbeats, or none. `hint` tells how to see the others. */
 	var visibleArrows = (rows, layout) => {
@@ -20089,7 +21795,7 @@ ${[...lines, ...below].join("\n")}
 			hint: null
 		};
 		let informative = all.filter(({ isHeartbeat }) => !isHeartbeat);
-		if (informative.length > MAX_ARROWS) informative = informative.filter((one) => one.refused || !(isFaint(one) || one.kind === APPEND_REPLY));
+		if (informative.length > MAX_ARROWS) informative = informative.filter((one) => one.refused || !(isRoutine$4(one) || one.kind === APPEND_REPLY));
 		if (informative.length > MAX_ARROWS || averageWidth < MIN_ARROW_WIDTH.any) return {
 			arrows: [],
 			hint: ZOOM_HINT
@@ -20151,7 +21857,7 @@ ${[...lines, ...below].join("\n")}
 			arrows: shown.arrows.map((arrow) => ({
 				arrow,
 				ends: arrowEnds(arrow, layout, frame.endUs),
-				isCalm: isFaint(arrow)
+				isCalm: isRoutine$4(arrow)
 			})),
 			hint: isWideEnough ? shown.hint : ZOOM_HINT
 		};
@@ -20358,6 +22064,7 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/markers.ts
 	init_lit_html();
 	init_settings$1();
+	init_message_rows();
 	init_selectable();
 	init_signs();
 	var SIGNS = {
@@ -20844,20 +22551,24 @@ ${[...lines, ...below].join("\n")}
 	/** The most groups of messages that are labelled. More labels would hide the arrows. */
 	var MOST_NAMED$4 = 40;
 	var kindOf$2 = ({ kind }) => KINDS[kind];
-	var isGrantedVote = (arrow) => !arrow.refused && /^(Request|Pre)VoteReply$/.test(kindOf$2(arrow));
+	var isGrantedVote = (arrow) => !arrow.refused && /^(RequestVoteReply|PreVoteReply|Vote)$/.test(kindOf$2(arrow));
+	/** `null` if there are too many to label. */
 	function namedArrows(arrows, data, ui) {
 		const { wordsOf, frame } = data;
 		if (!wordsOf) return [];
 		const groups = /* @__PURE__ */ new Map();
+		/** Two-phase commit has no terms, so each transaction's votes are told apart by the request before them. */
+		const preparedUs = /* @__PURE__ */ new Map();
 		for (const drawn of arrows) {
 			const { from, to, sentUs, kind, entries, refused, copy, term, id } = drawn.arrow;
+			if (kindOf$2(drawn.arrow) === "Prepare") preparedUs.set(from, sentUs);
 			let key = `${from} ${sentUs} ${kind} ${entries}`;
 			if (refused) key = `refusal ${id}`;
-			else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term}`;
+			else if (isGrantedVote(drawn.arrow)) key = `votes ${to} ${kind} ${term} ${preparedUs.get(to)}`;
 			else if (MESSAGES[kindOf$2(drawn.arrow)].isReply) continue;
 			if (!copy) groups.set(key, [...groups.get(key) ?? [], drawn]);
 		}
-		if (groups.size > MOST_NAMED$4) return [];
+		if (groups.size > MOST_NAMED$4) return arrows.every(({ isCalm }) => isCalm) ? [] : null;
 		const named = [];
 		for (const group of groups.values()) {
 			const { arrow } = group[0];
@@ -20881,7 +22592,7 @@ ${[...lines, ...below].join("\n")}
 		const [text = ""] = texts;
 		if (arrow.refused) return texts;
 		if (isGrantedVote(arrow)) {
-			const voters = arrows.map((one) => one.arrow.from).sort((a, b) => a - b);
+			const voters = [...new Set(arrows.map((one) => one.arrow.from))].sort((a, b) => a - b);
 			return [labelOf$1(ui, "#: #", voters.map(nameOfLane).join(", "), text), text];
 		}
 		if (arrows.every((one) => isLost(one.arrow))) return [labelOf$1(ui, "#: #", text, labelOf$1(ui, "lost")), text];
@@ -20898,9 +22609,10 @@ ${[...lines, ...below].join("\n")}
 			isCalm: false
 		} : one);
 	}
-	/** What it costs to stand one lane further from the sender, and to use a shorter text. */
+	/** What it costs to stand one lane further from the sender, to take two lines, and to use a shorter text. */
 	var COST = {
 		further: 5,
+		wrapped: 2,
 		shorter: 24
 	};
 	/** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
@@ -20914,13 +22626,20 @@ ${[...lines, ...below].join("\n")}
 		function place(texts, look, placesFor) {
 			let best;
 			let least = 1e400;
-			for (const [shorter, text] of texts.entries()) for (const [further, boxes] of placesFor(textWidth(text, 12, true)).entries()) for (const box of boxes.filter((one) => isFree(one, room))) {
-				const cost = costOf(box, room.arrows) + further * COST.further + shorter * COST.shorter;
-				if (cost < least) [best, least] = [{
-					text,
-					box,
-					look
-				}, cost];
+			for (const [shorter, text] of texts.entries()) {
+				const lines = text.split("\n");
+				const costOfText = lines.length > 1 ? COST.wrapped : shorter * COST.shorter;
+				if (least <= costOfText) break;
+				const width = Math.max(...lines.map((line) => textWidth(line, 12, true)));
+				for (const [further, boxes] of placesFor(width).entries()) for (const box of boxes.map((one) => withLines(one, lines.length))) {
+					if (!isFree(box, room)) continue;
+					const cost = costOf(box, room.arrows) + further * COST.further + costOfText;
+					if (cost < least) [best, least] = [{
+						text,
+						box,
+						look
+					}, cost];
+				}
 			}
 			if (best) add(best);
 			return best !== void 0;
@@ -20932,7 +22651,7 @@ ${[...lines, ...below].join("\n")}
 		/** Between close lanes, the only room is in a server's own band. */
 		function placeInBand(text, look, lane, x) {
 			const band = bands.find((one) => one.lane === lane && one.box.x <= x && x <= one.box.x + one.box.width);
-			if (!band) return false;
+			if (!band || text.includes("\n")) return false;
 			const width = textWidth(text, 12, true);
 			const boxes = [
 				x + 6,
@@ -20956,7 +22675,9 @@ ${[...lines, ...below].join("\n")}
 				kind: kindOf$2(arrow),
 				term: arrow.term
 			});
-			if (!place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) group.texts.some((text) => placeInBand(text, look, arrow.from, first.ends[0]));
+			if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) continue;
+			const [lane, x] = isGrantedVote(arrow) ? [arrow.to, first.ends[2]] : [arrow.from, first.ends[0]];
+			group.texts.some((text) => placeInBand(text, look, lane, x));
 		}
 		for (const { arrows } of named) {
 			const lost = arrows.filter(({ arrow }) => isLost(arrow));
@@ -20969,8 +22690,20 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The height of a line of text, and the distance of two lanes that have room for three. */
 	var [LINE$2, THREE_LINES] = [15, 56];
+	/** The distance between the lines of one label. */
+	var LEADING$1 = 13;
+	/** Makes the box of one line high enough for `count` lines, around the same middle. */
+	function withLines(box, count) {
+		const more = (count - 1) * LEADING$1;
+		return {
+			...box,
+			y: box.y - more / 2,
+			height: box.height + more
+		};
+	}
 	/** The places that touch one of the arrows between two lanes, by their distance from the sender. Then comes the far side of its lane. */
 	function alongArrows(arrows, width, { layout }) {
+		const { left, right } = layout.scale;
 		const places = [[]];
 		for (const { arrow, ends } of arrows) {
 			const [x1, y1, x2, y2] = ends;
@@ -20995,7 +22728,15 @@ ${[...lines, ...below].join("\n")}
 		const { arrow, ends } = arrows[0];
 		const [x, y] = [ends[0] - width / 2, layout.lanes[arrow.from] ?? 0];
 		const rise = layout.edgeAt(arrow.from, ends[0]) + 6 + 3;
-		return [...places, [textBox(x, y - rise, width), textBox(x, y + rise, width)]];
+		const movedIn = places.flat().filter((box) => box.x < left || box.x + width > right).map((box) => ({
+			...box,
+			x: clamp$1(box.x, left, right - width)
+		}));
+		return [
+			...places,
+			[textBox(x, y - rise, width), textBox(x, y + rise, width)],
+			movedIn
+		];
 	}
 	function besideCrosses(lost, width) {
 		const distance = 2 * TIP_RADIUS;
@@ -21005,7 +22746,7 @@ ${[...lines, ...below].join("\n")}
 			distance
 		].map((down) => textBox(x + distance, y + down, width)));
 	}
-	var drawMessageLabels = (labels) => labels.map(({ text, box, look }) => b`<text class="message-label ${look}" x=${round$1(box.x + box.width / 2)} y=${baselineOf(box)}>${text}</text>`);
+	var drawMessageLabels = (labels) => labels.flatMap(({ text, box, look }) => text.split("\n").map((line, n) => b`<text class="message-label ${look}" x=${round$1(box.x + box.width / 2)} y=${round$1(baselineOf(box) + n * LEADING$1)}>${line}</text>`));
 	// www/diagrams/space-time/partitions.ts
 	init_lit_html();
 	init_quorum();
@@ -21378,6 +23119,7 @@ ${[...lines, ...below].join("\n")}
 		return ticks;
 	}
 	// www/diagrams/space-time/plan.ts
+	init_t();
 	init_appearance();
 	init_geometry();
 	init_keep_clear();
@@ -21392,6 +23134,7 @@ ${[...lines, ...below].join("\n")}
 		"paused",
 		"blocked"
 	];
+	var LABELS_HINT = translatable("zoom in to see labels");
 	var SIGN = {
 		width: 16,
 		height: 16
@@ -21400,8 +23143,10 @@ ${[...lines, ...below].join("\n")}
 	function planOf(data, plain, ui, toldUs) {
 		const bands = bandsOf(data, plain);
 		const layout = withBands(plain, bands);
-		const { arrows: plainArrows, hint: hintText } = drawnArrows(data, layout);
-		const named = namedArrows(plainArrows, data, ui);
+		const { arrows: plainArrows, hint: arrowsHint } = drawnArrows(data, layout);
+		const allNamed = namedArrows(plainArrows, data, ui);
+		const named = allNamed ?? [];
+		const hintText = allNamed === null ? LABELS_HINT : arrowsHint;
 		const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
 		const signs = placeSigns(data, layout, ui);
 		const rings = violationPlaces(data.frame, layout, ui.highlight);
@@ -21694,6 +23439,7 @@ ${[...lines, ...below].join("\n")}
 	init_guard();
 	init_repeat();
 	init_format();
+	init_t();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
@@ -21730,14 +23476,16 @@ ${[...lines, ...below].join("\n")}
 			}, fromUs, toUs, nameWidth);
 			return {
 				...planOf(data, rows, ui, toldUs),
-				times: timesOf(rows, ui, data.wordsOf !== void 0)
+				times: timesOf(rows, ui, data)
 			};
 		});
 		const { layout, texts, allTexts, times } = plan;
 		const { left, right } = layout.scale;
 		const listeners = gestureListeners(layout, data, ui, dispatch);
 		const flag = ui.isStill ? null : flagOf(atUs, layout, ui, data.hasClock !== false);
-		const shownTimes = times.filter(({ from, to }) => !flag || to < flag.from - 4 || from > flag.to + 4);
+		const pointer = !flag && data.hasClock === false ? pointerTo(atUs, layout, ui) : null;
+		const taken = flag ?? pointer;
+		const shownTimes = times.filter(({ from, to }) => !taken || to < taken.from - 4 || from > taken.to + 4);
 		return b`<svg class="picture space-time" width=${width} height=${height} viewBox="0 0 ${width} ${height}" role="group"
       aria-label="Space-time diagram" @wheel=${listeners.wheel}>
     <defs>
@@ -21751,7 +23499,7 @@ ${[...lines, ...below].join("\n")}
 			plan,
 			shownTimes.length,
 			times.findIndex((one, i) => one !== shownTimes[i])
-		], () => axis(shownTimes, layout))}</g>
+		], () => axis(shownTimes, layout, data))}</g>
     ${i$2([plan, ui.selection], () => {
 			return b`<g clip-path="url(#space-time-window)">${drawOperations(plan.bars, ui, dispatch)}</g>
         <g clip-path="url(#space-time-signs)">${drawMarks(data, plan, ui, dispatch)}${drawViolationEvents(plan.rings, ui, dispatch)}</g>`;
@@ -21768,16 +23516,18 @@ ${[...lines, ...below].join("\n")}
 			ui.selection
 		], () => laneNames(frame, layout, ui, dispatch))}
     ${ui.appearance && ui.isOnStage ? A$1 : i$2([plan], () => zoomButtons(layout, ui, dispatch))}
+    ${pointer && b`<text class="tick to-now" x=${pointer.x} y="14">${pointer.text}</text>`}
     ${ui.isStill ? A$1 : playhead(flag, atUs, endUs, layout, allTexts, listeners)}
   </svg>`;
 	};
 	/** The round times in the window. One whose label would reach beyond the window has only its line. */
-	function timesOf({ scale }, ui, isSparse) {
+	function timesOf({ scale }, ui, { wordsOf, hasClock }) {
 		const hasLongLabels = pixelsPerUs(scale) > .02 || scale.toUs >= 1e8;
-		const { stepUs, at } = ticks$2(scale, Math.max(hasLongLabels ? 112 : 84, isSparse ? (scale.right - scale.left) / 4 : 0));
+		const { stepUs, at } = ticks$2(scale, Math.max(hasLongLabels ? 112 : 84, wordsOf ? (scale.right - scale.left) / 4 : 0));
+		const isInSeconds = scale.toUs >= (hasClock === false ? 1e6 : 1e7);
 		return at.map((us) => {
 			const x = round$1(xOf(scale, us));
-			const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, scale.toUs);
+			const text = lineLabel(us, ui) ?? tickLabel(us, stepUs, isInSeconds);
 			const width = textWidth(text, 12);
 			const from = Math.max(scale.left - 2, x - width / 2);
 			return {
@@ -21798,11 +23548,12 @@ ${[...lines, ...below].join("\n")}
 	/** The number of pixels after which the labels of the axis get a new origin. */
 	var ORIGIN_DISTANCE = 8192;
 	/** Draws the times at the top. They are placed relative to a common origin, so that only the group moves as time goes on. */
-	function axis(times, { scale }) {
+	function axis(times, { scale }, { isOfMove }) {
 		const origin = scale.left - scale.fromUs * pixelsPerUs(scale) % ORIGIN_DISTANCE;
-		const label = ({ us, x, text, from, to }) => {
+		const label = ({ us, x, text, from, to }, index) => {
+			const shown = isOfMove && index > 0 ? text.replace(/ m?s$/, "") : text;
 			const isMoved = from + to > 2 * x + 1;
-			return b`<text class="tick" x=${round$1((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${text}</text>`;
+			return b`<text class="tick" x=${round$1((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${shown}</text>`;
 		};
 		return b`<g transform="translate(${round$1(origin)} 0)">${c$1(times.filter(({ text }) => text !== ""), ({ us }) => us, label)}</g>`;
 	}
@@ -21814,9 +23565,9 @@ ${[...lines, ...below].join("\n")}
 	/** In a trace without times, the line that stands for a time. Otherwise `null`. */
 	var lineLabel = (us, { lineAtStart = null }) => lineAtStart === null ? null : `line ${lineAtStart + Math.floor(us / 1e3)}`;
 	var THIN_SPACE = " ";
-	/** Formats a time with as many digits as the steps need, in seconds if the playhead's time is in seconds. */
-	var tickLabel = (us, stepUs, toUs) => {
-		const [unit, name] = toUs >= 1e7 ? [1e6, "s"] : [1e3, "ms"];
+	/** Formats a time with as many digits as the steps need. */
+	var tickLabel = (us, stepUs, isInSeconds) => {
+		const [unit, name] = isInSeconds ? [1e6, "s"] : [1e3, "ms"];
 		const digits = Math.max(0, Math.ceil(Math.log10(unit / stepUs)));
 		const [whole = "", rest] = (us / unit).toFixed(digits).split(".");
 		return `${whole.replace(/\B(?=(\d{3})+$)/g, THIN_SPACE)}${rest ? `.${rest}` : ""} ${name}`;
@@ -21896,6 +23647,23 @@ ${[...lines, ...below].join("\n")}
 			to: middle + half
 		};
 	}
+	var NOW = {
+		earlier: translatable("‹ now"),
+		later: translatable("now ›")
+	};
+	/** Says at an end of the axis that the playhead lies beyond it. Otherwise the diagram would seem to contradict the page's clock. */
+	function pointerTo(atUs, { scale }, ui) {
+		const isLater = atUs > scale.toUs;
+		const text = translated(ui, isLater ? NOW.later : NOW.earlier);
+		const width = textWidth(text, 12, true);
+		const from = isLater ? scale.right + 8 - width : scale.left;
+		return {
+			x: round$1(from + width / 2),
+			text,
+			from,
+			to: from + width
+		};
+	}
 	/** Draws the playhead. Its line, its label and the axis can be dragged, and the keyboard moves it. */
 	var playhead = (flag, atUs, endUs, { scale, top, bottom }, texts, listeners) => {
 		const draw = ({ x, text, from, to }) => {
@@ -21943,80 +23711,63 @@ ${[...lines, ...below].join("\n")}
 	// www/explain/switch-labels.ts
 	var SWITCH_LABELS, LABELS$1, switchLabel;
 	var init_switch_labels = __esmMin((() => {
-		/** By chapter. */
 		SWITCH_LABELS = {
-			Elections: {
-				"up-to-date-vote": "Vote only for an up-to-date log",
-				"term-before-index": "A later term beats a longer log",
-				"one-vote": "One vote per term",
-				"election-majority": "A leader needs a majority of votes",
-				"count-voters-once": "Count each voter once",
-				"votes-of-this-term": "Count only votes of this term",
-				"timer-only-when-heard": "Only a leader or a vote resets the timer",
-				"timer-on-vote": "Granting a vote resets the timer",
-				"pre-vote": "Ask before starting an election",
-				"pre-vote-answered": "Answer pre-votes of earlier terms",
-				"pre-vote-stickiness": "No pre-vote while a leader is heard",
-				"leader-stickiness": "No vote while a leader is heard",
-				"check-quorum": "A leader without replies steps down"
-			},
-			"Stable storage": {
-				"durable-vote": "Write votes to disk",
-				"synced-vote": "Sync a vote before sending it",
-				"synced-ack": "Sync before acknowledging",
-				"synced-own-copy": "Count own copy only once synced",
-				"synced-as-stands": "A sync does not cover replaced entries"
-			},
-			Replication: {
-				"log-check": "Check the previous entry",
-				"truncate-on-conflict": "Remove only conflicting entries",
-				"ack-what-was-sent": "Acknowledge only what was checked",
-				"stale-append": "Refuse leaders of earlier terms",
-				"stale-ack": "Ignore replies of earlier terms",
-				"ask-for-all": "Heartbeats check all sent entries"
-			},
-			Snapshots: {
-				"keep-what-follows": "Keep the entries after a snapshot",
-				"drop-what-conflicts": "Drop a log that a snapshot contradicts"
-			},
-			Membership: {
-				"effective-when-appended": "Use a configuration once appended",
-				"one-change-at-a-time": "One change at a time",
-				"own-term-change": "Commit in this term before a change",
-				"both-majorities": "Joint consensus needs both majorities",
-				"roll-back-configuration": "Undo a removed configuration",
-				"configuration-from-disk": "Restart with the latest configuration",
-				"removed-does-not-count": "A removed leader does not count itself",
-				"leave-joint": "Complete joint consensus",
-				"learners-vote": "Learners grant votes too",
-				"promote-caught-up": "Promote only learners that caught up",
-				"serve-strangers": "Accept requests from unknown servers"
-			},
-			Commitment: {
-				"own-term-commit": "Commit only current-term entries",
-				"commit-majority": "A commit needs a majority",
-				"commit-what-was-sent": "Commit no further than was sent",
-				"commit-after-check": "Commit only after the log check"
-			},
-			Reads: {
-				"own-term-read": "Commit in this term before reads",
-				"read-round": "Confirm leadership before a read",
-				"read-majority": "A majority confirms reads",
-				"read-round-after": "Confirm after the read began",
-				"fresh-rounds": "Number each round of heartbeats",
-				"lease-drift": "Leases allow for clock drift",
-				"lease-from-sending": "A lease starts when heartbeats are sent",
-				"lease-after-restart": "Assume a leader after a restart",
-				"lease-lost-by-transfer": "A transfer ends the lease"
-			},
-			"Leadership transfer": {
-				"transfer-caught-up": "Transfer only to a complete log",
-				"transfer-refuses-proposals": "Accept no commands during a transfer",
-				"transfer-aborts": "Cancel a slow transfer"
-			},
-			Clients: { "client-session": "Apply a repeated command once" }
+			"up-to-date-vote": "Vote only for an up-to-date log",
+			"term-before-index": "A later term beats a longer log",
+			"one-vote": "One vote per term",
+			"election-majority": "A leader needs a majority of votes",
+			"count-voters-once": "Count each voter once",
+			"votes-of-this-term": "Count only votes of this term",
+			"timer-only-when-heard": "Only a leader or a vote resets the timer",
+			"timer-on-vote": "Granting a vote resets the timer",
+			"pre-vote": "Ask before starting an election",
+			"pre-vote-answered": "Answer pre-votes of earlier terms",
+			"pre-vote-stickiness": "No pre-vote while a leader is heard",
+			"leader-stickiness": "No vote while a leader is heard",
+			"check-quorum": "A leader without replies steps down",
+			"durable-vote": "Write votes to disk",
+			"synced-vote": "Sync a vote before sending it",
+			"synced-ack": "Sync before acknowledging",
+			"synced-own-copy": "Count own copy only once synced",
+			"synced-as-stands": "A sync does not cover replaced entries",
+			"log-check": "Check the previous entry",
+			"truncate-on-conflict": "Remove only conflicting entries",
+			"ack-what-was-sent": "Acknowledge only what was checked",
+			"stale-append": "Refuse leaders of earlier terms",
+			"stale-ack": "Ignore replies of earlier terms",
+			"ask-for-all": "Heartbeats check all sent entries",
+			"keep-what-follows": "Keep the entries after a snapshot",
+			"drop-what-conflicts": "Drop a log that a snapshot contradicts",
+			"effective-when-appended": "Use a configuration once appended",
+			"one-change-at-a-time": "One change at a time",
+			"own-term-change": "Commit in this term before a change",
+			"both-majorities": "Joint consensus needs both majorities",
+			"roll-back-configuration": "Undo a removed configuration",
+			"configuration-from-disk": "Restart with the latest configuration",
+			"removed-does-not-count": "A removed leader does not count itself",
+			"leave-joint": "Complete joint consensus",
+			"learners-vote": "Learners grant votes too",
+			"promote-caught-up": "Promote only learners that caught up",
+			"serve-strangers": "Accept requests from unknown servers",
+			"own-term-commit": "Commit only current-term entries",
+			"commit-majority": "A commit needs a majority",
+			"commit-what-was-sent": "Commit no further than was sent",
+			"commit-after-check": "Commit only after the log check",
+			"own-term-read": "Commit in this term before reads",
+			"read-round": "Confirm leadership before a read",
+			"read-majority": "A majority confirms reads",
+			"read-round-after": "Confirm after the read began",
+			"fresh-rounds": "Number each round of heartbeats",
+			"lease-drift": "Leases allow for clock drift",
+			"lease-from-sending": "A lease starts when heartbeats are sent",
+			"lease-after-restart": "Assume a leader after a restart",
+			"lease-lost-by-transfer": "A transfer ends the lease",
+			"transfer-caught-up": "Transfer only to a complete log",
+			"transfer-refuses-proposals": "Accept no commands during a transfer",
+			"transfer-aborts": "Cancel a slow transfer",
+			"client-session": "Apply a repeated command once"
 		};
-		LABELS$1 = Object.assign({}, ...Object.values(SWITCH_LABELS));
+		LABELS$1 = SWITCH_LABELS;
 		switchLabel = (rule) => LABELS$1[rule] ?? rule;
 	}));
 	// www/explain/setting-text.ts
@@ -23406,13 +25157,13 @@ ${[...lines, ...below].join("\n")}
 	init_server_names();
 	init_fields();
 	init_scene();
-	var { pictures, controls, theme, caption, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment, atUs, playing, speed, window: zoom$1, logFrom, selection } = FIELDS$1.common;
+	var { pictures, controls, theme, caption, alt, source, asked: asked$1, answers, answeredUs, isBrief, deciding, isPointed, ruleEvent, comment, atUs, playing, speed, window: zoom$1, logFrom, selection } = FIELDS.common;
 	/** The fields that belong in a figure's text. Others, such as an open dialog, describe somebody's screen. */
 	var TEXT_FIELDS = [
 		pictures,
-		...Object.values(FIELDS$1.figure),
-		FIELDS$1.play.read,
-		...Object.values(FIELDS$1.puzzle),
+		...Object.values(FIELDS.figure),
+		FIELDS.play.read,
+		...Object.values(FIELDS.puzzle),
 		...[
 			atUs,
 			playing,
@@ -26958,14 +28709,14 @@ ${[...lines, ...below].join("\n")}
 	/** `word` is the picture or layer, as in `show`. */
 	function requireServers(word, { servers }, ui) {
 		for (let number = 1; number <= servers; number++) if (!isHidden(ui, serverName(number))) return;
-		throw new FieldError(FIELDS$1.figure.hide, `“${word}” needs a server that is not hidden.`);
+		throw new FieldError(FIELDS.figure.hide, `“${word}” needs a server that is not hidden.`);
 	}
 	var needsRaftText = (word) => `“${word}” needs Raft, but this is two-phase commit.`;
 	function requireRaft(word, { protocol }) {
-		if (protocol !== "raft") throw new FieldError(FIELDS$1.common.pictures, needsRaftText(word));
+		if (protocol !== "raft") throw new FieldError(FIELDS.common.pictures, needsRaftText(word));
 	}
 	function refuseTogether(layers, one, other) {
-		if (layers.includes(one) && layers.includes(other)) throw new FieldError(FIELDS$1.common.pictures, `Choose either “${one}” or “${other}”.`);
+		if (layers.includes(one) && layers.includes(other)) throw new FieldError(FIELDS.common.pictures, `Choose either “${one}” or “${other}”.`);
 	}
 	// www/pictures/kept.ts
 	/** Calls `create` again only for another run, or another `key`. */
@@ -27548,7 +29299,13 @@ ${[...lines, ...below].join("\n")}
 		},
 		styles: logs_layers_default,
 		paint: (session, scene, request) => painting({}, session, scene, request),
-		onStage: (request) => onStage$5({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request)
+		onStage(request) {
+			if (request.isLesson) return onStage$5({
+				isPlain: request.hasCluster,
+				isGuided: true
+			}, request);
+			return onStage$5({ layers: request.viewModel.ui.appearance ? [COMMIT_INDEX] : DETAILS$1 }, request);
+		}
 	};
 	var terms = {
 		about: "logs with only the terms, as in the paper",
@@ -28556,7 +30313,7 @@ ${[...lines, ...below].join("\n")}
 	function paint$7(session, scene, request) {
 		const scenario = session.scenario();
 		requireRaft("analysis", scenario);
-		if (scenario.program !== null) throw new FieldError(FIELDS$1.common.pictures, "“analysis” needs the built-in Raft.");
+		if (scenario.program !== null) throw new FieldError(FIELDS.common.pictures, "“analysis” needs the built-in Raft.");
 		return {
 			column: "side",
 			isUpright: true,
@@ -29055,7 +30812,7 @@ ${[...lines, ...below].join("\n")}
 			name: translated(ui, name),
 			how: translated(ui, how),
 			answer: MARKS[verdict] + answerText$1(row, question, (label) => translated(ui, label)),
-			reason: hasReasons ? withNames(ui, withLabels(void 0, () => reasonText(row.reason, row.way, question))) : ""
+			reason: hasReasons ? withNames(ui, withLabels(ui.translations, () => reasonText(row.reason, row.way, question))) : ""
 		};
 	}
 	// www/scenario/read-question.ts
@@ -29234,6 +30991,7 @@ ${[...lines, ...below].join("\n")}
 	init_lit_html();
 	init_sliced();
 	init_fields();
+	init_t();
 	var compare_default = {
 		about: "what each read mode returns at `at`, or else at the end. `read=\"C1.S1.x\"` chooses the read, and `modes` the rows.",
 		traits: {
@@ -29260,7 +31018,7 @@ ${[...lines, ...below].join("\n")}
 		if (atUs !== playheadUs) yield* seekInSlices(session, atUs);
 		let reads = ask();
 		if (atUs !== playheadUs) session.seek(playheadUs);
-		if (reads.rows.length === 0) throw new FieldError(FIELDS$1.common.pictures, reads.comparison.text);
+		if (reads.rows.length === 0) throw new FieldError(FIELDS.common.pictures, reads.comparison.text);
 		return {
 			atUs,
 			describesItself: true,
@@ -29278,7 +31036,7 @@ ${[...lines, ...below].join("\n")}
 	function onStage$4({ viewModel: { query, ui }, isPlaying }) {
 		const compared = query((session) => shownReads(session, isPlaying));
 		if (compared.rows.length === 0) return T`<p class="soft">There are no reads to compare.</p>`;
-		return fittedArea("Read modes", ui, (width) => compareDiagram(compared, ui, width));
+		return fittedArea(t$3("Read modes"), ui, (width) => compareDiagram(compared, ui, width));
 	}
 	var comparisons = /* @__PURE__ */ new WeakMap();
 	/** A read at the playhead in each mode. During playback the rows stay, because five simulations are too slow for each frame. */
@@ -31478,7 +33236,7 @@ ${[...lines, ...below].join("\n")}
 	function requireFlow(name, scenario, request) {
 		requireRaft(name, scenario);
 		requireServers(name, scenario, request);
-		if (scenario.program !== null) throw new FieldError(FIELDS$1.common.pictures, `“${name}” needs the built-in Raft. Use “sequence” for a program.`);
+		if (scenario.program !== null) throw new FieldError(FIELDS.common.pictures, `“${name}” needs the built-in Raft. Use “sequence” for a program.`);
 	}
 	/** Whether `hide` leaves a line in the picture. */
 	function isWanted(line, ui) {
@@ -31886,7 +33644,7 @@ ${[...lines, ...below].join("\n")}
 	// scenarios/systems/vault.raft?raw&bare
 	var vault_default = "\nraft 1\ntitle Vault\nset election-timeout 5s..10s\nset heartbeat 75ms\nset max-entries 64\nset inflight 2\nset pre-vote on\nset check-quorum on\nset stickiness on\nset reads leader-local\nset snapshot-every 8192\nset snapshot-keep 10240\nset storage write-first\nset follower-timer polling\nset sticky-until own-timeout\nset quorum-timeout 2500ms\nset resume-order random\nset repair conflict-hint\nset forwarding on\nset read-forwarding on\nset promote-at 90%\n";
 	// scenarios/systems/order?raw
-	var order_raw_default$1 = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
+	var order_raw_default = "etcd               etcd\nk3s                K3s\nconsul             Consul server\nvault              Vault\ndocker-swarm       Docker Swarm\nkafka              Kafka KRaft\nclickhouse-keeper  ClickHouse Keeper\ncockroachdb        CockroachDB\ntikv               TiKV\ndatabend           Databend\nmongodb            MongoDB\nnats               NATS JetStream\nrabbitmq           RabbitMQ quorum queues\nhashicorp-raft     hashicorp/raft\nopenraft           openraft\nraft-rs            raft-rs, the library\nlogcabin           LogCabin\npaper              Raft, the paper\n";
 	// www/scenario/system-presets.ts
 	init_engine$1();
 	init_settings$1();
@@ -31914,7 +33672,7 @@ ${[...lines, ...below].join("\n")}
 	var presets;
 	/** The systems, in the order of the file `order`. The engine must be loaded. */
 	function systemPresets() {
-		presets ??= Array.from(order_raw_default$1.matchAll(/^(\S+) +(.+)$/gm), ([, file = "", name = ""]) => {
+		presets ??= Array.from(order_raw_default.matchAll(/^(\S+) +(.+)$/gm), ([, file = "", name = ""]) => {
 			const text = TEXTS[`../../scenarios/systems/${file}.raft`] ?? "";
 			return {
 				id: file,
@@ -35903,7 +37661,7 @@ ${[...lines, ...below].join("\n")}
 		const hasHeartbeats = layers.includes("heartbeats");
 		requireServers("sequence", session.scenario(), request);
 		if (hasHeartbeats) requireRaft("heartbeats", session.scenario());
-		if (hasHeartbeats && isHidden(request, "heartbeats")) throw new FieldError(FIELDS$1.figure.hide, "“show” asks for the heartbeats, and “hide” hides them.");
+		if (hasHeartbeats && isHidden(request, "heartbeats")) throw new FieldError(FIELDS.figure.hide, "“show” asks for the heartbeats, and “hide” hides them.");
 		const wanted = {
 			follow,
 			range,
@@ -35914,7 +37672,7 @@ ${[...lines, ...below].join("\n")}
 		};
 		const sequence = yield* sequenceInSlices(session, wanted);
 		const { fromUs, toUs, notes } = sequence;
-		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS$1.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, clusterState(session).endUs))}.`);
+		if (follow && !buttons && notes[0]?.kind === "no-operation") throw new FieldError(FIELDS.figure.follow, `${follow.client} has not started operation ${follow.nth} by ${duration(Math.min(toUs, clusterState(session).endUs))}.`);
 		const ownRange = stillBefore ? {
 			...range,
 			fromUs: stillBefore.atUs + 1
@@ -35983,7 +37741,7 @@ ${[...lines, ...below].join("\n")}
 		return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
 	}
 	// www/style/space-time.css?inline
-	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .message-label {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 650;\n}\n\nsvg.space-time .message-label.refused {\n  fill: var(--bad);\n}\n\nsvg.space-time .message-label.in-leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .message-label.lost {\n  fill: var(--cut);\n}\n\nsvg.space-time .with-words .arrow.strong.ask:not(.lost) {\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .with-words .arrow.strong.refused {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.space-time .with-words .arrow-head.refused {\n  stroke: var(--bad);\n}\n\nsvg.space-time .with-words .arrow.strong.lost {\n  stroke: var(--cut);\n  stroke-dasharray: none;\n}\n\nsvg.space-time .with-words .lost-mark:not(.faint) {\n  stroke-width: 2.6px;\n}\n\nsvg.space-time .with-words :is(.arrow, .lost-mark).faint {\n  opacity: .2;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
+	var space_time_default$1 = "svg.space-time {\n  touch-action: pan-y;\n}\n\nsvg.space-time .inert {\n  pointer-events: none;\n}\n\nsvg.space-time .pan-area {\n  fill: #0000;\n  cursor: grab;\n}\n\nsvg.space-time .pan-area:active {\n  cursor: grabbing;\n}\n\nsvg.space-time .grid {\n  stroke: var(--line);\n  stroke-width: 1px;\n}\n\nsvg.space-time .tick {\n  fill: var(--ink-faint);\n  text-anchor: middle;\n  font-size: 12px;\n}\n\nsvg.space-time .tick.to-now {\n  fill: var(--ink);\n  font-weight: 650;\n}\n\nsvg.space-time .zoom .body {\n  fill: var(--quiet);\n}\n\nsvg.space-time .zoom:hover .body {\n  fill: var(--quiet-hover);\n}\n\nsvg.space-time .zoom .sign {\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .axis-hit {\n  fill: #0000;\n  cursor: ew-resize;\n}\n\nsvg.space-time .zoom-hint {\n  fill: var(--ink-soft);\n  text-anchor: end;\n  font-size: 12px;\n  font-style: italic;\n}\n\nsvg.space-time .lane {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 2px;\n}\n\nsvg.space-time .lane-name text {\n  text-anchor: end;\n}\n\nsvg.space-time .lane-name .name {\n  font-size: 13px;\n  font-weight: 700;\n}\n\nsvg.space-time .lane-name .name.client {\n  fill: var(--ink-soft);\n  font-weight: 400;\n}\n\nsvg.space-time .period {\n  fill: var(--term-soft);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .period-label {\n  fill: var(--term-text);\n  font-size: 12px;\n  font-weight: 600;\n}\n\nsvg.space-time .period.leader {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .period-label.leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .period.candidate {\n  stroke-dasharray: 4 3;\n}\n\nsvg.space-time .period.preCandidate {\n  fill: var(--card);\n  stroke-dasharray: 1.5 3;\n}\n\nsvg.space-time .period.down {\n  fill: var(--line);\n  stroke: none;\n}\n\nsvg.space-time .period.unpowered {\n  fill: none;\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .period-label:is(.down, .unpowered) {\n  fill: var(--bad);\n}\n\nsvg.space-time .period-label.removed {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .period:is(.prepared, .blocked) {\n  fill: var(--warn-soft);\n  stroke: none;\n}\n\nsvg.space-time .period.blocked {\n  stroke: var(--warn);\n}\n\nsvg.space-time .period-label:is(.prepared, .blocked) {\n  fill: var(--warn);\n}\n\nsvg.space-time .partitioned {\n  fill: var(--cut);\n  opacity: .07;\n}\n\nsvg.space-time .wall {\n  fill: none;\n  stroke: var(--cut);\n  stroke-width: 1.5px;\n  stroke-dasharray: 6 4;\n}\n\nsvg.space-time .write {\n  fill: none;\n  stroke: var(--ink-faint);\n  stroke-width: 1px;\n}\n\nsvg.space-time .write.waiting {\n  stroke-dasharray: 1.5 2.5;\n}\n\nsvg.space-time .synced {\n  fill: var(--ink-soft);\n}\n\nsvg.space-time .arrow {\n  fill: none;\n  stroke: var(--term-line);\n  stroke-width: 1.4px;\n}\n\nsvg.space-time .arrow.answer {\n  stroke-dasharray: 3 2.5;\n}\n\nsvg.space-time .arrow.faint {\n  stroke-width: 1px;\n  opacity: .32;\n}\n\nsvg.space-time .lost-mark.faint {\n  stroke-width: 1.2px;\n  opacity: .5;\n}\n\nsvg.space-time .arrow-head {\n  fill: var(--term);\n  stroke: none;\n}\n\nsvg.space-time .arrow-head.refused {\n  fill: var(--card);\n  stroke: var(--term-line);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time :is(.arrow, .arrow-head).of-client {\n  --term: var(--ink-faint);\n  --term-line: var(--term);\n}\n\nsvg.space-time .arrow.lost {\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .message-label {\n  fill: var(--term-text);\n  text-anchor: middle;\n  font-size: 12px;\n  font-weight: 650;\n}\n\nsvg.space-time .message-label.refused {\n  fill: var(--bad);\n}\n\nsvg.space-time .message-label.in-leader {\n  fill: var(--on-term);\n}\n\nsvg.space-time .message-label.lost {\n  fill: var(--cut);\n}\n\nsvg.space-time .with-words .arrow.strong.ask:not(.lost) {\n  stroke-width: 1.8px;\n}\n\nsvg.space-time .with-words .arrow.strong.refused {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.space-time .with-words .arrow-head.refused {\n  stroke: var(--bad);\n}\n\nsvg.space-time .with-words .arrow.strong.lost {\n  stroke: var(--cut);\n  stroke-dasharray: none;\n}\n\nsvg.space-time .with-words .lost-mark:not(.faint) {\n  stroke-width: 2.6px;\n}\n\nsvg.space-time .with-words :is(.arrow, .lost-mark).faint {\n  opacity: .2;\n}\n\nsvg.space-time :is(.mark, .mark-label) {\n  --sign: var(--term-text);\n}\n\nsvg.space-time .across {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.crashed, .poweredOff, .violation) {\n  --sign: var(--bad);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.cut, .paused, .disk, .clockJumped, .blocked, .truncated) {\n  --sign: var(--cut);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.restarted, .resumed, .healed) {\n  --sign: var(--good);\n}\n\nsvg.space-time :is(.mark, .mark-label, .across):is(.setting, .said, .removed) {\n  --sign: var(--ink-soft);\n}\n\nsvg.space-time .mark .sign {\n  fill: var(--sign);\n  stroke: var(--card);\n  stroke-width: 2px;\n  paint-order: stroke;\n}\n\nsvg.space-time .mark .sign.hollow {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.6px;\n  paint-order: normal;\n}\n\nsvg.space-time .mark:is(.poweredOff, .paused, .cut, .healed, .decided, .committed, .transfer) .sign.hollow {\n  fill: none;\n  stroke-width: 2px;\n}\n\nsvg.space-time .mark .disc {\n  fill: var(--card);\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n}\n\nsvg.space-time .mark:is(.elected, .crashed, .blocked) .sign {\n  stroke: none;\n}\n\nsvg.space-time .mark.elected .disc {\n  fill: var(--term);\n  stroke: var(--card);\n}\n\nsvg.space-time .mark.elected .sign {\n  fill: var(--on-term);\n}\n\nsvg.space-time .mark.violation .disc {\n  fill: var(--bad);\n}\n\nsvg.space-time .mark.violation .sign.hollow {\n  stroke: var(--card);\n  stroke-width: 2px;\n  stroke-linecap: round;\n}\n\nsvg.space-time .mark-label {\n  fill: var(--sign);\n  pointer-events: auto;\n  cursor: pointer;\n  font-size: 12px;\n}\n\nsvg.space-time .mark-label.left {\n  text-anchor: end;\n}\n\nsvg.space-time .mark-label:is(.elected, .crashed, .poweredOff, .violation) {\n  font-weight: 700;\n}\n\nsvg.space-time .mark-label.later {\n  opacity: .4;\n}\n\nsvg.space-time .commits {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .across {\n  fill: none;\n  stroke: var(--sign);\n  stroke-width: 1.2px;\n  stroke-dasharray: 2 3;\n}\n\nsvg.space-time .op .body {\n  fill: var(--quiet);\n  stroke: var(--line-strong);\n}\n\nsvg.space-time .op .label {\n  font-family: var(--mono);\n  fill: var(--ink);\n  pointer-events: auto;\n  font-size: 12px;\n}\n\nsvg.space-time .op.ok .body {\n  fill: var(--good-soft);\n  stroke: var(--good);\n}\n\nsvg.space-time .op.ok .label {\n  fill: var(--good);\n}\n\nsvg.space-time .op.failed .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n}\n\nsvg.space-time .op.failed .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.unknown .body {\n  fill: var(--warn-soft);\n  stroke: var(--warn);\n  stroke-dasharray: 3 3;\n}\n\nsvg.space-time .op.unknown .label {\n  fill: var(--warn);\n}\n\nsvg.space-time .op.in-violation .body {\n  stroke: var(--bad);\n  stroke-width: 2.5px;\n}\n\nsvg.space-time .op.stale .body {\n  fill: var(--bad-soft);\n}\n\nsvg.space-time .op.stale .label {\n  fill: var(--bad);\n  font-weight: 700;\n}\n\nsvg.space-time .selected-arrow {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 3px;\n}\n\nsvg.space-time .chain {\n  fill: none;\n  stroke: var(--accent);\n  stroke-width: 2.4px;\n  opacity: .75;\n}\n\nsvg.space-time .selected-head {\n  fill: var(--accent);\n}\n\nsvg.space-time .violation-event {\n  cursor: pointer;\n}\n\nsvg.space-time .violation-event .outline {\n  fill: #0000;\n  stroke: var(--bad);\n  stroke-width: 2.2px;\n}\n\nsvg.space-time .playhead {\n  cursor: ew-resize;\n  outline: none;\n}\n\nsvg.space-time .playhead .line {\n  fill: none;\n  stroke: var(--ink);\n  stroke-width: 1.6px;\n}\n\nsvg.space-time .playhead .flag {\n  fill: var(--ink);\n}\n\nsvg.space-time .playhead .flag-text {\n  font-family: var(--mono);\n  text-anchor: middle;\n  fill: var(--card);\n  font-size: 12px;\n}\n\nsvg.space-time .playhead:focus-visible .focus {\n  stroke: var(--accent);\n}\n\n.card-head:has(.signs) {\n  flex-wrap: wrap;\n}\n\n.signs {\n  color: var(--ink-soft);\n  font-size: var(--size-small);\n  margin-left: auto;\n}\n\n.signs[open] {\n  flex: 1 0 100%;\n  order: 3;\n}\n\n.signs summary {\n  cursor: pointer;\n}\n\n.signs:not([open]) ul {\n  display: none;\n}\n\n.signs ul {\n  flex-wrap: wrap;\n  gap: 2px 14px;\n  padding-top: 4px;\n  list-style: none;\n  display: flex;\n}\n\n.signs li {\n  align-items: center;\n  gap: 5px;\n  display: flex;\n}\n";
 	// www/pictures/on-demand/space-time.ts
 	init_lit_html();
 	init_appearance();
@@ -36907,6 +38665,7 @@ ${[...lines, ...below].join("\n")}
 	init_sliced();
 	init_format();
 	init_fields();
+	init_t();
 	var timeline_default = {
 		about: "the roles and terms of the servers, and the operations of the clients, on a time axis",
 		traits: {
@@ -36962,7 +38721,7 @@ ${[...lines, ...below].join("\n")}
 		const range = authorsRange(scene, request);
 		const scenario = session.scenario();
 		const reason = objection(scenario, scene, request);
-		if (reason) throw new FieldError(FIELDS$1.common.pictures, reason);
+		if (reason) throw new FieldError(FIELDS.common.pictures, reason);
 		const runsOn = !(scene.clip !== null || scene.loop || hasCommand(scenario, ({ type }) => type === "end")) && hasInputs(scene) && !keepsMoment(scene);
 		const share = hasLayer(request, "timers") || hasLayer(request, "leases") ? SLIVER : LAST_STATE_SHARE;
 		const extraUs = hasSteps(scenario) && !scene.clip ? Math.ceil(share * (range.toUs - range.fromUs)) : 0;
@@ -37136,9 +38895,11 @@ ${[...lines, ...below].join("\n")}
 		const { fromUs, toUs } = choice.window;
 		const past = pastOf(session.timelineLanes(fromUs, clamp$1(atUs, fromUs, toUs), hasLayer(choice, "timers")), atUs);
 		const data = timelineData(session, ui, choice, withLastState(past, atUs, missingUs(past, atUs, lastState?.extraUs ?? 0, hasLayer(choice, "members")), lastState?.sequels), atUs);
+		const { appearance, names, translations } = ui;
 		return drawTimeline({
-			appearance: ui.appearance,
-			names: ui.names
+			appearance,
+			names,
+			translations
 		}, choice, data, width)(null);
 	}
 	/** A range that the lesson names moves on once the playhead has passed its end. */
@@ -37167,7 +38928,7 @@ ${[...lines, ...below].join("\n")}
 			hasAxis: true
 		};
 		const draw = (width) => viewModel.query((session) => drawPast(session, ui, choice, width, frame.atUs));
-		return fittedArea("Timeline", ui, draw, FINE_PRINT);
+		return fittedArea(t$3("Timeline"), ui, draw, FINE_PRINT);
 	}
 	// www/pictures/table.ts
 	/** The editor of figures arranges them in this order. */
@@ -37199,7 +38960,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/reads.css?inline
 	var reads_default = ".reads-card {\n  position: relative;\n  container-type: size;\n}\n\n.ways {\n  min-height: 0;\n  font-size: var(--size-small);\n  flex: 1 1 0;\n  grid-template-columns: auto repeat(4, auto) auto minmax(72px, 1fr);\n  grid-auto-rows: max-content;\n  align-content: start;\n  gap: 0 8px;\n  padding: 2px 14px 8px;\n  display: grid;\n}\n\n.ways > [role=\"row\"] {\n  grid-column: 1 / -1;\n  grid-template-columns: subgrid;\n  align-items: center;\n  min-height: 22px;\n  display: grid;\n}\n\n.ways > .way + .way {\n  border-top: 1px solid var(--line);\n}\n\n.ways > .current [role=\"rowheader\"] {\n  font-weight: 650;\n}\n\n.ways [role=\"rowheader\"] button {\n  text-decoration: none;\n}\n\n.ways [role=\"rowheader\"] button:hover {\n  text-decoration: underline;\n}\n\n.ways [role=\"rowheader\"] {\n  white-space: nowrap;\n}\n\n.ways [role=\"columnheader\"] {\n  color: var(--ink-faint);\n}\n\n.ways :is([role=\"columnheader\"]:nth-child(n+2), [role=\"cell\"]):not(.verdict, .took, .listed > div) {\n  text-align: right;\n}\n\n.ways .verdict {\n  white-space: nowrap;\n}\n\n.ways :is(.verdict, .link).good {\n  color: var(--good);\n}\n\n.ways :is(.verdict, .link).bad {\n  color: var(--bad);\n}\n\n.took {\n  cursor: crosshair;\n  min-height: var(--hill, 18px);\n  align-self: stretch;\n  position: relative;\n}\n\n.hills {\n  width: 100%;\n  height: var(--hill, 18px);\n  position: absolute;\n  inset: auto 0 0;\n}\n\n.hills path {\n  fill: none;\n  vector-effect: non-scaling-stroke;\n}\n\n.hills .base {\n  stroke: var(--line);\n}\n\n.hills .hill {\n  fill: color-mix(in srgb, var(--accent) 45%, var(--card));\n}\n\n.hills .p50 {\n  stroke: var(--ink);\n  stroke-width: 2px;\n}\n\n.hills .p99 {\n  stroke: var(--ink-soft);\n  stroke-width: 1.5px;\n}\n\n.hills .point {\n  stroke: var(--accent);\n}\n\n.within {\n  background: var(--card);\n  border-radius: 3px;\n  padding: 0 2px;\n  position: absolute;\n  inset: 2px 2px auto auto;\n}\n\n.within.left {\n  inset: 2px auto auto 2px;\n}\n\n.scale {\n  outline-offset: -2px;\n  border-radius: 3px;\n  position: absolute;\n  inset: 0;\n}\n\n.scale > span {\n  top: 50%;\n  left: calc(var(--x) * 1%);\n  transform: translate(calc(var(--x) * -1%), -50%);\n  white-space: nowrap;\n  position: absolute;\n}\n\n.listed > div {\n  grid-column: 1 / -1;\n  margin-bottom: 4px;\n}\n\n.stale-read[aria-pressed=\"true\"] {\n  background: var(--bad-soft);\n}\n\n.pad.none {\n  flex-direction: column;\n  align-items: flex-start;\n  gap: 10px;\n  display: flex;\n}\n\n.reads-card > progress {\n  width: auto;\n  height: 3px;\n  accent-color: var(--accent);\n  position: absolute;\n  inset: 0 14px auto;\n}\n\n@container (width <= 470px) {\n  .ways {\n    grid-template-columns: auto repeat(4, auto) auto;\n    justify-content: space-between;\n    gap: 0 6px;\n    padding: 2px 10px 8px;\n  }\n\n  .ways [role=\"rowheader\"] button {\n    white-space: normal;\n    text-align: left;\n  }\n\n  .ways .took {\n    grid-column: 1 / -1;\n  }\n\n  .ways .heads .took {\n    grid-row: 1;\n  }\n\n  .ways .heads > :not(.took) {\n    grid-row: 2;\n  }\n}\n\n.ways > .caveat {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 6px;\n}\n\n.ways > .key {\n  color: var(--ink-soft);\n  grid-column: 1 / -1;\n  margin-top: 10px;\n  display: none;\n}\n\n@container (height >= 330px) {\n  .ways {\n    --hill: 28px;\n  }\n\n  .ways > [role=\"row\"] {\n    min-height: 30px;\n  }\n\n  .ways > .key {\n    display: block;\n  }\n}\n";
 	// www/style/run-timeline.css?inline
-	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
+	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  white-space: pre-line;\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
 	// www/style/stage-picture.css?inline
 	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
@@ -41692,7 +43453,7 @@ ${[...lines, ...below].join("\n")}
 			yield* simulate(session, atUs);
 			all = linesOf$1(analysisAt(session, last?.frame ?? { atUs }), ui);
 		}
-		if (scene.answers?.length && all.length === 0) errors.add(new FieldError(FIELDS$1.common.answers, "It needs the built-in Raft, and a run without cases.").message);
+		if (scene.answers?.length && all.length === 0) errors.add(new FieldError(FIELDS.common.answers, "It needs the built-in Raft, and a run without cases.").message);
 		const chosen = chosenLines(request, all, (panel ?? last)?.frame ?? { atUs }, ui);
 		const sentence = panel && answerSentence(panel, scene, ui);
 		const rule = panel || isPointed && !scene.story ? yield* ruleOf(request, panel, atUs, ui) : null;
@@ -41784,7 +43545,7 @@ ${[...lines, ...below].join("\n")}
 		yield* simulate(session, atUs);
 		if (scene.ruleEvent !== null) {
 			const pointer = RULE_POINTER.read(scene.ruleEvent);
-			if (pointer === void 0) errors.add(new FieldError(FIELDS$1.common.ruleEvent, `Expected ${RULE_POINTER.expected}.`).message);
+			if (pointer === void 0) errors.add(new FieldError(FIELDS.common.ruleEvent, `Expected ${RULE_POINTER.expected}.`).message);
 			return shownRule(pointer && ruleOfPointer(session, pointer), ui);
 		}
 		return shownRule((panel ? ruleOfCaption(session, sentenceOfPanel(panel), {
@@ -42377,6 +44138,7 @@ ${[...lines, ...below].join("\n")}
 	// www/translations/story.ts
 	var STORY_LABELS = {
 		"let it run": "继续运行",
+		"wait # without elections": "等待 #，期间不发起选举",
 		"# crashes": "# 宕机",
 		"# crash": "# 宕机",
 		"# loses power": "# 断电",
@@ -42501,12 +44263,19 @@ ${[...lines, ...below].join("\n")}
 		"Which server runs for leader?": "哪个节点发起选举？",
 		"Time out…": "超时…",
 		"Which server times out?": "哪个节点超时？",
+		"Which servers time out?": "哪些节点超时？",
 		"Replicate…": "复制…",
 		"Which leader replicates its log?": "哪个 Leader 复制日志？",
 		"Which servers get the log of #?": "哪些节点收到 # 的日志？",
 		"Write…": "写入…",
 		"Which leader gets the write?": "哪个 Leader 收到这次写入？",
+		"Which write does # get?": "# 收到哪个写入？",
+		"Choose one of these writes.": "从这些写入中选择一个。",
 		"Read…": "读取…",
+		"any server alone": "任意节点本地读",
+		"leader alone": "Leader 本地读",
+		"with ReadIndex": "用 ReadIndex",
+		"under a lease": "凭租约",
 		"Which server gets the read?": "哪个节点收到这次读取？",
 		"Retry the request": "重试请求",
 		"Crash…": "宕机…",
@@ -42539,6 +44308,7 @@ ${[...lines, ...below].join("\n")}
 		"Which server takes over from #?": "哪个节点接替 #？",
 		"Take a snapshot…": "生成快照…",
 		"Which server takes a snapshot?": "哪个节点生成快照？",
+		"without elections": "不发起选举",
 		"Let time pass": "让时间流逝",
 		"Your own case": "自定义场景",
 		"Start your own case": "从头自定义场景",
@@ -43339,8 +45109,94 @@ ${[...lines, ...below].join("\n")}
 		"two servers have applied different entries at the same index": "两个节点在同一索引处应用了不同的条目",
 		"a read returns an outdated value": "读取返回了旧值",
 		"a write takes effect twice": "一次写入生效了两次",
+		"never: #": "任何时刻都不能出现：#",
+		"forbidden, but it has happened: #": "已出现被禁止的情况：#",
+		"# or more": "至少 #",
+		"a server": "某个节点",
+		"a running server": "某个运行中的节点",
+		"every running server": "每个运行中的节点",
+		"each of #": "# 中的每个节点",
+		"no leader can commit writes": "没有 Leader 能够提交写入",
+		"the oldest leader has an entry that is not committed": "最早的 Leader 有未提交的条目",
+		"a leader reaches a majority": "有 Leader 能连通多数派",
+		"a new leader has been elected": "已选出新的 Leader",
+		"a leader’s term exceeds the latest term at the start by #": "有 Leader 的任期比开始时的最新任期高 #",
+		"there is no leader, and one election has failed": "没有 Leader，且恰好有一次选举失败",
+		"there is no leader, and an election has failed": "没有 Leader，且已有选举失败",
+		"there is no leader, and # elections in a row have failed": "没有 Leader，且已连续 # 次选举失败",
+		"a server has asked for pre-votes, and still follows the leader of its term": "有节点发起过预投票，但仍跟随本任期的 Leader",
+		"a deposed leader still holds a lease": "已被取代的 Leader 仍持有租约",
+		"a deposed leader lacks a value that the new leader has applied": "已被取代的 Leader 缺少新 Leader 已应用的值",
+		"no server can win an election": "没有节点能够当选",
+		"Raft can produce these logs": "Raft 能产生这些日志",
+		"Raft cannot produce these logs": "Raft 不可能产生这些日志",
+		"the leader has committed a configuration with a new voter": "Leader 已提交含有新投票者的配置",
+		"all servers are running": "所有节点都在运行",
+		"all servers are down": "所有节点都已宕机",
+		"a server is down": "有节点宕机",
+		"the number of servers that are down, paused or cut off is #": "宕机、暂停或被隔离的节点数为 #",
+		"the network is partitioned": "网络处于分区状态",
+		"the network has no partition and no cut link": "网络没有分区，也没有断开的链路",
+		"# is told that its request has failed": "# 得知请求已失败",
+		"# has given up without learning the result": "# 已放弃等待，且不知道结果",
+		"a client is told that its write has succeeded": "有客户端得知写入已成功",
+		"a write succeeds while the number of unavailable servers is #": "在 # 个节点不可用时，有写入成功",
+		"a write succeeds within #": "有写入在 # 内成功",
+		"a client has given up on a write": "有客户端放弃了一次写入",
+		"a write has been applied although its client gave up": "客户端已放弃的写入仍被应用",
+		"an acknowledged write is in no log": "已确认的写入不在任何日志中",
+		"no client has got an outdated or impossible result": "没有客户端得到过期或不可能的结果",
+		"all of Raft’s guarantees hold": "Raft 的所有保证都成立",
+		"the setting “#” is in force": "设置“#”已生效",
+		"all election timeouts are equal": "所有选举超时都相同",
+		"the run has reached #": "运行已到达 #",
+		"# is a candidate": "# 是 Candidate",
+		"# are candidates": "# 都是 Candidate",
+		"# is asking for pre-votes": "# 正在请求预投票",
+		"# has not voted in its current term": "# 在当前任期还没有投票",
+		"#2 has voted for #1 in its current term": "#2 在当前任期投票给了 #1",
+		"# has an empty log": "# 的日志为空",
+		"entry #1 of #2 can never be lost": "#2 的条目 #1 都永远不会丢失",
+		"entry #1 of #2 can still be lost": "#2 的条目 #1 仍可能丢失",
+		"entry #1 of #2 will be lost": "#2 的条目 #1 必将丢失",
+		"#2 has a log of length #1": "#2 的日志长度为 #1",
+		"#2 has synced its log up to index #1": "#2 的日志已落盘的条目数为 #1",
+		"# has no snapshot": "# 没有快照",
+		"# has a snapshot": "# 有快照",
+		"#2 has a snapshot up to index #1": "#2 的快照涵盖的条目数为 #1",
+		"#2 has a commit index of #1": "#2 的提交索引为 #1",
+		"the leader’s nextIndex for #2 is #1": "Leader 为 #2 记录的 nextIndex 为 #1",
+		"#2 regards #1 as the voters": "#2 认为投票者是 #1",
+		"# is a voter": "# 是投票者",
+		"# is a learner": "# 是 Learner",
+		"# holds a lease": "# 持有租约",
+		"no running server has # in its log": "没有运行中的节点的日志中有 #",
+		"no server has removed entries from its log": "没有节点从日志中删除过条目",
+		"#2 has removed its entry #1": "#2 已删除其条目 #1",
+		"# has removed entries from its log": "# 从日志中删除过条目",
+		"# has granted a vote": "# 投出过选票",
+		"# has refused a vote": "# 拒绝过投票",
+		"# has refused entries": "# 拒绝过条目",
+		"# has refused a membership change": "# 拒绝过成员变更",
+		"# has stepped down for lack of replies": "# 因收不到回复而退位",
+		"# has advanced its commit index": "# 推进过提交索引",
+		"# has loaded a snapshot": "# 加载过快照",
+		"# has crashed": "# 宕机过",
+		"# has restarted": "# 重启过",
+		"#2 has sent a message of the type #1": "#2 发送过 #1 消息",
+		"the event “#1” has occurred on #2": "#2 上发生过事件“#1”",
+		"a leader has removed entries from its own log": "Leader 删除了自己日志中的条目",
+		"two logs share an entry, but differ before it": "两个日志含有相同的条目，但在它之前并不一致",
+		"a server has lost a vote or an entry that it had promised to keep": "有节点丢失了它承诺保留的投票或条目",
+		"the cluster makes no progress, although it could": "集群本可以继续工作，却没有进展",
+		"a server’s term has decreased": "有节点的任期变小了",
+		"a server has voted twice in one term": "有节点在一个任期内投了两次票",
+		"a server’s commit index has decreased": "有节点的提交索引变小了",
+		"a committed entry is not on the disks of a majority": "有已提交的条目不在多数派的磁盘上",
+		"a membership change has begun too early, or changes too much": "成员变更开始得过早，或一次改动过大",
 		"“#” is not an allowed move": "“#”不是允许的操作",
 		"“#” is allowed only once": "“#”只允许使用一次",
+		"a move has too many events to check": "有一步操作的事件太多，无法检查",
 		"the rules have been changed": "规则已被修改",
 		"this is not the puzzle’s position": "这不是谜题的初始局面",
 		"A server does not vote for a candidate whose log is behind its own.": "节点不会投票给日志比自己旧的 Candidate。",
@@ -44226,8 +46082,6 @@ ${[...lines, ...below].join("\n")}
 			}
 		};
 	}
-	// www/scenario/link-escapes.ts
-	var unescaped = (value) => value.replaceAll("+", " ").replace(/\.x([\da-f]{2,4})x/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
 	// www/state/figure/annotation-warnings.ts
 	init_scene();
 	function annotationWarnings(text, scenario, scene) {
@@ -44260,8 +46114,122 @@ ${[...lines, ...below].join("\n")}
 		const position = script.findIndex(isIt);
 		return notes.find(({ commands }) => commands.includes(position))?.line ?? 1;
 	}
+	// \0virtual:topics/answer-slugs
+	var answer_slugs_default = [
+		"ack-what-was-sent",
+		"apply-fails",
+		"ask-for-all",
+		"bootstrap",
+		"both-majorities",
+		"byzantine-faults",
+		"cannot-rejoin",
+		"cap-theorem",
+		"change-members",
+		"check-quorum",
+		"choosing-timeouts",
+		"client-finds-leader",
+		"client-session",
+		"cluster-size",
+		"commit-after-check",
+		"commit-and-apply",
+		"commit-majority",
+		"commit-what-was-sent",
+		"configuration-from-disk",
+		"count-voters-once",
+		"crash-during-change",
+		"crash-during-snapshot",
+		"dead-member",
+		"disaster-recovery",
+		"drop-what-conflicts",
+		"durable-vote",
+		"effective-when-appended",
+		"election-majority",
+		"endless-elections",
+		"failover-time",
+		"fast-backup",
+		"follower-crash",
+		"fresh-rounds",
+		"full-disk",
+		"heartbeats",
+		"how-election-works",
+		"how-reads-work",
+		"how-write-works",
+		"indexes",
+		"install-snapshot",
+		"joint-consensus",
+		"keep-what-follows",
+		"leader-dies-after-commit",
+		"leader-dies-mid-write",
+		"leader-steps-down",
+		"leader-stickiness",
+		"learners-vote",
+		"lease-after-restart",
+		"lease-drift",
+		"lease-from-sending",
+		"lease-lost-by-transfer",
+		"leave-joint",
+		"log-check",
+		"log-gaps",
+		"log-repair",
+		"log-write-fails",
+		"lost-disk",
+		"majority-down",
+		"no-op",
+		"one-change-at-a-time",
+		"one-vote",
+		"only-leader-election",
+		"overlapping-read",
+		"own-term-change",
+		"own-term-commit",
+		"own-term-read",
+		"partition",
+		"pre-vote",
+		"pre-vote-answered",
+		"pre-vote-stickiness",
+		"promote-caught-up",
+		"raft-vs-paxos",
+		"raft-vs-quorums",
+		"read-majority",
+		"read-round",
+		"read-round-after",
+		"remove-leader",
+		"removed-does-not-count",
+		"reordered-replies",
+		"replace-server",
+		"restart",
+		"reuse-id",
+		"roll-back-configuration",
+		"rolling-restart",
+		"serve-strangers",
+		"slow-disk",
+		"snapshots",
+		"split-vote",
+		"stale-ack",
+		"stale-append",
+		"stale-read",
+		"state-machine-on-disk",
+		"stickiness-and-failover",
+		"survivors-elect-nobody",
+		"synced-ack",
+		"synced-as-stands",
+		"synced-own-copy",
+		"synced-vote",
+		"term-before-index",
+		"terms",
+		"timer-on-vote",
+		"timer-only-when-heard",
+		"transfer-aborts",
+		"transfer-caught-up",
+		"transfer-refuses-proposals",
+		"truncate-on-conflict",
+		"two-phase-commit",
+		"up-to-date-vote",
+		"votes-of-this-term",
+		"wide-area",
+		"write-reappears"
+	];
 	// www/scenario/answer-list.ts
-	var isAnswer = (slug) => /^[\w-]+$/.test(slug) && "# Basics\nhow-write-works\nhow-election-works\nheartbeats\ncommit-and-apply\nterms\nindexes\ntwo-phase-commit\nraft-vs-paxos\nraft-vs-quorums\nbyzantine-faults\n\n# Elections\nsplit-vote\nup-to-date-vote\nterm-before-index\none-vote\nelection-majority\ncount-voters-once\nvotes-of-this-term\ntimer-only-when-heard\ntimer-on-vote\nleader-steps-down\n\n# Replication and commitment\nlog-repair\nno-op\nown-term-commit\nwrite-reappears\ncommit-majority\nlog-check\nlog-gaps\ntruncate-on-conflict\nfast-backup\ncommit-what-was-sent\ncommit-after-check\nack-what-was-sent\nreordered-replies\nstale-append\nstale-ack\nask-for-all\n\n# Partitions\npartition\ncap-theorem\ncheck-quorum\npre-vote\npre-vote-stickiness\npre-vote-answered\nleader-stickiness\nstickiness-and-failover\n\n# Crashes and disks\nleader-dies-mid-write\nleader-dies-after-commit\nfollower-crash\nrestart\ndurable-vote\nsynced-vote\nsynced-ack\nsynced-own-copy\nsynced-as-stands\nlog-write-fails\n\n# Clients and reads\nclient-finds-leader\nclient-session\nhow-reads-work\nstale-read\noverlapping-read\nread-round\nread-majority\nread-round-after\nfresh-rounds\nown-term-read\n\n# Leases\nlease-drift\nlease-from-sending\nlease-after-restart\nlease-lost-by-transfer\n\n# Snapshots\nsnapshots\ninstall-snapshot\nkeep-what-follows\ndrop-what-conflicts\ncrash-during-snapshot\n\n# Membership changes\nchange-members\njoint-consensus\nboth-majorities\nleave-joint\none-change-at-a-time\nown-term-change\neffective-when-appended\nroll-back-configuration\nconfiguration-from-disk\ncrash-during-change\nremove-leader\nremoved-does-not-count\npromote-caught-up\nlearners-vote\nserve-strangers\n\n# Leadership transfer\ntransfer-caught-up\ntransfer-refuses-proposals\ntransfer-aborts\n\n# Building on Raft\nstate-machine-on-disk\napply-fails\nonly-leader-election\n\n# Running a cluster\ncluster-size\nchoosing-timeouts\nendless-elections\nsurvivors-elect-nobody\ncannot-rejoin\nfailover-time\nslow-disk\nfull-disk\nwide-area\nrolling-restart\nmajority-down\ndisaster-recovery\nlost-disk\ndead-member\nreplace-server\nreuse-id\nbootstrap\n".split(/\r?\n/).includes(slug);
+	var isAnswer = (slug) => answer_slugs_default.includes(slug);
 	// www/state/figure/ineffective-fields.ts
 	init_show();
 	init_scenario();
@@ -44315,7 +46283,7 @@ ${[...lines, ...below].join("\n")}
 	var hasEnd = (scenario) => hasCommand(scenario, ({ type }) => type === "end");
 	function* ofOtherModes(scene) {
 		for (const mode of ["lesson", "logs"]) {
-			const names = Object.values(FIELDS$1[mode]).map(({ name }) => name);
+			const names = Object.values(FIELDS[mode]).map(({ name }) => name);
 			if (scene.mode.type !== mode) yield* noEffect(names.filter((name) => name !== mode), `without “${mode}”`);
 		}
 		if (!hasPuzzle(scene)) yield* noEffect(PUZZLE_ONLY, "without “goal”");
@@ -44328,7 +46296,7 @@ ${[...lines, ...below].join("\n")}
 			"follow",
 			"modes"
 		], `in the view “${scene.view}”`);
-		for (const { name } of Object.values(FIELDS$1.history)) yield [name, `“${name}” is meant for the links that Share writes, not for a figure’s text.`];
+		for (const { name } of Object.values(FIELDS.history)) yield [name, `“${name}” is meant for the links that Share writes, not for a figure’s text.`];
 	}
 	/** Whether the stops matter in a figure with steps. */
 	var usesStops = (scene) => hasStopButtons(scene, true) || scene.storyboard || scene.story || scene.cases !== null;
@@ -44495,10 +46463,10 @@ ${[...lines, ...below].join("\n")}
 	init_scene();
 	/** A link with one of these fields is that of a figure. */
 	var FIGURE_MARKS = [
-		FIELDS$1.common.pictures,
-		FIELDS$1.figureMode.isOn,
-		...Object.values(FIELDS$1.figure)
-	].filter((field) => field !== FIELDS$1.figure.lang);
+		FIELDS.common.pictures,
+		FIELDS.figureMode.isOn,
+		...Object.values(FIELDS.figure)
+	].filter((field) => field !== FIELDS.figure.lang);
 	/** Takes and returns JSON: `{ text, notes }`, and a {@link Figure}. */
 	function readFigure(request) {
 		const given = JSON.parse(request);
@@ -44552,13 +46520,13 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** These fields replace the scenario, so a picture of it would be the wrong one. */
 	function otherModes(stated) {
-		return stated.filter(({ name }) => name === FIELDS$1.lesson.name.name || name === FIELDS$1.logs.logs.name).map(({ name, line }) => ({
+		return stated.filter(({ name }) => name === FIELDS.lesson.name.name || name === FIELDS.logs.logs.name).map(({ name, line }) => ({
 			line,
 			message: `“${name}” needs a browser. It cannot be drawn as a picture.`
 		}));
 	}
 	function linkedFields(notes) {
-		const { common, figureMode, figure, play, puzzle } = FIELDS$1;
+		const { common, figureMode, figure, play, puzzle } = FIELDS;
 		const rows = [
 			common,
 			figureMode,
@@ -46337,12 +48305,18 @@ ${[...lines, ...below].join("\n")}
   </div>`;
 	}
 	// www/diagrams/timeline/run-marks.ts
+	init_format();
+	init_phrase();
+	init_t();
 	init_appearance();
+	var TIME_LEFT = translatable("# left on its election timer");
+	var RUNS_OUT = translatable("# left on its election timer, which runs out");
+	var covers = ({ fromUs, toUs }, us) => fromUs <= us && us <= toUs;
 	/** The bands at this time: the term, an outage, and a stale leader. */
 	function bandsAt(us, { data: all, reachedUs }, ui) {
 		if (all === null || us > reachedUs) return [];
 		const data = withoutFirstElection(all);
-		const isThere = ({ fromUs, toUs }) => fromUs <= us && us <= toUs;
+		const isThere = (period) => covers(period, us);
 		const span = data.terms.findLast((one) => isThere(one) && (one.leader !== null || one.term > 0));
 		const outage = data.outages.findLast(isThere);
 		const stale = staleLeaders(data).filter(isThere);
@@ -46351,6 +48325,21 @@ ${[...lines, ...below].join("\n")}
 			outage && outageTexts(ui, outage, hasIdleLeader(outage, data))[0],
 			...stale.map(({ server }) => labelOf$1(ui, "#: #", nameOf$1(ui, server), labelOf$1(ui, "stale leader")))
 		].filter((text) => text !== void 0);
+	}
+	/** What a server's own lane has at this time: its band, the wedge of its timer, and the tint of an isolation. */
+	function laneAt(us, id, data, ui) {
+		const isThere = (one) => one.server === id && covers(one, us);
+		const span = data.lanes.spans.findLast(isThere);
+		if (!span) return [];
+		const name = nameOf$1(ui, id);
+		const texts = [labelOf$1(ui, "#: #", name, spanTexts(ui, span)[0] ?? "")];
+		const timer = data.timers.findLast(isThere);
+		if (timer && span.up && span.outage !== "paused" && span.role === "follower") {
+			const label = timer.fired && timer.toUs >= timer.deadlineUs ? RUNS_OUT : TIME_LEFT;
+			texts.push(filledIn(translated(ui, label), lengthText(Math.max(0, timer.deadlineUs - us))));
+		}
+		if (data.isolations.some((one) => covers(one, us) && one.servers.includes(id))) texts.push(labelOf$1(ui, "# is cut off", name));
+		return texts;
 	}
 	// www/panels/timeline.ts
 	init_lit_html();
@@ -46501,10 +48490,10 @@ ${[...lines, ...below].join("\n")}
 			const picture = currentTarget;
 			if (picture.matches(":focus-visible")) this.#explain(picture, xOnAxis(this.#layout.axis, this.#atUs));
 		};
-		/** Shows above the timeline what it has at `x`. */
-		#explain(picture, x) {
+		/** Shows above the timeline what it has at `x`: in the lane at `y`, or without one in all lanes. */
+		#explain(picture, x, y) {
 			const tip = picture.nextElementSibling;
-			const text = x === null ? "" : this.#marksAt(x).join(" · ");
+			const text = x === null ? "" : this.#linesAt(x, y).join("\n");
 			if (text !== tip.textContent) tip.textContent = text;
 			tip.togglePopover?.(text !== "");
 			if (x === null || text === "") return;
@@ -46512,29 +48501,41 @@ ${[...lines, ...below].join("\n")}
 			const tipLeft = clamp$1(left + x - tip.offsetWidth / 2, 4, innerWidth - tip.offsetWidth - 4);
 			tip.style.translate = `${Math.round(tipLeft)}px ${Math.round(top - tip.offsetHeight - 4)}px`;
 		}
-		#marksAt(x) {
-			const { commandsUs, violationsUs, nameOfCommand, names, translations } = this.#props;
-			const { axis } = this.#layout;
-			const isNear = (us) => us > 0 && us <= this.#reachedUs && Math.abs(xOnAxis(axis, us) - x) <= TICK_REACH;
-			const ticks = [...new Set(commandsUs.filter(isNear).map((us) => nameOfCommand?.(us) ?? "")), violationsUs.some(isNear) ? t$3("A property is violated") : ""].filter(Boolean);
-			if (axis.before && x < axis.main.left) return [...ticks, t$3("Earlier, compressed")];
-			if (axis.after && x > axis.main.right) return [...ticks, t$3("Later, compressed")];
-			const data = this.#data && pastOf(this.#data.lanes, this.#reachedUs);
-			const us = Math.min(timeOnAxis(axis, x), x <= xOnAxis(axis, this.#reachedUs) + 1 ? this.#reachedUs : 1e400);
-			const { detailed } = this.#props;
-			if (detailed && detailed.fromUs <= us && us <= detailed.toUs) ticks.push(t$3("Shown in Space-time"));
-			return [...ticks, ...bandsAt(us, {
-				data,
-				reachedUs: this.#reachedUs
-			}, {
+		/** The first line is about the cluster, and each other one about a server. */
+		#linesAt(x, y) {
+			const { commandsUs, violationsUs, nameOfCommand, names, translations, rows } = this.#props;
+			const { axis, lanes } = this.#layout;
+			const ui = {
 				names,
 				translations
-			})];
+			};
+			const line = (texts) => texts.join(" · ");
+			const isNear = (us) => us > 0 && us <= this.#reachedUs && Math.abs(xOnAxis(axis, us) - x) <= TICK_REACH;
+			const ticks = [...new Set(commandsUs.filter(isNear).map((us) => nameOfCommand?.(us) ?? "")), violationsUs.some(isNear) ? t$3("A property is violated") : ""].filter(Boolean);
+			if (axis.before && x < axis.main.left) return [line([...ticks, t$3("Earlier, compressed")])];
+			if (axis.after && x > axis.main.right) return [line([...ticks, t$3("Later, compressed")])];
+			const data = this.#data && pastOf(this.#data.lanes, this.#reachedUs);
+			const us = Math.min(timeOnAxis(axis, x), x <= xOnAxis(axis, this.#reachedUs) + 1 ? this.#reachedUs : 1e400);
+			if (data && lanes.length > 0) {
+				for (const { atUs, texts } of notesOf(ui, data, axis.main)) if (isNear(atUs)) ticks.push(texts[0] ?? "");
+			}
+			const { detailed } = this.#props;
+			if (detailed && detailed.fromUs <= us && us <= detailed.toUs) ticks.push(t$3("Shown in Space-time"));
+			const lines = [line([...ticks, ...bandsAt(us, {
+				data,
+				reachedUs: this.#reachedUs
+			}, ui)])];
+			for (const lane of lanes) {
+				const isPointedAt = y === void 0 || lane.y <= y && y < lane.y + rows.pitch;
+				if (data && isPointedAt) lines.push(line(laneAt(us, lane.name, data, ui)));
+			}
+			return lines.filter(Boolean);
 		}
 		#dragged = (event) => {
 			const press = this.#press;
 			const picture = event.currentTarget;
-			this.#explain(picture, event.clientX - picture.getBoundingClientRect().left);
+			const { left, top } = picture.getBoundingClientRect();
+			this.#explain(picture, event.clientX - left, event.clientY - top);
 			if (!press) return;
 			press.isDrag ||= Math.abs(event.clientX - press.x) >= DRAG_DISTANCE;
 			if (press.isDrag) this.#seekTo(event);
@@ -47254,6 +49255,7 @@ ${[...lines, ...below].join("\n")}
 		shadow.adoptedStyleSheets = [recordingSheet()];
 		shadow.append(viewer.element);
 	}
+	exports.checkAnswer = checkAnswer;
 	exports.checkFigure = checkFigure;
 	exports.checkPuzzle = checkPuzzle;
 	exports.draw = draw;
