@@ -40,7 +40,7 @@ const SPARED_FILES = /\{url:["`](?![^}]*up-to-date-vote)(questions|start)\/[^}]*
 function publish(release: number): void {
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true });
   mkdirSync(join(folder, 'assets'));
-  for (const name of ['start', 'docs', 'questions', 'search'])
+  for (const name of ['start', 'docs', 'learn', 'questions', 'search'])
     cpSync(join(SITE, name), join(folder, name), { recursive: true });
   // The answers' own scripts are copied as they are.
   const renamed = (text: string) =>
