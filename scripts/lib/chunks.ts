@@ -207,18 +207,6 @@ export const listStageChunks: Plugin = {
   },
 };
 
-const TOOL_PAGE = /\/(editor|break|experiments|write|judge)-page-/;
-
-/** The files that an `import()` requests at once, instead of discovering them. Each name makes the importer larger. */
-function preloadedWith(imported: string, files: string[], { hostId }: { hostId: string }): string[] {
-  // A tool has dozens, and finds them while the engine is still downloading.
-  if (TOOL_PAGE.test(imported)) return [];
-  // `import()` fetches its own file, and the importer is there already. Sorted lists compress better.
-  const isListed = (file: string) =>
-    !file.includes('rolldown-runtime') && file !== imported && file !== hostId;
-  return files.filter(isListed).sort();
-}
-
 /**
  * Rolldown keeps its 200 bytes of helper functions in a file of their own, whatever the groups say. They have no state, so each chunk
  * can have a copy, which saves that request.
@@ -229,7 +217,12 @@ export const inlineRuntime: Plugin = {
   config: () => ({
     build: {
       modulePreload: {
-        resolveDependencies: preloadedWith,
+        // `import()` fetches its own file, and the importer is there already. Listing either would only make the script larger.
+        // Sorted lists compress better.
+        resolveDependencies: (imported, files, { hostId }) =>
+          files
+            .filter((file) => !file.includes('rolldown-runtime') && file !== imported && file !== hostId)
+            .sort(),
       },
     },
   }),
