@@ -14,10 +14,11 @@ import {
 } from './links.ts';
 import { playable, runOf, stageFragment } from './puzzles.ts';
 
-export type Outcome = 'solved' | 'rightRule' | 'wrongRule' | 'possible' | 'unsolved' | 'forbidden' | 'blank';
+export type AnswerResult =
+  'solved' | 'rightRule' | 'wrongRule' | 'possible' | 'unsolved' | 'forbidden' | 'blank';
 
 export interface MarkedAnswer {
-  readonly outcome: Outcome;
+  readonly outcome: AnswerResult;
   /** How many moves count. */
   readonly moves: number;
   /** Opens the student's run on the stage. `null` if there is none. */
@@ -75,7 +76,7 @@ export class Marker {
     try {
       const text = runOf(judge.puzzle.position, answer);
       const { isSolved, freePlay, moves } = judge.progress({ text, scenario: parseScenario(text) });
-      let outcome: Outcome;
+      let outcome: AnswerResult;
       if (isSolved) outcome = 'solved';
       else if (freePlay) outcome = 'forbidden';
       else if (rule === null) outcome = 'unsolved';

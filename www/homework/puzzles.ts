@@ -1,6 +1,7 @@
 // Turns a puzzle into a part of an assignment, and back into a puzzle that the stage plays. Needs the engine.
 
 import { type Engine, editScenario } from '../engine/engine.ts';
+import { statementsOf } from '../engine/outline.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { withTypedMoves } from '../moves/typed/append.ts';
 import { readMove } from '../moves/typed/kinds.ts';
@@ -12,10 +13,10 @@ import type { KeyPuzzle, SetPuzzle, StudentAnswer } from './links.ts';
 /** An author's `expect` and `note` lines can tell the answer, and the run does not depend on them. */
 export function keyPuzzle(title: string, { position, fields }: Puzzle): KeyPuzzle {
   const { task, goal, allow, clue, impossible } = fields;
-  const lines = position.split('\n').filter((line) => !/^(?:@\S+ +)?(?:expect|note|title)\b/.test(line));
+  const kept = statementsOf(position).filter(({ keyword }) => !['expect', 'note', 'title'].includes(keyword));
   return {
     title,
-    position: editScenario(lines.join('\n'), {}),
+    position: editScenario(kept.map(({ text }) => text).join('\n'), {}),
     task,
     goal: goal ?? '',
     allow: allow ?? '',

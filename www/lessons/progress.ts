@@ -1,7 +1,6 @@
 // The reader's progress in the lessons, and the commands that control a lesson.
 
 import type { LogCell, TimedCommand } from '../generated/engine.ts';
-import type { LessonPlace } from '../shell/lesson-places.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface LessonResults {
@@ -9,6 +8,25 @@ export interface LessonResults {
   readonly completed: readonly string[];
   /** The reader's best score in each lesson with an answered question, by its name. */
   readonly scores: Readonly<Record<string, LessonScore>>;
+}
+
+export interface LessonAnswer {
+  /** The IDs of the chosen options. */
+  readonly chosen: readonly string[];
+  readonly result: 'right' | 'wrong' | 'told';
+}
+
+export interface LessonPlace {
+  /** From 0. */
+  readonly step: number;
+  /** Within the step, from 0. */
+  readonly screen: number;
+  /** When the reader was there, in Unix milliseconds. */
+  readonly at: number;
+  /** How often the reader has finished the lesson and begun it again. Each round has its own answers. */
+  readonly round: number;
+  /** The first answer to each question, by its step. */
+  readonly answers: Readonly<Record<string, LessonAnswer>>;
 }
 
 export interface LessonProgress extends LessonResults, Pick<LessonPlace, 'round' | 'answers'> {

@@ -1,25 +1,7 @@
 // Stores where the reader is in each lesson, and their answers. Records are only ever merged, so no tab undoes another's.
 
+import type { LessonAnswer, LessonPlace } from '../lessons/progress.ts';
 import { type StorageFailure, Stored } from './storage.ts';
-
-export interface LessonAnswer {
-  /** The IDs of the chosen options. */
-  readonly chosen: readonly string[];
-  readonly result: 'right' | 'wrong' | 'told';
-}
-
-export interface LessonPlace {
-  /** From 0. */
-  readonly step: number;
-  /** Within the step, from 0. */
-  readonly screen: number;
-  /** When the reader was there, in Unix milliseconds. */
-  readonly at: number;
-  /** How often the reader has finished the lesson and begun it again. Each round has its own answers. */
-  readonly round: number;
-  /** The first answer to each question, by its step. */
-  readonly answers: Readonly<Record<string, LessonAnswer>>;
-}
 
 /** By the lesson's name. Later releases can have more lessons, so unknown names are kept. */
 export type LessonPlaces = Readonly<Record<string, LessonPlace>>;

@@ -36,6 +36,9 @@ fn every_experiment_begins_with_a_question() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/experiments");
     for file in fs::read_dir(folder).expect("a folder") {
         let name = file.expect("a file").file_name().into_string().expect("a name");
+        if name.ends_with("csv") {
+            continue; // published values
+        }
         let text = text(&name);
         let question = text.lines().next().unwrap_or_default();
         assert!(

@@ -2,10 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Assignment } from '../../homework/links.ts';
-import { isRight, type MarkedAnswer, type MarkedRow, type Outcome } from '../../homework/marking.ts';
+import { type AnswerResult, isRight, type MarkedAnswer, type MarkedRow } from '../../homework/marking.ts';
 import { t, tIfLabel, translatable } from '../../translations/t.ts';
 
-const OUTCOMES: Readonly<Record<Exclude<Outcome, 'solved'>, string>> = {
+const OUTCOMES: Readonly<Record<Exclude<AnswerResult, 'solved'>, string>> = {
   rightRule: translatable('Right rule'),
   wrongRule: translatable('Wrong rule'),
   possible: translatable('Called it impossible'),

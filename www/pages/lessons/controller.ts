@@ -1,17 +1,17 @@
 // Opens lessons and their links, and turns the reader's commands into moves between screens and steps.
 
 import type { Session } from '../../engine/engine.ts';
-import { translateLesson } from '../../lessons/chinese.ts';
 import { fetchLesson, LESSONS } from '../../lessons/lesson.ts';
-import type { LessonCommand } from '../../lessons/progress.ts';
+import type { LessonCommand, LessonPlace } from '../../lessons/progress.ts';
 import { differenceOf, withDifference } from '../../scenario/difference.ts';
 import { eveningStop } from '../../scenario/evening.ts';
 import type { Field } from '../../scene/fields.ts';
 import { FIELDS } from '../../scene/fields.ts';
 import type { ModeOf, StatedScene } from '../../scene/scene.ts';
-import { type LessonPlace, lessonPlaces } from '../../shell/lesson-places.ts';
+import { lessonPlaces } from '../../shell/lesson-places.ts';
 import { syncResults } from '../../shell/lesson-results.ts';
 import { type Action, problem } from '../../state/actions.ts';
+import { translateLesson } from '../../state/lesson-chinese.ts';
 import { t } from '../../translations/t.ts';
 import type { Controller, ModeLink, PlayResult } from '../run/controller.ts';
 import type { Run } from '../run/run.ts';

@@ -1,8 +1,8 @@
 // What the browser remembers of a lesson: the reader's place, their answers, and the results that follow from them.
 
 import type { Lesson } from '../../lessons/lesson.ts';
-import type { LessonProgress } from '../../lessons/progress.ts';
-import { type LessonPlace, lessonPlaces, storePlaces } from '../../shell/lesson-places.ts';
+import type { LessonPlace, LessonProgress } from '../../lessons/progress.ts';
+import { lessonPlaces, storePlaces } from '../../shell/lesson-places.ts';
 import { syncResults } from '../../shell/lesson-results.ts';
 import { notStored } from '../../shell/storage.ts';
 

@@ -1,8 +1,8 @@
 // Formats the text of a lesson.
 
 import { html, type TemplateResult } from 'lit-html';
-import { hasChinese } from '../../lessons/chinese.ts';
 import { LESSON_LINK } from '../../lessons/markup.ts';
+import { hasChinese } from '../../state/lesson-chinese.ts';
 import { t } from '../../translations/t.ts';
 
 /** Keeps a number in one line with its noun or unit. */

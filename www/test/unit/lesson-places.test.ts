@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type LessonPlace, mergePlaces, validPlaces } from '../../shell/lesson-places.ts';
+import type { LessonPlace } from '../../lessons/progress.ts';
+import { mergePlaces, validPlaces } from '../../shell/lesson-places.ts';
 
 const RIGHT = { chosen: ['S1'], result: 'right' } as const;
 const WRONG = { chosen: ['S2'], result: 'wrong' } as const;

@@ -43,9 +43,12 @@ test('the page reads the lines of a scenario only through the engine', () => {
   // A scene writes its ranges like the language.
   // The variations of a link are differences of canonical lines, because the engine would play the steps of each.
   // A puzzle compares canonical steps with its allowed moves, because the engine gives a step no other form.
+  // The conditions of a puzzle's goal are a language of their own, which shares words with that of scenarios.
   expect(filesWith(READS_A_LINE)).toEqual([
     'explain/setting-text.ts',
     'lessons/lesson.ts',
+    'puzzles/goal-conditions.ts',
+    'puzzles/goal-words.ts',
     'puzzles/played-steps.ts',
     'scenario/linked-variations.ts',
     'scene/formats.ts',

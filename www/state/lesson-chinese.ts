@@ -1,6 +1,6 @@
 // Loads the Chinese of a lesson and of the lessons' screen. The tables are in translations/zh/lessons/, with one file for each lesson.
 
-import { labelsOfVisitor, whenLanguageLoads } from '../state/language.ts';
+import { labelsOfVisitor, whenLanguageLoads } from './language.ts';
 
 const TABLES = import.meta.glob<Record<string, string>>('../translations/zh/lessons/*.ts', {
   import: 'LABELS',
