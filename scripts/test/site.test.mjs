@@ -32,6 +32,8 @@ const OPENS = {
   logs: (name) => name === '' || Object.hasOwn(FIGURES, name),
   experiments: (name) => name === '' || existsSync(`scenarios/experiments/${name}.raft`),
   view: (name) => name === 'stage',
+  homework: (value) => value === 'new',
+  topic: (slug) => existsSync(`topics/${slug}.md`),
   present: (value) => value === '1',
   editor: (name) => name === '' || exampleText(name) !== undefined || existsSync(`${name}.md`),
   challenge: (value) => value === '',

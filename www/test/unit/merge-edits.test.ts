@@ -248,7 +248,9 @@ test('after any commands and undos, the author’s text still describes the run'
   };
   const commands = ['heal', 'crash S1', 'restart S1', 'set loss 1%', 'say "a;#\\"b"'];
   let unchanged = 0;
-  for (const { name, text } of scenarioTexts().filter((_, n) => n % 3 === 0)) {
+  // `rewrite` moves the expectations to the end, which would change a scenario with steps.
+  const timed = scenarioTexts().filter(({ text }) => statementsOf(text).every(({ kind }) => kind !== 'step'));
+  for (const { name, text } of timed.filter((_, n) => n % 3 === 0)) {
     const { session, written } = opened(rewrite(text, draw));
     expectSameRun(text, session);
     const end = session.frame(1, 0).scenarioEndUs ?? 1_000_000;

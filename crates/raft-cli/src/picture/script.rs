@@ -112,6 +112,7 @@ fn call_with_engine(
 }
 
 /// Answers what the script asks about the run, as JSON. `raft-wasm` describes the questions. A list of servers comes last.
+#[expect(clippy::too_many_lines, reason = "one arm for each question")]
 fn answer(
     sessions: &mut Vec<Option<Session>>,
     id: usize,
