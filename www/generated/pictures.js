@@ -118,7 +118,7 @@ var pictures = (function(exports) {
 	// puzzles/applied-and-lost.md?raw
 	var applied_and_lost_default = "---\nanswer: own-term-commit\ntwin: counted-copies\n---\n\n# Applied, then lost\n\n```raft\nraft 1\n#| task: Get S1 to apply x=1, and then get x=1 out of every log. In this cluster, a new leader does not append a no-op.\n#| goal: state x=1 on S1 then copies x=1 0\n#| allow: elect, replicate\n#| clue: S1 leads term 3, and x=1 is from term 1. When does S1 consider it committed?\n#| impossible: own-term-commit\n#| point: A leader never commits an entry of an earlier term by counting its copies, because that entry can still be overwritten.\nservers 5\nset no-op off\nleader S1\nput x=1 to S2\ncrash S1\nelect S5 by S3 S4\nput x=2 to nobody\ncrash S5\nrestart S1\nelect S1 by S2 S3\nrestart S5\nstart\nmove-by-move\n```\n";
 	// puzzles/applied-twice.md?raw
-	var applied_twice_default = "---\nanswer: client-session\ntwin: no-sessions\n---\n\n# Once more\n\n```raft\nraft 1\n#| task: S1 crashed before it could answer, so C1 may send x=1 again. Get a server to execute this one write twice.\n#| goal: violation ExactlyOnce\n#| allow: elect, retry\n#| clue: A retry adds a second entry for x=1. What happens when a server applies it?\n#| impossible: client-session\n#| point: A retry can put a write into the log twice, but each server remembers the client’s requests, and skips the second entry.\nservers 5\nleader S1\nput x=1 to S2 until stored\ncrash S1\nstart\nmove-by-move\n```\n";
+	var applied_twice_default = "---\nanswer: client-session\ntwin: no-sessions\n---\n\n# Once more\n\n```raft\nraft 1\n#| task: S1 crashed before it answered, so C1 may resend x=1 in its session. Get a server to execute this one write twice.\n#| goal: violation ExactlyOnce\n#| allow: elect, retry\n#| clue: A retry adds a second entry for x=1. What happens when a server applies it?\n#| impossible: client-session\n#| point: A retry can put a write into the log twice, but each server remembers the client’s requests, and skips the second entry.\nservers 5\nleader S1\nput x=1 to S2 until stored\ncrash S1\nstart\nmove-by-move\n```\n";
 	// puzzles/careless-voters.md?raw
 	var careless_voters_default = "---\nanswer: up-to-date-vote\npar: 2\n---\n\n# Careless voters\n\n```raft\nraft 1\n#| task: Now voters do not compare logs. Get the acknowledged write x=1 out of every log.\n#| goal: copies x=1 0\n#| allow: elect, replicate\n#| clue: A leader makes the other logs match its own.\n#| solve: elect S3; replicate via S3\n#| point: If voters do not compare logs, a server without a committed entry can win, and then overwrites it everywhere.\nservers 3\noff up-to-date-vote\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/counted-copies.md?raw
@@ -152,7 +152,7 @@ var pictures = (function(exports) {
 	// puzzles/no-sessions.md?raw
 	var no_sessions_default = "---\nanswer: client-session\npar: 2\n---\n\n# Once more, second try\n\n```raft\nraft 1\n#| task: Now servers do not remember which requests they have applied. Get a server to execute the write x=1 twice.\n#| goal: violation ExactlyOnce\n#| allow: elect, retry\n#| clue: The first entry must survive the election.\n#| solve: elect S2; retry\n#| point: A client cannot know whether an unanswered write has survived, so its retry can repeat the write. Servers prevent that with a session: a record of each client’s latest request.\nservers 5\noff client-session\nleader S1\nput x=1 to S2 until stored\ncrash S1\nstart\nmove-by-move\n```\n";
 	// puzzles/old-leader.md?raw
-	var old_leader_default = "---\nanswer: read-round\ntwin: unconfirmed-read\n---\n\n# The old leader\n\n```raft\nraft 1\n#| task: S1 leads, and every server has x=1. Commit a new value of x, and then get S1 to answer a read with the old one.\n#| goal: violation ReadFreshness\n#| allow: elect S2 S3, write once, read S1 once\n#| clue: S1 can be replaced without knowing it. What does it do before it answers a read?\n#| impossible: read-round\n#| point: Before it answers a read, a leader asks a majority whether it still leads, which is called ReadIndex. A replaced leader learns of the new term instead.\nservers 3\nclients 2\nset reads read-index\nleader S1\nput x=1\nreplicate\nstart\nmove-by-move\n```\n";
+	var old_leader_default = "---\nanswer: read-round\ntwin: unconfirmed-read\n---\n\n# The old leader\n\n```raft\nraft 1\n#| task: S1 leads, and reads use ReadIndex. Commit a new value of x, and then get S1 to answer a read with the old one.\n#| goal: violation ReadFreshness\n#| allow: elect S2 S3, write once, read S1 once\n#| clue: S1 can be replaced without knowing it. What does it do before it answers a read?\n#| impossible: read-round\n#| point: Before it answers a read, a leader asks a majority whether it still leads, which is called ReadIndex. A replaced leader learns of the new term instead.\nservers 3\nclients 2\nset reads read-index\nleader S1\nput x=1\nreplicate\nstart\nmove-by-move\n```\n";
 	// puzzles/one-crash.md?raw
 	var one_crash_default = "---\nanswer: partition\npar: 1\n---\n\n# The weak spot\n\n```raft\nraft 1\n#| task: S5 is down, and S2 has no link to S1 or S3. Stop the cluster for good with one more crash.\n#| goal: stuck\n#| allow: crash once\n#| clue: A leader must reach two other servers directly. Which servers can do that now, and which after your crash?\n#| solve: crash S4\n#| point: The server that matters most need not be the leader. Here it is the one that every possible majority includes.\nservers 5\nleader S1\ncrash S5\ncut S1<->S2 S2<->S3\nstart\nmove-by-move\n```\n";
 	// puzzles/one-disk.md?raw
@@ -3471,12 +3471,12 @@ isOn: optional("figure", FLAG) },
 	var elect = ({ frame, only }) => one$1("Which server runs for leader?", only(candidatesFor(frame, "elect")), (id) => withPeers(frame, id, "Which servers does # ask for a vote?", {
 		all: ["elect", id],
 		some: ["electBy", id],
-		note: "If it loses only because its term is too low, it runs again in a higher one."
+		note: "If its term is too low to win, it runs again in a higher one."
 	}));
 	var replicate = ({ frame, only }) => one$1("Which leader replicates its log?", only(candidatesFor(frame, "replicate")), (id) => withPeers(frame, id, "Which servers get the log of #?", {
 		all: ["replicate", id],
 		some: ["replicateTo", id],
-		note: "It sends them the entries that they lack, and gets their replies."
+		note: "It sends them the entries that they lack. If that commits an entry, it tells them."
 	}));
 	/** A write that has been sent is not offered again. A second x=1 would meet a goal that is about the first. */
 	function offeredWrites(situation) {
@@ -44256,8 +44256,8 @@ ${[...lines, ...below].join("\n")}
 		"That would change nothing.": "这不会带来任何变化。",
 		Cancel: "取消",
 		"only #": "仅限 #",
-		"If it loses only because its term is too low, it runs again in a higher one.": "如果只是因为任期太低而落选，它会用更高的任期再次参选。",
-		"It sends them the entries that they lack, and gets their replies.": "它会发送这些节点缺少的条目，并收到回复。",
+		"If its term is too low to win, it runs again in a higher one.": "如果只是因为任期太低而落选，它会用更高的任期再次参选。",
+		"It sends them the entries that they lack. If that commits an entry, it tells them.": "它会发送这些节点缺少的条目。如果条目因此提交，也会通知它们。",
 		"Which server is cut off from the others?": "隔离哪个节点？",
 		"Run for leader…": "发起选举…",
 		"Which server runs for leader?": "哪个节点发起选举？",

@@ -104,7 +104,7 @@ const elect: Picker = ({ frame, only }) =>
     withPeers(frame, id, 'Which servers does # ask for a vote?', {
       all: ['elect', id],
       some: ['electBy', id],
-      note: 'If it loses only because its term is too low, it runs again in a higher one.',
+      note: 'If its term is too low to win, it runs again in a higher one.',
     }),
   );
 
@@ -113,7 +113,7 @@ const replicate: Picker = ({ frame, only }) =>
     withPeers(frame, id, 'Which servers get the log of #?', {
       all: ['replicate', id],
       some: ['replicateTo', id],
-      note: 'It sends them the entries that they lack, and gets their replies.',
+      note: 'It sends them the entries that they lack. If that commits an entry, it tells them.',
     }),
   );
 

@@ -77,8 +77,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     'S1 和 S4 都自认为是 Leader。小明的写入提交了，小红的只能等着。',
 
   'Why does a committed write survive?': '已提交的写入为什么不会丢？',
-  'A server refuses to vote for a candidate whose log is less up to date than its own. Any two majorities share a server, so a candidate that lacks a committed entry cannot win.':
-    '如果 Candidate 的日志不如自己的新，节点就拒绝投票。任意两个多数派必有交集，所以缺少已提交条目的 Candidate 不可能当选。',
+  'A server refuses to vote for a candidate whose log is behind its own: it ends in an earlier term, or in the same term but is shorter. Any two majorities share a server, so a candidate that lacks a committed entry cannot win.':
+    '如果 Candidate 的日志比自己的落后（最后一个条目的任期更早，或任期相同但日志更短），节点就拒绝投票。任意两个多数派必有交集，所以缺少已提交条目的 Candidate 不可能当选。',
   'A server refuses its vote to a candidate whose log is less up to date than its own. Any two majorities share a server, so a candidate that lacks a committed entry cannot win (§5.4.1).':
     '如果 Candidate 的日志不如自己的新，节点就拒绝投票。任意两个多数派必有交集，所以缺少已提交条目的 Candidate 不可能当选（§5.4.1）。',
   'S1 committed x=1 with S2, and crashed. S3 lacks that entry, so S2 refuses to vote for it.':

@@ -133,10 +133,10 @@ export const WHAT_IF_LABELS = {
 
   // The moves of a puzzle.
   'only #': '仅限 #',
-  'If it loses only because its term is too low, it runs again in a higher one.':
+  'If its term is too low to win, it runs again in a higher one.':
     '如果只是因为任期太低而落选，它会用更高的任期再次参选。',
-  'It sends them the entries that they lack, and gets their replies.':
-    '它会发送这些节点缺少的条目，并收到回复。',
+  'It sends them the entries that they lack. If that commits an entry, it tells them.':
+    '它会发送这些节点缺少的条目。如果条目因此提交，也会通知它们。',
   'Which server is cut off from the others?': '隔离哪个节点？',
   'Run for leader…': '发起选举…',
   'Which server runs for leader?': '哪个节点发起选举？',

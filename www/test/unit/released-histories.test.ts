@@ -57,6 +57,7 @@ test('the earlier runs that release 0.14.0 has kept open, with Redo and the text
   expect([tab.shown.text(), tab.atUs]).toEqual([expect.stringMatching(/@200ms crash S1\n$/), 700_000]);
 
   await tab.act({ type: 'overlayToggled', overlay: 'scenarios' });
+  await vi.waitUntil(() => tab.shown.state().recentRuns.length > 0, 60_000); // they are read in slices
   const { recentRuns } = tab.shown.state();
   expect(recentRuns.map(({ history }) => history.present.current.text)).toEqual([
     expect.stringMatching(/try elect S3\n$/),

@@ -166,8 +166,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '只要还有一个持有该条目的节点能够当选，被覆盖的条目就可能重新出现。',
 
   'Once more': '再来一次',
-  'S1 crashed before it could answer, so C1 may send x=1 again. Get a server to execute this one write twice.':
-    'S1 还没来得及回复就宕机了，所以 C1 可以重发 x=1。让某个节点把这一次写入执行两遍。',
+  'S1 crashed before it answered, so C1 may resend x=1 in its session. Get a server to execute this one write twice.':
+    'S1 还没来得及回复就宕机了，所以 C1 可以在自己的会话中重发 x=1。让某个节点把这一次写入执行两遍。',
   'A retry adds a second entry for x=1. What happens when a server applies it?':
     '重试会为 x=1 再追加一个条目。节点应用这个条目时会发生什么？',
   'A retry can put a write into the log twice, but each server remembers the client’s requests, and skips the second entry.':
@@ -221,8 +221,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '被隔离的节点会不断增加任期，回来时就迫使正常的 Leader 退位。有了 PreVote，它会先询问自己能否当选，任期也就不会增加。',
 
   'The old leader': '旧 Leader',
-  'S1 leads, and every server has x=1. Commit a new value of x, and then get S1 to answer a read with the old one.':
-    'S1 是 Leader，所有节点都有 x=1。先提交 x 的新值，再让 S1 用旧值响应一次读请求。',
+  'S1 leads, and reads use ReadIndex. Commit a new value of x, and then get S1 to answer a read with the old one.':
+    'S1 是 Leader，读取使用 ReadIndex。先提交 x 的新值，再让 S1 用旧值响应一次读请求。',
   'S1 can be replaced without knowing it. What does it do before it answers a read?':
     'S1 可能已被取代却毫不知情。它在响应读请求之前会做什么？',
   'Before it answers a read, a leader asks a majority whether it still leads, which is called ReadIndex. A replaced leader learns of the new term instead.':

@@ -27,8 +27,8 @@ export const LABELS = {
   'The leader writes it to its log': 'Leader 先写自己的日志',
   'Each item in a log is an **entry**, and its position is its **index**. S1 has appended `x=1` at index 2.':
     '日志中的每一项叫做**条目**，条目的位置叫做**索引**。S1 把 `x=1` 追加到了索引 2。',
-  'Now S1 **replicates** the entry: it sends a copy to each of the other servers, its **followers**.':
-    '接着 S1 **复制**这个条目：给其他每个节点各发一份。这些节点叫做 **Follower**（跟随者）。',
+  'Now S1 **replicates** the entry: it sends a copy to each of the other servers, its **followers**, in an *AppendEntries* message.':
+    '接着 S1 **复制**这个条目：用 *AppendEntries* 消息给其他每个节点各发一份。这些节点叫做 **Follower**（跟随者）。',
   'An entry is dashed as long as its server does not know whether it is there to stay.':
     '条目画成虚线，表示这个节点还不知道它最终能否保留下来。',
   'Two servers crash': '两个节点宕机',
@@ -83,7 +83,7 @@ export const LABELS = {
     '多数派存下条目后，Leader 才会回复，而且回复还得送到客户端。',
   'That stores nothing. A client has to write a value.': '这样什么也没存下。需要由客户端写入一个值。',
   'Write without two servers': '少两个节点也能写',
-  'Crash any two of the five servers, and write another value.': '让任意两个节点宕机，再写入一个值。',
+  'Crash two of the five servers, and write another value.': '让两个节点宕机，再写入一个值。',
   'a write has succeeded while two servers were missing': '在缺少两个节点的情况下写入成功',
   'Crash FOLLOWER': '让 FOLLOWER 宕机',
   'Restart DOWN': '重启 DOWN',

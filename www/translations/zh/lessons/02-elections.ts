@@ -10,8 +10,8 @@ export const LABELS = {
     'Leader 是怎么来的？一开始，所有节点都是 Follower，都在等 Leader 的消息。',
   'The ring around a server is its **election timer**. It starts at a random *election timeout* of 150 to 300 ms, and runs down.':
     '节点外面的圆环是它的**选举计时器**。它从 150 到 300 ms 之间的一个随机值开始倒数，这个值叫“选举超时”。',
-  'If its timer runs out before it hears from a leader, a server runs for leader itself. Whose timer runs out first?':
-    '如果计时器走完还没收到 Leader 的消息，节点就自己参选。谁的计时器最先走完？',
+  'A wedge in the timeline shows the time left. When its timer runs out, a server runs for leader. Whose timer runs out first?':
+    '时间线上的楔形表示剩余时间。计时器走完，节点就自己参选。谁的计时器最先走完？',
   'the first timer runs out': '第一个计时器走完',
   'S3 had the least time left. Timeouts are random so that one server usually starts well before the others.':
     'S3 剩的时间最少。超时之所以随机，就是为了让某个节点多半能抢先一步。',

@@ -67,8 +67,8 @@ export const LABELS = {
   'S2 and S3 refused S5, so it has only two votes. Any server that can win has the entry from term 2.':
     'S2 和 S3 拒绝了 S5，它只有两票。凡是能当选的节点，都有任期 2 的那个条目。',
   'Lose a committed entry': '弄丢一个已提交的条目',
-  'Back at (c), S1 is about to crash. It may first commit entry 2 by counting copies, and may send entry 3. How is a commit lost?':
-    '回到 (c)，S1 即将宕机。在此之前，它可以靠数副本提交条目 2，也可以发出条目 3。怎样才会丢掉已提交的条目？',
+  'Back at (c), S1 is about to crash. It may first break the rule and commit entry 2, and may send entry 3. How is a commit lost?':
+    '回到 (c)，S1 即将宕机。在此之前，它可以违反规则提交条目 2，也可以发出条目 3。怎样才会丢掉已提交的条目？',
   'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
   'Count, and send entry 3': '数副本，发出条目 3',
   'Count, and do not send': '数副本，不发条目 3',

@@ -35,8 +35,8 @@ export const LABELS = {
   ReadIndex: 'ReadIndex',
   'C2 has read with a lease': 'C2 完成租约读',
   'With a lease': '租约读',
-  'With a **lease**, S1 skips the heartbeats too. Followers now promise, with each reply, to vote for nobody else for a while.':
-    '有了**租约**，S1 连心跳也省了：Follower 每次回复时都会承诺，一段时间内不投票给其他节点。',
+  'With a **lease**, S1 answers at once. A majority has replied to its regular heartbeats, promising not to vote for a while.':
+    '有了**租约**，S1 可以立即回答：多数派回复常规心跳时已经承诺，一段时间内不投票。',
   'The bar at S1 shows what is left of its lease. Leases depend on clocks, which have [a lesson of their own](12-leases).':
     'S1 旁的横条表示租约还剩多久。租约依赖时钟，这个话题[另有一课](12-leases)。',
   'the network splits': '网络断成两半',
@@ -45,7 +45,7 @@ export const LABELS = {
     'S1 和 C2 被隔离了，S1 却不知道。接下来，其他节点选出新 Leader，C1 把 `x` 改成 2。',
   "C1's write has succeeded": 'C1 写入成功',
   'S1 still has x=1': 'S1 上仍是 x=1',
-  'The new leader, S3, answered no reads until it had committed its no-op. Until then, it might not know of all committed writes.':
+  'The new leader, S3, answered no reads until it had committed its no-op. Until then, it may not know which entries are committed.':
     '新 Leader S3 在提交自己的空操作之前不响应读请求，因为在那之前，它未必知道哪些写入已经提交。',
   '`x` is now 2, but S1 still thinks it is the leader. C2 reads from S1 with ReadIndex. What does C2 get?':
     '`x` 现在是 2，但 S1 仍以为自己是 Leader。C2 用 ReadIndex 从 S1 读取，会得到什么？',
