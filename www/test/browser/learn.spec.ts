@@ -133,3 +133,20 @@ freshTest.describe('in a Chinese browser', () => {
     await expect(title(page)).toHaveText('Reads and leases');
   });
 });
+
+test('each kind of content is one click from its topic, on a laptop and on a phone', async ({ page }) => {
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 768 });
+    for (const url of [
+      '?lesson=12-leases',
+      '?puzzle=sleeping-leader',
+      'questions/stale-read.html',
+      '?scenario=read-index&view=stage',
+      '?break=read-round',
+      '?experiments=read-latency',
+    ]) {
+      await page.goto(`./${url}`);
+      await expect(page.locator('a[href$="learn/reads.html"]').first(), url).toBeVisible();
+    }
+  }
+});
