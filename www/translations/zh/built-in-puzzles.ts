@@ -11,7 +11,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '只剩三个节点时，一票都不能少，所以只有其中日志最新的节点才能当选。',
 
   'No copy to spare': '一个副本也不多',
-  'Only S1 has x=1, and it sends nothing until you tell it to. Get C1 its answer, with x=1 in exactly three logs.':
+  'Only S1 has x=1, and it waits for your move. Get C1 its answer, with x=1 in exactly three logs.':
     '只有 S1 有 x=1，而且你不下令，它就不发送任何消息。让 C1 得到回复，并且 x=1 恰好在三个日志中。',
   'Choose which servers get the log of S1. Its own copy counts too.':
     '选择哪些节点收到 S1 的日志。它自己的副本也算一份。',
@@ -260,7 +260,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '正如 Raft 论文的图 8 所示，条目复制到多数派并不等于已提交。等 Leader 本任期的条目也复制到多数派，它才是安全的。',
 
   'The ghost': '幽灵复现',
-  'Only S1 has x=1, and its message to S2 is delayed. Get x=1 out of every log, and then get S2 to apply it.':
+  'Only S1 has x=1, and its message to S2 is delayed. Get x=1 out of every log, then make S2 apply it.':
     '只有 S1 持有 x=1，它发给 S2 的消息延迟了。先让 x=1 从所有日志中消失，再让 S2 应用它。',
   'S2 accepts the delayed message only if it has not heard of a later term. It will then need two voters with older logs.':
     'S2 只有在不知道更高任期时，才会接受这条延迟的消息。之后它还需要两个日志比它旧的投票者。',
