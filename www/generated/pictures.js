@@ -2505,7 +2505,7 @@ isOn: optional("figure", FLAG) },
 			holdsElections: length !== text
 		};
 	}
-	/** The same text for all ways to write the same moves. The puzzle's ID depends on this text. */
+	/** The canonical text of the allowed moves, however they were written. The puzzle's ID depends on this text. */
 	var allowedText = (allowed) => allowed.map(allowanceText).sort().join(", ");
 	function allowanceText({ kind, servers, isOnce, value, holdsElections }) {
 		return [
@@ -4063,7 +4063,7 @@ isOn: optional("figure", FLAG) },
 			"# are running"
 		]
 	];
-	/** These are about one server, or about any. */
+	/** Conditions on events, for one named server or for any server. */
 	var OF_EVENTS = [
 		[/^removed (\d+)$/, "#2 has removed its entry #1"],
 		[/^seen Truncated$/, "# has removed entries from its log"],
@@ -4356,17 +4356,14 @@ isOn: optional("figure", FLAG) },
 			slug: group.slug,
 			title: group.title
 		};
-		const place = listedIn(group).indexOf(name) + 1;
-		const next = place === 0 ? null : LISTED[LISTED.indexOf(name) + 1] ?? null;
+		const next = LISTED.includes(name) ? LISTED[LISTED.indexOf(name) + 1] ?? null : null;
 		const puzzle = parseFile(name, {
 			topic,
-			place,
 			next,
 			twinOf: null
 		});
 		return puzzle.twin ? [puzzle, parseFile(puzzle.twin, {
 			topic,
-			place,
 			next,
 			twinOf: name
 		})] : [puzzle];
@@ -4550,7 +4547,7 @@ isOn: optional("figure", FLAG) },
 				since: this.#since
 			};
 		}
-		/** Those of `parts` that hold at some moment of a move. `before` is the moment before that move. */
+		/** Returns the `parts` that hold at some moment of a move. `before` is the moment before that move. */
 		heldDuring(parts, before, toUs) {
 			if (parts.length === 0) return [];
 			const session = this.#session;

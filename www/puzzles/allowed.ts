@@ -88,7 +88,7 @@ function parseWait(text: string): Pick<Allowance, 'value' | 'holdsElections'> {
   return { value: valueText('time', us), holdsElections: length !== text };
 }
 
-/** The same text for all ways to write the same moves. The puzzle's ID depends on this text. */
+/** The canonical text of the allowed moves, however they were written. The puzzle's ID depends on this text. */
 export const allowedText = (allowed: readonly Allowance[]): string =>
   allowed.map(allowanceText).sort().join(', ');
 

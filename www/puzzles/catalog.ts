@@ -11,8 +11,6 @@ export interface BuiltInPuzzle {
   /** The scenario, with the fields as `#|` lines. */
   readonly text: string;
   readonly topic: Topic;
-  /** Its place among the topic's puzzles, from 1, or 0 if it is unlisted. A twin has the place of its impossible puzzle. */
-  readonly place: number;
   /** The slug of the answer that explains it. */
   readonly answer: string;
   /** The fewest moves, as proved by `www/test/unit/puzzle-search.test.ts`. `null` if the search cannot go that far. */
@@ -32,7 +30,7 @@ const FILES = import.meta.glob<string>(['../../puzzles/*.md', '!**/README.md'], 
 
 const FILE = /^---\n(?<header>.*?)\n---\n+# (?<title>[^\n]+)\n+```raft\n(?<text>.*?\n)```\s*$/s;
 
-type Placing = Pick<BuiltInPuzzle, 'topic' | 'place' | 'next' | 'twinOf'>;
+type Placing = Pick<BuiltInPuzzle, 'topic' | 'next' | 'twinOf'>;
 
 function parseFile(name: string, placing: Placing): BuiltInPuzzle {
   const file = FILES[`../../puzzles/${name}.md`]?.replaceAll('\r', '') ?? '';
@@ -52,10 +50,9 @@ const LISTED = groups.flatMap(listedIn);
 
 function withTwin(name: string, group: (typeof groups)[number]): BuiltInPuzzle[] {
   const topic = { slug: group.slug, title: group.title };
-  const place = listedIn(group).indexOf(name) + 1;
-  const next = place === 0 ? null : (LISTED[LISTED.indexOf(name) + 1] ?? null);
-  const puzzle = parseFile(name, { topic, place, next, twinOf: null });
-  return puzzle.twin ? [puzzle, parseFile(puzzle.twin, { topic, place, next, twinOf: name })] : [puzzle];
+  const next = LISTED.includes(name) ? (LISTED[LISTED.indexOf(name) + 1] ?? null) : null;
+  const puzzle = parseFile(name, { topic, next, twinOf: null });
+  return puzzle.twin ? [puzzle, parseFile(puzzle.twin, { topic, next, twinOf: name })] : [puzzle];
 }
 
 /** All that open by name, in the order of the list. Each is followed by its twin. */

@@ -50,7 +50,7 @@ export class GoalWatch {
     return { session, frame, start: this.#start, since: this.#since };
   }
 
-  /** Those of `parts` that hold at some moment of a move. `before` is the moment before that move. */
+  /** Returns the `parts` that hold at some moment of a move. `before` is the moment before that move. */
   heldDuring(parts: readonly GoalPart[], before: Frame, toUs: number): GoalPart[] {
     if (parts.length === 0) return [];
     const session = this.#session;

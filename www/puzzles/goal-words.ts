@@ -99,7 +99,7 @@ const OF_SERVERS: readonly Row[] = [
   [/^up$/, '# is running', '# are running'],
 ];
 
-/** These are about one server, or about any. */
+/** Conditions on events, for one named server or for any server. */
 const OF_EVENTS: readonly Row[] = [
   [/^removed (\d+)$/, '#2 has removed its entry #1'],
   [/^seen Truncated$/, '# has removed entries from its log'],

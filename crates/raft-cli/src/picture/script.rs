@@ -52,7 +52,7 @@ pub(super) fn draw(
 /// What `www/export/headless/check-puzzle.ts` finds.
 #[derive(Deserialize)]
 pub(crate) struct PuzzleCheck {
-    /// Those of a text begin with their line.
+    /// Each mistake in a puzzle's text begins with its line.
     pub(crate) mistakes: Vec<String>,
     /// What could not be checked, or the verdict on an answer.
     pub(crate) note: Option<String>,
