@@ -5,11 +5,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { currentStage } from './stages.mjs';
 
 /** The repository's folder. All paths in these scripts are relative to it. */
-export const root = fileURLToPath(new URL('../..', import.meta.url));
+export const root = join(import.meta.dirname, '../../');
 process.chdir(root);
 
 // A shell that was opened before Rust was installed does not have Rust on its PATH.

@@ -42,7 +42,7 @@ class SharedTab {
     }
     await context.setOffline(false);
     await context.clearPermissions();
-    await page.emulateMedia({ ...STILL, forcedColors: 'none', media: 'screen' });
+    await page.emulateMedia({ ...STILL, forcedColors: 'none', media: null });
     await page.goto('start/start.css'); // it has the origin of the page, and no script
     await page.mouse.move(-1, -1);
     await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
