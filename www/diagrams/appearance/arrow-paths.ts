@@ -78,6 +78,26 @@ export function clearPart(path: Path, texts: readonly BoxOnArrow[], reach = Infi
   return points.slice(first + 1, last + 1);
 }
 
+/** An arrow that stops farther from its client than this seems to belong to the server whose text is in its way. */
+const NEAR_CLIENT = 24;
+
+/** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
+export function reachingClient(path: Path, end: 'start' | 'end', texts: readonly BoxOnArrow[]): Path {
+  function reaches(tried: Path): boolean {
+    const at = clearPart(tried, texts).at(end === 'start' ? 0 : -1);
+    return at !== undefined && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
+  }
+  if (reaches(path)) return path;
+  const [ahead] = shorten(path.start, path.end, 0, 0, 1);
+  const right = { x: ahead.x - path.start.x, y: ahead.y - path.start.y };
+  for (const by of [40, -40, 80, -80, 120, -120]) {
+    const bent = { ...path, control: { x: path.control.x + by * right.x, y: path.control.y + by * right.y } };
+    const isClear = clearPart(bent, texts).every((at) => !texts.some((box) => isInBox(at, box)));
+    if (isClear && reaches(bent)) return bent;
+  }
+  return path;
+}
+
 /** A box beside an arrow that `fits`, and touches no line; `undefined` if there is none. */
 export function boxBeside(
   points: readonly Place[],

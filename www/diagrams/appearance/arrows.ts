@@ -27,7 +27,16 @@ import {
   WRAPPED_LINE,
   widthOf,
 } from './arrow-labels.ts';
-import { bowed, clearPart, discAround, marksAbove, shores, TIP, withoutServers } from './arrow-paths.ts';
+import {
+  bowed,
+  clearPart,
+  discAround,
+  marksAbove,
+  reachingClient,
+  shores,
+  TIP,
+  withoutServers,
+} from './arrow-paths.ts';
 
 /** How far the second arrow that goes the same way bows out. */
 const BOW = 26;
@@ -225,7 +234,9 @@ export function arrowsOf(
       if (!direct) continue;
       const key = `${from} ${to} ${one.kind === 'request' || one.kind === 'snapshot'}`;
       const earlier = arrows.get(key);
-      const path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
+      let path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
+      const client = [from, to].find((name) => layout.names.indexOf(name) >= layout.servers.length);
+      if (client && !earlier) path = reachingClient(path, client === from ? 'start' : 'end', texts);
       ways.add(`${from} ${to}`);
       const points = earlier?.points ?? clearPart(path, texts, ui.spotlight?.arrowReach);
 
