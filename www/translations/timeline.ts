@@ -9,6 +9,7 @@ export const TIMELINE_LABELS = {
   'many outages': '多次不可用',
   '# down': '# 个宕机',
   '# in elections': '# 个参选',
+  '# left on its timer': '计时器还剩 #',
   'timer runs out': '选举超时',
   election: '选举',
   '# leads': '# 是 Leader',

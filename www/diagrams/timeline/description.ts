@@ -46,6 +46,12 @@ export function describeTimeline(
   for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) {
     const spans = data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span));
     say(spans, (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
+    const timer = data.timers.findLast((one) => one.server === ids[0] && isShown(one));
+    if (hasLayer(choice, 'timers') && timer && !timer.fired && spans.at(-1)?.role === 'follower') {
+      const endUs = Math.min(timer.toUs, window.toUs);
+      const left = labelOf(ui, '# left on its timer', timeText(timer.deadlineUs - endUs));
+      say([left], (text) => at(endUs, [text]), ids[0]);
+    }
     const configurations = members.filter((span) => span.server === ids[0] && isShown(span));
     say(configurations, (span) => at(span.fromUs, memberTexts(ui, span)), ids[0]);
   }

@@ -85,6 +85,14 @@ test('it opens fully drawn, and has a playhead only before its end', async () =>
   expect([early.texts, early.height]).toEqual([whole.texts, whole.height]);
 });
 
+test('a screen reader hears how much time each follower has left', async () => {
+  const spoken = async (show: string) =>
+    (await figureOf(CRASH, show, 'clip: 0ms..100ms')).draw().spoken.join();
+  expect(await spoken('show: timeline timers')).toMatch(/S2: \d+ ms left on its timer/);
+  expect(await spoken('show: timeline timers')).not.toMatch(/S1: \d+ ms left/);
+  expect(await spoken('show: timeline')).not.toContain('timer');
+});
+
 test.each(['timeline', 'space-time'])('a still of %s has no playhead', async (picture) => {
   const { draw } = await figureOf(CRASH, `show: ${picture}`, 'clip: 120ms..900ms');
   expect(draw(680, 400_000).markup).toContain('class="playhead"');
