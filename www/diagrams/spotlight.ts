@@ -49,8 +49,8 @@ export interface Spotlight {
   readonly hasValuesOnArrows?: boolean;
   /** Whether a server shows its other values beside that of `key`, if they fit. */
   readonly hasAllKeys?: boolean;
-  /** Whether the line for a value stays free without a `key`, so that no server moves when values appear. */
-  readonly keepsValueRoom?: boolean;
+  /** How many lines stay free below each server, so that none moves when values or leases appear. */
+  readonly keptLines?: number;
   /** How far from its sender an arrow may start, to avoid a text. */
   readonly arrowReach?: number;
   /** Behind the servers that have changed. */

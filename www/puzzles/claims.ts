@@ -58,8 +58,14 @@ const GENERAL: readonly Rule[] = [
   'truncate-on-conflict',
 ];
 
+/** *Raft in one evening* teaches this rule last, and none of its impossible puzzles needs it. */
+const TAUGHT_LAST: Rule = 'own-term-commit';
+
 /** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
-export function ruleChoices({ allowed, position, impossible, fields }: Puzzle): RuleChoice[] {
+export function ruleChoices(
+  { allowed, position, impossible, fields }: Puzzle,
+  isOnEvening = false,
+): RuleChoice[] {
   // A puzzle without its solution does not know the right rule, so any shorter list could lack it.
   if (impossible === null && fields.solve === null) return allRules();
   const off = timedSettings(parseScenario(position)).flatMap(({ setting: { name, scope, value } }) =>
@@ -69,7 +75,7 @@ export function ruleChoices({ allowed, position, impossible, fields }: Puzzle): 
     allowed.some((one) => one.kind === kind) ? rules : [],
   );
   const chosen = [...new Set([...topical, ...GENERAL])]
-    .filter((rule) => !off.includes(rule))
+    .filter((rule) => !off.includes(rule) && !(isOnEvening && rule === TAUGHT_LAST))
     .slice(0, CHOICES);
   if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
   return RULES.filter(([rule]) => chosen.includes(rule)).map(choiceOf);

@@ -12,7 +12,7 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'Start|evening': '开始',
   'Chapter # · Lesson': '第 # 章 · 课程',
   'Chapter # · Puzzle # of #': '第 # 章 · 谜题 #/#',
-  'The end of the evening': '今晚的最后一页',
+  'The end of the evening': '今晚的收尾',
   'Lesson: #': '课程：#',
   'Puzzle: #': '谜题：#',
   '#\u00a0min': '#\u00a0分钟',
@@ -54,7 +54,7 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
 
   'When is a write done?': '一次写入何时才算完成？',
   'The leader appends each write to its log, and copies it to the other servers. Once a majority has the entry, the leader commits it, applies it and answers the client.':
-    'Leader 把每次写入追加到自己的日志，再复制给其他节点。多数节点都有了这个条目，Leader 就提交并应用它，然后答复客户端。',
+    'Leader 把每次写入追加到自己的日志，再复制给其他节点。多数节点都有了这个条目，Leader 就提交并应用它，然后回复客户端。',
   'Each server keeps a log of commands and applies them in order, so equal logs give equal states. The leader copies each new entry to the other servers, and commits it once a majority has stored it (§5.3).':
     '每个节点都保存一份命令日志，并按顺序应用其中的命令，所以日志相同，状态就相同。Leader 把新条目复制给其他节点，多数节点存好后就提交（§5.3）。',
   'x=3 is on three of five servers, so S1 has committed it without waiting for S4 and S5.':
@@ -72,9 +72,9 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'A leader that is cut off can still accept writes, but only a side with a majority can commit them. An entry that was never committed can be overwritten.':
     '被隔离的 Leader 仍会接受写入，但只有拥有多数节点的一侧才能提交。未提交的条目可能被覆盖。',
   'When the network splits, only a side with a majority of the servers can elect a leader or commit a write (§5.2, §5.3). A leader on the smaller side may still accept writes, but it commits none of them, and steps down when it hears of a later term.':
-    '网络分区时，只有拥有多数节点的一侧才能选出 Leader、提交写入（§5.2、§5.3）。少数一侧的 Leader 仍可能接受写入，但一条也提交不了，得知有更新的任期后就会退位。',
-  "S1 and S4 both act as leaders. Bob's write commits, and Ann's has to wait.":
-    'S1 和 S4 都自认为是 Leader。小明的写入提交了，小红的只能等着。',
+    '网络分区时，只有拥有多数节点的一侧才能选出 Leader、提交写入（§5.2、§5.3）。少数一侧的 Leader 仍可能接受写入，但一条也提交不了，发现更大的任期后就会退位。',
+  "S1 and S4 both act as leaders. C2's write commits, and C1's has to wait.":
+    'S1 和 S4 都自认为是 Leader。C2 的写入提交了，C1 的只能等着。',
 
   'Why does a committed write survive?': '已提交的写入为什么不会丢？',
   'A server refuses to vote for a candidate whose log is behind its own: it ends in an earlier term, or in the same term but is shorter. Any two majorities share a server, so a candidate that lacks a committed entry cannot win.':
@@ -84,58 +84,56 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'S1 committed x=1 with S2, and crashed. S3 lacks that entry, so S2 refuses to vote for it.':
     'S1 把 x=1 复制给 S2 并提交，随后宕机。S3 没有这个条目，所以 S2 拒绝给它投票。',
 
-  'What if no answer comes?': '收不到答复怎么办？',
+  'What if no answer comes?': '收不到回复怎么办？',
   'A write without an answer may still have taken effect, so the client sends it again. The servers remember each client’s requests, and apply a repeated one only once.':
-    '没收到答复的写入也可能已经生效，客户端只能重发。节点会记住每个客户端的请求，重复的请求只应用一次。',
+    '没收到回复的写入也可能已经生效，客户端只能重发。节点会记住每个客户端的请求，重复的请求只应用一次。',
   'A client that gets no answer cannot know whether its write has taken effect, so it sends the write again. A client session numbers its requests, so that the servers recognise the repeated one and apply it only once (§8).':
-    '客户端收不到答复时，无法知道写入是否已经生效，只能重发。客户端会话给每个请求编号，节点据此认出重复的请求，只应用一次（§8）。',
-  "The reply to Ann's x=1 was lost, so she sent it again. It is in the log twice, but is applied once.":
-    '小红写入 x=1 后，答复丢了，她又发了一次。日志里有两条，但只应用一次。',
+    '客户端收不到回复时，无法知道写入是否已经生效，只能重发。客户端会话给每个请求编号，节点据此认出重复的请求，只应用一次（§8）。',
+  "The reply to C1's x=1 was lost, so C1 sent it again. It is in the log twice, but is applied once.":
+    'C1 写入 x=1 后，回复丢了，于是又发了一次。日志里有两条，但只应用一次。',
 
   'Can a read be out of date?': '会读到旧数据吗？',
   'A leader can be replaced without knowing it. Before it answers a read, it asks a majority whether it still leads. A new leader first commits an entry of its own term.':
-    'Leader 可能已被取代却不知情。所以答复读请求之前，它要先向多数节点确认自己仍是 Leader。新 Leader 还要先提交一个本任期的条目。',
+    'Leader 可能已被取代却不知情。所以响应读请求之前，它要先向多数节点确认自己仍是 Leader。新 Leader 还要先提交一个本任期的条目。',
   'A leader can be replaced without knowing it, so its own copy of the data may be out of date. Before it answers a read, it must confirm with a majority that it still leads, or hold a lease and trust the clocks (§8, thesis 6.4).':
-    'Leader 可能已被取代却不知情，手里的数据也就可能过时。答复读请求之前，它必须向多数节点确认自己仍是 Leader，或者持有租约并信任时钟（§8，博士论文 6.4）。',
-  'Bob has written x=2. If S1 checks nothing, it tells Ann that x is 1.':
-    '小明已经写入 x=2。如果 S1 不做任何检查，就会告诉小红：x 是 1。',
+    'Leader 可能已被取代却不知情，手里的数据也就可能过时。响应读请求之前，它必须向多数节点确认自己仍是 Leader，或者持有租约，前提是时钟可靠（§8，博士论文 6.4）。',
+  'C2 has written x=2. If S1 checks nothing, it tells C1 that x is 1.':
+    'C2 已经写入 x=2。如果 S1 不做任何检查，就会告诉 C1：x 是 1。',
 
   'Is a majority always enough?': '复制到多数节点就够了吗？',
   'An entry from an earlier term can be on a majority and still be overwritten. It is safe once an entry from the leader’s own term is on a majority too.':
     '之前任期的条目即使已在多数节点上，仍可能被覆盖。等 Leader 本任期的条目也复制到多数节点，它才安全。',
   'An entry from an earlier term can be on a majority of the servers and still be overwritten. So a leader commits by counting copies only if the entry is from its own term, and that commits all earlier entries too (§5.4.2).':
-    '之前任期的条目即使已在多数节点上，仍可能被覆盖。所以 Leader 只对本任期的条目按副本数提交，之前的条目随之一并提交（§5.4.2）。',
+    '之前任期的条目即使已在多数节点上，仍可能被覆盖。所以只有本任期的条目，Leader 才能通过统计副本数来提交；更早的条目会随之一并提交（§5.4.2）。',
   'x=2 is on three of five servers, but from term 2. S5 has an entry from term 3, so it could still win and overwrite x=2.':
     '五个节点中有三个存有 x=2，但它属于任期 2。S5 有任期 3 的条目，仍可能当选并覆盖 x=2。',
 
   'A leader finds the last entry on which a follower agrees with it, and replaces everything after that entry with its own log (§5.3). If it has already discarded entries that the follower needs, it sends a snapshot instead (§7).':
-    'Leader 先找到 Follower 与自己一致的最后一个条目，再用自己的日志替换其后的全部内容（§5.3）。如果 Follower 需要的条目已被丢弃，就改发快照（§7）。',
+    'Leader 先找到双方日志最后一个一致的条目，再用自己的日志覆盖 Follower 在这之后的全部条目（§5.3）。如果 Leader 已经丢弃了 Follower 需要的条目，就改发快照（§7）。',
   'S1 agrees with the new leader S3 up to entry 2. Once S3 reaches it, S1 loses x=3 and x=4.':
     'S1 与新 Leader S3 的前两个条目一致。等 S3 联系上它，S1 的 x=3 和 x=4 就会被删掉。',
 
   'A server that loses power keeps only what it has synced to disk. So it syncs a vote before it sends it, and an entry before it acknowledges it (§5.3, thesis 3.8).':
-    '节点断电后，只有已刷盘的数据还在。所以选票要先刷盘再发出，条目也要先刷盘再确认（§5.3，博士论文 3.8）。',
+    '节点断电后，只有已落盘的数据还在。所以投票结果要先落盘再回复，条目也要先落盘再确认（§5.3，博士论文 3.8）。',
   'S2 restarts after a power failure. Its log has survived, and its state is empty until it applies the entries again.':
     'S2 断电后重启。日志还在，状态却是空的，要重新应用条目才能恢复。',
 
   'The list of voters is an entry in the log, so the servers learn of a change at different times. To keep the old and the new voters from deciding separately, Raft either changes one voter at a time (thesis 4.1) or requires a majority of both groups (§6).':
-    '投票成员的名单也是日志中的条目，所以各节点得知变更的时间有先有后。为了不让新旧两组成员各自做决定，Raft 要么每次只变更一个成员（博士论文 4.1），要么要求两组各自的多数都同意（§6）。',
+    '投票成员的名单也是日志中的条目，所以各节点得知变更的时间有先有后。为了不让新旧两组成员各自做决定，Raft 要么每次只变更一个成员（博士论文 4.1），要么要求新旧两组都有过半成员同意（§6）。',
   'S4 and S5 are replacing S1 and S2. During the change, a decision needs a majority of each group.':
-    'S4 和 S5 正在替换 S1 和 S2。变更期间，任何决定都需要两组各自的多数同意。',
+    'S4 和 S5 正在替换 S1 和 S2。变更期间，任何决定都需要新旧两组各有过半成员同意。',
 
   'A cluster keeps working while a majority of its servers are up and can reach each other, so five servers tolerate two failures (§2). More servers mean more messages for each write, and shorter timeouts mean faster failover but more needless elections (§5.6).':
-    '只要多数节点在运行且彼此连通，集群就能工作，所以五个节点可以容忍两个故障（§2）。节点越多，每次写入的消息就越多；超时越短，故障切换越快，但不必要的选举也越多（§5.6）。',
-  "Two of five servers are down. The other three are a majority, so Ann's write commits.":
-    '五个节点中有两个宕机。其余三个仍是多数，所以小红的写入能够提交。',
+    '只要多数节点在运行且彼此连通，集群就能工作，所以五节点集群可以容忍两个节点故障（§2）。节点越多，每次写入的消息就越多；超时越短，故障切换越快，但不必要的选举也越多（§5.6）。',
+  "Two of five servers are down. The other three are a majority, so C1's write commits.":
+    '五个节点中有两个宕机。其余三个仍能构成多数派，所以 C1 的写入能够提交。',
 
   'Two-phase commit needs the consent of every server, and can block when its coordinator crashes. Raft, like Paxos, needs only a majority, so it carries on when any minority of its servers has crashed (§2).':
-    '两阶段提交需要每个节点都同意，协调者宕机时还可能阻塞。Raft 和 Paxos 一样只需要多数，所以任何少数节点宕机都不影响运行（§2）。',
+    '两阶段提交需要每个节点都同意，协调者宕机时还可能阻塞。Raft 和 Paxos 一样，只需多数节点同意，所以只要宕机的是少数节点，集群就能继续运行（§2）。',
   'In two-phase commit, the coordinator S1 has crashed. S2 and S3 are a majority, but must wait for its decision.':
-    '两阶段提交中，协调者 S1 宕机了。S2 和 S3 虽是多数，也只能等它的决定。',
+    '两阶段提交中，协调者 S1 宕机了。S2 和 S3 虽已构成多数派，也只能等它的决定。',
 
   // In the pictures
-  Ann: '小红',
-  Bob: '小明',
   'the retry: skipped': '重试的请求：跳过',
   'read from its disk': '从磁盘读回',
   '3 of 5, but not committed': '已有 3/5，仍未提交',

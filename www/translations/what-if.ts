@@ -90,7 +90,7 @@ export const WHAT_IF_LABELS = {
 
   // The controls.
   'What happens next?': '接下来发生什么？',
-  'You can also click a server.': '也可以点击一个节点。',
+  'You can also choose a server in the picture.': '也可以在图中选择一个节点。',
   'What happens to #?': '# 会怎样？',
   'More…': '更多…',
   Cluster: '集群',
@@ -124,8 +124,8 @@ export const WHAT_IF_LABELS = {
   'Which server does # ask?': '# 向哪个节点读取？',
   'Replace a voter…': '替换投票者…',
   'Which voter is replaced, by joint consensus?': '通过联合共识替换哪个投票者？',
-  'Click it here or in the picture.': '在这里或图中点击它。',
-  'Click them here or in the picture.': '在这里或图中点击节点。',
+  'Choose it here or in the picture.': '在这里或图中选择。',
+  'Choose them here or in the picture.': '在这里或图中选择节点。',
   'Select #': '选择 #',
   'Deselect #': '取消选择 #',
   'That would change nothing.': '这不会带来任何变化。',

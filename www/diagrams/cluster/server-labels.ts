@@ -55,9 +55,9 @@ export const hasValueInside = (ui: Styled & Pick<Ui, 'isEnlarged'>, r: number): 
 
 /** How many lines the spotlight needs below each server of this radius. */
 export function noteCount(ui: Styled, r: number): number {
-  const { key, keepsValueRoom, hasLeases } = ui.spotlight ?? {};
-  const hasValueLine = keepsValueRoom || (key !== undefined && !hasValueInside(ui, r));
-  return (hasValueLine ? 1 : 0) + (hasLeases ? 1 : 0);
+  const { key, hasLeases, keptLines = 0 } = ui.spotlight ?? {};
+  const hasValueLine = key !== undefined && !hasValueInside(ui, r);
+  return Math.max(keptLines, (hasValueLine ? 1 : 0) + (hasLeases ? 1 : 0));
 }
 
 /** The server's value of the key in the spotlight. */

@@ -53,7 +53,7 @@ export function lessonPictures(lesson: LessonView): TemplateResult {
           keepsOrder: true,
           hasPageCache: true,
           hasAllKeys: true,
-          keepsValueRoom: showsValues(lesson),
+          keptLines: ['values', 'leases'].filter((layer) => showsLayer(lesson, layer)).length,
         },
       },
     },
@@ -91,11 +91,11 @@ function fitting(
     : pictures;
 }
 
-/** Whether any screen of the lesson shows values below the servers. */
-const showsValues = ({ lesson }: LessonView): boolean =>
+/** Whether any screen of the lesson has this layer in its cluster. */
+const showsLayer = ({ lesson }: LessonView, layer: string): boolean =>
   lesson.steps.some(({ screens, question }) =>
     [...screens, ...(question?.options.map(({ explanation }) => explanation) ?? [])].some(({ pictures }) =>
-      layersAfter('cluster', pictures).includes('values'),
+      layersAfter('cluster', pictures).some((one) => one === layer),
     ),
   );
 

@@ -107,7 +107,7 @@ function wordsOf(view: LessonView): Words {
       const reached = t('#.', capitalized(goal));
       if (violation === null) return { heading: `✓ ${t('Done|task')}`, text: reached };
       const isEvidence = !violation.stale && !currentLabels();
-      const aside = isEvidence ? `${violation.names[0]}: ${violation.text}` : toldOf(violation);
+      const aside = isEvidence ? violation.text : toldOf(violation);
       return { heading: `✓ ${t('You broke it')}`, text: reached, isBad: true, aside };
     }
     case 'own':

@@ -17,7 +17,8 @@ import type { PageProps } from '../card.ts';
 import type { SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
-const rulesOf = (puzzle: Puzzle): RuleChoice[] => knownRules(puzzle, [], () => ruleChoices(puzzle));
+const rulesOf = (puzzle: Puzzle, { isOnEvening }: State): RuleChoice[] =>
+  knownRules(puzzle, [isOnEvening], () => ruleChoices(puzzle, isOnEvening));
 
 export function cardOf(standing: Standing, state: State, wording: MoveWording): TaskCard {
   const { puzzle, builtIn, shown, claim } = standing;
@@ -25,7 +26,7 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
   const { isHintShown, isChoosingRule, wrongRules = [] } = state.puzzle ?? {};
   const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
   const rules = () =>
-    rulesOf(puzzle).map(({ rule, words, topic }) => ({
+    rulesOf(puzzle, state).map(({ rule, words, topic }) => ({
       name: rule,
       label: t(wording.phrase(words)), // `wording` knows only the sentences that were written for puzzles
       topic: topic && t(topic),

@@ -128,7 +128,7 @@ function moveMenu(moves: MenuProps, props: PageProps): TemplateResult {
       @keydown=${pressDigit} .style=${`--page-height:${state.page.height}px`} ${dismissible({ isEmbedded: state.isEmbedded, close: actions.closeMenu })}>
     <div class="titled"><h2 aria-live=${menu.type === 'choice' ? 'polite' : nothing}>${heading}</h2>
       <button type="button" class="tool small" aria-label=${t('Close the menu')} @click=${actions.closeMenu}>${icons.close}</button></div>
-    ${menu.type === 'choice' ? html`<p class="soft">${wording.label(menu.choice.note ?? (menu.choice.follow ? 'Click it here or in the picture.' : 'Click them here or in the picture.'))}</p>` : nothing}
+    ${menu.type === 'choice' ? html`<p class="soft">${wording.label(menu.choice.note ?? (menu.choice.follow ? 'Choose it here or in the picture.' : 'Choose them here or in the picture.'))}</p>` : nothing}
     ${menu.type === 'all' ? [moreRows(moves), timing] : menuRows(moves)}
   </div>`;
 }

@@ -144,7 +144,10 @@ function movesBox(props: VariationProps): TemplateResult {
   const { cut, panels, plan, lastShared, menu, warnings, actions } = props;
   const { wording } = cut;
   const isFull = cut.stops + panels.length >= maxStills(true);
-  const hint = menu.type === 'choice' ? 'Click them here or in the picture.' : 'You can also click a server.';
+  const hint =
+    menu.type === 'choice'
+      ? 'Choose them here or in the picture.'
+      : 'You can also choose a server in the picture.';
   const hasServers =
     cut.isOwnCase || panels.length > 0 || (lastShared !== undefined && plan.pictures.includes('cluster'));
   const full = html`<div class="moves-row">${wording.label('A story has at most # panels.', String(maxStills(true)))}

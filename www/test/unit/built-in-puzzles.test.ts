@@ -33,6 +33,15 @@ test.each(BUILT_IN_PUZZLES)('$name is complete', (entry) => {
   else expect(solutionOf(puzzle)).toHaveLength(entry.par ?? puzzle.fields.solve?.split(';').length ?? 0);
 });
 
+test('the evening does not offer the rule of Figure 8 before it has taught it', () => {
+  const [puzzle] = BUILT_IN_PUZZLES.filter(({ name }) => name === 'acknowledged-write').map(readBuiltIn);
+  const offered = (isOnEvening: boolean) =>
+    puzzle && ruleChoices(puzzle, isOnEvening).map(({ rule }) => rule);
+  expect(offered(false)).toContain('own-term-commit');
+  expect(offered(true)).not.toContain('own-term-commit');
+  expect(offered(true)).toHaveLength(4);
+});
+
 const IMPOSSIBLE = BUILT_IN_PUZZLES.filter(({ twin }) => twin !== null);
 
 test('about a quarter of the listed puzzles are impossible', () => {
@@ -47,7 +56,8 @@ test.each(IMPOSSIBLE)('$name differs from its twin in one rule, and no other cho
   expect([goal, allowedText(twin?.allowed ?? [])]).toEqual([puzzle.fields.goal, allowedText(puzzle.allowed)]);
   const lines = positionLines(twin?.position ?? '');
   expect(lines.filter((line) => line !== `off ${puzzle.impossible}`)).toEqual(positionLines(puzzle.position));
-  for (const { rule } of ruleChoices(puzzle)) {
+  const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, true)].map(({ rule }) => rule);
+  for (const rule of new Set(offered)) {
     const without = twinOf({ ...puzzle, impossible: rule, fields: { ...puzzle.fields, solve } });
     const play = () => without && solutionOf(without);
     if (rule === puzzle.impossible) expect(play()).toBeTruthy();

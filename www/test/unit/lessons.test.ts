@@ -68,7 +68,6 @@ test.each(LESSONS)('$name keeps one arrangement of the cluster', async ({ name }
       const arrangement = {
         isAlone: pictures.filter(isPictureName).length === 1 && !isBesideRaft,
         room: layerDrawings(layers, []).flatMap(({ room }) => room ?? []),
-        hasLeases: layers.includes('leases'),
         hasRoles: !hidden.includes('roles'),
         // This cluster grows from three servers to nine, which need the clients' room.
         hasClients: name === '15-cost' || !hidden.includes('clients'),

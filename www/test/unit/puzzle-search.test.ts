@@ -47,7 +47,8 @@ test.each(SEARCHED.filter(({ twin }) => twin !== null))(
   (entry) => {
     const puzzle = readBuiltIn(entry);
     const depth = isSmall(entry) ? 4 : (builtInPuzzle(entry.twin ?? '')?.par ?? 3);
-    for (const { rule } of ruleChoices(puzzle)) {
+    const offered = [...ruleChoices(puzzle), ...ruleChoices(puzzle, true)].map(({ rule }) => rule);
+    for (const rule of new Set(offered)) {
       if (rule === puzzle.impossible) continue;
       const without = twinOf({ ...puzzle, impossible: rule });
       expect(without && searchPuzzle(without, process.env.SWEEP ? depth : 2), rule).toMatchObject({

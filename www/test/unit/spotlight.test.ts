@@ -64,7 +64,7 @@ describe('the cluster', () => {
     const drawn = cluster(frame, { key: 'x', unnamed: ['terms'] });
     expect(drawn.texts('.value')).toEqual(['x=2', 'x=1', 'x=1']);
     expect(drawn.texts('.old, .stored, .in-term')).toEqual([]);
-    const without = cluster(frame, { keepsValueRoom: true });
+    const without = cluster(frame, { keptLines: 1 });
     expect(drawn.values('.server', 'transform')).toEqual(without.values('.server', 'transform'));
   });
 

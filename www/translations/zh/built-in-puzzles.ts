@@ -4,7 +4,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'Without the rule: #': '去掉这条规则：#',
 
   'A new leader': '新的 Leader',
-  'S1 and S2 are down. Give the cluster a new leader.': 'S1 和 S2 已宕机。为集群选出一个新的 Leader。',
+  'S1 and S2 are down, and each box shows the term of an entry. Give the cluster a new leader.':
+    'S1 和 S2 已宕机，方框里的数字是条目的任期。为集群选出一个新的 Leader。',
   'A leader needs three votes, including its own. Compare the logs: no server votes for a log that is behind its own.':
     '当选需要三票，包括自己的一票。比较一下日志：节点不会投票给日志比自己落后的 Candidate。',
   'With only three servers left, all three must agree, so only the most up-to-date of their logs can win.':
@@ -12,7 +13,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
 
   'No copy to spare': '一个副本也不多',
   'Only S1 has x=1, and it waits for your move. Get C1 its answer, with x=1 in exactly three logs.':
-    '只有 S1 有 x=1，而且你不下令，它就不发送任何消息。让 C1 得到回复，并且 x=1 恰好在三个日志中。',
+    '只有 S1 有 x=1，而且你不下令，它就不发送任何消息。让 C1 收到回复，且恰好三个节点的日志里有 x=1。',
   'Choose which servers get the log of S1. Its own copy counts too.':
     '选择哪些节点收到 S1 的日志。它自己的副本也算一份。',
   'A leader commits its new entry once a majority has it, including itself. It does not wait for the others.':
@@ -28,14 +29,15 @@ export const BUILT_IN_PUZZLE_LABELS = {
 
   'A late message': '迟到的消息',
   'S1 crashed before it could answer C1, and its message with x=1 to S2 is delayed. Get S2 to apply x=1.':
-    'S1 还没来得及回复 C1 就宕机了，它发给 S2 的带有 x=1 的消息被延迟了。让 S2 应用 x=1。',
+    'S1 还没来得及回复 C1 就宕机了，它发给 S2 的消息（含 x=1）延迟了。让 S2 应用 x=1。',
   'A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?':
     '节点会拒绝任期比自己低的 Leader 发来的条目。这条消息应该在选举之前还是之后到达？',
   'A write without an answer can still take effect, even after its leader has crashed. But a late message counts only until its receiver hears of a later term.':
     '没有得到回复的写入仍可能生效，即使它的 Leader 已经宕机。但接收方一旦得知更高的任期，迟到的消息就不再有效。',
 
   'A write disappears': '消失的写入',
-  'x=1 has reached only S1 and S2. Get it out of every log.': 'x=1 只到达了 S1 和 S2。让它从所有日志中消失。',
+  'x=1 has reached only S1 and S2. Get it out of every log.':
+    'x=1 目前只在 S1 和 S2 上。让它从所有日志中消失。',
   'A leader makes the other logs match its own. Which servers would make a leader without x=1?':
     'Leader 会让其他节点的日志与自己的一致。哪些节点能选出一个没有 x=1 的 Leader？',
   'An entry that is not committed can be lost: a leader without it overwrites it. That is why a client is told of success only after the commit.':
@@ -101,7 +103,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'With five voters, two candidates cannot tie. It takes three to split the vote, and the term then ends without a leader.':
     '有五个投票者时，两个 Candidate 不可能平票。要有三个 Candidate 才能瓜分选票，这个任期便没有 Leader。',
 
-  'Choose a survivor': '救谁回来',
+  'Choose a survivor': '该救活谁',
   'Three servers are down, and you may restart one of them. Get S5 to apply x=1, but not y=2.':
     '三个节点已宕机，你只能重启其中一个。让 S5 应用 x=1，但不应用 y=2。',
   'With three servers running, only the most up-to-date of their logs can win. Which log do you want that to be?':
@@ -125,7 +127,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'Without the check, two logs can end with the same entry and still differ before it, so their servers apply different commands.':
     '没有这项检查，两份日志即使末尾的条目相同，前面也可能不同，节点就会应用不同的命令。',
 
-  'Safe, but unanswered': '已经安全，尚无回复',
+  'Safe, but unanswered': '写入已安全，回复还没到',
   'S1 and S2 have x=1 as entry 2. Make sure that every future leader will have it, while C1 still waits for its answer.':
     'S1 和 S2 的条目 2 是 x=1。在 C1 仍在等待回复时，确保今后的每个 Leader 都有这个条目。',
   'If S1 makes the third copy, it commits x=1 and answers C1. Who else could make that copy?':
@@ -188,7 +190,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'A new leader has every committed entry, but may not have applied it yet. It must commit an entry of its own term before it answers reads.':
     '新 Leader 持有所有已提交的条目，但不一定都已应用。它必须先提交一个本任期的条目，才能响应读请求。',
 
-  'Two of five': '五剩二',
+  'Two of five': '五个只剩两个',
   'S4 and S5 are down. End with three servers down, and a cluster that can still commit writes.':
     'S4 和 S5 已宕机。最终要有三个节点宕机，而集群仍能提交写入。',
   'A majority is counted among the members, whether they run or not. A membership change needs a majority too.':

@@ -31,11 +31,13 @@ export const LABELS = {
     '接着 S1 **复制**这个条目：用 *AppendEntries* 消息给其他每个节点各发一份。这些节点叫做 **Follower**（跟随者）。',
   'An entry is dashed as long as its server does not know whether it is there to stay.':
     '条目画成虚线，表示这个节点还不知道它最终能否保留下来。',
+  'A follower first writes the entry to disk, where it survives a crash. Then it **acknowledges** it in an *AppendEntriesReply*.':
+    'Follower 先把条目写入磁盘，这样宕机也不会丢；然后才用 *AppendEntriesReply* 消息向 S1 **确认**。',
   'Two servers crash': '两个节点宕机',
   'Suppose that S4 and S5 crash now, before `x=1` reaches them. What is C1 told?':
-    '假设 S4 和 S5 还没收到 `x=1` 就宕机了。C1 会得到什么答复？',
+    '假设 S4 和 S5 还没收到 `x=1` 就宕机了。C1 会得到什么回复？',
   'C1 gets a reply or times out': 'C1 收到回复或超时',
-  'Nothing, until they are back': '等它们恢复后才答复',
+  'Nothing, until they are back': '等它们恢复后才回复',
   'S1 does not wait for all servers. If it did, a single crash would stop the whole service.':
     'S1 不会等所有节点。否则只要一个节点宕机，整个服务就停了。',
   'That the write has failed': '写入失败',
@@ -100,6 +102,8 @@ export const LABELS = {
     '五个节点中任意三个都构成多数派，所以可以坏两个。同理，三个节点能容忍一个故障，七个能容忍三个。',
   'Without a majority, the cluster commits nothing. Clients have to wait, but they never get a wrong answer.':
     '凑不齐多数派，集群就什么也提交不了。客户端只能等待，但绝不会得到错误的结果。',
+  "From now on, servers and entries also show a **term**: the number of a leader's time in office. The next lesson is about terms.":
+    '从现在起，节点和条目上还会标出**任期**，也就是 Leader 的第几任。下一课专门讲任期。',
   'Getting servers to agree on one log, despite crashes and lost messages, is called **consensus**. Raft is one way to do it.':
     '即使节点宕机、消息丢失，也能让各节点就同一份日志达成一致，这就叫**共识**。Raft 是实现共识的一种算法。',
   'C1 asks S1 to store x=1.': 'C1 请求 S1 写入 x=1。',

@@ -11,22 +11,22 @@ export const LABELS = {
     '这是 Raft 论文中的图 8。每个方框是一个条目，数字是它的任期。在这里，新 Leader 不追加空操作。',
   'S1 and S2 have a second entry': 'S1 和 S2 有了第二个条目',
   '(a) S1 leads term 2': '(a) S1 是任期 2 的 Leader',
-  "Three links are cut, so S1's entry 2 has reached only S2. Next, S1 crashes, and S5 runs for leader. Who will vote for S5?":
-    '有三条链路断了，所以 S1 的条目 2 只到达了 S2。接下来 S1 宕机，S5 参选。谁会投票给 S5？',
+  "Links are cut, so S1's entry from term 2 has reached only S2. Next, S1 crashes, and S5 runs for leader. Who will vote for S5?":
+    '有链路断了，所以 S1 在任期 2 写的条目只复制到了 S2。接下来 S1 宕机，S5 参选。谁会投票给 S5？',
   'the election is over': '选举结束',
   "The logs of S3 and S4 were the same as S5's, so they voted for it. With its own vote, S5 has a majority.":
     'S3 和 S4 的日志当时与 S5 的一样，所以投给了它。加上自己的一票，S5 就有了多数票。',
   "S2 refused: its log ends in term 2, and S5's ended in term 1. But S5 does not need its vote.":
     'S2 拒绝了：它的日志以任期 2 结尾，而 S5 的当时以任期 1 结尾。不过 S5 不缺这一票。',
   '(b) S5 leads term 3': '(b) S5 是任期 3 的 Leader',
-  'S5 has accepted a different entry 2, in term 3. Before it can replicate it, S5 crashes. S1 restarts, and wins the next term.':
-    'S5 在任期 3 写下了另一个条目 2，还没来得及复制就宕机了。随后 S1 重启，赢得下一个任期。',
-  'S1 has replicated its entry 2 to S3': 'S1 把自己的条目 2 复制给 S3',
+  'At index 2, S5 has a different entry, from term 3. Before it can replicate it, S5 crashes. S1 restarts, and wins the next term.':
+    'S5 在索引 2 写下了另一个条目，属于任期 3，还没来得及复制就宕机了。随后 S1 重启，赢得下一个任期。',
+  'S1 has replicated its entry from term 2 to S3': 'S1 把任期 2 的条目复制给 S3',
   '(c) S1 leads term 4': '(c) S1 是任期 4 的 Leader',
-  'S1 has resumed replication, so **three of five** servers have its entry from term 2. It also has a new entry, from term 4.':
-    'S1 继续复制任期 2 的条目，现在**五个节点中有三个**都存下了它。S1 自己还多了一个任期 4 的新条目。',
-  'On S1, even entry 1 is dashed. The commit index need not be on disk, and S1 forgot it in the crash.':
-    '在 S1 上，连条目 1 都是虚线。提交索引不必写入磁盘，S1 一宕机就把它忘了。',
+  'Now **three of five** servers have the entry from term 2. S1 also has a new entry from term 4, `x=4`, which is still on its way.':
+    '现在**五个节点中有三个**存有任期 2 的条目。S1 还多了一个任期 4 的新条目 `x=4`，它还在路上。',
+  'On S1, even the first entry is dashed. The commit index need not be on disk, and S1 forgot it in the crash.':
+    '在 S1 上，连第一个条目都是虚线。提交索引不必写入磁盘，S1 一宕机就把它忘了。',
   'Suppose all five servers restart now and can reach each other. Which of them could win the next election?':
     '假设五个节点现在全部重启，并且都能互相通信。哪些节点有可能赢得下一次选举？',
   'the candidate has all replies': 'Candidate 收齐回复',
@@ -46,17 +46,17 @@ export const LABELS = {
   'This is (d): an entry that was on a majority is gone. No promise was broken, because S1 never committed it.':
     '这就是 (d)：已经存到多数派上的条目消失了。这并不违反承诺，因为 S1 从未提交过它。',
   'S5 copies it from the majority': 'S5 从多数派那里复制它',
-  'Entries flow only from the leader to its followers. S5 keeps its own entry 2 and overwrites theirs.':
-    '条目只会从 Leader 流向 Follower。S5 保留自己的条目 2，并覆盖其他节点的。',
+  'Entries flow only from the leader to its followers. At index 2, S5 keeps its own entry and overwrites theirs.':
+    '条目只会从 Leader 流向 Follower。在索引 2，S5 保留自己的条目，并覆盖其他节点的。',
   'It moves to index 3': '移到索引 3',
   "An entry never changes its index. A follower deletes whatever conflicts with the leader's log.":
     '条目的索引永远不变。凡是与 Leader 日志冲突的条目，Follower 都会删除。',
   'A majority is not enough': '光有多数派还不够',
-  'So in (c), S1 must not commit entry 2. A majority commits an entry only if it is **from the term of the current leader**.':
-    '所以在 (c) 中，S1 不能提交条目 2。只有**现任 Leader 任期内**的条目，复制到多数派才算提交。',
+  'So in (c), S1 must not commit the entry from term 2. A leader **counts copies** only for entries **from its own term**.':
+    '所以在 (c) 中，S1 不能提交任期 2 的条目。只有**本任期**的条目，Leader 才能靠**统计副本数**来提交。',
   'In the second ending, S1 stays up long enough to replicate its entry from term 4.':
     '在第二种结局里，S1 撑得久一些，把任期 4 的条目复制了出去。',
-  'S1 has committed entry 3': 'S1 提交条目 3',
+  'S1 has committed its entry from term 4': 'S1 提交任期 4 的条目',
   '(e) The second ending': '(e) 第二种结局',
   'The entry from term 4 is on a majority, so S1 commits it. That also commits every entry before it.':
     '任期 4 的条目已复制到多数派，于是 S1 提交了它。它之前的所有条目也随之提交。',
@@ -67,16 +67,16 @@ export const LABELS = {
   'S2 and S3 refused S5, so it has only two votes. Any server that can win has the entry from term 2.':
     'S2 和 S3 拒绝了 S5，它只有两票。凡是能当选的节点，都有任期 2 的那个条目。',
   'Lose a committed entry': '弄丢一个已提交的条目',
-  'Back at (c), S1 is about to crash. It may first break the rule and commit entry 2, and may send entry 3. How is a commit lost?':
-    '回到 (c)，S1 即将宕机。在此之前，它可以违反规则提交条目 2，也可以发出条目 3。怎样才会丢掉已提交的条目？',
+  'Back at (c), S1 is about to crash. Does it count the copies from term 2? Does `x=4` arrive? Choose so that a commit is lost.':
+    '回到 (c)，S1 即将宕机。它要不要统计任期 2 条目的副本数？`x=4` 能不能送达？选出会丢掉已提交条目的那种组合。',
   'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
-  'Count, and send entry 3': '数副本，发出条目 3',
-  'Count, and do not send': '数副本，不发条目 3',
-  'Do neither': '两样都不做',
+  'Count, and x=4 arrives': '统计，x=4 送达',
+  'Count, and x=4 is lost': '统计，x=4 丢失',
+  'Do not count': '不统计',
   'S1 does not count the copies, so it commits no entry that another leader could overwrite.':
-    'S1 不靠数副本提交，所以它提交的条目不会被其他 Leader 覆盖。',
-  'S1 counts the copies. But once entry 3 is on a majority, S5 cannot win and overwrite them.':
-    'S1 靠数副本提交了。但条目 3 一旦复制到多数派，S5 就无法当选，也就覆盖不了。',
+    'S1 不靠统计副本数提交，所以它提交的条目不会被其他 Leader 覆盖。',
+  'S1 counts the copies. But once `x=4` is on a majority, S5 cannot win and overwrite them.':
+    'S1 靠统计副本数提交了。但 `x=4` 一旦复制到多数派，S5 就无法当选，也就覆盖不了。',
   'Committed, and lost': '提交了，却丢了',
   'S1 committed the entry from term 2 as soon as three servers had it. Then S5 overwrote every copy.':
     '任期 2 的条目刚复制到三个节点，S1 就提交了它。随后 S5 覆盖了它的所有副本。',

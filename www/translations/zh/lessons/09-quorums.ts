@@ -6,10 +6,10 @@ export const LABELS = {
   'Why does a voter compare logs?': '投票时为什么要比较日志？',
   'What happens if a majority of the servers is down?': '多数节点宕机会怎样？',
   'A commit without two servers': '少两个节点也能提交',
-  'A group of servers that is large enough to decide is called a **quorum**. In Raft, every majority is a quorum.':
-    '一组节点如果多到足以做出决定，就叫一个 **Quorum**（法定人数）。在 Raft 中，任何多数派都是 Quorum。',
-  'S4 and S5 are about to be split off, and then a client writes `x=1`. Can S1 commit it?':
-    'S4 和 S5 即将被隔离，随后客户端写入 `x=1`。S1 能提交它吗？',
+  'A group that is large enough to decide is called a **quorum**. In Raft, that is any majority, such as the three that elected S1.':
+    '一组节点如果多到足以做出决定，就叫一个 **Quorum**（法定人数）。在 Raft 中，任何多数派都是 Quorum，比如选出 S1 的那三个节点。',
+  'All five servers are **voters**. S4 and S5 are about to be split off, and then a client writes `x=1`. Can S1 commit it?':
+    '五个节点都是**投票者**。S4 和 S5 即将被隔开，随后有客户端写入 `x=1`。S1 能提交它吗？',
   'S1 has its replies': 'S1 收到回复',
   'Yes, with S2 and S3': '能，有 S2 和 S3 就够',
   'S1, S2 and S3 are a quorum. But now two servers lack a committed entry. What if one of them is elected?':

@@ -60,8 +60,8 @@ export const LABELS = {
   'S1 has not heard about the new leader. All it notices is that nobody replies to its heartbeats.':
     'S1 还不知道有了新 Leader。它只发现没有节点回应自己的心跳。',
   'Get a stale read': '制造一次过期读',
-  "S1's lease has expired too. Which kind of read still gets an old value from S1?":
-    'S1 的租约也到期了。用哪种读取方式，还能从 S1 读到旧值？',
+  "S1's lease has expired too. Some systems let a leader answer alone, without any check. Which read gets an old value from S1?":
+    'S1 的租约也到期了。有些系统让 Leader 不做任何检查就直接回复。哪种读法能从 S1 读到旧值？',
   'a client has read a stale value': '客户端读到了过期的值',
   'Leader alone, no check': 'Leader 本地读，不检查',
   'No replaced leader has an old value now. Go back to try again.':
