@@ -86,6 +86,6 @@ export function help({ frame }: ViewModel, dispatch: Dispatch): TemplateResult {
       <dt><kbd>1</kbd>–<kbd>9</kbd></dt><dd>${t('Select a server, or choose an answer in a lesson')}</dd></dl>
     <ul class="help-shapes">${legendOf(frame.protocol).map(({ shape, text }) => html`<li>${svg`<svg class="picture cluster" width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true"><g class="message term-0">${glyph(shape)}</g></svg>`}${t(text)}</li>`)}</ul>
     <ul class="help-hands">${GESTURES.map(([where, effect]) => html`<li><b>${t(where)}</b> ${t(effect)}</li>`)}</ul>
-    <p>${t('Each colour stands for a term. The ring around a server is its election timer: when the ring is empty, the server times out. A move before a later one starts a variation, and the later moves stay as they are.')}</p>
+    <p>${t('Each colour stands for a term. The ring around a server is its election timer: when the ring is empty, the server times out. If you go back and make another move, the later moves are kept as a variation.')}</p>
     <p class="soft">${t('Based on “In Search of an Understandable Consensus Algorithm” by Ongaro and Ousterhout. References such as §5.2 are sections of this paper, and “thesis” is Ongaro’s dissertation.')}</p>`;
 }

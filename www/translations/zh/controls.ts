@@ -144,7 +144,7 @@ export const CONTROLS_LABELS = {
   'to move it. The arrow keys move it too.': '可调整大小，也可用方向键。',
   'Save pictures and data': '保存图片和数据',
   'Select a server, or choose an answer in a lesson': '选择节点，或在课程中选择答案',
-  'Each colour stands for a term. The ring around a server is its election timer: when the ring is empty, the server times out. A move before a later one starts a variation, and the later moves stay as they are.':
+  'Each colour stands for a term. The ring around a server is its election timer: when the ring is empty, the server times out. If you go back and make another move, the later moves are kept as a variation.':
     '每种颜色代表一个任期。节点外圈的圆环是选举计时器，圆环走完，节点就超时。回到过去再操作会产生一个分支，原来的后续操作保持不变。',
   'Based on “In Search of an Understandable Consensus Algorithm” by Ongaro and Ousterhout. References such as §5.2 are sections of this paper, and “thesis” is Ongaro’s dissertation.':
     '依据 Ongaro 和 Ousterhout 的论文 In Search of an Understandable Consensus Algorithm。§5.2 等指该论文的章节，“博士论文”指 Ongaro 的博士论文。',
