@@ -136,6 +136,7 @@ const write: Picker = (choosing) => {
         all: ['writeTo', ...values],
         some: ['writeReaching', ...values],
         none: ['append', ...values],
+        note: 'If that commits the write, it tells them.',
       });
     }
     const [first = '', second] = writes;

@@ -61,8 +61,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     '五个节点中已有三个存有 x=3，所以 S1 不等 S4 和 S5 就提交了。',
 
   'Who decides who leads?': '谁来当 Leader，由谁决定？',
-  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders.':
-    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。',
+  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders. A higher term always wins.':
+    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。任期高的说了算。',
   'A follower that hears from no leader for a while starts a new term, and asks the others for their votes. A server votes at most once per term and the winner needs a majority, so no term has two leaders (§5.2).':
     'Follower 一段时间收不到 Leader 的消息，就进入新任期，请其他节点给自己投票。每个节点在一个任期内至多投一票，当选又需要多数票，所以同一任期不会有两个 Leader（§5.2）。',
   'The leader S1 has crashed. S2 times out first, and asks for votes in term 2.':
@@ -93,8 +93,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     'C1 写入 x=1 后，回复丢了，于是又发了一次。日志里有两条，但只应用一次。',
 
   'Can a read be out of date?': '会读到旧数据吗？',
-  'A leader can be replaced without knowing it. Before it answers a read, it asks a majority whether it still leads. A new leader first commits an entry of its own term.':
-    'Leader 可能已被取代却不知情。所以响应读请求之前，它要先向多数节点确认自己仍是 Leader。新 Leader 还要先提交一个本任期的条目。',
+  'A leader can be replaced without knowing it. Before it answers a read, it asks a majority whether it still leads. A new leader answers no read until it has committed an entry of its own term.':
+    'Leader 可能已被取代却不知情。所以响应读请求之前，它要先向多数节点确认自己仍是 Leader。新 Leader 要先提交一个本任期的条目，才会响应读请求。',
   'A leader can be replaced without knowing it, so its own copy of the data may be out of date. Before it answers a read, it must confirm with a majority that it still leads, or hold a lease and trust the clocks (§8, thesis 6.4).':
     'Leader 可能已被取代却不知情，手里的数据也就可能过时。响应读请求之前，它必须向多数节点确认自己仍是 Leader，或者持有租约，前提是时钟可靠（§8，博士论文 6.4）。',
   'C2 has written x=2. If S1 checks nothing, it tells C1 that x is 1.':

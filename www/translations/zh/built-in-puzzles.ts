@@ -12,7 +12,7 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '只剩三个节点时，一票都不能少，所以只有其中日志最新的节点才能当选。',
 
   'No copy to spare': '一个副本也不多',
-  'Only S1 has x=1, and it waits for your move. Get C1 its answer, with x=1 in exactly three logs.':
+  'Only S1 has x=1, and it sends only what you choose. Get C1 its answer, with x=1 in exactly three logs.':
     '只有 S1 有 x=1，而且你不下令，它就不发送任何消息。让 C1 收到回复，且恰好三个节点的日志里有 x=1。',
   'Choose which servers get the log of S1. Its own copy counts too.':
     '选择哪些节点收到 S1 的日志。它自己的副本也算一份。',
@@ -185,8 +185,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
   'Behind the times': '消息不灵通',
   'Here a leader answers reads from its own state, without any check. Get S2 to return an outdated value.':
     '这里的 Leader 不做任何检查，直接用本地状态响应读请求。让 S2 返回一个旧值。',
-  'S2 needs the new write to win an election. Can that write be committed without S2 hearing of it?':
-    'S2 要有这次新的写入才能当选。能不能提交这次写入，却不让 S2 知道？',
+  'S2 needs the new write to win an election. Can S1 commit that write in a later move, which leaves S2 out?':
+    'S2 要有这次新的写入才能当选。S1 能不能在之后的一步里再提交它，而这一步不带上 S2？',
   'A new leader has every committed entry, but may not have applied it yet. It must commit an entry of its own term before it answers reads.':
     '新 Leader 持有所有已提交的条目，但不一定都已应用。它必须先提交一个本任期的条目，才能响应读请求。',
 

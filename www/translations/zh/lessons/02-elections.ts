@@ -10,8 +10,8 @@ export const LABELS = {
     'Leader 是怎么来的？一开始，所有节点都是 Follower，都在等 Leader 的消息。',
   'The ring around a server is its **election timer**. It starts at a random *election timeout* of 150 to 300 ms, and runs down.':
     '节点外面的圆环是它的**选举计时器**。它从 150 到 300 ms 之间的一个随机值开始倒数，这个值叫“选举超时”。',
-  'A wedge in the timeline shows the time left. When its timer runs out, a server runs for leader. Whose timer runs out first?':
-    '时间线上的楔形表示剩余时间。计时器走完，节点就自己参选。谁的计时器最先走完？',
+  'A wide screen also draws each timer as a wedge. When its timer runs out, a server runs for leader. Whose timer runs out first?':
+    '屏幕够宽时，每个计时器还会画成一个楔形。计时器到时，节点就会参选。谁的计时器最先到时？',
   'the first timer runs out': '第一个计时器走完',
   'S3 had the least time left. Timeouts are random so that one server usually starts well before the others.':
     'S3 剩的时间最少。超时之所以随机，就是为了让某个节点多半能抢先一步。',
@@ -73,7 +73,8 @@ export const LABELS = {
   'Restart DOWN': '重启 DOWN',
   'Fewer than three servers can reach each other, so no candidate can get a majority.':
     '能互相通信的节点不到三个，哪个 Candidate 都拿不到多数票。',
-  'An election is under way. A candidate needs three votes.': '选举正在进行。Candidate 需要三票。',
+  'An election is under way. If no candidate gets three votes, the next timeout starts another one.':
+    '选举正在进行。如果没有 Candidate 拿到三票，下一次超时会再发起一轮。',
   "LEADER still leads. As long as its heartbeats arrive, no follower's timer runs out.":
     'LEADER 仍是 Leader。只要心跳不断，Follower 的计时器就不会走完。',
   'Without heartbeats, the timers run down. The first to run out starts an election.':

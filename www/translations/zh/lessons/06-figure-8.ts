@@ -7,8 +7,8 @@ export const LABELS = {
     '为什么之前任期的条目到了多数派也不能提交？',
   'Why does a new leader append an empty entry?': '新 Leader 为什么要追加一个空条目？',
   'When is an entry safe?': '条目什么时候才安全？',
-  'This is Figure 8 of the Raft paper. Each box is an entry, labelled with its term. Here, new leaders do not append a no-op.':
-    '这是 Raft 论文中的图 8。每个方框是一个条目，数字是它的任期。在这里，新 Leader 不追加空操作。',
+  'This example is Figure 8 of the Raft paper, which leaves out the no-ops. Each box is an entry, labelled with its term.':
+    '这个例子就是 Raft 论文中的图 8，图里省去了空操作。每个方框是一个条目，数字是它的任期。',
   'S1 and S2 have a second entry': 'S1 和 S2 有了第二个条目',
   '(a) S1 leads term 2': '(a) S1 是任期 2 的 Leader',
   "Links are cut, so S1's entry from term 2 has reached only S2. Next, S1 crashes, and S5 runs for leader. Who will vote for S5?":
@@ -52,8 +52,8 @@ export const LABELS = {
   "An entry never changes its index. A follower deletes whatever conflicts with the leader's log.":
     '条目的索引永远不变。凡是与 Leader 日志冲突的条目，Follower 都会删除。',
   'A majority is not enough': '光有多数派还不够',
-  'So in (c), S1 must not commit the entry from term 2. A leader **counts copies** only for entries **from its own term**.':
-    '所以在 (c) 中，S1 不能提交任期 2 的条目。只有**本任期**的条目，Leader 才能靠**统计副本数**来提交。',
+  'So in (c), S1 must not commit the entry from term 2. A leader commits by counting copies only for entries **of its own term**.':
+    '所以在 (c) 中，S1 不能提交任期 2 的条目。只有**本任期**的条目，Leader 才能靠统计副本数来提交。',
   'In the second ending, S1 stays up long enough to replicate its entry from term 4.':
     '在第二种结局里，S1 撑得久一些，把任期 4 的条目复制了出去。',
   'S1 has committed its entry from term 4': 'S1 提交任期 4 的条目',
@@ -67,23 +67,23 @@ export const LABELS = {
   'S2 and S3 refused S5, so it has only two votes. Any server that can win has the entry from term 2.':
     'S2 和 S3 拒绝了 S5，它只有两票。凡是能当选的节点，都有任期 2 的那个条目。',
   'Lose a committed entry': '弄丢一个已提交的条目',
-  'Back at (c), S1 is about to crash. Does it count the copies from term 2? Does `x=4` arrive? Choose so that a commit is lost.':
-    '回到 (c)，S1 即将宕机。它要不要统计任期 2 条目的副本数？`x=4` 能不能送达？选出会丢掉已提交条目的那种组合。',
+  'Back at (c), S1 is about to crash. It may first break that rule, and commit the entry from term 2. How is that commit lost?':
+    '回到 (c)，S1 即将宕机。在此之前，它可以违反这条规则，提交任期 2 的条目。怎样才会丢掉这个已提交的条目？',
   'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
-  'Count, and x=4 arrives': '统计，x=4 送达',
-  'Count, and x=4 is lost': '统计，x=4 丢失',
-  'Do not count': '不统计',
+  'Break the rule': '违反规则',
+  'Break it, and drop its messages': '违反规则，并丢掉它的消息',
+  'Keep the rule': '遵守规则',
   'S1 does not count the copies, so it commits no entry that another leader could overwrite.':
     'S1 不靠统计副本数提交，所以它提交的条目不会被其他 Leader 覆盖。',
-  'S1 counts the copies. But once `x=4` is on a majority, S5 cannot win and overwrite them.':
-    'S1 靠统计副本数提交了。但 `x=4` 一旦复制到多数派，S5 就无法当选，也就覆盖不了。',
+  'S1 commits too early. But its entry from term 4 reaches a majority too, so S5 cannot win.':
+    'S1 提交得太早了。但它在任期 4 的条目也复制到了多数派，所以 S5 无法当选。',
   'Committed, and lost': '提交了，却丢了',
   'S1 committed the entry from term 2 as soon as three servers had it. Then S5 overwrote every copy.':
     '任期 2 的条目刚复制到三个节点，S1 就提交了它。随后 S5 覆盖了它的所有副本。',
   'That violates **Leader Completeness**: every leader must have all entries committed in earlier terms.':
     '这违反了**领导者完整性**：每个 Leader 都必须拥有之前任期提交的所有条目。',
-  'In practice, a new leader appends a no-op right away. Committing the no-op commits every earlier entry.':
-    '实际系统中，新 Leader 会立刻追加一条空操作。提交了这条空操作，之前的条目也就都提交了。',
+  'That is why a new leader normally appends a no-op right away: committing the no-op commits every earlier entry.':
+    '所以新 Leader 通常会立刻追加一条空操作：提交了这条空操作，之前的条目也就都提交了。',
   'S1 crashes.': 'S1 宕机。',
   'S5 crashes.': 'S5 宕机。',
   'S1 restarts.': 'S1 重启。',

@@ -8,8 +8,8 @@ export const LABELS = {
   'A commit without two servers': '少两个节点也能提交',
   'A group that is large enough to decide is called a **quorum**. In Raft, that is any majority, such as the three that elected S1.':
     '一组节点如果多到足以做出决定，就叫一个 **Quorum**（法定人数）。在 Raft 中，任何多数派都是 Quorum，比如选出 S1 的那三个节点。',
-  'All five servers are **voters**. S4 and S5 are about to be split off, and then a client writes `x=1`. Can S1 commit it?':
-    '五个节点都是**投票者**。S4 和 S5 即将被隔开，随后有客户端写入 `x=1`。S1 能提交它吗？',
+  'All five servers are voters. S4 and S5 are about to be split off, and then a client writes `x=1`. Can S1 commit it?':
+    '五个节点都是投票者。S4 和 S5 即将被隔开，随后有客户端写入 `x=1`。S1 能提交它吗？',
   'S1 has its replies': 'S1 收到回复',
   'Yes, with S2 and S3': '能，有 S2 和 S3 就够',
   'S1, S2 and S3 are a quorum. But now two servers lack a committed entry. What if one of them is elected?':
@@ -32,8 +32,8 @@ export const LABELS = {
     '这次只有 S1 宕机。随后网络恢复，S4 发起选举。',
   'a server refuses to vote for S4': '有节点拒绝投票给 S4',
   'S4 asks for votes': 'S4 拉票',
-  'S5 has the same log as S4 and votes for it. But S4 needs a third vote, from S1, S2 or S3.':
-    'S5 的日志和 S4 的一样，于是投给了它。但 S4 还差第三票，只能来自 S1、S2 或 S3。',
+  'S5 has the same log as S4, and its vote is on the way. But S4 needs a third vote, from S1, S2 or S3.':
+    'S5 的日志与 S4 的一样，它的选票已经在路上。但 S4 还需要 S1、S2 或 S3 投出第三票。',
   'S1 is down, and S2 and S3 refuse. A server does not vote for a candidate whose log is **behind its own**.':
     'S1 已宕机，S2 和 S3 都拒绝了。节点不会投票给日志**比自己落后**的 Candidate。',
   'S1, S2 and S3 store `x=1`, and any three voters include at least one of them: any two majorities **overlap**.':

@@ -35,8 +35,8 @@ export const LABELS = {
   ReadIndex: 'ReadIndex',
   'C2 has read with a lease': 'C2 完成租约读',
   'With a lease': '租约读',
-  'With a **lease**, S1 answers at once. A majority has replied to its regular heartbeats, promising not to vote for a while.':
-    '有了**租约**，S1 可以立即回答：多数派回复常规心跳时已经承诺，一段时间内不投票。',
+  'A **lease** adds a rule: after a heartbeat, a follower refuses to vote for one election timeout. Until then, S1 answers at once.':
+    '**租约**多加了一条规则：收到心跳后的一个选举超时之内，Follower 拒绝投票。在此期间，S1 可以立刻回复。',
   'The bar at S1 shows what is left of its lease. Leases depend on clocks, which have [a lesson of their own](12-leases).':
     'S1 旁的横条表示租约还剩多久。租约依赖时钟，这个话题[另有一课](12-leases)。',
   'the network splits': '网络断成两半',
@@ -78,8 +78,8 @@ export const LABELS = {
   'DEPOSED still has the old value. Only a read that checks nothing will return it.':
     'DEPOSED 上仍是旧值。只有不做任何检查的读取才会返回它。',
   'Five read modes compared': '五种读取方式对比',
-  'Here is the same read in all five modes. The two that check nothing are fast, but can return stale data.':
-    '这是同一次读取在五种方式下的结果。不做检查的两种很快，但可能返回过期的数据。',
+  'Here is one read in all five modes, with time running to the right. The two that check nothing are fast, but can be stale.':
+    '这是同一次读取在五种模式下的样子，时间从左向右。不做任何检查的那两种很快，但可能读到过期数据。',
   "**Through the log** and **ReadIndex** are always correct. A **lease** is correct only if the servers' clocks run at nearly the same speed.":
     '**日志读**和 **ReadIndex** 总是正确的。**租约**则要求各节点的时钟走得几乎一样快。',
   'C2 reads by the log.': 'C2 发起日志读。',
