@@ -65,7 +65,7 @@ pub(crate) struct Look {
     /// End the space-time diagram at this time [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = time, allow_hyphen_values = true)]
     to: Option<WorldTime>,
-    /// The colour scheme. With `both`, it follows the viewer's system setting. [default: both]
+    /// The colour scheme. With `both`, it follows the viewer's system setting. [default: both; for a live picture light]
     #[arg(long, value_enum)]
     theme: Option<Theme>,
     /// The width in pixels
@@ -94,6 +94,11 @@ impl Look {
             if figure.is_at_end {
                 look.at = look.at.or(Some(look.figure.clip.map_or(end, |(_, to)| to)));
             }
+        }
+        // On a site that declares no `color-scheme`, `both` follows the reader's system, even if the site is always light.
+        let has_theme = self.theme.is_some() || figure.line_and_value("theme").is_some();
+        if self.is_live && !has_theme {
+            look.theme = Some(Theme::Light);
         }
         look
     }

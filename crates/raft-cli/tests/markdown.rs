@@ -411,6 +411,21 @@ fn a_live_link_has_the_moment_and_the_theme_of_its_picture() {
 }
 
 #[test]
+fn a_live_picture_is_light_unless_its_author_chooses_a_theme() {
+    let folder = Folder::new("live-theme");
+    for (flags, lines, has_both) in [
+        ("", "", false),
+        ("--theme both", "", true),
+        ("", "#| theme: page\n", true),
+    ] {
+        let post = format!("```raft {flags}\nraft 1\n{lines}leader S1\n```\n");
+        process_live(&folder, &post, HOME);
+        let svg = picture(&folder, 1);
+        assert_eq!(svg.contains("prefers-color-scheme"), has_both, "{post}");
+    }
+}
+
+#[test]
 fn live_says_which_pictures_it_cannot_mark() {
     let folder = Folder::new("live-refused");
     let (post, warnings) = process_live(&folder, &block("Terms"), HOME);

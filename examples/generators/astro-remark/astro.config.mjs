@@ -3,7 +3,7 @@ import mdx from '@astrojs/mdx';
 import remarkRaft from 'raft-playground/remark';
 
 export default {
-  markdown: { processor: unified({ remarkPlugins: [remarkRaft] }) },
+  markdown: { processor: unified({ remarkPlugins: [[remarkRaft, { theme: 'page' }]] }) },
   integrations: [mdx()],
 
   // The rest is only for the test.

@@ -9,7 +9,7 @@ export default {
   plugins: [
     sveltekit({
       extensions: ['.svelte', ...extensions],
-      preprocess: mdsvex({ extensions, remarkPlugins: [remarkRaft] }),
+      preprocess: mdsvex({ extensions, remarkPlugins: [[remarkRaft, { theme: 'page' }]] }),
       adapter: adapter({ pages: 'public' }),
     }),
   ],

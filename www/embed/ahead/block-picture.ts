@@ -24,7 +24,7 @@ import { type OpenedFigure, withOpenedFigure } from './opened-figure.ts';
 
 export interface BlockLook {
   readonly width: number;
-  readonly theme: 'page' | 'light' | 'dark';
+  readonly theme: 'page' | 'light' | 'dark' | undefined;
 }
 
 export interface SizedSvg {
@@ -96,7 +96,7 @@ const lineOfField = (text: string, message: string): number | undefined =>
 
 async function pictureOf(text: string, { width, theme }: BlockLook): Promise<BlockPicture> {
   const link = figureLinkOf(text);
-  const scene: StatedScene = { ...(theme !== 'page' && { theme }), ...link.scene };
+  const scene: StatedScene = { ...(theme && { theme }), ...link.scene };
   if (layoutOf(withDefaults(scene)) !== 'figure') throw new NeedsBrowser('it has the field “view”');
   // Steps begin with an empty cluster. A figure that plays by itself rewinds anyway, so its picture can show what they lead to.
   const showsEnd = scene.playing && scene.atUs === undefined && hasSteps(parseScenario(text));
@@ -120,7 +120,8 @@ async function pictureOf(text: string, { width, theme }: BlockLook): Promise<Blo
 
 function svgOf(figure: OpenedFigure, width: number): SizedSvg {
   const { scene, moment, session } = figure;
-  const theme = scene.theme === 'light' || scene.theme === 'dark' ? scene.theme : 'both';
+  // On a page that declares no `color-scheme`, an image with both themes follows the reader's system, even if the page is always light.
+  const theme = scene.theme === 'page' ? 'both' : (scene.theme ?? 'light');
   const renderer = new CaptionRenderer(theme, canvas, scene);
   const svg = livePictureSvg(renderer, figure, moment, width, session.scenario());
   return { svg, width, height: Math.round(Number(/ height="(.*?)"/.exec(svg)?.[1])) };

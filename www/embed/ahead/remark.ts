@@ -95,7 +95,7 @@ function isRunning(programs: readonly string[], commands: readonly string[]): bo
 }
 
 function checkedOptions(options: RemarkRaftOptions): Settings {
-  const { home, width = USUAL_WIDTHS.wide, theme = 'page', ...others } = options;
+  const { home, width = USUAL_WIDTHS.wide, theme, ...others } = options;
   const invalid = (name: keyof RemarkRaftOptions, expected: string) =>
     new Error(`raft-playground/remark: “${name}” takes ${expected}, not ${JSON.stringify(options[name])}.`);
   const [unknown] = Object.keys(others);
@@ -105,7 +105,8 @@ function checkedOptions(options: RemarkRaftOptions): Settings {
     throw invalid('home', 'a URL such as https://your.host/raft/ or /raft/');
   if (!Number.isInteger(width) || width < WIDTHS.min || width > WIDTHS.max)
     throw invalid('width', `a whole number from ${WIDTHS.min} to ${WIDTHS.max}`);
-  if (!['page', 'light', 'dark'].includes(theme)) throw invalid('theme', 'page, light or dark');
+  if (theme !== undefined && !['page', 'light', 'dark'].includes(theme))
+    throw invalid('theme', 'page, light or dark');
   return { home: home && withFolderSlash(home), width, theme };
 }
 

@@ -5,7 +5,7 @@ export interface RemarkRaftOptions {
   home?: string | undefined;
   /** The width of your column in pixels, from 320 to 2000. Phones get a narrower picture. Default: 680. */
   width?: number | undefined;
-  /** The colours of blocks without a `#| theme:` line. Default: `page`, which follows your page's `color-scheme`. */
+  /** The colours of blocks without a `#| theme:` line. With `page`, pictures follow your page's `color-scheme`. Default: light pictures, and figures that follow your page. */
   theme?: 'page' | 'light' | 'dark' | undefined;
 }
 

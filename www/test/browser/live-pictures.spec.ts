@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import sharp from 'sharp';
 import { SITE } from '../../../scripts/lib/builds.mjs';
 import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
 import { remarkHtml } from '../../../scripts/lib/remark-html.mjs';
@@ -106,6 +107,23 @@ freshTest('a figure replaces its picture at the same moment, and the text stays 
   await expect(image(page, 'block')).toBeVisible();
 });
 
+for (const [site, css, theme, ofPicture, ofFigure] of [
+  ['a site without a dark mode', '', undefined, 'light', 'light'],
+  ['a dark site', ':root{color-scheme:dark}', undefined, 'light', 'dark'],
+  ['a dark site', ':root{color-scheme:dark}', 'page', 'dark', 'dark'],
+] as const)
+  test(`with a dark system, the remark plugin gives ${site} a ${ofPicture} picture and a ${ofFigure} figure`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await openPost(page, 680, `<div id="one">${await remarkHtml(SITE, STORY, { theme })}</div>`, css);
+    const { dominant } = await sharp(await page.locator('#one img').screenshot()).stats();
+    expect(dominant.g < 128 ? 'dark' : 'light').toBe(ofPicture);
+    await addScript(page);
+    await expect(figure(page, 'one')).toBeVisible();
+    await expect(figure(page, 'one')).toHaveCSS('color-scheme', ofFigure);
+  });
+
 for (const [screen, column] of [
   [1280, 720],
   [390, 358],
@@ -118,7 +136,6 @@ for (const [screen, column] of [
     const [, text = ''] = /^```raft\n(.*?)^```/ms.exec(readFileSync('README.md', 'utf8')) ?? [];
     await page.setViewportSize({ width: screen, height: 720 });
     await openPost(page, column, `<div id="one">${await remarkHtml(SITE, text, { home: HOME })}</div><hr>`);
-    await expect(page.locator('#one img')).toHaveAttribute('src', /prefers-color-scheme%3Adark/);
     await page.evaluate(() => addEventListener('error', ({ message }) => console.error(message)));
     const [before = 0] = await topsOf(page, 'hr');
     await addScript(page);

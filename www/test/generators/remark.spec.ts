@@ -168,10 +168,7 @@ for (const [name, generator] of Object.entries(SITES))
 
     test('pictures can link to a playground on the same host', async ({ page }) => {
       const file = join(folder, config);
-      writeFileSync(
-        file,
-        readFileSync(file, 'utf8').replace('[remarkRaft]', "[[remarkRaft, { home: '/raft' }]]"),
-      );
+      writeFileSync(file, readFileSync(file, 'utf8').replace("theme: 'page'", "home: '/raft'"));
       build(folder, command);
       for (const format of formats) {
         await page.goto(`${blog.address}readme-${format}/`);
