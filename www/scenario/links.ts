@@ -30,6 +30,8 @@ export interface LinkedRun {
   readonly text: string;
   /** The name of the built-in scenario with this text. Then the link has only that name. */
   readonly builtIn?: string | null;
+  /** Whether the link has the text as it is written, with its comments. Only the compressed form can hold those. */
+  readonly isVerbatim?: boolean;
   /** The run's other variations. The one that was used last comes first. */
   readonly others?: readonly LinkedVariation[];
 }
@@ -149,6 +151,7 @@ export class LinkMaker {
   readonly #engine: LinkEngine;
   #latest: {
     readonly text: string;
+    readonly isVerbatim: boolean;
     readonly encoded: Promise<EncodedRun>;
     fingerprint?: string | null;
   } | null = null;
@@ -159,11 +162,12 @@ export class LinkMaker {
 
   /** The part of the link after the `#`; `null` if it would be too long. */
   async make(
-    { text, builtIn }: LinkedRun,
+    { text, builtIn, isVerbatim = false }: LinkedRun,
     notes: LinkNotes,
     withFingerprint: boolean,
   ): Promise<string | null> {
-    if (text !== this.#latest?.text) this.#latest = { text, encoded: this.#encode(text) };
+    if (text !== this.#latest?.text || isVerbatim !== this.#latest.isVerbatim)
+      this.#latest = { text, isVerbatim, encoded: this.#encode(text, isVerbatim) };
     const made = this.#latest;
     const encoded = await made.encoded;
     if (withFingerprint && made.fingerprint === undefined)
@@ -183,11 +187,11 @@ export class LinkMaker {
     return immediateLink(this.#engine, text, { ...(builtIn && { from: nameInLink(builtIn) }), ...notes });
   }
 
-  async #encode(text: string): Promise<EncodedRun> {
+  async #encode(text: string, isVerbatim: boolean): Promise<EncodedRun> {
     const plain = encodeRun(this.#engine, text);
-    if (LINK_FORMAT.length + plain.lines.length <= LONGEST_UNCOMPRESSED) return plain;
+    if (!isVerbatim && LINK_FORMAT.length + plain.lines.length <= LONGEST_UNCOMPRESSED) return plain;
     const lines = `/${await compress(text)}`;
-    return lines.length < plain.lines.length ? { lines, release: plain.release } : plain;
+    return isVerbatim || lines.length < plain.lines.length ? { lines, release: plain.release } : plain;
   }
 }
 

@@ -1,4 +1,4 @@
-// Converts between a figure's text and its link. A link has no comments, so it carries the `#|` lines as fields.
+// Converts between a figure's text and its link. The usual link has no comments, so it carries the `#|` lines as fields.
 
 import { editScenario, parseScenario } from '../engine/engine.ts';
 import { outlineOf } from '../engine/outline.ts';

@@ -2,13 +2,28 @@
 
 import { outlineOf } from '../../engine/outline.ts';
 import { snippetOf } from '../../panels/share/link-snippet.ts';
+import { isMarkedLine } from '../../scene/field-entries.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
 import { readFigureText } from '../../scene/figure-text.ts';
+import type { StatedScene } from '../../scene/scene.ts';
+import type { SceneLink } from '../../scene/url.ts';
+
+/** The author's comments. To the engine, the `#|` lines are comments too. */
+export const commentsOf = (text: string): string[] =>
+  outlineOf(text)
+    .comments.map(({ from, to }) => text.slice(from, to))
+    .filter((comment) => !isMarkedLine(comment));
+
+/** A text without comments gets the usual link, which people can read. */
+export function authorsLinkOf(text: string, history?: StatedScene['history']): SceneLink {
+  const link = figureLinkOf(text, history);
+  return commentsOf(text).length > 0 ? { ...link, run: { text, isVerbatim: true } } : link;
+}
 
 /** The text must be valid. One that is empty, or too long for a link, gets the page's own address. */
 export async function addressOf(text: string): Promise<string> {
   if (outlineOf(text).statements.length === 0) return '?editor';
-  const { run, scene } = figureLinkOf(text);
+  const { run, scene } = authorsLinkOf(text);
   // Without fields, the link must not add the line `#| figure` to the text.
   const { url } = await snippetOf({ run, scene: readFigureText(text).isFigure ? scene : {} }, '', false);
   return url ? `?editor#${url.fragment}` : '?editor';

@@ -12,6 +12,7 @@ import { noticeOf } from '../../state/problems.ts';
 import { surveyRun } from '../../state/run-survey.ts';
 import { figureFields } from '../play/link-opener.ts';
 import { scenarioErrors } from '../run/scenario-errors.ts';
+import { commentsOf } from './address.ts';
 import {
   asDraft,
   type EditorEntry,
@@ -107,10 +108,12 @@ async function linked(fragment: string, parameters: URLSearchParams): Promise<Ar
   };
 }
 
-/** A link has no comments, but the draft that it was made from does. */
+/** The draft that a link was made from. A link without comments, such as one from the stage, also finds a draft that has some. */
 function draftWithSameLink({ linkOf }: Pick<Engine, 'linkOf'>, text: string): SavedDraft | undefined {
   const fieldsOf = (one: string) => JSON.stringify([...writeScene(figureSceneOf(one))]);
+  const comments = commentsOf(text).join('\n');
   return savedDrafts().find((draft) => {
+    if (comments !== '' && commentsOf(draft.text).join('\n') !== comments) return false;
     try {
       return linkOf(draft.text) === linkOf(text) && fieldsOf(draft.text) === fieldsOf(text);
     } catch (thrown) {

@@ -5,8 +5,8 @@ import { engine } from '../../engine/engine.ts';
 import { localWarning } from '../../panels/share/copy-box.ts';
 import { isLocalUrl, livePictureLine, scriptTag, USUAL_FOLDER } from '../../panels/share/snippets.ts';
 import { LinkMaker } from '../../scenario/links.ts';
-import { figureLinkOf } from '../../scene/figure-link.ts';
 import { joinUrl, urlOf } from '../../scene/url.ts';
+import { authorsLinkOf } from './address.ts';
 import { figureSnippet, publishedText } from './publish.ts';
 
 const playgroundUrl = (): string => location.href.replace(/[?#].*$/s, '');
@@ -26,7 +26,7 @@ export async function livePictureOf(
   file: string,
   { atUs, theme }: { readonly atUs: number; readonly theme: 'light' | 'dark' },
 ): Promise<LivePicture> {
-  const { run, scene } = figureLinkOf(publishedText(text), { seenUs: atUs });
+  const { run, scene } = authorsLinkOf(publishedText(text), { seenUs: atUs });
   const url = await urlOf(
     { run, scene: theme === 'dark' || scene.theme === 'dark' ? { ...scene, theme } : scene },
     new LinkMaker(await engine()),

@@ -9,7 +9,7 @@ import { fileStemOf } from '../../export/download.ts';
 import { publishingChanges } from '../../export/published.ts';
 import { hashedName } from '../../export/scope.ts';
 import { puzzleOnStage } from '../../panels/puzzle/stage-link.ts';
-import { embedSnippet, linkSnippet, titleOf } from '../../panels/share/figure-snippet.ts';
+import { embedSnippet, titleOf } from '../../panels/share/figure-snippet.ts';
 import { snippetOf } from '../../panels/share/link-snippet.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
 import { builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
@@ -20,6 +20,7 @@ import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { isTimeless } from '../../state/figure/outline.ts';
+import { authorsLinkOf } from './address.ts';
 import type { LiveText } from './live-text.ts';
 import { sentencesOf, withScript } from './sentences.ts';
 import { linkedText } from './story-fields.ts';
@@ -99,5 +100,6 @@ export async function figureSnippet(
   const onStage = puzzleLink(whole, hasSolution);
   if (onStage) return snippetOf(onStage, titleOf(whole), withFingerprint);
   // A link to one stop opens the player there.
-  return linkSnippet(changes ? whole : linkedText(whole), withFingerprint, changes);
+  const link = authorsLinkOf(asFigureText(changes ? whole : linkedText(whole), new Map()), changes);
+  return snippetOf(link, link.scene.asked || titleOf(whole), withFingerprint);
 }

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ENGINE as LAZY_ENGINE } from '../../engine/engine.ts';
-import { fragmentIn } from '../../pages/editor/address.ts';
+import { addressOf, fragmentIn } from '../../pages/editor/address.ts';
 import { pastedEntry } from '../../pages/editor/arrival.ts';
 import { deleteDraft, savedDrafts, storeDraft, unsavedDrafts } from '../../pages/editor/drafts.ts';
 import { EXAMPLES, exampleText } from '../../pages/editor/examples.ts';
@@ -107,7 +107,7 @@ describe.each([false, true])('undo, after a reload: %s,', (reloads) => {
 });
 
 describe('the address', () => {
-  test('leads to the text without its comments, which a reload keeps in the same draft', async () => {
+  test('leads to the text with its comments, which a reload keeps in the same draft', async () => {
     const tab = await EditorTab.open('?editor', { text: '#| show: logs\nservers A B C\nleader A\n' });
     tab.type('crash A # mine');
     const [address, { text }] = [await tab.address(), tab.pane];
@@ -115,8 +115,17 @@ describe('the address', () => {
     expect([tab.pane.text, storedTexts(), await tab.address()]).toEqual([text, [text], address]);
     vi.stubGlobal('localStorage', new FakeStorage()); // another browser
     const other = await EditorTab.open(address);
-    expect(other.pane.text).toMatch(/^raft 1\n#\| show: logs\nservers A B C\n.*leader A\ncrash A\n?$/s);
+    expect(other.pane.text).toBe(text);
     expect(storedTexts()).toEqual([]);
+  });
+
+  test('shows its own comments, although a draft has the same scenario with others', async () => {
+    const tab = await EditorTab.open('?editor', { text: '' });
+    tab.type('leader S1 # mine');
+    await tab.address();
+    expect(storedTexts()).toEqual(['leader S1 # mine']);
+    const theirs = 'leader S1 # theirs';
+    expect((await EditorTab.open(await addressOf(theirs))).pane.text).toBe(theirs);
   });
 
   test.each(EXAMPLES.map(([name]) => name))(
@@ -130,7 +139,9 @@ describe('the address', () => {
         text,
         key: tab.keeper.entry?.key,
       });
-      expect((await EditorTab.open(`${address}/figure=1/alt=Other`)).pane.text).not.toContain('# mine');
+      expect((await EditorTab.open(`${address}/figure=1/alt=Other`)).keeper.entry?.key).toBeUndefined();
+      vi.stubGlobal('localStorage', new FakeStorage()); // another browser
+      expect((await EditorTab.open(address)).pane.text).toBe(text);
     },
   );
 

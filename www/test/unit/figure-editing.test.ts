@@ -4,6 +4,7 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { editScenario, openSession, parseScenario } from '../../engine/engine.ts';
+import { pastedEntry } from '../../pages/editor/arrival.ts';
 import { exampleText } from '../../pages/editor/examples.ts';
 import { firstEntry, withCommandsOf } from '../../pages/editor/first-text.ts';
 import { withWordToggled } from '../../pages/editor/options/choices.ts';
@@ -266,3 +267,12 @@ test.each(SEEDS)(
     page.session().free();
   },
 );
+
+test.each([
+  '# Why\nservers A B C\nleader A # first\n\n# crash B\ncrash A\n',
+  'raft 1\n#| show: logs\n# 北京\n@10ms timeout S1 // first\n@1s end',
+])('the editor’s link keeps the comments of %j', async (text) => {
+  const { url } = await figureSnippet(text, false, false);
+  const opened = await pastedEntry(`#${url?.fragment}`);
+  expect(opened.text.replace('#| story: true\n', '')).toBe(text);
+});
