@@ -174,11 +174,12 @@ export class EmbeddedPlayground extends RaftPlayground {
     engine().catch(() => {});
     await firstDrawn;
     if (!this.hasAttribute('src')) void loadForOpening(openingOf(this), true);
+    else if (this.isConnected) void this.ready();
     // A figure finds its height now, so that the text does not move when it scrolls into view.
     if (this.#isFigure && this.isConnected && !this.hasAttribute('chart')) await this.ready();
   };
 
-  /** Loads a playground that nobody has scrolled to. It is ready in time unless its scenario has an address and must be fetched first. */
+  /** Opens a playground that nobody has scrolled to. */
   readonly #print = async (): Promise<void> => {
     this.#isPrinting = true;
     await this.ready();

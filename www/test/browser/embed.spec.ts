@@ -337,6 +337,30 @@ freshTest('paper shows playgrounds that nobody has scrolled to', async ({ page }
   close();
 });
 
+freshTest(
+  'paper shows a figure and a stage from files, although nobody has scrolled to them',
+  async ({ page }) => {
+    const { empty, close } = await hosts();
+    await page.route('**/figure.raft', (route) => route.fulfill({ body: '#| show: cluster\nservers 2' }));
+    await page.route('**/stage.raft', (route) => route.fulfill({ body: 'servers 4' }));
+    await page.goto(empty);
+    const script = await page.locator('script').getAttribute('src'); // the page's policy allows only its host
+    await page.evaluate(
+      (host) => {
+        document.body.innerHTML = `<div></div>
+      <raft-playground src="${host}/figure.raft"></raft-playground>
+      <raft-playground src="${host}/stage.raft"></raft-playground>`;
+        (document.body.firstElementChild as HTMLElement).style.height = '3000px';
+      },
+      new URL(script ?? '').origin,
+    );
+    await expect(page.locator('svg.cluster')).toHaveCount(2);
+    await page.emulateMedia({ media: 'print' });
+    await expect(page.locator('svg.cluster [aria-label^="S"]').filter({ visible: true })).toHaveCount(6);
+    close();
+  },
+);
+
 test('Share leads to the playground, not to the page around the element', async ({ page }) => {
   const { empty, close } = await hosts();
   await page.goto(empty);
