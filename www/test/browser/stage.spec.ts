@@ -179,7 +179,7 @@ test.describe('the five controls', () => {
   });
 });
 
-test('everything fits and nothing overlaps, also in small windows @main', async ({ page }) => {
+test('everything fits and nothing overlaps, also in small windows', async ({ page }) => {
   await visit(page);
   await page.keyboard.press('End');
   await expectToFit(page);
