@@ -1,10 +1,11 @@
-// Builds small pages with the package of the element, one for each toolchain in examples/toolchains, and crashes a server in each.
+// Builds small pages with the package of the element, one for each toolchain in examples/toolchains, and uses a run and a puzzle in each.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
 import { requireBrowser } from './lib/browser.mjs';
 import { serve } from './lib/server.mjs';
@@ -24,13 +25,23 @@ function start(name, program, ...args) {
   return spawn(program, args, { cwd: inFolder(name), env, stdio: 'inherit' });
 }
 
-/** Installs the package as npm makes it from a folder. */
-async function installPackage(from) {
-  const packages = mkdtempSync(inFolder('package-'));
-  await run('npm', ['pack', '--silent', from, '--pack-destination', packages]);
-  const packed = join(packages, readdirSync(packages)[0]);
-  if (!(await run('npm', ['install', '--no-save', ...QUIET, packed])))
+async function install(...args) {
+  if (!(await run('npm', ['install', '--no-save', ...QUIET, ...args])))
     throw new Stop('The package could not be installed.');
+}
+
+async function installPacked() {
+  const packages = mkdtempSync(inFolder('package-'));
+  await run('npm', ['pack', '--silent', './dist/embed', '--pack-destination', packages]);
+  await install(join(packages, readdirSync(packages)[0]));
+}
+
+/** npm clones the last commit, and compiles its engine. */
+async function installFromGit() {
+  const url = `git+${pathToFileURL('.').href}`;
+  rmSync(inFolder('node_modules/raft-playground'), { recursive: true });
+  await run('npm', ['pkg', 'set', '--json', '--prefix', folder, `allowScripts={"${url}":true}`]);
+  await install('--allow-git=root', url);
 }
 
 async function build(name, program, ...args) {
@@ -39,7 +50,19 @@ async function build(name, program, ...args) {
   if (code !== 0) throw new Stop(`${name} could not build the page.`);
 }
 
-async function crashServer(browser, name, address) {
+async function solvePuzzle(page) {
+  const text = readFileSync('examples/puzzle.raft', 'utf8');
+  await page.evaluate((textContent) => {
+    const element = Object.assign(document.createElement('raft-playground'), { id: 'puzzle', textContent });
+    document.body.prepend(element);
+  }, text);
+  const puzzle = page.locator('#puzzle');
+  for (const name of ['Run for leader…', 'Select C', 'All of them', 'Replicate…', 'All of them'])
+    await puzzle.getByRole('button', { name, exact: true }).click();
+  await puzzle.getByText('Solved in 2 moves').waitFor();
+}
+
+async function usePage(browser, name, address) {
   const page = await browser.newPage();
   const errors = [];
   page.on('pageerror', ({ message }) => errors.push(message));
@@ -55,9 +78,10 @@ async function crashServer(browser, name, address) {
   await page.getByRole('button', { name: /^S1, / }).click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: /^S1, .*crashed/ }).waitFor();
+  await solvePuzzle(page);
   await page.close();
   if (errors.length > 0) throw new Stop(`${name}: ${errors.join('\n')}`);
-  console.log(`✓ ${name}: a server crashed`);
+  console.log(`✓ ${name}: a server crashed, and a puzzle was solved`);
 }
 
 const started = [];
@@ -66,7 +90,7 @@ try {
   cpSync('examples/toolchains', folder, { recursive: true });
   say('Installing the toolchains');
   if (!(await run('npm', ['ci', ...QUIET]))) throw new Stop('The toolchains could not be installed.');
-  await installPackage('./dist/embed');
+  await installPacked();
 
   await build('vite', 'vite', 'build', '--base', './');
   await build('webpack', 'webpack', '--mode', 'production', '--entry', './main.js', '--output-path', '.');
@@ -84,20 +108,20 @@ try {
   ]) {
     const { address, close } = await serve(inFolder(built), '0');
     started.push(close);
-    await crashServer(browser, name, address);
+    await usePage(browser, name, address);
   }
-  await installPackage('.'); // as `npm install git+…` does, with the files in dist/embed/
+  await installFromGit();
   await build('eleventy', 'eleventy', '--output=_again');
   const { address, close } = await serve(inFolder('eleventy/_again'), '0');
   started.push(close);
-  await crashServer(browser, 'eleventy, package from the repository', address);
+  await usePage(browser, 'eleventy, package from a git URL', address);
 
   const next = start('next', 'next', 'start', '--hostname', 'localhost', '--port', NEXT_PORT);
   started.push(() => next.kill());
-  await crashServer(browser, 'next', `http://localhost:${NEXT_PORT}/`);
+  await usePage(browser, 'next', `http://localhost:${NEXT_PORT}/`);
   const vite = start('vite', 'vite', '--port', VITE_PORT);
   started.push(() => vite.kill());
-  await crashServer(browser, 'vite, development', `http://localhost:${VITE_PORT}/`);
+  await usePage(browser, 'vite, development', `http://localhost:${VITE_PORT}/`);
 } catch (error) {
   console.error(error instanceof Stop ? `\n${error.message}` : error);
   process.exitCode = 1;

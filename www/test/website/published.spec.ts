@@ -59,6 +59,27 @@ test('the page, a search in a worker, the front page and the manual open', async
   }
 });
 
+test('Learn leads to a lesson, a topic’s page and a puzzle, and shows the progress', async ({ page }) => {
+  const link = (name: string) => page.getByRole('link', { name, exact: true });
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await page.goto(site);
+  await link('Learn').click();
+  await expect(page).toHaveURL(`${site}learn/`);
+  await link('Start').click();
+  await expect(firstServer(page)).toBeVisible();
+  await page.locator('.lesson .stage-controls .primary').click();
+  await expect(page).toHaveURL(/\/raft-playground\/\?lesson=01-consensus&screen=2/);
+
+  await page.goto(`${site}learn/voting-rule.html`);
+  await page.locator('a[href$="?puzzle=new-leader"]').click();
+  await press('Run for leader…');
+  await page.getByRole('button', { name: /^S4, / }).click();
+  await press('All of them');
+  await expect(page.getByRole('region', { name: 'Puzzle' })).toContainText('Solved in 1 move');
+  await page.goto(`${site}learn/voting-rule.html`);
+  await expect(page.locator('[data-puzzle=new-leader]')).toBeVisible();
+});
+
 test('a blog on another origin shows the element and a frame', async ({ page }) => {
   await page.goto(blog);
   await expect(firstServer(page)).toBeVisible();
