@@ -152,7 +152,7 @@ test('a reload opens the latest text, even if the browser has lost the history e
   await openEditor(page, '#raft+1/leader+S1');
   const address = page.url();
   await write(page, 'leader S2 # mine');
-  await expect(page).toHaveURL(/leader\+S2/);
+  await expect(page).toHaveURL(/deflate=/);
   await page.evaluate((earlier) => {
     history.replaceState(null, '', earlier);
     history.replaceState = () => {};

@@ -62,12 +62,12 @@ test('the first experiment becomes steps, which are edited, played on and passed
   expect((await textOf(page)).slice(0, kept.length)).toBe(kept);
   await expect(page.locator('.cm-lineNumbers .ed-new').first()).toHaveText(String(kept.split('\n').length));
 
-  await expect(page).toHaveURL(/\?editor#.*crash/);
+  await expect(page).toHaveURL(/\?editor#.*deflate=/);
   await expect(lost.first()).toBeVisible();
   const fresh = await browser.newPage();
   await fresh.goto(page.url());
   await expect.poll(() => results(fresh)).toEqual(await results(page));
-  await expectText(fresh).not.toContain('#');
+  await expectText(fresh).toBe(await textOf(page));
   await fresh.close();
 
   await press(page, 'Examples');
