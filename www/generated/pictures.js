@@ -132,7 +132,7 @@ var pictures = (function(exports) {
 	// puzzles/forgotten-vote.md?raw
 	var forgotten_vote_default = "---\nanswer: durable-vote\npar: 3\n---\n\n# Two winners, second try\n\n```raft\nraft 1\n#| task: Now servers keep their term and vote only in memory. Get a second leader for term 1, which S1 has won.\n#| goal: violation ElectionSafety\n#| allow: elect, crash, restart\n#| clue: Make a voter forget, and then ask it again.\n#| solve: crash S2; restart S2; elect S3 by S2\n#| point: A server that forgets its vote can vote twice in one term, which gives two candidates a majority.\nservers 3\noff durable-vote\nelect S1 by S2\nstart\nmove-by-move\n```\n";
 	// puzzles/fresh-leader.md?raw
-	var fresh_leader_default = "---\nanswer: own-term-read\npar: 4\n---\n\n# Behind the times\n\n```raft\nraft 1\n#| task: Here a leader answers reads from its own state, without any check. Get S2 to return an outdated value.\n#| goal: not-linearizable\n#| allow: write S1 once, replicate, elect S2, read S2\n#| clue: S2 needs the new write to win an election. Can that write be committed without S2 hearing of it?\n#| solve: put x=2 via S1 to S2; replicate via S1 to S3; elect S2; C2 get x via S2\n#| point: A new leader has every committed entry, but may not have applied it yet. It must commit an entry of its own term before it answers reads.\nservers 5\nclients 2\nset reads leader-local\nleader S1\nput x=1\nreplicate\nstart\nmove-by-move\n```\n";
+	var fresh_leader_default = "---\nanswer: own-term-read\npar: 4\n---\n\n# Behind the times\n\n```raft\nraft 1\n#| task: Here a leader answers reads from its own state, without any check. Get S2 to return an outdated value.\n#| goal: not-linearizable\n#| allow: write S1 once, replicate, elect S2, read S2\n#| clue: S2 needs the new write to win an election. Can S1 commit that write in a later move, which leaves S2 out?\n#| solve: put x=2 via S1 to S2; replicate via S1 to S3; elect S2; C2 get x via S2\n#| point: A new leader has every committed entry, but may not have applied it yet. It must commit an entry of its own term before it answers reads.\nservers 5\nclients 2\nset reads leader-local\nleader S1\nput x=1\nreplicate\nstart\nmove-by-move\n```\n";
 	// puzzles/ghost.md?raw
 	var ghost_default = "---\nanswer: write-reappears\n---\n\n# The ghost\n\n```raft\nraft 1\n#| task: Only S1 has x=1, and its message to S2 is delayed. Get x=1 out of every log, then make S2 apply it.\n#| goal: copies x=1 0 then state x=1 on S2\n#| allow: elect, replicate, deliver\n#| clue: S2 accepts the delayed message only if it has not heard of a later term. It will then need two voters with older logs.\n#| solve: elect S3 by S4 S5; replicate via S3 to S1; deliver all S1->S2; elect S2; replicate via S2\n#| point: A message in flight is a copy too, so a write that is in no log can still be committed.\nservers 5\nleader S1\nhold all S1->S2\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/hasty-changes.md?raw
@@ -148,7 +148,7 @@ var pictures = (function(exports) {
 	// puzzles/mixed-log.md?raw
 	var mixed_log_default = "---\nanswer: log-check\ntwin: unchecked-log\n---\n\n# A mixed log\n\n```raft\nraft 1\n#| task: The logs of S1 and S3 differ at index 2. Keep that difference, and get an entry of term 3 into both logs.\n#| goal: log 1 1 3 on S1 and log 1 2 3 on S3\n#| allow: elect, replicate\n#| clue: The leader of term 3 sends its entry together with the index and term of the entry before it.\n#| impossible: log-check\n#| point: A follower accepts an entry only if the one before it matches the leader’s. So two logs that share an entry agree on all earlier ones.\nservers 3\nleader S1\nput x=1 to nobody\nleader S2 by S3\nstart\nmove-by-move\n```\n";
 	// puzzles/new-leader.md?raw
-	var new_leader_default = "---\nanswer: up-to-date-vote\npar: 1\n---\n\n# A new leader\n\n```raft\nraft 1\n#| task: S1 and S2 are down. Give the cluster a new leader.\n#| goal: leaders 1+\n#| allow: elect\n#| clue: A leader needs three votes, including its own. Compare the logs: no server votes for a log that is behind its own.\n#| solve: elect S4\n#| point: With only three servers left, all three must agree, so only the most up-to-date of their logs can win.\nservers 5\nbegin S1 log 1 1 1\nbegin S2 log 1\nbegin S3 log 1 1\nbegin S4 log 1 1 1\nbegin S5 log 1\ncrash S1 S2\nstart\nmove-by-move\n```\n";
+	var new_leader_default = "---\nanswer: up-to-date-vote\npar: 1\n---\n\n# A new leader\n\n```raft\nraft 1\n#| task: S1 and S2 are down, and each box shows the term of an entry. Give the cluster a new leader.\n#| goal: leaders 1+\n#| allow: elect\n#| clue: A leader needs three votes, including its own. Compare the logs: no server votes for a log that is behind its own.\n#| solve: elect S4\n#| point: With only three servers left, all three must agree, so only the most up-to-date of their logs can win.\nservers 5\nbegin S1 log 1 1 1\nbegin S2 log 1\nbegin S3 log 1 1\nbegin S4 log 1 1 1\nbegin S5 log 1\ncrash S1 S2\nstart\nmove-by-move\n```\n";
 	// puzzles/no-sessions.md?raw
 	var no_sessions_default = "---\nanswer: client-session\npar: 2\n---\n\n# Once more, second try\n\n```raft\nraft 1\n#| task: Now servers do not remember which requests they have applied. Get a server to execute the write x=1 twice.\n#| goal: violation ExactlyOnce\n#| allow: elect, retry\n#| clue: The first entry must survive the election.\n#| solve: elect S2; retry\n#| point: A client cannot know whether an unanswered write has survived, so its retry can repeat the write. Servers prevent that with a session: a record of each client’s latest request.\nservers 5\noff client-session\nleader S1\nput x=1 to S2 until stored\ncrash S1\nstart\nmove-by-move\n```\n";
 	// puzzles/old-leader.md?raw
@@ -174,7 +174,7 @@ var pictures = (function(exports) {
 	// puzzles/there-and-back.md?raw
 	var there_and_back_default = "---\nanswer: write-reappears\npar: 4\n---\n\n# There and back\n\n```raft\nraft 1\n#| task: First get x=1 out of S2’s log. Then get S2 to apply it after all.\n#| goal: not entry x=1 on S2 then state x=1 on S2\n#| allow: elect, replicate\n#| clue: S1 must keep its copy, and it needs two voters that have no entry of a later term.\n#| solve: elect S5; replicate via S5 to S2; elect S1; replicate via S1\n#| point: An overwritten entry can come back, as long as one server that has it can still win an election.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/three-copies.md?raw
-	var three_copies_default = "---\nanswer: how-write-works\npar: 1\n---\n\n# No copy to spare\n\n```raft\nraft 1\n#| task: Only S1 has x=1, and it waits for your move. Get C1 its answer, with x=1 in exactly three logs.\n#| goal: C1 ok and copies x=1 3\n#| allow: replicate\n#| clue: Choose which servers get the log of S1. Its own copy counts too.\n#| solve: replicate via S1 to S2 S3\n#| point: A leader commits its new entry once a majority has it, including itself. It does not wait for the others.\nservers 5\nleader S1\nput x=1 to nobody\nstart\nmove-by-move\n```\n";
+	var three_copies_default = "---\nanswer: how-write-works\npar: 1\n---\n\n# No copy to spare\n\n```raft\nraft 1\n#| task: Only S1 has x=1, and it sends only what you choose. Get C1 its answer, with x=1 in exactly three logs.\n#| goal: C1 ok and copies x=1 3\n#| allow: replicate\n#| clue: Choose which servers get the log of S1. Its own copy counts too.\n#| solve: replicate via S1 to S2 S3\n#| point: A leader commits its new entry once a majority has it, including itself. It does not wait for the others.\nservers 5\nleader S1\nput x=1 to nobody\nstart\nmove-by-move\n```\n";
 	// puzzles/three-leaders.md?raw
 	var three_leaders_default = "---\nanswer: leader-steps-down\npar: 2\n---\n\n# Three leaders\n\n```raft\nraft 1\n#| task: Make three servers act as leader at the same time.\n#| goal: leaders 3\n#| allow: elect\n#| clue: A leader stays leader until it hears of a later term. Whom should a candidate not ask for a vote?\n#| solve: elect S2 by S3 S4; elect S3 by S4 S5\n#| point: A leader learns that it has been replaced only from a message, so several can act at once, each in a different term.\nservers 5\nleader S1\nstart\nmove-by-move\n```\n";
 	// puzzles/two-of-five.md?raw
@@ -3497,7 +3497,8 @@ isOn: optional("figure", FLAG) },
 				return withPeers(frame, id, "Which servers get the write, besides #?", {
 					all: ["writeTo", ...values],
 					some: ["writeReaching", ...values],
-					none: ["append", ...values]
+					none: ["append", ...values],
+					note: "If that commits the write, it tells them."
 				});
 			}
 			const [first = "", second] = writes;
@@ -9307,6 +9308,37 @@ isOn: optional("figure", FLAG) },
 		const first = points.slice(0, last / 2).findLastIndex(hidesStart);
 		return points.slice(first + 1, last + 1);
 	}
+	/** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
+	function reachingClient(path, end, texts) {
+		function reaches(tried) {
+			const at = clearPart(tried, texts).at(end === "start" ? 0 : -1);
+			return at !== void 0 && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
+		}
+		if (reaches(path)) return path;
+		const [ahead] = shorten(path.start, path.end, 0, 0, 1);
+		const right = {
+			x: ahead.x - path.start.x,
+			y: ahead.y - path.start.y
+		};
+		for (const by of [
+			40,
+			-40,
+			80,
+			-80,
+			120,
+			-120
+		]) {
+			const bent = {
+				...path,
+				control: {
+					x: path.control.x + by * right.x,
+					y: path.control.y + by * right.y
+				}
+			};
+			if (clearPart(bent, texts).every((at) => !texts.some((box) => isInBox(at, box))) && reaches(bent)) return bent;
+		}
+		return path;
+	}
 	/** A box beside an arrow that `fits`, and touches no line; `undefined` if there is none. */
 	function boxBeside(points, shape, fits, lines, area, gap = 3) {
 		for (const share of [
@@ -9333,7 +9365,7 @@ isOn: optional("figure", FLAG) },
 			}
 		}
 	}
-	var SAMPLES$1, TIP, shores, withoutServers, discAround;
+	var SAMPLES$1, TIP, shores, withoutServers, discAround, NEAR_CLIENT;
 	var init_arrow_paths = __esmMin((() => {
 		init_layout$1();
 		init_zones();
@@ -9364,6 +9396,8 @@ isOn: optional("figure", FLAG) },
 				height: 1.7 * r
 			})
 		];
+		/** An arrow that stops farther from its client than this seems to belong to the server whose text is in its way. */
+		NEAR_CLIENT = 24;
 	}));
 	init_arrow_paths();
 	/** A commit in flight stays. A probe goes too: as a dot, it looks like any heartbeat. */
@@ -10715,8 +10749,9 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/server-labels.ts
 	/** How many lines the spotlight needs below each server of this radius. */
 	function noteCount(ui, r) {
-		const { key, keepsValueRoom, hasLeases } = ui.spotlight ?? {};
-		return (keepsValueRoom || key !== void 0 && !hasValueInside(ui, r) ? 1 : 0) + (hasLeases ? 1 : 0);
+		const { key, hasLeases, keptLines = 0 } = ui.spotlight ?? {};
+		const hasValueLine = key !== void 0 && !hasValueInside(ui, r);
+		return Math.max(keptLines, (hasValueLine ? 1 : 0) + (hasLeases ? 1 : 0));
 	}
 	function labelsOf$1(subject) {
 		const { server: s, layout, ui } = subject;
@@ -13643,7 +13678,9 @@ isOn: optional("figure", FLAG) },
 			if (!direct) continue;
 			const key = `${from} ${to} ${one.kind === "request" || one.kind === "snapshot"}`;
 			const earlier = arrows.get(key);
-			const path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
+			let path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
+			const client = [from, to].find((name) => layout.names.indexOf(name) >= layout.servers.length);
+			if (client && !earlier) path = reachingClient(path, client === from ? "start" : "end", texts);
 			ways.add(`${from} ${to}`);
 			const points = earlier?.points ?? clearPart(path, texts, ui.spotlight?.arrowReach);
 			const numbers = [...earlier?.numbers ?? [], i + 1];
@@ -38312,7 +38349,13 @@ ${[...lines, ...below].join("\n")}
 		say(notes, ({ atUs, texts }) => at(atUs, texts));
 		if (layout.leaders) say(data.terms.filter((span) => span.term > 0 && isShown(span)), (span) => at(span.fromUs, termTexts(ui, span, lackOfTerm(span, data), true)));
 		for (const { ids } of layout.servers.filter((lane) => lane.ids.length === 1)) {
-			say(data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span)), (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
+			const spans = data.lanes.spans.filter((span) => span.server === ids[0] && isShown(span));
+			say(spans, (span) => at(span.fromUs, spanTexts(ui, span)), ids[0]);
+			const timer = data.timers.findLast((one) => one.server === ids[0] && isShown(one));
+			if (hasLayer(choice, "timers") && timer && !timer.fired && spans.at(-1)?.role === "follower") {
+				const endUs = Math.min(timer.toUs, window.toUs);
+				say([labelOf$1(ui, "# left on its timer", timeText(timer.deadlineUs - endUs))], (text) => at(endUs, [text]), ids[0]);
+			}
 			say(members.filter((span) => span.server === ids[0] && isShown(span)), (span) => at(span.fromUs, memberTexts(ui, span)), ids[0]);
 		}
 		if (layout.outages) say(data.outages.filter(isShown), (one) => at(one.fromUs, outageTexts(ui, one, hasIdleLeader(one, data))));
@@ -44214,7 +44257,7 @@ ${[...lines, ...below].join("\n")}
 		"One message from # to # will be delayed.": "# 发给 # 的一条消息将被延迟。",
 		"One message from # to # will be lost.": "# 发给 # 的一条消息将丢失。",
 		"What happens next?": "接下来发生什么？",
-		"You can also click a server.": "也可以点击一个节点。",
+		"You can also choose a server in the picture.": "也可以在图中选择一个节点。",
 		"What happens to #?": "# 会怎样？",
 		"More…": "更多…",
 		Cluster: "集群",
@@ -44246,14 +44289,15 @@ ${[...lines, ...below].join("\n")}
 		"Which server does # ask?": "# 向哪个节点读取？",
 		"Replace a voter…": "替换投票者…",
 		"Which voter is replaced, by joint consensus?": "通过联合共识替换哪个投票者？",
-		"Click it here or in the picture.": "在这里或图中点击它。",
-		"Click them here or in the picture.": "在这里或图中点击节点。",
+		"Choose it here or in the picture.": "在这里或图中选择。",
+		"Choose them here or in the picture.": "在这里或图中选择节点。",
 		"Select #": "选择 #",
 		"Deselect #": "取消选择 #",
 		"That would change nothing.": "这不会带来任何变化。",
 		Cancel: "取消",
 		"only #": "仅限 #",
 		"If its term is too low to win, it runs again in a higher one.": "如果只是因为任期太低而落选，它会用更高的任期再次参选。",
+		"If that commits the write, it tells them.": "如果写入因此提交，它也会通知这些节点。",
 		"It sends them the entries that they lack. If that commits an entry, it tells them.": "它会发送这些节点缺少的条目。如果条目因此提交，也会通知它们。",
 		"Which server is cut off from the others?": "隔离哪个节点？",
 		"Run for leader…": "发起选举…",
@@ -44428,6 +44472,7 @@ ${[...lines, ...below].join("\n")}
 		"many outages": "多次不可用",
 		"# down": "# 个宕机",
 		"# in elections": "# 个参选",
+		"# left on its timer": "计时器还剩 #",
 		"timer runs out": "选举超时",
 		election: "选举",
 		"# leads": "# 是 Leader",
