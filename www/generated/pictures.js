@@ -9310,8 +9310,9 @@ isOn: optional("figure", FLAG) },
 	}
 	/** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
 	function reachingClient(path, end, texts) {
+		const foreign = texts.filter((box) => !isInBox(path[end], box));
 		function reaches(tried) {
-			const at = clearPart(tried, texts).at(end === "start" ? 0 : -1);
+			const at = clearPart(tried, foreign).at(end === "start" ? 0 : -1);
 			return at !== void 0 && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
 		}
 		if (reaches(path)) return path;

@@ -83,8 +83,9 @@ const NEAR_CLIENT = 24;
 
 /** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
 export function reachingClient(path: Path, end: 'start' | 'end', texts: readonly BoxOnArrow[]): Path {
+  const foreign = texts.filter((box) => !isInBox(path[end], box)); // a wide client covers the end itself
   function reaches(tried: Path): boolean {
-    const at = clearPart(tried, texts).at(end === 'start' ? 0 : -1);
+    const at = clearPart(tried, foreign).at(end === 'start' ? 0 : -1);
     return at !== undefined && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
   }
   if (reaches(path)) return path;

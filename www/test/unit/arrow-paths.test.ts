@@ -9,6 +9,7 @@ test('an arrow bends around the text of another server, so that it reaches its c
   expect(clearPart(reachingClient(TO_CLIENT, 'end', texts), texts).at(-1)?.y).toBeGreaterThan(180);
 });
 
-test('an arrow that reaches its client stays straight', () => {
+test('an arrow that reaches its client stays straight, also if the client is wide', () => {
+  expect(reachingClient(TO_CLIENT, 'end', [{ x: 100, y: 160, width: 120, height: 60 }])).toBe(TO_CLIENT);
   expect(reachingClient(TO_CLIENT, 'end', [{ x: 80, y: 0, width: 50, height: 30 }])).toBe(TO_CLIENT);
 });
