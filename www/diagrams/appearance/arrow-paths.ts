@@ -81,9 +81,20 @@ export function clearPart(path: Path, texts: readonly BoxOnArrow[], reach = Infi
 /** An arrow that stops farther from its client than this seems to belong to the server whose text is in its way. */
 const NEAR_CLIENT = 24;
 
-/** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
-export function reachingClient(path: Path, end: 'start' | 'end', texts: readonly BoxOnArrow[]): Path {
-  const foreign = texts.filter((box) => !isInBox(path[end], box)); // a wide client covers the end itself
+/** A text that begins at most this far below the centre of a server belongs to it. */
+const BELOW_SERVER = 70;
+
+/** The path between a client and a server. If the text of one of the `others` would cut it short at the client, it bends around that text. */
+export function reachingClient(
+  path: Path,
+  end: 'start' | 'end',
+  texts: readonly BoxOnArrow[],
+  others: readonly Point[],
+): Path {
+  const isBelow = (box: Box, { x, y }: Point) =>
+    box.x < x && x < box.x + box.width && y < box.y && box.y < y + BELOW_SERVER;
+  // A wide client covers the end of the path itself.
+  const foreign = texts.filter((box) => !isInBox(path[end], box) && others.some((at) => isBelow(box, at)));
   function reaches(tried: Path): boolean {
     const at = clearPart(tried, foreign).at(end === 'start' ? 0 : -1);
     return at !== undefined && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;

@@ -236,7 +236,10 @@ export function arrowsOf(
       const earlier = arrows.get(key);
       let path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
       const client = [from, to].find((name) => layout.names.indexOf(name) >= layout.servers.length);
-      if (client && !earlier) path = reachingClient(path, client === from ? 'start' : 'end', texts);
+      if (client && !earlier) {
+        const others = layout.servers.filter((_, n) => layout.names[n] !== from && layout.names[n] !== to);
+        path = reachingClient(path, client === from ? 'start' : 'end', texts, others);
+      }
       ways.add(`${from} ${to}`);
       const points = earlier?.points ?? clearPart(path, texts, ui.spotlight?.arrowReach);
 
