@@ -71,7 +71,7 @@ test('a command in the past starts a variation, and the old one stays @slow', as
   expect(second).not.toBe(first);
 
   await expect(async () => {
-    await page.getByRole('button', { name: 'Previous event' }).click();
+    await page.keyboard.press(',');
     expect(await crashed.count()).toBe(0);
   }).toPass({ intervals: [5] });
   expect(await timeMs(page)).toBeLessThan(before + 0.002); // the crash came a microsecond later
@@ -208,22 +208,15 @@ test('the space-time diagram zooms from an hour to microseconds and shows the ca
 });
 
 test('an embed labels copies of a message and held messages @slow', async ({ page }) => {
-  await page.goto('./?embed&view=workbench#raft+1/servers+3/set+latency+40ms/10ms+timeout+S1');
-  await server(page, /^S1, /).focus();
-  const asks = (marks: string) => server(page, new RegExp(`^S1 to S2, requests a vote, term 1${marks}$`));
-  await expect(async () => {
-    await page.keyboard.press('.');
-    await expect(asks('')).toHaveCount(1, { timeout: 100 });
-  }).toPass({ intervals: [20] });
-  const legend = page.locator('svg.cluster .legend');
-  await expect(legend).not.toContainText(/copy|held/);
+  await page.goto('./?embed&view=workbench#raft+1/servers+3/set+latency+40ms/10ms+timeout+S1/at=30ms');
+  const asks = (marks: string) =>
+    server(page, new RegExp(`^S1 to S2, requests a vote, term 1${marks}, vote`));
   const inspector = page.getByRole('region', { name: 'Inspector', exact: true });
   const doTo = async (marks: string, what: string) => {
     await asks(marks).last().press('Enter');
     await inspector.getByRole('button', { name: what }).click();
   };
   await doTo('', 'Duplicate');
-  await expect(legend).toContainText('copy');
   await doTo(', a copy', 'Duplicate');
   await expect(asks(', a copy')).toHaveCount(2);
   await asks(', a copy').last().press('Enter');
@@ -231,7 +224,6 @@ test('an embed labels copies of a message and held messages @slow', async ({ pag
   await expect(inspector).toContainText('lastLogIndex');
   await inspector.getByRole('button', { name: 'Hold' }).click();
   await expect(asks(', a copy, held')).toHaveCount(1);
-  await expect(legend).toContainText('held');
   await page.getByText('Legend', { exact: true }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'held message' })).toBeVisible();
 });

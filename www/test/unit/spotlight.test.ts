@@ -295,3 +295,15 @@ test('the stage shows a removed entry that is far from the end of the logs', asy
   expect(drawn.texts('.removed')).toEqual(['y=1']);
   expect(drawn.texts('[aria-label^="Log of S2"] .content')[0]).toBe('no-op');
 });
+
+test('the legend of an exported cluster names copies and held messages only if there are any', () => {
+  const legend = (marks = {}) => {
+    const frame = { ...led({}), messages: [aMessage('RequestVote', 'S1', 'S2', 0.5, marks)] };
+    return drawing(clusterDiagram(frame, aUi(700, 400), () => {}))
+      .texts('.legend')
+      .join();
+  };
+  expect(legend()).not.toMatch(/copy|held/);
+  expect(legend({ copy: true })).toContain('copy');
+  expect(legend({ heldUs: 0 })).toContain('held');
+});
