@@ -116,7 +116,8 @@ test('malicious links', async ({ page }) => {
 });
 
 test('large valid fields on a long run', async ({ page }) => {
-  const scenes = sample(LARGE_SCENES, 33);
+  // That dialog leads to the page Learn, which learn.spec.ts tests.
+  const scenes = sample(LARGE_SCENES, 33).filter(({ dialog }) => dialog !== 'lessons');
   test.setTimeout(60_000 + scenes.length * 5000);
   for (const [n, scene] of scenes.entries()) {
     // Each page's engine reserves gigabytes of address space until Chromium collects the page. A tab runs out after about a hundred loads.
