@@ -9308,9 +9308,10 @@ isOn: optional("figure", FLAG) },
 		const first = points.slice(0, last / 2).findLastIndex(hidesStart);
 		return points.slice(first + 1, last + 1);
 	}
-	/** The path between a client and a server. If a third server's text would cut it short at the client, it bends around that text. */
-	function reachingClient(path, end, texts) {
-		const foreign = texts.filter((box) => !isInBox(path[end], box));
+	/** The path between a client and a server. If the text of one of the `others` would cut it short at the client, it bends around that text. */
+	function reachingClient(path, end, texts, others) {
+		const isBelow = (box, { x, y }) => box.x < x && x < box.x + box.width && y < box.y && box.y < y + BELOW_SERVER;
+		const foreign = texts.filter((box) => !isInBox(path[end], box) && others.some((at) => isBelow(box, at)));
 		function reaches(tried) {
 			const at = clearPart(tried, foreign).at(end === "start" ? 0 : -1);
 			return at !== void 0 && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
@@ -9366,7 +9367,7 @@ isOn: optional("figure", FLAG) },
 			}
 		}
 	}
-	var SAMPLES$1, TIP, shores, withoutServers, discAround, NEAR_CLIENT;
+	var SAMPLES$1, TIP, shores, withoutServers, discAround, NEAR_CLIENT, BELOW_SERVER;
 	var init_arrow_paths = __esmMin((() => {
 		init_layout$1();
 		init_zones();
@@ -9399,6 +9400,8 @@ isOn: optional("figure", FLAG) },
 		];
 		/** An arrow that stops farther from its client than this seems to belong to the server whose text is in its way. */
 		NEAR_CLIENT = 24;
+		/** A text that begins at most this far below the centre of a server belongs to it. */
+		BELOW_SERVER = 70;
 	}));
 	init_arrow_paths();
 	/** A commit in flight stays. A probe goes too: as a dot, it looks like any heartbeat. */
@@ -13681,7 +13684,10 @@ isOn: optional("figure", FLAG) },
 			const earlier = arrows.get(key);
 			let path = earlier?.path ?? (ways.has(`${from} ${to}`) ? bowed(direct, BOW) : direct);
 			const client = [from, to].find((name) => layout.names.indexOf(name) >= layout.servers.length);
-			if (client && !earlier) path = reachingClient(path, client === from ? "start" : "end", texts);
+			if (client && !earlier) {
+				const others = layout.servers.filter((_, n) => layout.names[n] !== from && layout.names[n] !== to);
+				path = reachingClient(path, client === from ? "start" : "end", texts, others);
+			}
 			ways.add(`${from} ${to}`);
 			const points = earlier?.points ?? clearPart(path, texts, ui.spotlight?.arrowReach);
 			const numbers = [...earlier?.numbers ?? [], i + 1];

@@ -213,7 +213,7 @@ test('the reader’s own run and the drawer lead back to the same screen @slow',
   await button(page, 'Close the drawer').click();
   await expect(page.getByRole('main')).toContainText('even the first entry is dashed');
   await goToStep(page, 'Lose a committed entry');
-  await button(page, 'Break it, and drop its messages').click();
+  await button(page, 'Break it, and drop x=4').click();
   await expect(told(page)).toContainText('You broke it');
   await expectAccessible(page, '.lesson-words');
   await button(page, 'Leave the lesson').click();

@@ -203,6 +203,19 @@ test.each(EXPECTED)('%s gives each control its own reason', { timeout: 0 }, asyn
   }
 });
 
+test('if the vote is split, the lesson on elections lets time run instead of hinting at a restart', async () => {
+  const page = await openLesson('02-elections');
+  goToStep(page, 6);
+  for (const label of ['Crash S5', 'Crash S3']) press(page, label);
+  expect(feedbackOf(page)).toContain('An election is under way');
+  expect(page.progress().offered).toEqual([]);
+  for (let presses = 0; presses < 3 && page.progress().step === 6; presses++) {
+    page.act({ type: 'next' });
+    vi.runAllTimers();
+  }
+  expect(page.progress().step).toBe(7);
+});
+
 test('the feedback follows the playhead and Undo', async () => {
   const page = await openLesson('04-commitment');
   goToStep(page, 6);

@@ -152,7 +152,7 @@ test('says that the reader has changed the run, and returns to the lesson’s ow
   dispatch({ type: 'scrubbed', atUs: 2_000_000 });
   expect([progress().step, page.phase()]).toEqual([2, 'own']);
   act({ type: 'next' });
-  expect([progress().screen, page.phase(), frame().seq]).toEqual([2, 'text', seq]);
+  expect([progress().screen, page.phase(), frame().seq]).toEqual([3, 'text', seq]);
   act({ type: 'next' });
   expectStep(3);
   expect(progress().isChanged).toBe(false);

@@ -297,7 +297,7 @@ const PUZZLES: readonly (readonly [lesson: string, step: number, solution: strin
   ['09-quorums', 7, ['Two votes'], ['twice', 'disk']],
   ['08-clients', 9, ['replies'], ['requests', 'copies']],
   ['08-clients', 10, ['sessions'], ['crashes', 'restart']],
-  ['06-figure-8', 9, ['do not send'], ['and send', 'neither']],
+  ['06-figure-8', 9, ['drop x=4'], ['Break the rule', 'Keep the rule']],
   ['11-reading', 8, ['Leader alone'], ['log', 'ReadIndex', 'Lease']],
   ['17-membership', 9, ['Restart', 'learner', 'voter'], ['Hand over', 'voter', 'learner']],
   ['15-cost', 7, ['S5', 'Write'], ['S2', 'disks', 'batches', 'Write']],

@@ -43,8 +43,8 @@ export const LABELS = {
     'S3 一切正常。假设 S1 的计时器偏偏走完了，S1 在任期 2 拉票。S3 会怎么做？',
   'S1 has its replies': 'S1 收到回复',
   'It becomes a follower': '变成 Follower',
-  'A higher term wins, even against a healthy leader. S3 has moved to term 2 and has voted for S1, like the others.':
-    '任期高的说了算，Leader 再正常也不例外。S3 进入了任期 2，和其他节点一样投给了 S1。',
+  'A higher term wins, even against a healthy leader. S3 has moved to term 2, and now follows S1 like the others.':
+    '任期高的说了算，健康的 Leader 也不例外。S3 进入了任期 2，和其他节点一样跟随 S1。',
   'It refuses, and stays the leader': '拒绝，继续当 Leader',
   'A leader steps down as soon as it sees a higher term, however healthy it is.':
     'Leader 一看到更高的任期就会退位，哪怕自己一切正常。',

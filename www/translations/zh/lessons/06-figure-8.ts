@@ -71,7 +71,7 @@ export const LABELS = {
     '回到 (c)，S1 即将宕机。在此之前，它可以违反这条规则，提交任期 2 的条目。怎样才会丢掉这个已提交的条目？',
   'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
   'Break the rule': '违反规则',
-  'Break it, and drop its messages': '违反规则，并丢掉它的消息',
+  'Break it, and drop x=4': '违反规则，并丢掉 x=4',
   'Keep the rule': '遵守规则',
   'S1 does not count the copies, so it commits no entry that another leader could overwrite.':
     'S1 不靠统计副本数提交，所以它提交的条目不会被其他 Leader 覆盖。',
