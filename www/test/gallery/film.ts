@@ -7,7 +7,7 @@ import type { GifWriter } from '../../export/gif.ts';
 
 const FRAME_MS = 150;
 /** The film plays this much faster than the page. */
-const SPEED = 2.5;
+const SPEED = 2.7;
 
 export class Film {
   readonly #page: Page;
