@@ -9317,25 +9317,17 @@ isOn: optional("figure", FLAG) },
 			return at !== void 0 && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
 		}
 		if (reaches(path)) return path;
-		const [ahead] = shorten(path.start, path.end, 0, 0, 1);
-		const right = {
-			x: ahead.x - path.start.x,
-			y: ahead.y - path.start.y
-		};
 		for (const by of [
-			40,
-			-40,
-			80,
-			-80,
-			120,
-			-120
+			15,
+			-25,
+			35,
+			-45,
+			55,
+			-65
 		]) {
 			const bent = {
 				...path,
-				control: {
-					x: path.control.x + by * right.x,
-					y: path.control.y + by * right.y
-				}
+				control: bowed(path, by).control
 			};
 			if (clearPart(bent, texts).every((at) => !texts.some((box) => isInBox(at, box))) && reaches(bent)) return bent;
 		}

@@ -100,10 +100,9 @@ export function reachingClient(
     return at !== undefined && Math.hypot(at.x - path[end].x, at.y - path[end].y) <= NEAR_CLIENT;
   }
   if (reaches(path)) return path;
-  const [ahead] = shorten(path.start, path.end, 0, 0, 1);
-  const right = { x: ahead.x - path.start.x, y: ahead.y - path.start.y };
-  for (const by of [40, -40, 80, -80, 120, -120]) {
-    const bent = { ...path, control: { x: path.control.x + by * right.x, y: path.control.y + by * right.y } };
+  // `bowed` leans to the right, so these bend equally far to both sides.
+  for (const by of [15, -25, 35, -45, 55, -65]) {
+    const bent = { ...path, control: bowed(path, by).control };
     const isClear = clearPart(bent, texts).every((at) => !texts.some((box) => isInBox(at, box)));
     if (isClear && reaches(bent)) return bent;
   }
