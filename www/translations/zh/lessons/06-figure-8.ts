@@ -67,8 +67,8 @@ export const LABELS = {
   'S2 and S3 refused S5, so it has only two votes. Any server that can win has the entry from term 2.':
     'S2 和 S3 拒绝了 S5，它只有两票。凡是能当选的节点，都有任期 2 的那个条目。',
   'Lose a committed entry': '弄丢一个已提交的条目',
-  'Back at (c), S1 is about to crash. It may first break that rule, and commit the entry from term 2. How is that commit lost?':
-    '回到 (c)，S1 即将宕机。在此之前，它可以违反这条规则，提交任期 2 的条目。怎样才会丢掉这个已提交的条目？',
+  'Back at (c), S1 is about to crash. It may first break the rule, and commit the entry from term 2. How is that commit lost?':
+    '回到 (c)，S1 即将宕机。在此之前，它可以违反规则，提交任期 2 的条目。怎样才会丢掉这个已提交的条目？',
   'a committed entry has been overwritten': '一个已提交的条目被覆盖了',
   'Break the rule': '违反规则',
   'Break it, and drop x=4': '违反规则，并丢掉 x=4',

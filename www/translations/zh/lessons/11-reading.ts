@@ -35,8 +35,8 @@ export const LABELS = {
   ReadIndex: 'ReadIndex',
   'C2 has read with a lease': 'C2 完成租约读',
   'With a lease': '租约读',
-  'A **lease** adds a rule: after a heartbeat, a follower refuses to vote for one election timeout. Until then, S1 answers at once.':
-    '**租约**多加了一条规则：收到心跳后的一个选举超时之内，Follower 拒绝投票。在此期间，S1 可以立刻回复。',
+  'A **lease** adds a rule: followers refuse to vote for a while after a heartbeat. While a majority does, S1 answers at once.':
+    '**租约**多加了一条规则：收到心跳后的一段时间内，Follower 拒绝投票。只要多数派都是如此，S1 就可以立刻回复。',
   'The bar at S1 shows what is left of its lease. Leases depend on clocks, which have [a lesson of their own](12-leases).':
     'S1 旁的横条表示租约还剩多久。租约依赖时钟，这个话题[另有一课](12-leases)。',
   'the network splits': '网络断成两半',
