@@ -352,8 +352,10 @@ describe.each(PUZZLES)('the task of %s', (name, step, solution, useless) => {
       const pick = picker(seed);
       const pressed: string[] = [];
       while (pressed.length < 4 && page.progress().step < step) {
-        const offered = pick(page.progress().controls);
-        pressed.push(offered.label);
+        // A control that names the leader is gone during an election, and the reader lets time run.
+        const { controls } = page.progress();
+        const offered = controls.length > 0 ? pick(controls) : undefined;
+        pressed.push(offered?.label ?? 'Let time run');
         press(page, offered);
       }
       expectHintsToSolve(page, pressed.join());
