@@ -176,6 +176,7 @@ export const LONG_UNIT_TESTS = [
     'server-names',
     'share-dialog',
     'shared-answer',
+    'shared-stops',
     'shown',
     'spotlight',
     'stage-flows',

@@ -110,6 +110,9 @@ test('a page that stays open keeps working after a new release, and offers to re
   await openEditor(page);
   expect(await releases(page)).toEqual([1]);
   await lookForRelease(page);
+  await expect(offer(page)).toBeVisible();
+  await siteIsStored(page); // the new release is stored completely while it waits
+  expect(await releases(page)).toEqual([1]);
   await offer(page).getByRole('button', { name: 'Reload' }).click();
   await expect.poll(() => releases(page).catch(() => null)).toEqual([2]);
   await ready(page);
@@ -167,15 +170,6 @@ test('an old page that opens offline keeps its files while a new release waits',
   await openEditor(page);
   expect(await releases(page)).toEqual([1]);
   expectProblems(page); // the browser reports that the server is gone
-});
-
-test('a new release is stored completely while it waits', async ({ page }) => {
-  await visit(page);
-  publish(2);
-  await lookForRelease(page);
-  await expect(offer(page)).toBeVisible();
-  await siteIsStored(page);
-  expect(await releases(page)).toEqual([1]);
 });
 
 test('a new release updates the stage and the visited pages, and stores nothing more', async ({ page }) => {

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { chooseSize, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';
-import { accessibilityProblems, expect, freshTest, playUntil, sample, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, inTurn, playUntil, test } from './page.ts';
 
 const SCREENS = [
   { width: 1366, height: 650 },
@@ -66,7 +66,7 @@ async function expectAnswered(page: Page, question: string, ...texts: RegExp[]):
   expect(await accessibilityProblems(page)).toEqual([]);
 }
 
-for (const { question, servers = 3, rules, clicks, answer, rule } of sample(CASES, 2))
+for (const { question, servers = 3, rules, clicks, answer, rule } of inTurn(CASES, 0))
   freshTest(`a case answers “${question}”`, async ({ page }) => {
     await page.goto(`./${OWN_CASE_URL}`);
     await chooseSize(page, servers);

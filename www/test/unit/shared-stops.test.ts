@@ -184,7 +184,7 @@ const SEEDS = [...Array(12).keys()].map((seed) => seed + 1);
 test.each(inTurn(SEEDS, 0))(
   'timed run %i',
   async (seed) => {
-    expect(await shareEachStop(timedRun(seed), 4)).not.toEqual([]);
+    expect(await shareEachStop(timedRun(seed), 6)).not.toEqual([]);
   },
   600_000,
 );
@@ -193,7 +193,7 @@ test.each(inTurn(SEEDS, 1))(
   'run %i with steps',
   async (seed) => {
     expect(
-      await shareEachStop(runWithSteps(seed, 'raft 1\nservers 3\nleader S1\nstart\nmove-by-move'), 3),
+      await shareEachStop(runWithSteps(seed, 'raft 1\nservers 3\nleader S1\nstart\nmove-by-move'), 5),
     ).not.toEqual([]);
   },
   600_000,
@@ -212,7 +212,7 @@ test.each(inTurn(SEEDS.slice(0, 4), 2))(
 test.each(inTurn(SEEDS.slice(0, 4), 3))(
   'busy run %i',
   async (seed) => {
-    expect(await shareEachStop(busyRun(seed), 8)).not.toEqual([]);
+    expect(await shareEachStop(busyRun(seed), 15)).not.toEqual([]);
   },
   600_000,
 );
