@@ -395,7 +395,9 @@ const ASIDES: readonly (readonly [RegExp, Claim])[] = [
   ],
   [
     /^Fsync time: (.+)\./,
-    ({ settings }, time) => exceptions(settings, 'fsync').some(({ value }) => duration(value.minUs) === time),
+    // The sentence keeps the unit of the scenario's text, also for a long time such as 60000 ms.
+    ({ settings }, time) =>
+      exceptions(settings, 'fsync').some(({ value }) => time === `${value.minUs / 1000} ms`),
   ],
   [/^(S\d) waits for its own disk\./, each(({ syncedIndex, lastIndex }) => syncedIndex < lastIndex)],
   [/^Round trip: /, ({ settings }) => settings.some(({ name, scope }) => name === 'latency' && scope)],

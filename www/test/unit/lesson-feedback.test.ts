@@ -14,10 +14,11 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function feedbackOf({ progress }: LessonPage): string {
+/** A replay changes the past, so it has a reason, but no result of a move. */
+function feedbackOf({ progress }: LessonPage, isReplay = false): string {
   const { result, reason } = progress().feedback ?? {};
-  expect([result, reason]).toEqual([expect.any(String), expect.any(String)]);
-  return `${result} ${reason}`.replaceAll('`', '');
+  expect([result, reason]).toEqual([isReplay ? null : expect.any(String), expect.any(String)]);
+  return `${result ?? ''} ${reason}`.replaceAll('`', '');
 }
 
 function press(page: LessonPage, label: string): void {
@@ -89,9 +90,10 @@ test.each(sample(LESSONS, 3))(
       if (!goal?.isTask) continue;
       expect(goal.reasons.at(-1)?.when, 'the last reason is "otherwise"').toBeNull();
       goToStep(page, step);
-      const check = () => {
-        if (progress().step === step)
-          expect(falseStatements(feedbackOf(page), page.frame()), feedbackOf(page)).toEqual([]);
+      const check = (isReplay = false) => {
+        if (progress().step !== step) return;
+        const feedback = feedbackOf(page, isReplay);
+        expect(falseStatements(feedback, page.frame()), feedback).toEqual([]);
       };
       const startOver = () => {
         act({ type: 'goTo', step });
@@ -107,11 +109,15 @@ test.each(sample(LESSONS, 3))(
         startOver();
       }
       const pick = picker(step);
-      for (const { label } of progress().controls)
+      for (const { label, replayFromUs } of progress().controls)
         for (let walks = process.env.SWEEP ? 10 : 1; walks > 0; walks--) {
           for (let moves = 0; moves < 4 && progress().step === step; moves++) {
-            press(page, moves === 0 ? label : pick(progress().controls).label);
-            check();
+            // A control that names the leader is gone during an election, and the reader lets time run.
+            if (progress().controls.length === 0) {
+              act({ type: 'next' });
+              vi.runAllTimers();
+            } else press(page, moves === 0 ? label : pick(progress().controls).label);
+            check(replayFromUs !== null);
           }
           startOver();
         }

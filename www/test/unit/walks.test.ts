@@ -3,12 +3,14 @@
 // Random walks over the real controls of every mode. Now and then the walk makes a link, and a fresh page must draw the same from it.
 
 import { beforeAll, expect, test } from 'vitest';
+import { withNames } from '../../diagrams/appearance.ts';
 import { LESSONS } from '../../lessons/lesson.ts';
 import { SCENARIOS } from '../../scenario/catalog-titles.ts';
 import { publicTitle } from '../../scenario/public-title.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { longest } from '../../state/narration.ts';
 import { PAST_EVENTS } from '../../state/narration-builder.ts';
+import { stagePanelOf } from '../../state/state.ts';
 import { firstSeqAt } from '../../trace-queries/excerpt.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { inTurn, type Pick, picker } from '../sample.ts';
@@ -170,6 +172,11 @@ async function expectSame(sender: DrawnPage, url: string, path: readonly string[
     // A link says until when the future is known, but not how many of the events at that very time.
     await lookEquallyFar(sender);
   }
+  // The reader's page is drawn just before its narrator looks ahead. Only then does it know, for example, that a heartbeat is a probe.
+  if (reader.root.querySelector('.space-time')) {
+    reader.dispatch({ type: 'paused' });
+    await reader.settle();
+  }
   // "That was the last move" answers a key press, so a link does not keep it.
   if (sender.root.querySelector('.last-stop')) await reader.press('ArrowRight');
   expect(reader.refusals, how).toEqual([]);
@@ -177,7 +184,8 @@ async function expectSame(sender: DrawnPage, url: string, path: readonly string[
   const { sentence: sentSentence, ...sent } = drawn(sender);
   const { sentence: receivedSentence, ...received } = drawn(reader);
   // Only its maker reads “Your run”. A recipient reads what happens in it.
-  const title = sent.title.map((text) => (text === 'Your run' ? publicTitle(reader.frame().title) : text));
+  const publicName = withNames(reader.view().ui, publicTitle(reader.frame().title));
+  const title = sent.title.map((text) => (text === 'Your run' ? publicName : text));
   expect(received, how).toEqual({ ...sent, title });
   expect(received.title, how).not.toContain('Your run');
   if (!isBeyondNarrator(sender)) expect(receivedSentence, how).toEqual(sentSentence);
@@ -212,6 +220,9 @@ test.each(cases)(
         await sender.settle();
       }
       await finishInput(sender);
+      // Share leaves out More… if none of its groups is open.
+      if (link % 2 === 0 && stagePanelOf(sender.state()) === 'more' && sender.scene().group === null)
+        sender.dispatch({ type: 'stagePanelToggled', panel: 'more' });
       // Share's link and the address bar take turns. With Move by move on, Share would send a story by default.
       const url = link % 2 === 0 ? await sender.share('The stage') : await sender.url();
       await finishInput(sender); // closing the dialog resumes a run that an earlier dialog had paused
@@ -325,7 +336,9 @@ test.each(inTurn(LESSONS, 2))(
         ...sender.root.querySelectorAll<HTMLElement>('.lesson-question .lesson-options input'),
       ];
       if (options.length > 0) pick(options).dispatchEvent(new Event('change'));
-      sender.root.querySelector<HTMLElement>('.primary')?.click();
+      // In a task with controls, the large button only points at the next move.
+      const hinted = sender.root.querySelector<HTMLElement>('.task-controls .chosen');
+      (hinted ?? sender.root.querySelector<HTMLElement>('.primary'))?.click();
       await sender.settle();
       await expectSame(sender, await sender.url(), []);
     }
