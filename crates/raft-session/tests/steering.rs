@@ -113,6 +113,7 @@ fn the_text_of_every_branch_gives_the_same_run() {
         branches.push(session);
         for (branch, mut session) in branches.into_iter().enumerate() {
             session.to_end();
+            session.play_to(session.at()); // the known history can end between two moments of one microsecond
             let replay = replay(&session);
             assert_eq!(
                 replay.fingerprint(),

@@ -236,11 +236,16 @@ const reasons = new SentenceChecker(MISSING_REASONS);
 /** Answers to "Why is this not committed?". */
 export const ENTRY_KINDS: Kinds = {
   'It is committed on {names}, but {S} does not know this yet: it learns the commit index from AppendEntries (§5.3).':
-    ([names, id], moment) =>
-      namesIn(names).every((name) => {
-        const server = serverIn(moment, name);
-        return hasEntry(server) && server.commitIndex >= subject.index;
-      }) && serverIn(moment, id).commitIndex < subject.index,
+    ([names, id], moment) => {
+      const informed = namesIn(names).map((name) => serverIn(moment, name));
+      // A snapshot does not show which entry it has at an index, so one of the logs must.
+      return (
+        informed.some(hasEntry) &&
+        informed.every((server) => hasEntry(server) || (server.snapshot?.lastIndex ?? 0) >= subject.index) &&
+        informed.every(({ commitIndex }) => commitIndex >= subject.index) &&
+        serverIn(moment, id).commitIndex < subject.index
+      );
+    },
   'The entry committed at {n} is part of the snapshot of {S}.': ([index, id], moment) =>
     (serverIn(moment, id).snapshot?.lastIndex ?? 0) >= Number(index),
   '{S} does not know this yet: it learns the commit index from AppendEntries (§5.3).': ([id], moment) =>
