@@ -24,6 +24,8 @@ const UNLISTED: readonly Field<unknown>[] = [
   FIELDS.common.overlay,
   FIELDS.puzzle.claim,
   FIELDS.puzzle.isHelped,
+  FIELDS.puzzle.student,
+  FIELDS.puzzle.mark,
 ];
 const OFFERED = [FIELDS.figure, FIELDS.puzzle, FIELDS.common, FIELDS.figureMode, { read: FIELDS.play.read }]
   .flatMap((section): Field<unknown>[] => Object.values(section))

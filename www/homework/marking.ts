@@ -5,7 +5,7 @@ import { PuzzleJudge } from '../puzzles/judge.ts';
 import { translatable } from '../translations/t.ts';
 import {
   type AssignmentKey,
-  idOf,
+  isHandInFor,
   type KeyPuzzle,
   NO_ANSWER,
   nameInDamaged,
@@ -44,13 +44,13 @@ export const isRight = ({ outcome }: MarkedAnswer): boolean =>
 
 export class Marker {
   readonly #engine: Engine;
-  readonly #id: string;
+  readonly #key: AssignmentKey;
   readonly #puzzles: readonly { readonly set: KeyPuzzle; readonly judge: PuzzleJudge }[];
 
   /** Throws a refusal if one of the key's puzzles cannot be played. */
   constructor(engine: Engine, key: AssignmentKey) {
     this.#engine = engine;
-    this.#id = idOf(key);
+    this.#key = key;
     this.#puzzles = key.puzzles.map((set) => ({ set, judge: new PuzzleJudge(playable(set)) }));
   }
 
@@ -60,8 +60,8 @@ export class Marker {
     if (link instanceof Error)
       return { name: (await nameInDamaged(fragment)) ?? source, answers: [], note: link.message };
     if (link.kind !== 'hand-in') return { name: source, answers: [], note: NOTES.noHandIn };
-    const { name, assignment, answers } = link.content;
-    if (assignment !== this.#id) return { name, answers: [], note: NOTES.otherAssignment };
+    const { name, answers } = link.content;
+    if (!isHandInFor(this.#key, link.content)) return { name, answers: [], note: NOTES.otherAssignment };
     const marked: MarkedAnswer[] = [];
     for (const [i, { set, judge }] of this.#puzzles.entries()) {
       await pause?.();

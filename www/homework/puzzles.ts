@@ -7,11 +7,16 @@ import { withTypedMoves } from '../moves/typed/append.ts';
 import { readMove } from '../moves/typed/kinds.ts';
 import { type Puzzle, puzzleErrorText, readPuzzle } from '../puzzles/puzzle.ts';
 import { immediateLink } from '../scenario/links.ts';
-import { NO_PUZZLE, writeScene } from '../scene/scene.ts';
-import type { KeyPuzzle, SetPuzzle, StudentAnswer } from './links.ts';
+import { NAMES } from '../scene/figure-formats.ts';
+import { modeOf, NO_PUZZLE, type Scene, type StatedScene, writeScene } from '../scene/scene.ts';
+import type { KeyPuzzle, SetPuzzle, StudentAnswer } from './puzzle-types.ts';
 
-/** An author's `expect` and `note` lines can tell the answer, and the run does not depend on them. */
-export function keyPuzzle(title: string, { position, fields }: Puzzle): KeyPuzzle {
+/**
+ * An author's `expect` and `note` lines can tell the answer, and the run does not depend on them. `stated` is the scene of a pasted
+ * puzzle, which has the author's names.
+ */
+export function keyPuzzle(title: string, { position, fields }: Puzzle, stated: StatedScene = {}): KeyPuzzle {
+  const names = stated.names ?? (stated.mode?.type === 'play' ? stated.mode.clientNames : null);
   const { task, goal, allow, clue, impossible } = fields;
   const kept = statementsOf(position).filter(({ keyword }) => !['expect', 'note', 'title'].includes(keyword));
   return {
@@ -21,6 +26,7 @@ export function keyPuzzle(title: string, { position, fields }: Puzzle): KeyPuzzl
     goal: goal ?? '',
     allow: allow ?? '',
     clue,
+    ...(names && { names: NAMES.write(names) }),
     impossible,
   };
 }
@@ -42,13 +48,21 @@ export function runOf(position: string, { moves }: StudentAnswer): string {
   return withTypedMoves(position, read);
 }
 
+/** Whose answer a lecturer opens from the table of results, and the mark that it has there. */
+export interface StudentMark {
+  readonly student: string;
+  readonly mark: NonNullable<Scene['mark']>;
+}
+
 /** The fragment that opens a run of the puzzle on the stage. `rule` is the student's choice. */
 export function stageFragment(
   engine: Engine,
-  { task, goal, allow, clue }: SetPuzzle,
+  { title, task, goal, allow, clue, names }: SetPuzzle,
   run: string,
   rule: string | null,
+  marked?: StudentMark,
 ): string {
-  const fields = writeScene({ view: 'stage', task, goal, allow, clue, claim: rule });
-  return immediateLink(engine, run, Object.fromEntries(fields));
+  const mode = modeOf('play', { clientNames: (names && NAMES.read(names)) || null });
+  const fields = writeScene({ mode, view: 'stage', task, goal, allow, clue, claim: rule, ...marked });
+  return immediateLink(engine, marked ? editScenario(run, { title }) : run, Object.fromEntries(fields));
 }

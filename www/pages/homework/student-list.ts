@@ -88,7 +88,7 @@ export class StudentList implements HomeworkView {
     const answers = this.#puzzles.map(({ answer: { moves, rule } }) => ({ moves, rule }));
     const link: HomeworkLink = {
       kind: 'hand-in',
-      content: { name, assignment: this.#id, nonce: this.#nonce, answers },
+      content: { name, assignment: this.#id, nonce: this.#nonce, at: null, answers },
     };
     const rename = (event: Event) => {
       this.#name = typedText(event);

@@ -9,7 +9,6 @@ import { findFragments } from '../../homework/find-links.ts';
 import {
   type AssignmentKey,
   forStudents,
-  type HomeworkLink,
   idOf,
   readFragment,
   type StudentAnswer,
@@ -22,6 +21,8 @@ import { puzzleOnStage } from '../../panels/puzzle/stage-link.ts';
 import { BUILT_IN_PUZZLES, PUZZLE_GROUPS, readBuiltIn } from '../../puzzles/catalog.ts';
 import { type Puzzle, readPuzzleText, withoutSolution } from '../../puzzles/puzzle.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
+import { hashOf } from '../../scenario/hash.ts';
+import { compress } from '../../scenario/link-compression.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { urlOf } from '../../scene/url.ts';
 import { answerAt, readHomework, saveAnswer } from '../../shell/homework-work.ts';
@@ -40,7 +41,10 @@ const claiming = (rule: string): StudentAnswer => ({ moves: [], rule });
 const RIGHT = [moving('electBy S2 S3'), claiming('up-to-date-vote')];
 
 const handIn = (name: string, answers: readonly StudentAnswer[] = RIGHT, edits = {}): Promise<string> =>
-  writeFragment({ kind: 'hand-in', content: { name, assignment: idOf(KEY), nonce: 'a', answers, ...edits } });
+  writeFragment({
+    kind: 'hand-in',
+    content: { name, assignment: idOf(KEY), nonce: 'a', at: 0, answers, ...edits },
+  });
 const mark = async (fragment: string | Promise<string>, key = KEY) =>
   new Marker(ENGINE, key).mark(await fragment, 'file');
 const outcomes = async (fragment: string | Promise<string>, key = KEY) =>
@@ -94,17 +98,18 @@ describe('a link', () => {
     ['key', forStudents(KEY)],
     ['assignment', { ...KEY, title: 'T'.repeat(101) }],
     ['assignment', null],
+    ['hand-in', { name: 'Ada', assignment: 'a', at: 1e300, answers: [] }],
     ['hand-in', { name: ' ', assignment: 'a', answers: [] }],
     ['hand-in', { name: 'Ada', assignment: 'a', answers: [moving(...Array(201).fill('heal'))] }],
     ['hand-in', { name: 'Ada', assignment: 'a', answers: [{ moves: [1], rule: null }] }],
   ])('is refused if its content is wrong: %s %#', async (kind, content) => {
-    await expect(readFragment(await writeFragment({ kind, content } as HomeworkLink))).rejects.toThrow(
-      'damaged',
-    );
+    const text = JSON.stringify(content);
+    const fragment = `${kind}=1/is=${hashOf(text).toString(16).padStart(8, '0')}/${await compress(text)}`;
+    await expect(readFragment(fragment)).rejects.toThrow('damaged');
   });
 
   test('of a later format says so, and one that is too long is not written', async () => {
-    await expect(readFragment('key=2/anything')).rejects.toThrow('later release');
+    await expect(readFragment('key=3/anything')).rejects.toThrow('later release');
     await expect(handIn('Ada', [moving('x'.repeat(70_000))])).rejects.toThrow('too much');
   });
 });
@@ -229,7 +234,7 @@ describe('marking', () => {
       await handIn('Ada Lee'),
       await handIn('ada  lee'),
       (await handIn('Bob')).slice(0, -40),
-      await handIn('Cy', RIGHT, { assignment: idOf({ ...KEY, title: 'Week 4' }) }),
+      await handIn('Cy', RIGHT, { assignment: idOf({ ...KEY, puzzles: KEY.puzzles.slice(1) }) }),
       await handIn('Dee'),
       await writeFragment({ kind: 'assignment', content: forStudents(KEY) }),
     ];
@@ -286,6 +291,6 @@ describe('stored work', () => {
     const { answers } = (await readFragment(released.handIn)).content as {
       answers: readonly StudentAnswer[];
     };
-    expect(readHomework(idOf(key))).toMatchObject({ link: released.assignment, name: 'Ada', answers });
+    expect(readHomework('21d8a438')).toMatchObject({ link: released.assignment, name: 'Ada', answers });
   });
 });
