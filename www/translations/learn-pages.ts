@@ -61,8 +61,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     '五个节点中已有三个存有 x=3，所以 S1 不等 S4 和 S5 就提交了。',
 
   'Who decides who leads?': '谁来当 Leader，由谁决定？',
-  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders. A higher term always wins.':
-    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。任期高的说了算。',
+  'A follower that stops hearing from the leader starts a new term, and asks for votes. A server votes once per term and the winner needs a majority, so no term has two leaders. A server that sees a higher term adopts it, and becomes a follower.':
+    'Follower 一段时间收不到 Leader 的消息，就进入新任期并请求投票。每个节点在一个任期内只投一票，当选又需要多数票，所以同一任期不会有两个 Leader。节点一旦看到更高的任期，就进入该任期并成为 Follower。',
   'A follower that hears from no leader for a while starts a new term, and asks the others for their votes. A server votes at most once per term and the winner needs a majority, so no term has two leaders (§5.2).':
     'Follower 一段时间收不到 Leader 的消息，就进入新任期，请其他节点给自己投票。每个节点在一个任期内至多投一票，当选又需要多数票，所以同一任期不会有两个 Leader（§5.2）。',
   'The leader S1 has crashed. S2 times out first, and asks for votes in term 2.':
@@ -77,18 +77,18 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     'S1 和 S4 都自认为是 Leader。C2 的写入提交了，C1 的只能等着。',
 
   'Why does a committed write survive?': '已提交的写入为什么不会丢？',
-  'A server refuses to vote for a candidate whose log is behind its own: it ends in an earlier term, or in the same term but is shorter. Any two majorities share a server, so a candidate that lacks a committed entry cannot win.':
-    '如果 Candidate 的日志比自己的落后（最后一个条目的任期更早，或任期相同但日志更短），节点就拒绝投票。任意两个多数派必有交集，所以缺少已提交条目的 Candidate 不可能当选。',
-  'A server refuses its vote to a candidate whose log is less up to date than its own. Any two majorities share a server, so a candidate that lacks a committed entry cannot win (§5.4.1).':
-    '如果 Candidate 的日志不如自己的新，节点就拒绝投票。任意两个多数派必有交集，所以缺少已提交条目的 Candidate 不可能当选（§5.4.1）。',
+  'A server refuses to vote for a candidate whose log is behind its own: it ends in an earlier term, or in the same term but is shorter. Any two majorities share a server. Together with the commit rule of Figure 8, this means that a candidate that lacks a committed entry cannot win.':
+    '如果 Candidate 的日志比自己的落后（最后一个条目的任期更早，或任期相同但日志更短），节点就拒绝投票。任意两个多数派必有交集。再加上图 8 的提交规则，缺少已提交条目的 Candidate 就不可能当选。',
+  'A server compares the last entries of the two logs, and refuses its vote to a candidate that is behind (§5.4.1). Any two majorities share a server, so together with the commit rule of Figure 8, a candidate that lacks a committed entry cannot win (thesis 3.6.3).':
+    '节点比较两份日志的最后一个条目，如果 Candidate 落后，就拒绝投票（§5.4.1）。任意两个多数派必有交集，再加上图 8 的提交规则，缺少已提交条目的 Candidate 就不可能当选（博士论文 3.6.3）。',
   'S1 committed x=1 with S2, and crashed. S3 lacks that entry, so S2 refuses to vote for it.':
     'S1 把 x=1 复制给 S2 并提交，随后宕机。S3 没有这个条目，所以 S2 拒绝给它投票。',
 
   'What if no answer comes?': '收不到回复怎么办？',
   'A write without an answer may still have taken effect, so the client sends it again. The servers remember each client’s requests, and apply a repeated one only once.':
     '没收到回复的写入也可能已经生效，客户端只能重发。节点会记住每个客户端的请求，重复的请求只应用一次。',
-  'A client that gets no answer cannot know whether its write has taken effect, so it sends the write again. A client session numbers its requests, so that the servers recognise the repeated one and apply it only once (§8).':
-    '客户端收不到回复时，无法知道写入是否已经生效，只能重发。客户端会话给每个请求编号，节点据此认出重复的请求，只应用一次（§8）。',
+  'A client that gets no answer cannot know whether its write has taken effect, so it sends the write again. The client numbers its requests, and the servers record in a session which ones they have applied, so a repeated request takes effect only once (§8).':
+    '客户端收不到回复时，无法知道写入是否已经生效，只能重发。客户端给每个请求编号，节点则在会话中记录哪些请求已经应用，所以重复的请求只生效一次（§8）。',
   "The reply to C1's x=1 was lost, so C1 sent it again. It is in the log twice, but is applied once.":
     'C1 写入 x=1 后，回复丢了，于是又发了一次。日志里有两条，但只应用一次。',
 
@@ -101,8 +101,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
     'C2 已经写入 x=2。如果 S1 不做任何检查，就会告诉 C1：x 是 1。',
 
   'Is a majority always enough?': '复制到多数节点就够了吗？',
-  'An entry from an earlier term can be on a majority and still be overwritten. It is safe once an entry from the leader’s own term is on a majority too.':
-    '之前任期的条目即使已在多数节点上，仍可能被覆盖。等 Leader 本任期的条目也复制到多数节点，它才安全。',
+  'An entry from an earlier term can be on a majority and still be overwritten. It is safe once a leader that has it copies a later entry, from its own term, to a majority.':
+    '之前任期的条目即使已在多数节点上，仍可能被覆盖。要等持有它的 Leader 把本任期的一个后续条目也复制到多数节点，它才安全。',
   'An entry from an earlier term can be on a majority of the servers and still be overwritten. So a leader commits by counting copies only if the entry is from its own term, and that commits all earlier entries too (§5.4.2).':
     '之前任期的条目即使已在多数节点上，仍可能被覆盖。所以只有本任期的条目，Leader 才能通过统计副本数来提交；更早的条目会随之一并提交（§5.4.2）。',
   'x=2 is on three of five servers, but from term 2. S5 has an entry from term 3, so it could still win and overwrite x=2.':
@@ -113,8 +113,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'S1 agrees with the new leader S3 up to entry 2. Once S3 reaches it, S1 loses x=3 and x=4.':
     'S1 与新 Leader S3 的前两个条目一致。等 S3 联系上它，S1 的 x=3 和 x=4 就会被删掉。',
 
-  'A server that loses power keeps only what it has synced to disk. So it syncs a vote before it sends it, and an entry before it acknowledges it (§5.3, thesis 3.8).':
-    '节点断电后，只有已落盘的数据还在。所以投票结果要先落盘再回复，条目也要先落盘再确认（§5.3，博士论文 3.8）。',
+  'A server that loses power keeps only what it has synced to disk. So it syncs its current term, its vote and its new entries before it replies to a request (Figure 2, thesis 3.8).':
+    '节点断电后，只有已落盘的数据还在。所以当前任期、投票结果和新条目都要先落盘，再回复请求（图 2，博士论文 3.8）。',
   'S2 restarts after a power failure. Its log has survived, and its state is empty until it applies the entries again.':
     'S2 断电后重启。日志还在，状态却是空的，要重新应用条目才能恢复。',
 
@@ -128,8 +128,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   "Two of five servers are down. The other three are a majority, so C1's write commits.":
     '五个节点中有两个宕机。其余三个仍能构成多数派，所以 C1 的写入能够提交。',
 
-  'Two-phase commit needs the consent of every server, and can block when its coordinator crashes. Raft, like Paxos, needs only a majority, so it carries on when any minority of its servers has crashed (§2).':
-    '两阶段提交需要每个节点都同意，协调者宕机时还可能阻塞。Raft 和 Paxos 一样，只需多数节点同意，所以只要宕机的是少数节点，集群就能继续运行（§2）。',
+  'Paxos solves the same problem as Raft, and both carry on when any minority of the servers has crashed (§2). Two-phase commit solves a different one, atomic commit: it needs the consent of every server, and can block when its coordinator crashes.':
+    'Paxos 和 Raft 解决的是同一个问题，只要宕机的是少数节点，两者都能继续运行（§2）。两阶段提交解决的是另一个问题，即原子提交：它需要每个节点都同意，协调者宕机时还可能阻塞。',
   'In two-phase commit, the coordinator S1 has crashed. S2 and S3 are a majority, but must wait for its decision.':
     '两阶段提交中，协调者 S1 宕机了。S2 和 S3 虽已构成多数派，也只能等它的决定。',
 

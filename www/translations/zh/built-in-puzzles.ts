@@ -32,8 +32,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     'S1 还没来得及回复 C1 就宕机了，它发给 S2 的消息（含 x=1）延迟了。让 S2 应用 x=1。',
   'A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?':
     '节点会拒绝任期比自己低的 Leader 发来的条目。这条消息应该在选举之前还是之后到达？',
-  'A write without an answer can still take effect, even after its leader has crashed. But a late message counts only until its receiver hears of a later term.':
-    '没有得到回复的写入仍可能生效，即使它的 Leader 已经宕机。但接收方一旦得知更高的任期，迟到的消息就不再有效。',
+  'A write without an answer can still take effect, even after its leader has crashed. But a leader’s late message counts only until its receiver hears of a later term.':
+    '没有得到回复的写入仍可能生效，即使它的 Leader 已经宕机。但接收方一旦得知更高的任期，旧 Leader 迟到的消息就不再有效。',
 
   'A write disappears': '消失的写入',
   'x=1 has reached only S1 and S2. Get it out of every log.':
@@ -55,8 +55,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     'C1 已收到 x=1 写入成功的回复，但 S3 没有这个条目。让 x=1 从所有日志中消失。',
   'Only a leader without x=1 could overwrite it. Who would vote for that leader?':
     '只有缺少 x=1 的 Leader 才会覆盖它。谁会给这样的节点投票？',
-  'Every majority includes a server with the committed entry, and that server refuses to vote for a log without it.':
-    '任何多数派中都有节点持有已提交的条目，而它不会投票给缺少该条目的 Candidate。',
+  'Every majority includes a server with the committed entry, and it refuses a candidate whose log is behind its own. Figure 8 adds a rule so that this also protects entries of earlier terms.':
+    '任何多数派中都有节点持有已提交的条目，而它不会投票给日志比自己落后的 Candidate。要让之前任期的条目也得到保护，还需要图 8 的那条规则。',
 
   'Careless voters': '粗心的投票者',
   'Now voters do not compare logs. Get the acknowledged write x=1 out of every log.':
@@ -100,8 +100,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     '让五个节点全部进入任期 1，但谁都没有当选。',
   'A server enters term 1 when it runs, or when it is asked for its vote. No candidate may get three votes.':
     '节点发起选举或收到投票请求时，就会进入任期 1。任何 Candidate 都不能得到三票。',
-  'With five voters, two candidates cannot tie. It takes three to split the vote, and the term then ends without a leader.':
-    '有五个投票者时，两个 Candidate 不可能平票。要有三个 Candidate 才能瓜分选票，这个任期便没有 Leader。',
+  'If all five servers vote, one of two candidates gets a majority. Three candidates can split the vote, and the term then ends without a leader.':
+    '如果五个节点都投票，两个 Candidate 中必有一个获得多数票。三个 Candidate 则可能瓜分选票，这个任期便没有 Leader。',
 
   'Choose a survivor': '该救活谁',
   'Three servers are down, and you may restart one of them. Get S5 to apply x=1, but not y=2.':
@@ -258,8 +258,8 @@ export const BUILT_IN_PUZZLE_LABELS = {
     'S1 和 S2 上有 x=1。先把它复制到第三个节点，再让它从所有日志中消失。',
   'A server without x=1 needs an entry of a later term before the third copy is made.':
     '在第三个副本出现之前，某个没有 x=1 的节点需要有一个任期更高的条目。',
-  'An entry is not committed just because a majority has it, as Figure 8 of the Raft paper shows. It is safe once an entry of the leader’s own term is on a majority too.':
-    '正如 Raft 论文的图 8 所示，条目复制到多数派并不等于已提交。等 Leader 本任期的条目也复制到多数派，它才是安全的。',
+  'An entry is not committed just because a majority has it, as Figure 8 of the Raft paper shows. It is safe once a leader that has it copies an entry of its own term to a majority.':
+    '正如 Raft 论文的图 8 所示，条目复制到多数派并不等于已提交。要等持有它的 Leader 把本任期的条目也复制到多数派，它才是安全的。',
 
   'The ghost': '幽灵复现',
   'Only S1 has x=1, and its message to S2 is delayed. Get x=1 out of every log, then make S2 apply it.':

@@ -13,7 +13,7 @@ export const SCENARIOS_LABELS = {
   'Crashes and disks': '宕机与磁盘',
   'Membership changes': '成员变更',
   'Running a cluster': '集群运维',
-  'Raft and its alternatives': 'Raft 与其他方案',
+  'Raft and related protocols': 'Raft 与相关协议',
 
   'Figure 8': '图 8',
   'Raft in one minute': '一分钟看懂 Raft',

@@ -43,8 +43,8 @@ export const LABELS = {
     'S3 一切正常。假设 S1 的计时器偏偏走完了，S1 在任期 2 拉票。S3 会怎么做？',
   'S1 has its replies': 'S1 收到回复',
   'It becomes a follower': '变成 Follower',
-  'A higher term wins, even against a healthy leader. S3 has moved to term 2, and now follows S1 like the others.':
-    '任期高的说了算，健康的 Leader 也不例外。S3 进入了任期 2，和其他节点一样跟随 S1。',
+  'Even a healthy leader steps down when it sees a higher term. S3 has moved to term 2, and now follows S1 like the others.':
+    '即使是健康的 Leader，看到更高的任期也会退位。S3 进入了任期 2，和其他节点一样跟随 S1。',
   'It refuses, and stays the leader': '拒绝，继续当 Leader',
   'A leader steps down as soon as it sees a higher term, however healthy it is.':
     'Leader 一看到更高的任期就会退位，哪怕自己一切正常。',
@@ -82,6 +82,6 @@ export const LABELS = {
   'A new term, a new leader': '新任期，新 Leader',
   'Another server timed out and won a later term. After a leader crash, this takes about one election timeout.':
     '另一个节点超时，并在更高的任期当选。从 Leader 宕机到现在，大约过了一个选举超时时间。',
-  'Three rules did this: each server votes once per term, a majority elects, and a higher term always wins.':
-    '这靠的是三条规则：每个任期每个节点只投一票；得多数票者当选；任期高的说了算。',
+  'Three rules did this: one vote per term, a majority elects, and a server that sees a higher term adopts it as a follower.':
+    '这靠的是三条规则：每个任期每个节点只投一票；得多数票者当选；节点看到更高的任期，就进入该任期并成为 Follower。',
 };

@@ -82,8 +82,8 @@ export const LABELS = {
     '任期 2 的条目刚复制到三个节点，S1 就提交了它。随后 S5 覆盖了它的所有副本。',
   'That violates **Leader Completeness**: every leader must have all entries committed in earlier terms.':
     '这违反了**领导者完整性**：每个 Leader 都必须拥有之前任期提交的所有条目。',
-  'That is why a new leader normally appends a no-op right away: committing the no-op commits every earlier entry.':
-    '所以新 Leader 通常会立刻追加一条空操作：提交了这条空操作，之前的条目也就都提交了。',
+  'The own-term rule prevents this, with or without a no-op. A new leader appends a no-op so that older entries commit promptly.':
+    '防止这一点的是“只统计本任期条目”的规则，与有没有空操作无关。新 Leader 追加空操作，是为了让之前的条目尽快提交。',
   'S1 crashes.': 'S1 宕机。',
   'S5 crashes.': 'S5 宕机。',
   'S1 restarts.': 'S1 重启。',

@@ -104,8 +104,8 @@ export const LABELS = {
     '没有会话，重复的 `y=7` 就抹掉了 C2 后来的写入，尽管 C2 已被告知 `y` 是 8。',
   'After a timeout, a client cannot know whether its write happened. A retry is safe as long as the servers keep its session.':
     '超时之后，客户端无法知道写入是否生效。只要节点还保留着它的会话，重试就是安全的。',
-  'With sessions, each operation appears to happen once, at some instant between request and reply. This is **linearizability**.':
-    '有了会话，每个操作看起来都只发生一次，就发生在请求与回复之间的某一瞬间。这就是**线性一致性**。',
+  'With sessions and safe reads, each operation appears to happen once, between request and reply. This is **linearizability**.':
+    '有了会话和安全的读，每个操作看起来都只发生一次，就发生在请求与回复之间的某一瞬间。这就是**线性一致性**。',
   "C1's request is delayed on its way.": 'C1 的请求在途中被耽搁了。',
   'The old request arrives after all.': '旧请求终于到了。',
   'Answers from S1 to C1 are lost from now on.': '从现在起，S1 给 C1 的回复都会丢失。',
