@@ -2,7 +2,7 @@
 
 import { isRefusal, parseScenario } from '../engine/engine.ts';
 import type { LineWarning } from '../generated/engine.ts';
-import { printed } from '../moves/typed/kinds.ts';
+import { lineOf, type Move, printed } from '../moves/typed/kinds.ts';
 import { fieldEntries } from '../scene/field-entries.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import { builtInPuzzle } from './catalog.ts';
@@ -11,25 +11,27 @@ import type { GoalPart } from './goal.ts';
 import { PuzzleJudge } from './judge.ts';
 import { adviceOnStep } from './nearest-step.ts';
 import { type Puzzle, type PuzzleError, readPuzzleText } from './puzzle.ts';
+import { type SearchResult, searchPuzzle } from './search.ts';
 import { inAuthorsWords, playedSteps, solutionSteps, twinOf, whyUnsolved } from './solution.ts';
 
 /** Each is on the line of its field, or on that of the goal if the field is missing. `text` must be a valid scenario. */
 export function puzzleMistakes(text: string): LineWarning[] {
   const entries = fieldEntries(text.split('\n'));
-  const lineOf = (name: string) => entries.findLast((entry) => entry.name === name)?.line;
+  const fieldLine = (name: string) => entries.findLast((entry) => entry.name === name)?.line;
   const name = readFigureText(text).fields.get('puzzle');
   if (name)
     return builtInPuzzle(name)
       ? []
-      : [{ line: lineOf('puzzle') ?? 1, message: `There is no puzzle “${name}”.` }];
+      : [{ line: fieldLine('puzzle') ?? 1, message: `There is no puzzle “${name}”.` }];
   const { puzzle, errors } = readPuzzleText(text);
   return (puzzle && errors.length === 0 ? errorsInPlay(puzzle, text) : errors).map(({ field, message }) => ({
-    line: lineOf(field) ?? lineOf('goal') ?? 1,
-    message: lineOf(field) ? message : `The field “${field}” is missing. ${message}`,
+    line: fieldLine(field) ?? fieldLine('goal') ?? 1,
+    message: fieldLine(field) ? message : `The field “${field}” is missing. ${message}`,
   }));
 }
 
-function errorsInPlay(puzzle: Puzzle, text: string): PuzzleError[] {
+/** The mistakes of a puzzle that could be read. `text` is its scenario. */
+export function errorsInPlay(puzzle: Puzzle, text: string): PuzzleError[] {
   const { position } = puzzle;
   if (parseScenario(text).fork?.moves.length) {
     const message =
@@ -50,17 +52,43 @@ function errorsInPlay(puzzle: Puzzle, text: string): PuzzleError[] {
     return [{ field: 'goal', message: 'The position already meets this goal, before the first move.' }];
   if (start.offers.every(({ pick }) => pick === null))
     return [{ field: 'allow', message: 'None of these moves is possible in the position.' }];
-  const { impossible, fields } = puzzle;
-  if (fields.solve === null) return [];
-  const fault = faultOfSolution(puzzle);
-  if (impossible === null) return fault === null ? [] : [{ field: 'solve', message: fault }];
-  if (fault === null) {
-    const message = `The puzzle is possible: the solution reaches the goal even with “${impossible}”.`;
+  if (puzzle.impossible !== null) return errorsOfImpossible(puzzle);
+  const fault = puzzle.fields.solve === null ? null : faultOfSolution(puzzle);
+  return fault === null ? [] : [{ field: 'solve', message: fault }];
+}
+
+function errorsOfImpossible(puzzle: Puzzle): PuzzleError[] {
+  const hasSolution = puzzle.fields.solve !== null;
+  const worksAsIs = hasSolution && faultOfSolution(puzzle) === null;
+  const counterexample = worksAsIs ? 'the solution' : simpleSolution(puzzle);
+  if (counterexample !== null) {
+    const message = `The puzzle is possible: ${counterexample} reaches the goal even with “${puzzle.impossible}”.`;
     return [{ field: 'impossible', message }];
   }
+  if (!hasSolution) return [];
   const twin = twinOf(puzzle);
   const message = twin ? faultOfSolution(twin) : 'A step of the position fails without the rule.';
   return message === null ? [] : [{ field: 'solve', message }];
+}
+
+/** The editor checks a puzzle after each edit, and a try takes a few milliseconds. */
+const MAX_TRIES = 60;
+
+/** An edit of the task, the hint or the solution keeps the puzzle's code, and needs no new search. */
+let lastSearch: (SearchResult & { readonly code: string }) | undefined;
+
+/**
+ * Looks for a solution among the first things that a reader would try: a few moves in which all servers take part. Returns its steps in
+ * quotes. `null` does not prove that there is no solution.
+ */
+function simpleSolution(puzzle: Puzzle): string | null {
+  if (lastSearch?.code !== puzzle.code) {
+    const isWanted = (move: Move) => !/ (by|to) /.test(lineOf(move));
+    lastSearch = { code: puzzle.code, ...searchPuzzle(puzzle, Infinity, { maxTries: MAX_TRIES, isWanted }) };
+  }
+  const { solution } = lastSearch;
+  if (!solution) return null;
+  return `“${solution.map((move) => inAuthorsWords(printed(lineOf(move)), puzzle)).join('; ')}”`;
 }
 
 /** A link with such a condition still opens, as it did when it was made. */

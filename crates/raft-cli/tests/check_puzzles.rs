@@ -73,14 +73,30 @@ fn a_mistake_in_a_puzzle_fails_with_its_line() {
 #[test]
 fn a_note_says_what_was_not_checked() {
     let folder = Folder::new("check-unsolved-puzzles");
-    for (wrong, note) in [
-        ("", "no solution to check"),
-        ("#| impossible: up-to-date-vote\n", "its author’s claim"),
-    ] {
-        let (status, output) = check(&folder, "#| solve: elect C by D E; replicate via C\n", wrong);
-        assert_eq!(status, 0, "{output}");
-        assert!(output.contains(note), "{output}");
-    }
+    let (status, output) = check(&folder, "#| solve: elect C by D E; replicate via C\n", "");
+    assert_eq!(status, 0, "{output}");
+    assert!(output.contains("no solution to check"), "{output}");
+
+    let committed = "put x=1 to B D\n#| impossible: up-to-date-vote\n";
+    let (status, output) = check(&folder, "put x=1 to B\n", committed);
+    assert_eq!(status, 0, "{output}");
+    assert!(
+        output.contains("does not prove that the puzzle is impossible"),
+        "{output}"
+    );
+}
+
+#[test]
+fn a_puzzle_that_a_short_search_solves_is_not_impossible() {
+    let folder = Folder::new("check-possible-puzzles");
+    // The voting rule stops this `solve`, but not an election in which C asks everybody.
+    let claim = "#| impossible: up-to-date-vote\n#| solve: elect C by A D;";
+    let (status, output) = check(&folder, "#| solve: elect C by D E;", claim);
+    assert_eq!(status, 1, "{output}");
+    assert!(
+        output.contains("is possible: “elect C; replicate via C” reaches"),
+        "{output}"
+    );
 }
 
 #[test]

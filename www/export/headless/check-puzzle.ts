@@ -25,6 +25,7 @@ export function checkAnswer(ask: Ask, json: string): string {
 
 function uncheckedPart(text: string): string | null {
   const { puzzle } = readPuzzleText(text);
-  if (puzzle?.impossible) return 'that the puzzle is impossible is its author’s claim, and is not checked';
+  if (puzzle?.impossible)
+    return 'a short search has found no solution, which does not prove that the puzzle is impossible';
   return puzzle?.fields.solve === null ? 'the puzzle has no solution to check: add one with “solve”' : null;
 }

@@ -21,6 +21,22 @@ test('a correct puzzle has no mistakes, nor has a figure without a goal', () => 
   expect(puzzleMistakes('raft 1\n#| show: logs\nleader S1')).toEqual([]);
 });
 
+// The voting rule stops this `solve`, but not an election in which C asks everybody.
+test.each(['#| solve: elect C by A D; replicate via C', ''])(
+  'a puzzle that is wrongly called impossible gets a counterexample: %j',
+  (solve) => {
+    const claimed = PUZZLE.replace(/#\| solve.*/, `#| impossible: up-to-date-vote\n${solve}`);
+    expect(puzzleMistakes(claimed)).toEqual([
+      {
+        line: 4,
+        message:
+          'The puzzle is possible: “elect C; replicate via C” reaches the goal even with “up-to-date-vote”.',
+      },
+    ]);
+    expect(puzzleMistakes(claimed.replace('to B', 'to B D').replace('A D', 'A E'))).toEqual([]);
+  },
+);
+
 test.each([
   ['copies x=1 0', 'copies 0', 2, /expected a write and a number/],
   ['copies x=1 0', 'copies x=1 2', 2, /already meets this goal/],

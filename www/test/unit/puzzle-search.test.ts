@@ -4,9 +4,9 @@
 import { beforeAll, expect, test } from 'vitest';
 import { BUILT_IN_PUZZLES, type BuiltInPuzzle, builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
 import { ruleChoices } from '../../puzzles/claims.ts';
+import { searchPuzzle } from '../../puzzles/search.ts';
 import { solutionOf, twinOf } from '../../puzzles/solution.ts';
 import { startEngine } from '../engine.ts';
-import { searchPuzzle } from '../puzzle-search.ts';
 import { sample } from '../sample.ts';
 
 beforeAll(startEngine);
@@ -30,7 +30,8 @@ const SEARCHED = process.env.SWEEP
 
 test.each(SEARCHED.map((entry) => [entry.name, depthFor(entry), entry] as const))(
   '%s has no solution of up to %i moves',
-  (_, depth, entry) => expect(searchPuzzle(readBuiltIn(entry), depth).solution).toBeNull(),
+  (_, depth, entry) =>
+    expect(searchPuzzle(readBuiltIn(entry), depth)).toEqual({ solution: null, refused: [] }),
   HOUR_MS,
 );
 
@@ -53,6 +54,7 @@ test.each(SEARCHED.filter(({ twin }) => twin !== null))(
       const without = twinOf({ ...puzzle, impossible: rule });
       expect(without && searchPuzzle(without, process.env.SWEEP ? depth : 2), rule).toMatchObject({
         solution: null,
+        refused: [],
       });
     }
   },

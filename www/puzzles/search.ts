@@ -5,9 +5,9 @@ import { settingValue } from '../engine/settings.ts';
 import type { Frame } from '../generated/engine.ts';
 import { withTypedMoves } from '../moves/typed/append.ts';
 import type { Move } from '../moves/typed/kinds.ts';
-import { PuzzleJudge, type PuzzleProgress } from '../puzzles/judge.ts';
-import { movesOf } from '../puzzles/offers.ts';
-import type { Puzzle } from '../puzzles/puzzle.ts';
+import { PuzzleJudge, type PuzzleProgress } from './judge.ts';
+import { movesOf } from './offers.ts';
+import type { Puzzle } from './puzzle.ts';
 
 interface Reached {
   readonly text: string;
@@ -20,7 +20,14 @@ interface Reached {
 export interface SearchResult {
   /** One of the shortest solutions. */
   readonly solution: readonly Move[] | null;
-  readonly tried: number;
+  /** Offered moves that the judge did not accept, such as a wait with too many events to check. The search ends at each. */
+  readonly refused: readonly Move[];
+}
+
+/** Limits that make a search quick, and incomplete. */
+export interface SearchLimits {
+  readonly maxTries?: number;
+  readonly isWanted?: (move: Move) => boolean;
 }
 
 /** Times and serial numbers. Two states that differ only in these have the same future, unless a timer can run out. */
@@ -56,18 +63,20 @@ function stateOf({ frame, parts, offers }: PuzzleProgress, past: readonly string
   return withoutTimes([{ ...frame, settings: null }, parts.map(({ isMet }) => isMet), usedUp, past]);
 }
 
-const offeredAt = ({ offers }: PuzzleProgress): Move[] => offers.flatMap(({ pick }) => movesOf(pick));
-
 /** Tries every sequence of up to `depth` moves. Of those that lead to the same state, it continues one, unless time matters. */
-export function searchPuzzle(puzzle: Puzzle, depth: number): SearchResult {
+export function searchPuzzle(puzzle: Puzzle, depth: number, limits: SearchLimits = {}): SearchResult {
+  const { maxTries = Infinity, isWanted = () => true } = limits;
+  const offeredAt = ({ offers }: PuzzleProgress) =>
+    offers.flatMap(({ pick }) => movesOf(pick)).filter(isWanted);
   const { position } = puzzle;
   const judge = new PuzzleJudge(puzzle);
   const start = judge.progress({ text: position, scenario: parseScenario(position) });
   const merges = start.frame !== null && !hasTimers(puzzle, start.frame);
   const seen = new Set<string>();
   let level: Reached[] = [{ text: position, moves: [], offered: offeredAt(start), past: [] }];
-  let tried = 0;
-  for (let length = 1; length <= depth; length++) {
+  const refused: Move[] = [];
+  let tries = 0;
+  for (let length = 1; length <= depth && level.length > 0; length++) {
     const next: Reached[] = [];
     for (const from of level) {
       // A judge keeps a frame for each move, which is too much memory for a whole search.
@@ -76,12 +85,15 @@ export function searchPuzzle(puzzle: Puzzle, depth: number): SearchResult {
       try {
         base.seek(base.scenario().endUs);
         for (const move of from.offered) {
+          if (++tries > maxTries) return { solution: null, refused };
           const text = withTypedMoves(from.text, [move], base);
           const progress = ownJudge.progress({ text, scenario: parseScenario(text), base });
           const moves = [...from.moves, move];
-          tried++;
-          if (progress.freePlay || !progress.frame) throw new Error(`The judge refuses ${moves.join('; ')}.`);
-          if (progress.isSolved) return { solution: moves, tried };
+          if (progress.freePlay || !progress.frame) {
+            refused.push(move);
+            continue;
+          }
+          if (progress.isSolved) return { solution: moves, refused };
           // Each stage of a goal needs a move of its own.
           if (length + puzzle.goal.length - progress.stages > depth) continue;
           const past = pastAfter(from.past, progress.frame);
@@ -95,5 +107,5 @@ export function searchPuzzle(puzzle: Puzzle, depth: number): SearchResult {
     }
     level = next;
   }
-  return { solution: null, tried };
+  return { solution: null, refused };
 }
