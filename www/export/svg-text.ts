@@ -1,5 +1,7 @@
 // The text that an SVG file carries, so that the editor can open the file again, and its credit.
 
+import { withFields } from '../scene/edit-figure-text.ts';
+import { readFigureText } from '../scene/figure-text.ts';
 import { escapeXml } from './svg.ts';
 
 /**
@@ -8,8 +10,14 @@ import { escapeXml } from './svg.ts';
  */
 export function withText(svg: string, text: string): string {
   const end = svg.lastIndexOf('</svg>');
-  const encoded = encodeURIComponent(text.toWellFormed());
+  const encoded = encodeURIComponent(withoutSolution(text).toWellFormed());
   return `${svg.slice(0, end)} <metadata data-raft-text="${encoded}"/>\n${svg.slice(end)}`;
+}
+
+/** A picture of a puzzle is for its readers, who could look the solution up in the file. */
+function withoutSolution(text: string): string {
+  if (!readFigureText(text).fields.has('goal')) return text;
+  return withFields(text, new Map(['solve', 'impossible', 'point'].map((name) => [name, null])));
 }
 
 /** `null` if the SVG has no text, or a damaged one. */

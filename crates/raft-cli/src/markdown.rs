@@ -9,6 +9,7 @@ mod live;
 mod pictures;
 mod scenarios;
 mod skipped;
+mod solutions;
 
 pub(crate) use scenarios::{PostBlock, scenarios_in};
 
@@ -19,6 +20,7 @@ use blocks::{Block, line_number};
 use image::{Edit, NewImage};
 use pictures::{PictureFiles, Shown};
 use raft_scenario::{ParseError, Scenario, decode, utf8};
+use solutions::Published;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -38,6 +40,9 @@ pub(crate) struct Arguments {
     /// Mark each figure's link, so that markdown.js replaces the picture with the live figure. Later runs keep the marks.
     #[arg(long)]
     live: bool,
+    /// Publish each puzzle's `solve`, `impossible` and `point` in its link, so that readers can look up the solution
+    #[arg(long)]
+    solutions: bool,
     /// Write the pictures to this directory instead of next to the output file
     #[arg(long, value_name = "DIR", requires = "pictures_url")]
     pictures: Option<PathBuf>,
@@ -74,6 +79,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         output,
         home,
         live,
+        solutions,
         pictures: directory,
         pictures_url,
     } = arguments;
@@ -103,6 +109,7 @@ pub(crate) fn execute(arguments: &Arguments) -> Result<ExitCode, String> {
         file: &file,
         home,
         is_live: *live,
+        has_solutions: *solutions,
         old_pictures: files_of(if is_piped { output } else { post }),
         pictures: files_of(if is_stream { post } else { output }),
     };
@@ -177,6 +184,8 @@ struct Post<'a> {
     home: &'a str,
     /// Whether all figures get the mark for `markdown.js`.
     is_live: bool,
+    /// Whether the links of puzzles have their solutions.
+    has_solutions: bool,
     /// Those of the input.
     old_pictures: PictureFiles<'a>,
     /// Those of the output.
@@ -248,7 +257,7 @@ impl Post<'_> {
         &self,
         block: &Block,
         scenario: &Scenario,
-        figure: &Figure,
+        published: &Published,
         shown: &Shown,
     ) -> Result<Picture, String> {
         let place = |line: Option<u32>| {
@@ -273,7 +282,7 @@ impl Post<'_> {
         }
         let is_marked = !self.home.is_empty() && live::is_marked(self.file, block, shown);
         look.is_live = is_marked || self.is_live && !live::has_authors_link(shown);
-        let mut picture = picture::draw(scenario, figure, &look)
+        let mut picture = picture::draw(&published.scenario, &published.figure, &look)
             .map_err(|Problem { line, message }| format!("{}: {message}", place(line)))?;
         let stays = |why| {
             mistakes::warn(
@@ -287,7 +296,7 @@ impl Post<'_> {
         } else if self.is_live && !look.is_live {
             stays("you have written its link or its markup yourself");
         }
-        picture::warn(&block.text, scenario, figure, &look, &place)?;
+        picture::warn(&block.text, scenario, &published.figure, &look, &place)?;
         Ok(picture)
     }
 
@@ -301,8 +310,9 @@ impl Post<'_> {
         shown: &Shown,
     ) -> Result<(String, Vec<Edit>), String> {
         let in_line = |error: String| self.located(block.range.start, &error);
-        let picture = self.picture_of(block, scenario, figure, shown)?;
-        let link = self.link(scenario, &picture).map_err(in_line)?;
+        let published = Published::new(scenario, figure, self.has_solutions);
+        let picture = self.picture_of(block, scenario, &published, shown)?;
+        let link = self.link(&published.scenario, &picture).map_err(in_line)?;
         let describe = |title: &str| alt::describe(title, scenario, &picture);
         let stated_alt = figure.value("alt").filter(|alt| !alt.is_empty());
         let alt = stated_alt.map_or_else(|| describe(&scenario.title), alt::as_markdown);

@@ -483,3 +483,27 @@ fn posts_of_the_same_name_keep_their_own_pictures_in_one_directory() {
         assert!(post.contains(&format!("(/images/index.{number}.svg)")), "{post}");
     }
 }
+
+#[test]
+fn readers_get_a_puzzles_solution_only_if_the_author_asks() {
+    let folder = Folder::new("puzzle-in-post");
+    let post = "```raft\nraft 1\n#| task: Lose x=1.\n#| goal: copies x=1 0\n#| allow: elect, replicate\n\
+                #| solve: elect C by D E; replicate via C\n#| point: Minorities forget.\n\
+                servers A B C D E\nleader A\nput x=1 to B\nexpect role leader on A\nmove-by-move\n```\n";
+    for (flags, has_solution) in [(&[][..], false), (&["--live"], false), (&["--solutions"], true)] {
+        write(folder.file("post.md"), post).unwrap();
+        folder.markdown(&[&["post.md", "-o", "post.md", "--home", HOME], flags].concat());
+        let result = read_to_string(folder.file("post.md")).unwrap();
+        let (source, link) = result.split_once(HOME).unwrap();
+        assert!(
+            source.contains("#| solve: elect C"),
+            "the author keeps it: {source}"
+        );
+        let svg = picture(&folder, 1);
+        assert!(link.contains("goal=copies") && svg.contains("goal%3A"), "{link}");
+        for secret in ["solve", "Minorities", "expect"] {
+            assert_eq!(link.contains(secret), has_solution, "{flags:?}: {link}");
+            assert!(!svg.contains(secret), "{flags:?}: {secret}");
+        }
+    }
+}

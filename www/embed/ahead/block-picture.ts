@@ -9,6 +9,7 @@ import { livePictureSvg } from '../../export/live-picture.ts';
 import { panelsOf } from '../../figure/panels.ts';
 import { storyAlt, UNTITLED } from '../../figure/story-text.ts';
 import { withNamedPuzzle } from '../../puzzles/named.ts';
+import { linkWithoutSolution } from '../../puzzles/unsolved-link.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { fieldEntries } from '../../scene/field-entries.ts';
 import { figureLinkOf } from '../../scene/figure-link.ts';
@@ -25,6 +26,8 @@ import { type OpenedFigure, withOpenedFigure } from './opened-figure.ts';
 export interface BlockLook {
   readonly width: number;
   readonly theme: 'page' | 'light' | 'dark' | undefined;
+  /** Whether a puzzle's link has its solution. */
+  readonly solutions: boolean;
 }
 
 export interface SizedSvg {
@@ -94,8 +97,8 @@ const lineOfField = (text: string, message: string): number | undefined =>
   fieldEntries(text.split('\n')).findLast(({ field }) => field && message.startsWith(invalidField(field)))
     ?.line;
 
-async function pictureOf(text: string, { width, theme }: BlockLook): Promise<BlockPicture> {
-  const link = figureLinkOf(text);
+async function pictureOf(text: string, { width, theme, solutions }: BlockLook): Promise<BlockPicture> {
+  const link = solutions ? figureLinkOf(text) : linkWithoutSolution(figureLinkOf(text));
   const scene: StatedScene = { ...(theme && { theme }), ...link.scene };
   if (layoutOf(withDefaults(scene)) !== 'figure') throw new NeedsBrowser('it has the field “view”');
   // Steps begin with an empty cluster. A figure that plays by itself rewinds anyway, so its picture can show what they lead to.

@@ -95,19 +95,22 @@ function isRunning(programs: readonly string[], commands: readonly string[]): bo
 }
 
 function checkedOptions(options: RemarkRaftOptions): Settings {
-  const { home, width = USUAL_WIDTHS.wide, theme, ...others } = options;
+  const { home, width = USUAL_WIDTHS.wide, theme, solutions = false, ...others } = options;
   const invalid = (name: keyof RemarkRaftOptions, expected: string) =>
     new Error(`raft-playground/remark: “${name}” takes ${expected}, not ${JSON.stringify(options[name])}.`);
   const [unknown] = Object.keys(others);
   if (unknown)
-    throw new Error(`raft-playground/remark: There is no option “${unknown}”. Use home, width or theme.`);
+    throw new Error(
+      `raft-playground/remark: There is no option “${unknown}”. Use home, width, theme or solutions.`,
+    );
   if (home !== undefined && !/^(https?:\/)?\/[^?#\s]*$/.test(home))
     throw invalid('home', 'a URL such as https://your.host/raft/ or /raft/');
   if (!Number.isInteger(width) || width < WIDTHS.min || width > WIDTHS.max)
     throw invalid('width', `a whole number from ${WIDTHS.min} to ${WIDTHS.max}`);
   if (theme !== undefined && !['page', 'light', 'dark'].includes(theme))
     throw invalid('theme', 'page, light or dark');
-  return { home: home && withFolderSlash(home), width, theme };
+  if (typeof solutions !== 'boolean') throw invalid('solutions', 'true or false');
+  return { home: home && withFolderSlash(home), width, theme, solutions };
 }
 
 interface FigureBlock {

@@ -7,6 +7,8 @@ export interface RemarkRaftOptions {
   width?: number | undefined;
   /** The colours of blocks without a `#| theme:` line. With `page`, pictures follow your page's `color-scheme`. Default: light pictures, and figures that follow your page. */
   theme?: 'page' | 'light' | 'dark' | undefined;
+  /** Publishes each puzzle's `solve`, `impossible` and `point` in its link, so that readers can look up the solution. Default: false. */
+  solutions?: boolean | undefined;
 }
 
 /** What the plugin uses of an mdast node. */

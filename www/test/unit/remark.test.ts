@@ -69,6 +69,15 @@ test('a block becomes a wide and a narrow picture, in a link with its run and it
   expect(warnings).toEqual([]);
 });
 
+test('a puzzle’s link has its solution and `expect` lines only if the author asks', async () => {
+  const fields = '#| goal: leader B\n#| allow: elect\n#| solve: elect B\n#| point: Anyone can.';
+  const text = `${HEAD}expect leader A\nmove-by-move\n${fields}`;
+  const { href } = await drawn(text);
+  expect(href).toContain('/goal=');
+  expect(href).not.toMatch(/solve|point|expect/);
+  expect((await drawn(text, { solutions: true })).href).toMatch(/expect.*solve=elect.*point=Anyone/);
+});
+
 test('fields and options choose the moment, the alt text, the width, the link and the theme', async () => {
   const text = `${HEAD}say "One."\ncrash A\nsay "Two."\n#| at: end\n#| alt: Mine`;
   const { href, image, svg } = await drawn(text, { home: '/raft/', width: 600, theme: 'dark' });

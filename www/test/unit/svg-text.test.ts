@@ -52,6 +52,12 @@ test('steps are published without their expectations', () => {
   }
 });
 
+test('the picture of a puzzle does not carry its solution', () => {
+  const open = 'raft 1\n#| goal: copies x=1 0\n#| allow: elect\nleader S1\nmove-by-move\n';
+  const secret = '#| solve: elect S2\n#| impossible: one-vote\n#| point: Why.\n';
+  expect(textIn(withText(SVG, open.replace('leader', `${secret}leader`)))).toBe(open);
+});
+
 test('a file without a scenario is refused with the reason', async () => {
   const reasonOf = async (content: string, name: string, type = '') =>
     Object.values(await scenarioIn(new File([content], name, { type })))[0];

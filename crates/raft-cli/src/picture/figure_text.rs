@@ -159,7 +159,7 @@ impl Figure {
         text
     }
 
-    pub(super) fn without(&self, names: &[&str]) -> Figure {
+    pub(crate) fn without(&self, names: &[&str]) -> Figure {
         let mut figure = self.clone();
         figure
             .fields

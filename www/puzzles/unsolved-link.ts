@@ -1,0 +1,13 @@
+// Takes the solution out of a link to a puzzle, because anybody can read a URL.
+
+import { editScenario } from '../engine/engine.ts';
+import type { SceneLink } from '../scene/url.ts';
+
+/** An author's `expect` lines can give the answer away too, and the run does not depend on them. Any other link stays as it is. */
+export function linkWithoutSolution(link: SceneLink): SceneLink {
+  if (!link.scene.goal || !link.run) return link;
+  return {
+    run: { ...link.run, text: editScenario(link.run.text, { expects: [] }) },
+    scene: { ...link.scene, solve: null, impossible: null, point: null },
+  };
+}
