@@ -24,6 +24,7 @@ const UNLISTED: readonly Field<unknown>[] = [
   FIELDS.common.overlay,
   FIELDS.puzzle.claim,
   FIELDS.puzzle.isHelped,
+  FIELDS.puzzle.heading,
   FIELDS.puzzle.student,
   FIELDS.puzzle.mark,
 ];

@@ -63,12 +63,12 @@ export const idOf = (assignment: Assignment): string => hexHash(JSON.stringify(c
 const SUGGESTED_TITLES = ['Raft homework', 'Raft 作业', ...PUZZLE_GROUPS.map(({ title }) => title)];
 
 /** The IDs that release 0.15.0 can have given these puzzles. They covered the title. */
-export const formerIdsOf = (assignment: Assignment): string[] =>
+const formerIdsOf = (assignment: Assignment): string[] =>
   [assignment.title, ...SUGGESTED_TITLES].map((title) =>
     hexHash(JSON.stringify([title, contentOf(assignment)])),
   );
 
-export const isHandInFor = (assignment: Assignment, handIn: HandIn): boolean =>
+export const isHandInFor = (assignment: Assignment, handIn: Pick<HandIn, 'assignment'>): boolean =>
   handIn.assignment === idOf(assignment) || formerIdsOf(assignment).includes(handIn.assignment);
 
 /** Names each field that students may see, so that a new field of the key stays secret. */

@@ -1,10 +1,11 @@
 // Turns a puzzle into a part of an assignment, and back into a puzzle that the stage plays. Needs the engine.
 
-import { type Engine, editScenario } from '../engine/engine.ts';
+import { type Engine, editScenario, isRefusal, parseScenario } from '../engine/engine.ts';
 import { statementsOf } from '../engine/outline.ts';
 import { Refusal } from '../engine/refusal.ts';
 import { withTypedMoves } from '../moves/typed/append.ts';
 import { readMove } from '../moves/typed/kinds.ts';
+import { PuzzleJudge } from '../puzzles/judge.ts';
 import { type Puzzle, puzzleErrorText, readPuzzle } from '../puzzles/puzzle.ts';
 import { immediateLink } from '../scenario/links.ts';
 import { NAMES } from '../scene/figure-formats.ts';
@@ -48,6 +49,19 @@ export function runOf(position: string, { moves }: StudentAnswer): string {
   return withTypedMoves(position, read);
 }
 
+/** The moves of an answer that count, and whether they solve its puzzle. Those of an edited link may not be playable, and then none count. */
+export function countedMoves(set: SetPuzzle, answer: StudentAnswer): { moves: string[]; isSolved: boolean } {
+  try {
+    const puzzle = playable(set);
+    const text = runOf(puzzle.position, answer);
+    const { moves, isSolved } = new PuzzleJudge(puzzle).progress({ text, scenario: parseScenario(text) });
+    return { moves: moves.map((move) => move.join(' ')), isSolved };
+  } catch (thrown) {
+    if (!isRefusal(thrown)) throw thrown;
+    return { moves: [], isSolved: false };
+  }
+}
+
 /** Whose answer a lecturer opens from the table of results, and the mark that it has there. */
 export interface StudentMark {
   readonly student: string;
@@ -63,6 +77,15 @@ export function stageFragment(
   marked?: StudentMark,
 ): string {
   const mode = modeOf('play', { clientNames: (names && NAMES.read(names)) || null });
-  const fields = writeScene({ mode, view: 'stage', task, goal, allow, clue, claim: rule, ...marked });
-  return immediateLink(engine, marked ? editScenario(run, { title }) : run, Object.fromEntries(fields));
+  const fields = writeScene({
+    mode,
+    view: 'stage',
+    task,
+    goal,
+    allow,
+    clue,
+    claim: rule,
+    ...(marked && { heading: title, ...marked }),
+  });
+  return immediateLink(engine, run, Object.fromEntries(fields));
 }

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit-html';
 import type { Lazy } from '../engine/lazy.ts';
 import { t, tParts } from '../translations/t.ts';
 
-export function placeholder(part: Lazy<unknown>): TemplateResult {
+export function placeholder(part: Pick<Lazy<unknown>, 'failures' | 'load'>): TemplateResult {
   if (part.failures === 0) return html`<p class="soft pad" role="status">${t('Loading…')}</p>`;
   // Chromium remembers a failed import until the page is reloaded.
   const retry =

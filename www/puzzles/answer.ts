@@ -3,7 +3,7 @@
 import { editScenario, parseScenario } from '../engine/engine.ts';
 import type { Scene } from '../scene/scene.ts';
 import { builtInPuzzle, readBuiltIn } from './catalog.ts';
-import { judgeClaim } from './claims.ts';
+import { judgeClaim, namedRules, ruleChoices } from './claims.ts';
 import { PuzzleJudge } from './judge.ts';
 import { type PuzzleFields, puzzleErrorText, readPuzzle } from './puzzle.ts';
 import { whyUnsolved } from './solution.ts';
@@ -45,6 +45,11 @@ export function judgeAnswer(
   const answer = `The answer is that “${claim}” prevents the goal`;
   // Anybody can add `impossible` to a link, and the ID does not cover that field.
   if (!builtIn) return notRight(`${answer}. Only the puzzle’s author can judge that. ${id}`);
-  if (judgeClaim(puzzle, claim) !== 'right') return notRight(`${answer}, which is wrong.`);
+  const verdict = judgeClaim(puzzle, claim);
+  const isUnsearched =
+    namedRules([claim]).length > 0 && !ruleChoices(puzzle).some(({ rule }) => rule === claim);
+  if (verdict === 'otherRule' && isUnsearched)
+    return notRight(`${answer}. The puzzle names “${puzzle.impossible}”, but both may prevent it. ${id}`);
+  if (verdict !== 'right') return notRight(`${answer}, which is wrong.`);
   return { isRight: true, sentence: `${answer}, which is right. ${id}` };
 }

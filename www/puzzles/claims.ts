@@ -78,8 +78,11 @@ export function ruleChoices(
     .filter((rule) => !off.includes(rule) && !(isOnEvening && rule === TAUGHT_LAST))
     .slice(0, CHOICES);
   if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
-  return RULES.filter(([rule]) => chosen.includes(rule)).map(choiceOf);
+  return namedRules(chosen);
 }
+
+export const namedRules = (names: readonly string[]): RuleChoice[] =>
+  RULES.filter(([rule]) => names.includes(rule)).map(choiceOf);
 
 const choiceOf = ([rule, , , text]: (typeof RULES)[number]): RuleChoice => ({
   rule,
@@ -93,7 +96,10 @@ function allRules(): RuleChoice[] {
   return choices;
 }
 
-/** `unknown` if the puzzle has neither a solution nor a rule, as when a lecturer has left both out. */
+/**
+ * `unknown` if the puzzle has neither a solution nor a rule, as when a lecturer has left both out. `otherRule` is not always wrong, because
+ * a goal can need several rules. Only the other choices of a built-in puzzle have been searched.
+ */
 export type ClaimVerdict = 'right' | 'otherRule' | 'possible' | 'unknown';
 
 export function judgeClaim({ impossible, fields }: Puzzle, rule: string): ClaimVerdict {

@@ -251,7 +251,9 @@ export const FIELDS = {
     claim: optional('claim', PUZZLE_TEXT),
     /** Whether the reader has seen the hint or the solution, or made a wrong claim. */
     isHelped: field('helped', FLAG, false),
-    /** The name of the student whose homework this answer is. The table of results writes it. */
+    /** The puzzle's title above a student's answer. The table of results writes it. */
+    heading: optional('heading', QUESTION),
+    /** The name of the student whose homework that answer is. */
     student: optional('student', QUESTION),
     /** The mark of that answer in the table: `right`, `wrong` or `undecided`. */
     mark: optional('mark', oneOf(['right', 'wrong', 'undecided'])),

@@ -45,11 +45,12 @@ export class PageHistory<State = null> {
 }
 
 /**
- * Some programs encode a link's `#`, so that its run arrives within the query. The parameters that hold a URL have such a `#` on purpose.
+ * Some programs encode a link's `#`, so that its run or homework arrives within the query. The parameters that hold a URL have such a `#` on purpose.
  * A `#` in the path is restored by the website's `404.html`.
  */
 export function restoreFragment(): void {
-  const [, query, run] = /^(\?.*?)%23(raft(?:\+|%2B).*)/i.exec(location.search) ?? [];
+  const [, query, run] =
+    /^(\?.*?)%23((?:raft(?:\+|%2B)|(?:assignment|key|hand-in)(?:=|%3D)).*)/i.exec(location.search) ?? [];
   if (query && !location.hash && !/[?&](link|src|poster)=/.test(query))
     write('replaceState', `${query}#${run}`, null);
 }

@@ -24,13 +24,21 @@ export interface PuzzleState {
   /** Why the browser has not stored the result. */
   readonly unsaved: 'full' | 'blocked' | null;
   readonly homework?: HomeworkPlace;
+  /** How often the code of homework has failed to load. Until it loads, an answer could not be saved, so the puzzle waits. */
+  readonly homeworkFailures: number;
 }
 
-/** The ways on from a puzzle of a student's assignment. */
+/** What the card of a puzzle shows in a student's assignment. A chosen rule is the scene's `claim`. */
 export interface HomeworkPlace {
   readonly handInUrl: string;
   /** `undefined` in the last puzzle. */
   readonly nextUrl: string | undefined;
+  /** The rules to choose from. `null` for all. */
+  readonly rules: readonly string[] | null;
+  /** `null` unless the stored answer is a solution. */
+  readonly solutionMoves: number | null;
+  /** The sentence that says why only this tab has the work. */
+  readonly unsaved: string | undefined;
 }
 
 /** The puzzle as it was at *Play on freely*. */
@@ -42,6 +50,7 @@ export interface LeftPuzzle {
 
 export type PuzzleCommand =
   | { readonly type: 'showHint' | 'toggleRules' | 'showSolution' | 'openTwin' | 'beginAgain' | 'playOn' }
+  | { readonly type: 'loadHomework' }
   /** Makes the solution the prepared run of a talk. */
   | { readonly type: 'presentSolution' }
   | { readonly type: 'openBuiltIn'; readonly name: string }

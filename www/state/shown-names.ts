@@ -5,7 +5,7 @@ import { textWidth } from '../diagrams/text-size.ts';
 import { Lazy } from '../engine/lazy.ts';
 import { serverNames } from '../engine/scenario.ts';
 import type { Scenario } from '../generated/engine.ts';
-import { screenOf } from '../scene/screen.ts';
+import { isPuzzle, screenOf } from '../scene/screen.ts';
 import type { State } from './state.ts';
 
 /** The layouts that make room for long names. */
@@ -18,16 +18,16 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
   const { mode } = state.scene;
   const given = Object.entries((mode.type === 'play' && mode.clientNames) || {});
   const clients = given.filter(([id]) => id.startsWith('C'));
-  // An answer of *Ask the logs* calls the servers what its question calls them, however long that is.
-  const isAnswer = mode.type === 'play' && mode.question !== null;
+  // A puzzle, or an answer of *Ask the logs*, calls the servers what its task or question calls them, however long that is.
+  const hasOwnWords = (mode.type === 'play' && mode.question !== null) || isPuzzle(state);
   const servers = new Map(serverNames(scenario));
-  for (const [id, name] of given) if (isAnswer && id.startsWith('S')) servers.set(id, unmistakable(name));
+  for (const [id, name] of given) if (hasOwnWords && id.startsWith('S')) servers.set(id, unmistakable(name));
   if (servers.size + clients.length === 0 || state.scene.names) return {};
   const { layout, pace } = screenOf(state);
   const areShort = [...servers.values()].every((name) => textWidth(name) <= textWidth('S10'));
   const names = new Map([...servers, ...clients]);
   // A link with `view=workbench` has always shown long names too.
-  if (layout === 'file' || (layout === 'stage' && (pace === 'fixed' || isAnswer) && !areShort)) {
+  if (layout === 'file' || (layout === 'stage' && (pace === 'fixed' || hasOwnWords) && !areShort)) {
     const appearance =
       state.figure?.plan.appearance ??
       APPEARANCE.request()?.appearanceOf({ names: Object.fromEntries(names) });

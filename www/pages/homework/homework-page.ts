@@ -4,8 +4,7 @@ import { html, nothing } from 'lit-html';
 import { engine } from '../../engine/engine.ts';
 import { findFragments } from '../../homework/find-links.ts';
 import { loadLabels } from '../../homework/language.ts';
-import { type HandIn, readFragment } from '../../homework/links.ts';
-import { printed } from '../../moves/typed/kinds.ts';
+import { readFragment } from '../../homework/links.ts';
 import { query } from '../../shell/address.ts';
 import { markPage } from '../../shell/bar.ts';
 import { messageOf } from '../../shell/errors.ts';
@@ -19,6 +18,7 @@ import { t, tIfLabel } from '../../translations/t.ts';
 import homeworkSheet from './homework.css?inline';
 import { NewAssignment } from './new-assignment.ts';
 import type { HomeworkView, ViewHost } from './parts.ts';
+import { Receipt } from './receipt.ts';
 import { ClassResults } from './results.ts';
 import { StudentList } from './student-list.ts';
 
@@ -71,19 +71,11 @@ async function addressedView(changed: () => void, signal: AbortSignal): Promise<
   if (query().get('homework') === 'new') return new NewAssignment(host, query().get('topic'));
   const [fragment = ''] = findFragments(`?homework${location.hash}`);
   const { kind, content } = await readFragment(fragment);
-  if (kind === 'assignment') return new StudentList(host, content, fragment);
-  return kind === 'key' ? new ClassResults(host, content) : receipt(content);
+  if (kind === 'assignment') return StudentList.open(host, { assignment: content, link: fragment });
+  return kind === 'key' ? new ClassResults(host, content) : Receipt.open(host, content);
 }
 
 const failure = (thrown: unknown): HomeworkView => ({
   title: t('This homework cannot be opened'),
   draw: () => html`<p role="alert">${tIfLabel(messageOf(thrown))}</p>`,
 });
-
-/** Students open their own link to check it, and some learning platforms open it for the lecturer. */
-function receipt({ name }: HandIn): HomeworkView {
-  const text = t(
-    'This link is complete. To mark it, open the key of its assignment and paste the link there.',
-  );
-  return { title: t('Homework of #', printed(name)), draw: () => html`<p>${text}</p>` };
-}

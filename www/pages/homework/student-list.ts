@@ -1,28 +1,28 @@
 // What a student sees of an assignment: its puzzles, how far they have got, and the link to hand in.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import {
-  type Assignment,
-  type HomeworkLink,
-  idOf,
-  LONGEST_NAME,
-  type SetPuzzle,
-} from '../../homework/links.ts';
+import { live } from 'lit-html/directives/live.js';
+import { type Assignment, idOf, LONGEST_NAME, type SetPuzzle } from '../../homework/links.ts';
 import { playable } from '../../homework/puzzles.ts';
-import { listOf } from '../../moves/typed/kinds.ts';
+import { listOf, printed } from '../../moves/typed/kinds.ts';
 import { icons } from '../../panels/icons.ts';
 import { query } from '../../shell/address.ts';
-import { puzzleAddress } from '../../shell/homework-address.ts';
+import { homeworkUrl, puzzleAddress } from '../../shell/homework-address.ts';
+import { handInOf, openWork, type StoredAssignment, startAfresh } from '../../shell/homework-student.ts';
 import {
   answerAt,
-  changeHomework,
+  changeHandIn,
+  type Homework,
+  hasWork,
   isAnswered,
+  isStarted,
   NOT_STORED,
   readHomework,
   type SavedAnswer,
+  watchHomework,
 } from '../../shell/homework-work.ts';
 import type { StorageFailure } from '../../shell/storage.ts';
-import { t, tIfLabel } from '../../translations/t.ts';
+import { t, tIfLabel, tParts } from '../../translations/t.ts';
 import { type HomeworkView, LinkBox, taskLine, typedText, type ViewHost } from './parts.ts';
 
 interface ListedPuzzle {
@@ -35,34 +35,42 @@ export class StudentList implements HomeworkView {
   readonly title: string;
   readonly #host: ViewHost;
   readonly #assignment: Assignment;
+  readonly #url: string;
   readonly #id: string;
-  readonly #nonce = Math.random().toString(36).slice(2, 8);
   readonly #link: LinkBox;
-  readonly #unsaved: StorageFailure | null;
-  #name: string;
+  #unsaved: StorageFailure | null;
+  #work: Homework;
   #puzzles: ListedPuzzle[] = [];
+  #asksToRemove = false;
 
-  /** `link` is the assignment's fragment. Throws a refusal if one of its puzzles cannot be played. */
-  constructor(host: ViewHost, assignment: Assignment, link: string) {
-    for (const puzzle of assignment.puzzles) playable(puzzle);
+  /** Throws a refusal if one of the assignment's puzzles cannot be played. */
+  static async open(host: ViewHost, stored: StoredAssignment): Promise<StudentList> {
+    for (const puzzle of stored.assignment.puzzles) playable(puzzle);
+    return new StudentList(host, stored, await openWork(stored));
+  }
+
+  private constructor(
+    host: ViewHost,
+    { assignment, link }: StoredAssignment,
+    unsaved: StorageFailure | null,
+  ) {
     this.title = assignment.title;
     this.#host = host;
     this.#assignment = assignment;
+    this.#url = homeworkUrl(link);
     this.#id = idOf(assignment);
     this.#link = new LinkBox(host.changed);
-    this.#unsaved = changeHomework(this.#id, { link });
-    this.#name = readHomework(this.#id).name;
+    this.#unsaved = unsaved;
+    this.#work = readHomework(this.#id);
     this.#read();
-    // Another tab can answer a puzzle, and *Back* can return to this page without loading it.
-    for (const type of ['storage', 'pageshow'])
-      window.addEventListener(type, () => this.#read(), { signal: host.signal });
+    watchHomework(() => this.#read(), host.signal);
   }
 
   #read(): void {
-    const work = readHomework(this.#id);
+    this.#work = readHomework(this.#id);
     this.#puzzles = this.#assignment.puzzles.map((puzzle, place) => ({
       puzzle,
-      answer: answerAt(work, place),
+      answer: answerAt(this.#work, place),
       address: puzzleAddress(this.#host.engine, this.#assignment, place),
     }));
     this.#host.changed();
@@ -70,38 +78,70 @@ export class StudentList implements HomeworkView {
 
   draw(): TemplateResult {
     const next = this.#puzzles.find(({ answer }) => !isAnswered(answer));
-    const hasBegun = this.#puzzles.some(({ answer }) => isAnswered(answer) || answer.moves.length > 0);
+    const hasBegun = this.#work.answers.some(isStarted);
     return html`<div class="homework-list">
       <div class="homework-lead">
-        <p>${t('Reach each goal. If you think that it cannot be done, name the rule that prevents it. This browser keeps your work, so you can stop and return with the same link.')}</p>
+        <p>${t('Reach each goal. If you think that it cannot be done, name the rule that prevents it.')}</p>
         ${next ? html`<a class="button primary" href=${next.address}>${t(hasBegun ? 'Continue' : 'Start with the first one')}</a>` : nothing}
       </div>
-      ${this.#unsaved ? html`<p role="alert" class="is-bad">${t(NOT_STORED[this.#unsaved])}</p>` : nothing}
+      <div class="homework-storage">${this.#storage()}${this.#afresh()}</div>
       <ol>${this.#puzzles.map(row)}</ol>
       ${this.#handIn(next === undefined)}
     </div>`;
   }
 
+  /** Says how long the work lasts. Browsers give a frame on another website separate storage, which some keep only for the session. */
+  #storage(): TemplateResult {
+    const failure = this.#unsaved && html`<p role="alert" class="is-bad">${t(NOT_STORED[this.#unsaved])}</p>`;
+    if (window.top === window.self)
+      return (
+        failure ??
+        html`<p class="soft">${t('This browser stores your work, so you can return with the same link.')}</p>`
+      );
+    const newTab = html`<a class="link" href=${this.#url} target="_blank">${t('Open it in a new tab')}</a>`;
+    return html`${failure}<p class="homework-warning">${tParts('This homework is inside another website, where the browser may not keep your work. #', newTab)}
+      ${this.#work.answers.some(isStarted) ? t('To take your answers along, copy your link below and open it there.') : nothing}</p>`;
+  }
+
+  #afresh(): TemplateResult | typeof nothing {
+    if (!hasWork(this.#work)) return nothing;
+    const name = this.#work.name.trim();
+    const toggle = () => {
+      this.#asksToRemove = !this.#asksToRemove;
+      this.#host.changed();
+    };
+    const remove = ({ currentTarget }: Event) => {
+      const list = (currentTarget as Element).closest('.homework-list');
+      this.#unsaved = startAfresh(this.#assignment);
+      this.#asksToRemove = false;
+      this.#read();
+      requestAnimationFrame(() => list?.querySelector('a')?.focus());
+    };
+    const question = html`<div class="homework-card">
+      <p>${t('This removes the name and all answers from this browser. Only a link from “Hand in” can restore them.')}</p>
+      <div class="homework-buttons"><button type="button" class="button" @click=${remove}>${t('Remove the answers')}</button></div>
+    </div>`;
+    return html`<p class="soft">${name ? t('Not #?', printed(name)) : t('Not your answers?')}
+        <button type="button" class="link" aria-expanded=${this.#asksToRemove} @click=${toggle}>${t('Start afresh')}</button></p>
+      ${this.#asksToRemove ? question : nothing}`;
+  }
+
   #handIn(isComplete: boolean): TemplateResult {
     const open = this.#puzzles.flatMap(({ answer }, place) => (isAnswered(answer) ? [] : String(place + 1)));
-    const name = this.#name.trim();
-    const answers = this.#puzzles.map(({ answer: { moves, rule } }) => ({ moves, rule }));
-    const link: HomeworkLink = {
-      kind: 'hand-in',
-      content: { name, assignment: this.#id, nonce: this.#nonce, at: null, answers },
-    };
+    const content = handInOf(this.#assignment, this.#work);
     const rename = (event: Event) => {
-      this.#name = typedText(event);
-      changeHomework(this.#id, { name: this.#name });
+      this.#unsaved = changeHandIn(this.#id, { name: typedText(event) });
+      this.#work = readHomework(this.#id);
       this.#host.changed();
     };
     return html`<section class="homework-card" aria-label=${t('Hand in')}>
       <h2>${t('Hand in')}</h2>
       <p>${isComplete ? t('You have answered every puzzle.') : t(open.length === 1 ? 'Puzzle # is still unsolved.' : 'Puzzles # are still unsolved.', listOf(open))}</p>
       <label class="homework-field">${t('Your name')}
-        <input class="field" autocomplete="name" maxlength=${LONGEST_NAME} ?data-focus=${query().get('homework') === 'hand-in'} .value=${this.#name} @input=${rename}></label>
-      ${this.#link.draw(name ? link : null, t('The link to hand in'), t('Copy my link'), isComplete ? 'primary' : '')}
-      <p class="soft">${t('Send this link to your lecturer. If you change an answer, copy it again.')}</p>
+        <input class="field" autocomplete="name" maxlength=${LONGEST_NAME} ?data-focus=${query().get('homework') === 'hand-in'} .value=${live(this.#work.name)} @input=${rename}></label>
+      ${this.#link.draw(content.name ? { kind: 'hand-in', content } : null, t('The link to hand in'), t('Copy my link'), isComplete ? 'primary' : '')}
+      <p class="soft">${t('Send this link to your lecturer. If you change an answer, copy it again.')}
+        ${t('Keep a copy: a browser can delete your work, as Safari does after a week without a visit, and this link restores it.')}</p>
     </section>`;
   }
 }

@@ -2,7 +2,7 @@
 
 import { memo } from '../../diagrams/memo.ts';
 import { CATALOG } from '../../puzzles/catalog-code.ts';
-import { type RuleChoice, ruleChoices } from '../../puzzles/claims.ts';
+import { namedRules, type RuleChoice, ruleChoices } from '../../puzzles/claims.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { authorsMoves } from '../../puzzles/solution.ts';
 import { isSolved, type Standing } from '../../puzzles/standing.ts';
@@ -14,7 +14,7 @@ import type { State } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
 import type { MoveWording } from '../../what-if/wording.ts';
 import type { PageProps } from '../card.ts';
-import type { SolvedTask, TaskActions, TaskCard } from './task-card.ts';
+import type { OfferedRule, SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
 const rulesOf = (puzzle: Puzzle, { isOnEvening }: State): RuleChoice[] =>
@@ -23,27 +23,58 @@ const rulesOf = (puzzle: Puzzle, { isOnEvening }: State): RuleChoice[] =>
 export function cardOf(standing: Standing, state: State, wording: MoveWording): TaskCard {
   const { puzzle, builtIn, shown, claim } = standing;
   const { task, clue } = textsOf(puzzle, builtIn);
-  const { isHintShown, isChoosingRule, wrongRules = [] } = state.puzzle ?? {};
+  const { isHintShown, isChoosingRule, wrongRules = [], homework } = state.puzzle ?? {};
   const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
-  const rules = () =>
-    rulesOf(puzzle, state).map(({ rule, words, topic }) => ({
-      name: rule,
-      label: t(wording.phrase(words)), // `wording` knows only the sentences that were written for puzzles
-      topic: topic && t(topic),
-      isWrong: wrongRules.includes(rule),
-    }));
-  const claimed = () => rules().find(({ name }) => name === state.scene.claim)?.label;
+  const offered = ({ rule, words, topic }: RuleChoice): OfferedRule => ({
+    name: rule,
+    label: t(wording.phrase(words)), // `wording` knows only the sentences that were written for puzzles
+    topic: topic && t(topic),
+    isWrong: wrongRules.includes(rule),
+  });
+  const rules = () => (homework?.rules ? namedRules(homework.rules) : rulesOf(puzzle, state)).map(offered);
+  const claimed = () => namedRules([state.scene.claim ?? '']).map(offered)[0]?.label;
   return {
     task: task ?? t('Reach this goal:'),
     parts,
     moves: shown.moves.length,
     hint: isHintShown ? clue : undefined,
     rules: isChoosingRule ? rules() : undefined,
+    // Nobody has searched an author's puzzle for other rules that prevent its goal too.
+    wrongRule: t(
+      builtIn
+        ? 'That rule does not prevent it from the starting position.'
+        : 'That is not the author’s answer.',
+    ),
+    remark: remarkOf(standing, state),
+    keptSolution: keptSolution(standing, state),
+    unsaved: unsavedOf(standing, state),
     unchecked: claim === 'unknown' ? (claimed() ?? state.scene.claim ?? '') : undefined,
     solved: isSolved(standing)
       ? { ...solvedTask(standing, state), rule: shown.isSolved ? undefined : claimed() }
       : undefined,
   };
+}
+
+const MARKS = {
+  right: translatable('This answer is marked right.'),
+  wrong: translatable('This answer is marked wrong.'),
+  undecided: translatable('This answer is undecided. You can decide it in the table of results.'),
+};
+
+/** For the lecturer who has opened a student's answer. */
+export const markOf = ({ scene: { mark } }: State): string | undefined => (mark ? t(MARKS[mark]) : undefined);
+
+function remarkOf({ claim }: Standing, state: State): string | undefined {
+  if (state.scene.mark || claim !== 'unknown') return markOf(state);
+  if (state.puzzle?.homework)
+    return t('This stays your answer until you solve the puzzle or choose another rule.');
+  return t('This link has no solution to check that against.');
+}
+
+function keptSolution({ shown, next }: Standing, { puzzle }: State): string | undefined {
+  const moves = puzzle?.homework?.solutionMoves;
+  if (!moves || shown.isSolved || next.isSolved) return undefined;
+  return t(moves === 1 ? 'Answer: your solution in 1 move.' : 'Answer: your solution in # moves.', moves);
 }
 
 /** Whether it is among the first puzzles, whose visitors do not know yet that some are impossible. */
@@ -56,6 +87,11 @@ const UNSAVED = {
   blocked: translatable('The browser does not let this page store your results.'),
 };
 
+function unsavedOf(standing: Standing, { puzzle }: State): string | undefined {
+  if (puzzle?.homework) return puzzle.homework.unsaved;
+  return puzzle?.unsaved && isSolved(standing) ? t(UNSAVED[puzzle.unsaved]) : undefined;
+}
+
 const knownCounts = memo<number | undefined>();
 
 function solvedTask(standing: Standing, state: State): SolvedTask {
@@ -63,12 +99,12 @@ function solvedTask(standing: Standing, state: State): SolvedTask {
   const { scene, home } = state;
   const moves = builtIn?.par ?? knownCounts(puzzle, [], () => authorsMoves(puzzle));
   return {
-    hadHelp: scene.isHelped,
+    // A hand-in does not record help, and another student at this computer may have taken it.
+    hadHelp: scene.isHelped && !state.puzzle?.homework,
     isShown: state.puzzle?.isSolutionShown,
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
     best: moves ? { moves, isPar: Boolean(builtIn?.par) } : undefined,
-    unsaved: state.puzzle?.unsaved ? t(UNSAVED[state.puzzle.unsaved]) : undefined,
   };
 }
 

@@ -30,6 +30,14 @@ export interface TaskCard {
   readonly solved?: SolvedTask | undefined;
   /** The rule that the visitor has chosen in a puzzle that came without its solution. */
   readonly unchecked?: string | undefined;
+  /** The sentence below an answer that says what becomes of it. */
+  readonly remark?: string | undefined;
+  /** In homework: the solution that is still the student's answer, although the picture shows other moves. */
+  readonly keptSolution?: string | undefined;
+  /** The sentence that says why the browser has not stored the result. */
+  readonly unsaved?: string | undefined;
+  /** What a wrong choice among `rules` is told. */
+  readonly wrongRule?: string | undefined;
   /** What the stage puts between the goal and the buttons: its sentence and the moves. */
   readonly middle?: unknown;
   /** The stage's *Undo* and *Start over*. */
@@ -56,8 +64,6 @@ export interface SolvedTask {
   readonly answerUrl?: string | undefined;
   /** The moves of the known solution. They are the `par` only if a search has found no shorter one. */
   readonly best?: { readonly moves: number; readonly isPar: boolean } | undefined;
-  /** The sentence that says why the browser has not stored the result. */
-  readonly unsaved?: string | undefined;
 }
 
 /** A function, or the URL of a link. */
@@ -95,7 +101,7 @@ export function taskCard(card: TaskCard, actions: TaskActions): TemplateResult {
   return html`<section class=${look} aria-label=${t('Puzzle')} tabindex="-1" ${keepsFocus()}>
     ${place ? html`<p class="task-place"><span>${place}</span> <span class="task-count">${count}</span></p>` : nothing}
     <h2 class="task-text">${task}</h2>
-    <div class="task-progress" role="status">${progress(card)}</div>
+    <div class="task-progress" role="status">${progress(card)}${remarks(card)}</div>
     ${middle}${lowerPart(card, actions)}
   </section>`;
 }
@@ -106,7 +112,7 @@ function moveCount(moves: number): string {
 }
 
 function progress(card: TaskCard): Content {
-  const { parts, solved, freePlay, hint, rules, unchecked } = card;
+  const { parts, solved, freePlay, hint, rules, unchecked, keptSolution } = card;
   if (freePlay) return html`<p class="task-note">${freePlay}</p>`;
   if (solved) return success(card, solved);
   const part = ({ text, isMet }: TaskCard['parts'][number], i: number) =>
@@ -114,18 +120,21 @@ function progress(card: TaskCard): Content {
       <span>${isMet ? html`<span class="visually-hidden">${t('Done:')} </span>` : nothing}${text}</span></li>`;
   return html`${parts.length > 0 ? html`<ul class="task-goal" aria-label=${t('Goal')}>${parts.map(part)}</ul>` : nothing}
     ${hint && !rules ? hintNote(hint) : nothing}
-    ${unchecked && !rules ? uncheckedAnswer(unchecked) : nothing}`;
+    ${unchecked && !rules ? uncheckedAnswer(unchecked) : nothing}
+    ${keptSolution ? html`<p class="task-note"><b>${keptSolution}</b></p>` : nothing}`;
 }
+
+const remarks = ({ remark, unsaved, rules }: TaskCard): TemplateResult =>
+  html`${remark && !rules ? html`<p class="task-score">${remark}</p>` : nothing}${unsaved ? html`<p class="task-unsaved">${unsaved}</p>` : nothing}`;
 
 const hintNote = (hint: TemplateResult | string): TemplateResult =>
   typeof hint === 'string' ? html`<p class="task-note"><b>${t('Hint:')}</b> ${hint}</p>` : hint;
 
 const uncheckedAnswer = (rule: string): TemplateResult =>
-  html`<p class="task-note"><b>${t('Answer: it cannot be done.')}</b> ${rule}</p>
-    <p class="task-score">${t('This link has no solution to check that against.')}</p>`;
+  html`<p class="task-note"><b>${t('Answer: it cannot be done.')}</b> ${rule}</p>`;
 
 function success({ moves }: TaskCard, solved: SolvedTask): TemplateResult {
-  const { rule, hadHelp, isShown, point, answerUrl, unsaved } = solved;
+  const { rule, hadHelp, isShown, point, answerUrl } = solved;
   let title = moves ? t(moves === 1 ? 'Solved in 1 move' : 'Solved in # moves', moves) : t('Solved');
   if (rule) title = t('Right, it cannot be done.');
   if (isShown) title = t(rule ? 'It cannot be done' : 'Solution shown');
@@ -134,8 +143,7 @@ function success({ moves }: TaskCard, solved: SolvedTask): TemplateResult {
       <span><b>${title}</b>${hadHelp && !isShown ? html` <span class="task-help">${t('(you had help)')}</span>` : nothing}</span></p>
     ${rule ? html`<p><b>${rule}</b></p>` : nothing}
     ${point || answerUrl ? html`<p class="task-point">${point} ${answerUrl ? html`<a class="link" href=${answerUrl} hreflang="en">${t('Read why')}</a>` : nothing}</p>` : nothing}
-    ${score ? html`<p class="task-score">${score}</p>` : nothing}
-    ${unsaved ? html`<p class="task-unsaved">${unsaved}</p>` : nothing}`;
+    ${score ? html`<p class="task-score">${score}</p>` : nothing}`;
 }
 
 function comparison(moves: number | undefined, { best }: SolvedTask): string {
@@ -176,15 +184,16 @@ function lowerPart(card: TaskCard, actions: TaskActions): Content {
       button('Play on freely', actions.playOn, 'plain'),
     )}`;
   if (card.rules)
-    return html`${ruleChoice(card.rules, actions)}${row(button('Keep trying', actions.toggleRules, 'plain'))}`;
-  if (card.unchecked && actions.handIn)
+    return html`${ruleChoice(card.rules, card.wrongRule, actions)}${row(button('Keep trying', actions.toggleRules, 'plain'))}`;
+  const offersHint = actions.showHint && (!card.hint || card.hasMoreHints);
+  if ((card.unchecked || card.keptSolution) && actions.handIn)
     return row(
       card.history,
-      button('Another rule', actions.toggleRules, 'plain'),
+      offersHint ? button('Hint', actions.showHint, 'plain') : nothing,
+      button(card.unchecked ? 'Another rule' : 'It cannot be done', actions.toggleRules, 'plain'),
       button(goOn?.label ?? '', goOn?.url, 'primary'),
       handIn,
     );
-  const offersHint = actions.showHint && (!card.hint || card.hasMoreHints);
   // One button is first *Hint* and then *Show a solution*, so the second click of a double click must not count.
   const afterHint =
     typeof actions.showSolution === 'function' ? singleClick(actions.showSolution) : actions.showSolution;
@@ -202,7 +211,11 @@ const singleClick = (press: () => void) => (event?: MouseEvent) => {
 };
 
 /** A wrong rule keeps its button, so that the focus stays. */
-function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions): TemplateResult {
+function ruleChoice(
+  rules: readonly OfferedRule[],
+  wrongRule: string | undefined,
+  { chooseRule }: TaskActions,
+): TemplateResult {
   const question = t('Which rule prevents it, from the starting position?');
   const option = ({ name, label, isWrong }: OfferedRule) =>
     html`<button type="button" class="button" aria-disabled=${isWrong || nothing} @click=${() => isWrong || chooseRule?.(name)}>${label}</button>`;
@@ -215,8 +228,7 @@ function ruleChoice(rules: readonly OfferedRule[], { chooseRule }: TaskActions):
   // A screen reader repeats the sentence only if its element is new.
   const answers = Array.from(
     { length: wrong },
-    (_, i) =>
-      html`<span ?hidden=${i < wrong - 1}>${t('That rule does not prevent it from the starting position.')}</span>`,
+    (_, i) => html`<span ?hidden=${i < wrong - 1}>${wrongRule}</span>`,
   );
   return html`<div class="task-rules" role="group" aria-label=${question}>
     <p><b>${question}</b></p><div class="task-options">${groups}</div><p class="task-wrong" role="status">${answers}</p></div>`;

@@ -5,11 +5,12 @@ import type { Sentence } from '../../state/sentence.ts';
 import { isOwnRun } from '../../state/state.ts';
 import { t } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
+import { placeholder } from '../placeholder.ts';
 import { popup } from '../popup.ts';
 import { stepButtons } from '../stage/footer.ts';
 import { moveByMoveViews } from '../stage/load-move-bar.ts';
 import { canRedo } from '../undo-button.ts';
-import { actionsOf, cardOf } from './card.ts';
+import { actionsOf, cardOf, markOf } from './card.ts';
 import { allowedMoves } from './moves.ts';
 import { firstSentence, standingOn } from './stage.ts';
 import { taskCard } from './task-card.ts';
@@ -21,12 +22,19 @@ export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
   const { viewModel, state, dispatch } = props;
   const standing = state.puzzle && standingOn(props);
   if (!standing) return nothing;
+  const failures = state.puzzle?.homeworkFailures;
+  if (failures) {
+    const load = async () => dispatch({ type: 'puzzleCommanded', command: { type: 'loadHomework' } });
+    return placeholder({ failures, load });
+  }
   const card = cardOf(standing, state, allowedMoves(props, standing).wording);
   const actions = actionsOf(standing, props);
   const undo = () => dispatch({ type: 'undoRequested' });
   const canUndo = isOwnRun(viewModel.undoable);
   const startOver = () => dispatch({ type: 'runEdited', edit: { type: 'startOver' } });
-  const hasMoves = Boolean(viewModel.scenario.fork?.moves.length) || state.scene.claim !== null;
+  // In homework, starting over keeps the chosen rule.
+  const hasClaim = state.scene.claim !== null && !state.puzzle?.homework;
+  const hasMoves = Boolean(viewModel.scenario.fork?.moves.length) || hasClaim;
   const isOpen = !card.solved && !card.rules;
   const isStuck =
     isOpen &&
@@ -78,6 +86,6 @@ export function wayBack(props: PageProps): TemplateResult | typeof nothing {
     if (reason) dispatch({ type: 'puzzleCommanded', command: { type: 'beginAgain' } });
     else if (leftPuzzle) dispatch({ type: 'sceneChanged', changes: leftPuzzle.fields });
   }
-  return html`<section class="way-back" aria-label=${text} tabindex="-1" ${popup({ isEmbedded })}>${text}
+  return html`<section class="way-back" aria-label=${text} tabindex="-1" ${popup({ isEmbedded })}>${text} ${markOf(state)}
     <button type="button" class="link" @click=${goBack}>${t('Back to the puzzle')}</button></section>`;
 }

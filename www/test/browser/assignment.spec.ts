@@ -30,10 +30,10 @@ async function elect(page: Page, ...servers: string[]): Promise<void> {
 
 async function claim(page: Page, rule: RegExp): Promise<void> {
   await press(page, 'It cannot be done');
-  await page
-    .locator('details', { has: page.getByText(rule) })
-    .locator('summary')
-    .click();
+  await expect(page.getByRole('button', { name: 'Keep trying' })).toBeVisible();
+  // Only a lecturer's own puzzle has so many rules that they are in groups.
+  for (const group of await page.locator('details', { has: page.getByText(rule) }).all())
+    await group.locator('summary').click();
   await press(page, rule);
   await expect(task(page)).toContainText('Answer: it cannot be done.');
 }
@@ -94,8 +94,9 @@ async function solveSome(page: Page, link: string): Promise<string> {
   await follow(page, 'Continue');
   await elect(page, 'S3', 'S4', 'S5');
   await expect(task(page)).toContainText('Solved in 2 moves');
-  await press(page, 'Start over'); // keeps the solution
-  await follow(page, 'Skip');
+  await press(page, 'Start over');
+  await expect(task(page)).toContainText('Answer: your solution in 2 moves.');
+  await follow(page, 'Next puzzle');
   await elect(page, 'S3', 'S4', 'S5');
   await follow(page, 'Skip');
   await claim(page, /^A follower refuses entries that do not continue/);
@@ -146,7 +147,7 @@ test('a lecturer sets five puzzles, two students hand in, and the key marks them
 
 test('an impossible puzzle has the buttons and the rules of a solvable one', async ({ page }) => {
   const shown: string[][] = [];
-  for (const title of ['A write disappears', '丢失写入']) {
+  for (const title of ['=Two leaders', '丢失写入']) {
     await page.goto(`./?homework#${released.assignment}`);
     await follow(page, title);
     await expect(page.getByRole('link', { name: 'Hand in' })).toBeVisible();

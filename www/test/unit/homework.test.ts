@@ -25,7 +25,7 @@ import { hashOf } from '../../scenario/hash.ts';
 import { compress } from '../../scenario/link-compression.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { urlOf } from '../../scene/url.ts';
-import { answerAt, readHomework, saveAnswer } from '../../shell/homework-work.ts';
+import { readHomework } from '../../shell/homework-work.ts';
 import { ENGINE, startEngine } from '../engine.ts';
 import { canvasText, canvasUrl, moodleText, moodleWorksheet, SAFE_WRITE, TWO_LEADERS } from '../homework.ts';
 import released from '../released-homework.json' with { type: 'json' };
@@ -261,23 +261,6 @@ describe('stored work', () => {
     setItem: items.set.bind(items),
   });
   beforeEach(() => items.clear());
-
-  test('keeps a solution, and the answers to other puzzles', () => {
-    const solved = { ...moving('electBy S2 S3'), isSolved: true };
-    saveAnswer('id', 2, solved);
-    saveAnswer('id', 2, { ...moving(), isSolved: false });
-    saveAnswer('id', 0, { ...claiming('log-check'), isSolved: false });
-    expect(readHomework('id').answers).toMatchObject([claiming('log-check'), moving(), solved]);
-  });
-
-  test.each(['{', '7', '{"answers":[{"moves":["fly"],"rule":null}]}', '{"answers":[{"moves":7}],"name":1}'])(
-    'that is damaged reads as none: %s',
-    (text) => {
-      items.set('raft-playground.homework.id', text);
-      expect(readHomework('id').name).toBe('');
-      expect(answerAt(readHomework('id'), 0)).toEqual({ ...moving(), isSolved: false });
-    },
-  );
 
   // Never regenerate this file: people keep what it has.
   test('and the links of release 0.15.0 keep their meaning', async () => {

@@ -43,3 +43,13 @@ test.each([
 ])('the link that ends with %s is right: %s', (rest, isRight, sentence) => {
   expect(verdictOn(POSITION + rest)).toEqual({ isRight, sentence: expect.stringContaining(sentence) });
 });
+
+// Without `one-vote`, `elect S3 by S2` reaches the goal too.
+test.each([
+  ['one-vote', 'but both may prevent it.'],
+  ['synced-ack', 'which is wrong.'],
+  ['no-rule', 'which is wrong.'],
+])('a rule is wrong only if the search has ruled it out: %s', (rule, sentence) => {
+  const link = `#raft+1/servers+3/elect+S1+by+S2/start/move-by-move/puzzle=same-term/claim=${rule}`;
+  expect(verdictOn(link).sentence).toContain(sentence);
+});

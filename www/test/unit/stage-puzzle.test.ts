@@ -250,6 +250,15 @@ describe('help', () => {
     expect(page.card()).toMatch(/Solved in 2 moves.*you had help/);
   });
 
+  test.each(['impossible=up-to-date-vote', 'solve=elect+S3.x3bxreplicate+via+S3'])(
+    'an author’s puzzle with %s says only that another rule is not the author’s',
+    async (field) => {
+      const page = await puzzlePage(`#${POSITION}${OWN}/${field}`);
+      for (const name of ['It cannot be done', /^A follower refuses entries/]) await page.click(name);
+      expect(page.texts('.task-wrong')).toEqual(['That is not the author’s answer.']);
+    },
+  );
+
   test('an author’s impossible puzzle goes on without its rule', async () => {
     const position = POSITION.replace('servers+5', 'servers+3');
     const page = await puzzlePage(`#${position}${OWN}/impossible=up-to-date-vote`);

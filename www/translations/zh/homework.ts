@@ -12,8 +12,21 @@ export const HOMEWORK_LABELS = {
     '内容太多，一个链接最多只能有 8000 个字符。',
 
   // For students.
-  'Reach each goal. If you think that it cannot be done, name the rule that prevents it. This browser keeps your work, so you can stop and return with the same link.':
-    '请达成每道题的目标。如果你认为做不到，请指出是哪条规则阻止了它。此浏览器会保存你的进度，你可以随时停下，之后用同一个链接继续。',
+  'Reach each goal. If you think that it cannot be done, name the rule that prevents it.':
+    '请达成每道题的目标。如果你认为做不到，请指出是哪条规则阻止了它。',
+  'This browser stores your work, so you can return with the same link.':
+    '此浏览器会保存你的进度，之后可以用同一个链接继续。',
+  'This homework is inside another website, where the browser may not keep your work. #':
+    '这份作业嵌在另一个网站里，浏览器可能不会保留你的进度。#',
+  'Open it in a new tab': '在新标签页中打开',
+  'To take your answers along, copy your link below and open it there.':
+    '如需带上已有的答案，请复制下方你的链接，并在那里打开。',
+  'Not #?': '你不是 #？',
+  'Not your answers?': '这些不是你的答案？',
+  'Start afresh': '从头开始',
+  'This removes the name and all answers from this browser. Only a link from “Hand in” can restore them.':
+    '这会从此浏览器中删除姓名和所有答案。之后只能用“交作业”中的链接恢复。',
+  'Remove the answers': '删除答案',
   'Your answer: impossible': '你的回答：无解',
   'Started|puzzle': '已开始',
   'Hand in': '交作业',
@@ -25,18 +38,35 @@ export const HOMEWORK_LABELS = {
   'Copy my link': '复制我的链接',
   'Send this link to your lecturer. If you change an answer, copy it again.':
     '请把此链接发给老师。如果修改了答案，请重新复制。',
+  'Keep a copy: a browser can delete your work, as Safari does after a week without a visit, and this link restores it.':
+    '请自己留一份：浏览器可能会删除你的进度（例如 Safari 会在一周未访问后删除），而此链接可以恢复它。',
   'Homework of #': '# 的作业',
   'This link is complete. To mark it, open the key of its assignment and paste the link there.':
     '此链接是完整的。如需批改，请打开这份作业的批改链接，再把此链接粘贴进去。',
-  'The browser has no space to store your answers, so you cannot hand them in.':
-    '浏览器没有空间保存你的答案，因此无法提交。',
-  'The browser does not let this page store your answers, so you cannot hand them in.':
-    '浏览器不允许此页面保存你的答案，因此无法提交。',
+  'Is this your homework?': '这是你的作业吗？',
+  'You can restore its answers in this browser, and continue from there.':
+    '你可以在此浏览器中恢复其中的答案，然后继续作答。',
+  'You can restore its answers. They replace this browser’s answers to the same puzzles.':
+    '你可以恢复其中的答案。它们会替换此浏览器中相同题目的答案。',
+  'You can restore its answers in this browser. That removes the work of #.':
+    '你可以在此浏览器中恢复其中的答案。这会删除 # 的作答。',
+  'Restore my answers': '恢复我的答案',
+  'Your answers are restored.': '你的答案已恢复。',
+  'Your answers are restored. To continue, open your lecturer’s link.':
+    '你的答案已恢复。请打开老师发的链接继续作答。',
+  'The browser has no space to store your work. Hand it in before you close this tab.':
+    '浏览器没有空间保存你的进度。请在关闭此标签页之前交作业。',
+  'The browser does not let this page store your work. Hand it in before you close this tab.':
+    '浏览器不允许此页面保存你的进度。请在关闭此标签页之前交作业。',
   'This browser does not have the assignment, so your answer is not saved. Open your lecturer’s link first.':
     '此浏览器中没有这份作业，因此你的答案不会保存。请先打开老师发的链接。',
   'An answer can have at most # moves. Undo some, or start over.':
     '一个答案最多 # 步。请撤销几步，或重新开始。',
   'Puzzle # of #: #': '第 #/# 题：#',
+  'This stays your answer until you solve the puzzle or choose another rule.':
+    '在你解出此题或改选其他规则之前，这就是你的答案。',
+  'Answer: your solution in 1 move.': '回答：你的 1 步解法。',
+  'Answer: your solution in # moves.': '回答：你的 # 步解法。',
   'Another rule': '换一条规则',
 
   // A new assignment.

@@ -14,9 +14,14 @@ export const TASK_LABELS = {
   'Show a solution': '查看解法',
   'Which rule prevents it, from the starting position?': '从初始局面出发，是哪条规则让它不可能做到？',
   'That rule does not prevent it from the starting position.': '从初始局面出发，这条规则阻止不了它。',
+  'That is not the author’s answer.': '这不是作者的答案。',
   'Keep trying': '继续尝试',
   'Answer: it cannot be done.': '回答：这不可能做到。',
   'This link has no solution to check that against.': '此链接不含解法，无法核对。',
+  'This answer is marked right.': '此答案判为正确。',
+  'This answer is marked wrong.': '此答案判为错误。',
+  'This answer is undecided. You can decide it in the table of results.':
+    '此答案尚待判定。你可以在成绩表中判定。',
   'Reach this goal:': '达成以下目标：',
 
   // The moves on the stage.

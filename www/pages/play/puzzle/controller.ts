@@ -1,13 +1,22 @@
 // The controller of a puzzle: the buttons of its task card, and storing what the visitor has solved. On the stage, the moves are those
 // of *Move by move*. A figure makes them at once, and stores nothing.
 
+import { Lazy } from '../../../engine/lazy.ts';
 import { withTypedMoves } from '../../../moves/typed/append.ts';
+import { printed } from '../../../moves/typed/kinds.ts';
 import { CATALOG } from '../../../puzzles/catalog-code.ts';
 import { judgeClaim } from '../../../puzzles/claims.ts';
 import { solutionOf, twinOf } from '../../../puzzles/solution.ts';
-import { isSolved, resultName, type Standing, stagePuzzle, standingOf } from '../../../puzzles/standing.ts';
+import {
+  isSolved,
+  resultName,
+  type StagePuzzle,
+  type Standing,
+  stagePuzzle,
+  standingOf,
+} from '../../../puzzles/standing.ts';
 import type { Field } from '../../../scene/fields.ts';
-import { isFigure, NO_PUZZLE, type Scene } from '../../../scene/scene.ts';
+import { isFigure, modeOf, NO_PUZZLE, type Scene } from '../../../scene/scene.ts';
 import {
   helpTaken,
   markHelp,
@@ -20,7 +29,7 @@ import { withMove } from '../../../state/history/changes.ts';
 import { type Version, variationsOf } from '../../../state/history/history.ts';
 import { scenarioOf } from '../../../state/history/scenarios.ts';
 import type { LeftPuzzle, PuzzleCommand, PuzzleState } from '../../../state/puzzle.ts';
-import { t } from '../../../translations/t.ts';
+import { t, tIfLabel } from '../../../translations/t.ts';
 import type { Controller } from '../../run/controller.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
@@ -29,10 +38,21 @@ import { OpenDetails } from './details.ts';
 import { EveningMoves } from './evening-moves.ts';
 import { guarded } from './guard.ts';
 
+/** Only the website has homework. Testing the mode keeps its code out of the element's bundles. */
+export const HOMEWORK =
+  import.meta.env.MODE !== 'embed' && import.meta.env.MODE !== 'whole'
+    ? new Lazy(() => import('../homework.ts'))
+    : null;
+
 export class PuzzleController implements Controller {
   readonly #store: Store;
   readonly #run: Run;
   #homework: StageHomework | null = null;
+  /** Aborts when another link opens. */
+  #homeworkOpened = new AbortController();
+  #homeworkFailures = 0;
+  /** The run and the claim that the scene's `mark` is about. */
+  #markedAnswer = '';
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
   #hasActed = false;
   readonly #details = new OpenDetails();
@@ -45,14 +65,22 @@ export class PuzzleController implements Controller {
 
   /** The puzzle begins in `settled`, when the link's run and scene are complete. */
   async restore(): Promise<Field<unknown>[]> {
-    // Only the website has homework. Testing the mode keeps its code out of the element's bundles.
-    if (import.meta.env.MODE !== 'embed' && import.meta.env.MODE !== 'whole') {
-      const isHomework =
-        !this.#store.state.isEmbedded && new URLSearchParams(location.search).has('assignment');
-      const code = isHomework ? await import('../homework.ts') : null;
-      this.#homework = code && (await code.openHomework(this.#store, this.#run));
-    }
+    await this.#openHomework();
     return [];
+  }
+
+  async #openHomework(): Promise<void> {
+    this.#homeworkOpened.abort();
+    this.#homeworkOpened = new AbortController();
+    const { signal } = this.#homeworkOpened;
+    const isHomework =
+      !this.#store.state.isEmbedded && new URLSearchParams(location.search).has('assignment');
+    const code = isHomework ? await HOMEWORK?.load().catch(() => null) : undefined;
+    const homework = await code?.openHomework(this.#store, this.#run, signal);
+    if (signal.aborted) return;
+    this.#homework = homework ?? null;
+    this.#homeworkFailures = code === null ? this.#homeworkFailures + 1 : 0;
+    this.#change({ homeworkFailures: this.#homeworkFailures });
   }
 
   leave(): void {
@@ -63,7 +91,9 @@ export class PuzzleController implements Controller {
   guard(action: Action): Action {
     const standing = this.#run.work ? null : this.#standing();
     if (!standing || standing.next.freePlay) return action;
-    return guarded(action, standing.next);
+    const allowed = guarded(action, standing.next);
+    // The picture and the keys make moves too, while the card waits for the code that would save them.
+    return allowed.type === 'movesMade' && this.#homeworkFailures > 0 ? { type: 'paused' } : allowed;
   }
 
   intercept(action: Action): boolean {
@@ -101,12 +131,19 @@ export class PuzzleController implements Controller {
     const { leftPuzzle } = this.#store.state;
     if (leftPuzzle) this.#resume(leftPuzzle);
     if (this.#store.state.puzzle === null) this.#begin();
+    this.#followHomework();
     const standing = this.#standing();
     const { puzzle, scene } = this.#store.state;
     if (!standing || !puzzle) return;
-    this.#homework?.follow(standing);
+    if (scene.mark && this.#markedAnswer !== this.#shownAnswer) {
+      this.#changeScene({ student: null, mark: null });
+      this.#change({ title: this.#titleOf(standing) });
+    }
     const flags = { isSolved: isSolved(standing), isFreePlay: standing.next.freePlay !== null };
     if (flags.isSolved !== puzzle.isSolved || flags.isFreePlay !== puzzle.isFreePlay) this.#change(flags);
+    // A reload restores the card as it was, although the code may have loaded this time.
+    if (puzzle.homeworkFailures !== this.#homeworkFailures)
+      this.#change({ homeworkFailures: this.#homeworkFailures });
     // The visitor may leave before the animation of the last move ends.
     if (this.#hasActed && !this.#isFigure && (flags.isSolved || standing.next.isSolved)) {
       this.#hasActed = false;
@@ -115,6 +152,26 @@ export class PuzzleController implements Controller {
     if (this.#store.state.isOnEvening && !this.#isFigure) this.#eveningMoves.store(standing);
     const details = this.#isFigure ? null : this.#details.follow(this.#store.state);
     if (details) this.#changeScene(details);
+  }
+
+  #followHomework(): void {
+    const { state } = this.#store;
+    const found = this.#homework && state.puzzle && stagePuzzle(state).found;
+    const answer = found && this.#homework?.follow(found);
+    if (!found || !answer) return;
+    this.#open(answer, found.puzzle.fields, true);
+    this.#begin();
+    this.#homework?.follow(found);
+  }
+
+  get #shownAnswer(): string {
+    return `${this.#run.text} ${this.#store.state.scene.claim}`;
+  }
+
+  #titleOf({ puzzle, builtIn }: StagePuzzle): string {
+    const { heading, student } = this.#store.state.scene;
+    const title = tIfLabel(builtIn?.title ?? heading ?? scenarioOf(puzzle.position).title) || t('Puzzle');
+    return student ? t('#: #', printed(student), printed(title)) : title;
   }
 
   #standing(): Standing | null {
@@ -145,11 +202,12 @@ export class PuzzleController implements Controller {
         ({ text }) => found.judge.progress({ text, scenario: scenarioOf(text) }).isSolved,
       );
     this.#hasActed = false;
+    this.#markedAnswer = this.#shownAnswer;
     // A link's answer may be somebody else's, who had no help.
     const help = this.#isFigure || hasSolution ? undefined : helpTaken(resultName(found));
     if (help) this.#changeScene({ isHelped: true });
     const puzzle: PuzzleState = {
-      title: found.builtIn ? t(found.builtIn.title) : scenarioOf(found.puzzle.position).title || t('Puzzle'),
+      title: this.#titleOf(found),
       isFreePlay: false,
       isSolved: false,
       isHintShown: help === 'hint',
@@ -160,6 +218,7 @@ export class PuzzleController implements Controller {
       namesRuleOff: Boolean(found.builtIn?.twinOf),
       sharesAnswer: false,
       unsaved: null,
+      homeworkFailures: this.#homeworkFailures,
       isReceived: hasSolution && !this.#isFigure && !solvedPuzzles().has(resultName(found)),
     };
     apply({ type: 'puzzleChanged', puzzle });
@@ -168,8 +227,11 @@ export class PuzzleController implements Controller {
   /** Opens a puzzle's position. Only the browser's *Back* leads to the run before it, because *Undo* would lose that run's task. */
   #open(position: string, fields: Partial<Scene>, isSequel = false): void {
     const run = this.#run;
-    const { figureText } = this.#store.state;
+    const { figureText, scene } = this.#store.state;
     run.open(position, { isSequel });
+    // Another scenario ends the author's names, but this one is theirs too.
+    const clientNames = scene.mode.type === 'play' ? scene.mode.clientNames : null;
+    if (clientNames) this.#changeScene({ mode: modeOf('play', { clientNames }) });
     if (figureText !== null) this.#store.apply({ type: 'figureTextOpened', text: figureText });
     run.recorder.history = { ...run.recorder.history, undo: [], redo: [] };
     this.#changeScene({ ...fields, playing: false });
@@ -183,6 +245,9 @@ export class PuzzleController implements Controller {
       case 'showHint':
         this.#change({ isHintShown: true });
         this.#helped('hint');
+        break;
+      case 'loadHomework':
+        this.#openHomework().catch(this.#run.failed);
         break;
       case 'playOn':
         this.#playOn();
@@ -242,6 +307,7 @@ export class PuzzleController implements Controller {
       this.#acted();
       this.#change({ isChoosingRule: false });
       this.#changeScene({ claim: rule });
+      if (this.#store.state.puzzle?.homework) this.#homework?.chooseRule(rule);
     } else {
       this.#change({ wrongRules: [...(this.#store.state.puzzle?.wrongRules ?? []), rule] });
       this.#helped('other');
