@@ -10,6 +10,7 @@ import { type Puzzle, puzzleErrorText, readPuzzle } from '../puzzles/puzzle.ts';
 import { immediateLink } from '../scenario/links.ts';
 import { NAMES } from '../scene/figure-formats.ts';
 import { modeOf, NO_PUZZLE, type Scene, type StatedScene, writeScene } from '../scene/scene.ts';
+import { notesOf } from '../scene/url.ts';
 import type { KeyPuzzle, SetPuzzle, StudentAnswer } from './puzzle-types.ts';
 
 /**
@@ -87,5 +88,5 @@ export function stageFragment(
     claim: rule,
     ...(marked && { heading: title, ...marked }),
   });
-  return immediateLink(engine, run, Object.fromEntries(fields));
+  return immediateLink(engine, run, notesOf(fields));
 }

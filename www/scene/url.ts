@@ -60,7 +60,7 @@ export function queryOf(fields: SceneText): string {
   return readable.replace(/\*|\.(?=\.(?![\da-z]))|[._,:]$/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 }
 
-function notesOf(fields: SceneText): LinkNotes {
+export function notesOf(fields: SceneText): LinkNotes {
   const notes: Record<string, string> = {};
   for (const { name, inFragment = name, format } of ALL_FIELDS) {
     const value = fields.get(name);
