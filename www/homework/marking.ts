@@ -1,10 +1,13 @@
 // Marks hand-ins. Only their names, moves and chosen rules count, and the moves are played again in the key's own puzzles.
 
 import { type Engine, isRefusal, parseScenario } from '../engine/engine.ts';
+import { RULES } from '../generated/rules.ts';
 import { PuzzleJudge } from '../puzzles/judge.ts';
 import { translatable } from '../translations/t.ts';
+import { choseAmongFour } from './built-in.ts';
 import {
   type AssignmentKey,
+  type HandIn,
   isHandInFor,
   type KeyPuzzle,
   NO_ANSWER,
@@ -12,10 +15,23 @@ import {
   readFragment,
   type StudentAnswer,
 } from './links.ts';
-import { playable, runOf, stageFragment } from './puzzles.ts';
+import { playable, runOf, type StudentMark, stageFragment } from './puzzles.ts';
 
-export type AnswerResult =
-  'solved' | 'rightRule' | 'wrongRule' | 'possible' | 'unsolved' | 'forbidden' | 'blank';
+const MARKS = {
+  solved: 'right',
+  rightRule: 'right',
+  wrongRule: 'wrong',
+  /** The key knows one rule that prevents the goal, but other rules may prevent it too. */
+  undecided: 'undecided',
+  acceptedRule: 'right',
+  rejectedRule: 'wrong',
+  possible: 'wrong',
+  unsolved: 'wrong',
+  forbidden: 'wrong',
+  blank: 'wrong',
+} as const satisfies Record<string, StudentMark['mark']>;
+
+export type AnswerResult = keyof typeof MARKS;
 
 export interface MarkedAnswer {
   readonly outcome: AnswerResult;
@@ -23,24 +39,40 @@ export interface MarkedAnswer {
   readonly moves: number;
   /** Opens the student's run on the stage. `null` if there is none. */
   readonly fragment: string | null;
+  /** What a named rule becomes if another student solves the puzzle, and so disproves the key. */
+  readonly ifPossible?: MarkedAnswer;
+  /** Present if the lecturer decides: the student's rule, and what the answer becomes. */
+  readonly question?: {
+    readonly rule: string;
+    readonly accepted: MarkedAnswer;
+    readonly rejected: MarkedAnswer;
+  };
 }
 
-export interface MarkedRow {
-  readonly name: string;
+export interface MarkedLink {
+  /** The name that the student has typed, as far as the link has it. */
+  readonly name: string | null;
+  /** `null` if the link cannot be marked. */
+  readonly handIn: HandIn | null;
   /** Empty if the link cannot be marked. */
   readonly answers: readonly MarkedAnswer[];
-  /** A label that says what is wrong with the row. */
+  /** A label that says why the link cannot be marked. */
   readonly note: string | null;
 }
 
-const NOTES = {
-  otherAssignment: translatable('This hand-in is for another assignment.'),
-  noHandIn: translatable('This is the link of an assignment, and has no answers.'),
-  sameName: translatable('This name occurs more than once.'),
-};
+const OTHER_ASSIGNMENT = translatable('This hand-in is for another assignment.');
+const NO_HAND_IN = translatable('This is the link of an assignment, and has no answers.');
 
-export const isRight = ({ outcome }: MarkedAnswer): boolean =>
-  outcome === 'solved' || outcome === 'rightRule';
+export const markOf = ({ outcome }: MarkedAnswer): StudentMark['mark'] => MARKS[outcome];
+
+export const isRight = (answer: MarkedAnswer): boolean => markOf(answer) === 'right';
+
+const unmarked = (name: string | null, note: string): MarkedLink => ({
+  name,
+  handIn: null,
+  answers: [],
+  note,
+});
 
 export class Marker {
   readonly #engine: Engine;
@@ -54,52 +86,46 @@ export class Marker {
     this.#puzzles = key.puzzles.map((set) => ({ set, judge: new PuzzleJudge(playable(set)) }));
   }
 
-  /** `source` stands in for a name that the link does not have. `pause` is awaited before each answer, so that the page can draw. */
-  async mark(fragment: string, source: string, pause?: () => Promise<void>): Promise<MarkedRow> {
+  /** `pause` is awaited before each answer, so that the page can draw. */
+  async mark(fragment: string, pause?: () => Promise<void>): Promise<MarkedLink> {
     const link = await readFragment(fragment).catch((thrown: Error) => thrown);
-    if (link instanceof Error)
-      return { name: (await nameInDamaged(fragment)) ?? source, answers: [], note: link.message };
-    if (link.kind !== 'hand-in') return { name: source, answers: [], note: NOTES.noHandIn };
-    const { name, answers } = link.content;
-    if (!isHandInFor(this.#key, link.content)) return { name, answers: [], note: NOTES.otherAssignment };
-    const marked: MarkedAnswer[] = [];
+    if (link instanceof Error) return unmarked(await nameInDamaged(fragment), link.message);
+    if (link.kind !== 'hand-in') return unmarked(null, NO_HAND_IN);
+    const handIn = link.content;
+    const { name } = handIn;
+    if (!isHandInFor(this.#key, handIn)) return unmarked(name, OTHER_ASSIGNMENT);
+    const answers: MarkedAnswer[] = [];
     for (const [i, { set, judge }] of this.#puzzles.entries()) {
       await pause?.();
-      marked.push(this.#markAnswer(set, judge, answers[i] ?? NO_ANSWER));
+      answers.push(this.#markAnswer(set, judge, handIn.answers[i] ?? NO_ANSWER, name));
     }
-    return { name, answers: marked, note: null };
+    return { name, handIn, answers, note: null };
   }
 
-  #markAnswer(set: KeyPuzzle, judge: PuzzleJudge, answer: StudentAnswer): MarkedAnswer {
+  #markAnswer(set: KeyPuzzle, judge: PuzzleJudge, answer: StudentAnswer, student: string): MarkedAnswer {
     const { rule } = answer;
     if (answer.moves.length === 0 && rule === null) return { outcome: 'blank', moves: 0, fragment: null };
     try {
       const text = runOf(judge.puzzle.position, answer);
       const { isSolved, freePlay, moves } = judge.progress({ text, scenario: parseScenario(text) });
-      let outcome: AnswerResult;
-      if (isSolved) outcome = 'solved';
-      else if (freePlay) outcome = 'forbidden';
-      else if (rule === null) outcome = 'unsolved';
-      else if (set.impossible === null) outcome = 'possible';
-      else outcome = rule === set.impossible ? 'rightRule' : 'wrongRule';
-      return { outcome, moves: moves.length, fragment: stageFragment(this.#engine, set, text, rule) };
+      const marked = (outcome: AnswerResult): MarkedAnswer => ({
+        outcome,
+        moves: moves.length,
+        fragment: stageFragment(this.#engine, set, text, rule, { student, mark: MARKS[outcome] }),
+      });
+      if (isSolved) return marked('solved');
+      if (freePlay) return marked('forbidden');
+      if (rule === null) return marked('unsolved');
+      const ifPossible = marked('possible');
+      if (set.impossible === null) return ifPossible;
+      if (rule === set.impossible) return { ...marked('rightRule'), ifPossible };
+      if (choseAmongFour(set, answer) || !RULES.some(([name]) => name === rule))
+        return { ...marked('wrongRule'), ifPossible };
+      const question = { rule, accepted: marked('acceptedRule'), rejected: marked('rejectedRule') };
+      return { ...marked('undecided'), ifPossible, question };
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
       return { outcome: 'forbidden', moves: 0, fragment: null };
     }
   }
-}
-
-/** Sorts the rows by name, and notes each name that several hand-ins have. Case and spacing make no difference. */
-export function classRows(rows: readonly MarkedRow[]): MarkedRow[] {
-  const plain = ({ name }: MarkedRow) => name.normalize('NFKC').toLowerCase().replace(/\s/g, '');
-  const byName = Map.groupBy(
-    rows.filter(({ note }) => note === null),
-    plain,
-  );
-  const isRepeated = (row: MarkedRow) => row.note === null && byName.get(plain(row))?.length !== 1;
-  const { compare } = new Intl.Collator(undefined, { numeric: true });
-  return rows
-    .map((row) => (isRepeated(row) ? { ...row, note: NOTES.sameName } : row))
-    .sort((a, b) => compare(a.name, b.name));
 }

@@ -26,14 +26,17 @@ export const typedText = ({ target }: Event): string => (target as HTMLInputElem
 /** A link that follows a form, and the button that copies it. */
 export class LinkBox {
   readonly #changed: () => void;
+  readonly #copied: (() => void) | undefined;
   #content = 'null';
   #url = '';
   /** A label: whether the link was copied, or why there is none. */
   #status = '';
   #written: Promise<void> = Promise.resolve();
 
-  constructor(changed: () => void) {
+  /** `copied` is called when the link is copied, with the button or from its field. */
+  constructor(changed: () => void, copied?: () => void) {
     this.#changed = changed;
+    this.#copied = copied;
   }
 
   /** `link` is `null` while the form is incomplete. */
@@ -41,7 +44,7 @@ export class LinkBox {
     this.#follow(link);
     const isCopied = this.#status === COPIED;
     return html`<div class="homework-link">
-      <input class="field" readonly aria-label=${name} .value=${this.#url} @focus=${selectAll}>
+      <input class="field" readonly aria-label=${name} .value=${this.#url} @focus=${selectAll} @copy=${this.#copied}>
       <button type="button" class="button ${look}" ?disabled=${link === null} @click=${this.#copy}>${button}</button>
       <p role="status" class=${isCopied ? 'is-good' : 'is-bad'}>${this.#status ? t(this.#status) : nothing}</p>
     </div>`;
@@ -68,6 +71,7 @@ export class LinkBox {
     if (this.#url === '') return;
     field.value = this.#url;
     this.#status = await copyField(field);
+    if (this.#status === COPIED) this.#copied?.();
     this.#changed();
   };
 }

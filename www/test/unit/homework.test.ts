@@ -1,11 +1,6 @@
-// The links of homework, finding them in exports, and marking. www/test/browser/assignment.spec.ts plays it through.
+// The links of homework, and marking one of them. submissions.test.ts has a whole class, and browser/assignment.spec.ts plays it through.
 
-import { csvParseRows } from 'd3-dsv';
-import { strToU8, zipSync } from 'fflate';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { resultsCsv } from '../../homework/csv.ts';
-import { textsIn } from '../../homework/exported-files.ts';
-import { findFragments } from '../../homework/find-links.ts';
 import {
   type AssignmentKey,
   forStudents,
@@ -14,11 +9,15 @@ import {
   type StudentAnswer,
   writeFragment,
 } from '../../homework/links.ts';
-import { classRows, isRight, Marker } from '../../homework/marking.ts';
+import { isRight, Marker } from '../../homework/marking.ts';
 import { pastedPuzzle } from '../../homework/own-puzzle.ts';
 import { keyPuzzle, playable } from '../../homework/puzzles.ts';
+import { addressOf } from '../../pages/editor/address.ts';
+import { figureSnippet } from '../../pages/editor/publish.ts';
 import { puzzleOnStage } from '../../panels/puzzle/stage-link.ts';
+import { snippetText } from '../../panels/share/snippets.ts';
 import { BUILT_IN_PUZZLES, PUZZLE_GROUPS, readBuiltIn } from '../../puzzles/catalog.ts';
+import { puzzleMistakes } from '../../puzzles/mistakes.ts';
 import { type Puzzle, readPuzzleText, withoutSolution } from '../../puzzles/puzzle.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
 import { hashOf } from '../../scenario/hash.ts';
@@ -27,7 +26,7 @@ import { LinkMaker } from '../../scenario/links.ts';
 import { urlOf } from '../../scene/url.ts';
 import { readHomework } from '../../shell/homework-work.ts';
 import { ENGINE, startEngine } from '../engine.ts';
-import { canvasText, canvasUrl, moodleText, moodleWorksheet, SAFE_WRITE, TWO_LEADERS } from '../homework.ts';
+import { SAFE_WRITE, TWO_LEADERS } from '../homework.ts';
 import released from '../released-homework.json' with { type: 'json' };
 
 startEngine();
@@ -46,10 +45,9 @@ const handIn = (name: string, answers: readonly StudentAnswer[] = RIGHT, edits =
     content: { name, assignment: idOf(KEY), nonce: 'a', at: 0, answers, ...edits },
   });
 const mark = async (fragment: string | Promise<string>, key = KEY) =>
-  new Marker(ENGINE, key).mark(await fragment, 'file');
+  new Marker(ENGINE, key).mark(await fragment);
 const outcomes = async (fragment: string | Promise<string>, key = KEY) =>
   (await mark(fragment, key)).answers.map(({ outcome }) => outcome);
-const url = (fragment: string): string => `https://example.org/raft/?homework#${fragment}`;
 
 describe('the students’ link', () => {
   test('is the same whether or not a puzzle is impossible', async () => {
@@ -127,50 +125,47 @@ describe('a pasted puzzle', () => {
   });
 
   test('is refused if the key could not mark it', async () => {
-    await expect(pastedPuzzle(ENGINE, await sharedLink(withoutSolution(own)))).rejects.toThrow('no solution');
+    await expect(pastedPuzzle(ENGINE, await sharedLink(withoutSolution(own)))).rejects.toThrow(
+      'leaves out the solution',
+    );
+    await expect(pastedPuzzle(ENGINE, TWO_LEADERS.replace(/#\| solve.*\n/, ''))).rejects.toThrow(
+      'Add a line',
+    );
     await expect(pastedPuzzle(ENGINE, (await sharedLink(own)).slice(0, -9))).rejects.toThrow('cut short');
     await expect(pastedPuzzle(ENGINE, TWO_LEADERS.replace('B by C', 'B'))).rejects.toThrow('does not reach');
     await expect(pastedPuzzle(ENGINE, 'Hello')).rejects.toThrow('not a puzzle');
   });
-});
 
-describe('links are found', async () => {
-  const [a, b] = [await handIn('Ada'), await handIn('王小明')];
-
-  test.each<[string, (link: string) => string]>([
-    ['Canvas, URL', (link) => canvasUrl('Ada', link)],
-    ['Canvas, text', (link) => canvasText('Ada', link)],
-    ['Moodle, online text', moodleText],
-    ['Moodle, worksheet', (link) => moodleWorksheet([link])],
-    ['HTML escapes', (link) => `<p>${link.replaceAll('/', '&#x2F;').replaceAll('=', '&#061;')}&nbsp;</p>`],
-    ['HTML escaped twice', (link) => `&lt;p&gt;${link.replaceAll('=', '&amp;equals;')}&lt;/p&gt;`],
-    ['places for a break', (link) => link.replace(/.{30}/g, '$&<wbr>')],
-    ['JSON', (link) => JSON.stringify({ body: `<a href="${link}">x</a>` }).replaceAll('/', '\\/')],
-    ['a mail filter', (link) => `https://filter.example/?url=${encodeURIComponent(link)}&data=1`],
-    ['a wrapped mail', (link) => `${link.slice(0, 76)}\r\n${link.slice(76)}`],
-    ['UTF-16', (link) => link.replace(/./g, '$&\0')],
-  ])('in %s', (_, shape) => {
-    expect(findFragments(`${shape(url(a))}\n${shape(url(b))}`)).toEqual([a, b]);
+  test.each([
+    ['is possible', SAFE_WRITE.replace('A B C', 'A B C D E').replace('C by B', 'C by D E')],
+    ['already meets this goal', SAFE_WRITE.replace('copies x=1 0', 'leaders 1')],
+    ['Did you mean “Truncated”', SAFE_WRITE.replace('copies x=1 0', 'seen Truncatd')],
+  ])('gets the error of `raft check`: %s', async (words, text) => {
+    const [mistake] = puzzleMistakes(text);
+    expect(mistake?.message).toContain(words);
+    await expect(pastedPuzzle(ENGINE, text)).rejects.toThrow(mistake?.message);
+    const link = await sharedLink(readPuzzleText(text).puzzle as Puzzle);
+    await expect(pastedPuzzle(ENGINE, link)).rejects.toThrow(mistake?.message);
   });
 
-  test('in an archive, whose folders and hidden files are left out', async () => {
-    const files = {
-      'Ada_1/onlinetext.html': strToU8(moodleText(url(a))),
-      'Ada_1/': new Uint8Array(),
-      '__MACOSX/._x': strToU8('x'),
-    };
-    const texts = await textsIn([new File([zipSync(files).slice()], 'all.zip'), new File([url(b)], 'b.txt')]);
-    expect(texts.map(({ name, text }) => [name, findFragments(text)])).toEqual([
-      ['Ada_1/onlinetext.html', [a]],
-      ['b.txt', [b]],
-    ]);
-    await expect(textsIn([new File(['PK\x03\x04 and no more'], 'cut.zip')])).rejects.toThrow(
-      '“cut.zip” cannot be read',
+  test('is refused with a misspelt field, which would change its answer', async () => {
+    await expect(pastedPuzzle(ENGINE, SAFE_WRITE.replace('impossible', 'imposible'))).rejects.toThrow(
+      'Did you mean “impossible”',
     );
   });
 
-  test('also if they were cut short', () => {
-    expect(findFragments(`${url(a.slice(0, 90))}\n${url(b)}`)).toEqual([a.slice(0, 90), b]);
+  test('from the editor’s Copy link gets advice that works', async () => {
+    const copied = async (format: 'link' | 'block') =>
+      snippetText(
+        format,
+        await figureSnippet(SAFE_WRITE, format === 'block', false),
+        'https://example.org/',
+      ) ?? '';
+    await expect(pastedPuzzle(ENGINE, await copied('link'))).rejects.toThrow('press “Copy Markdown”');
+    expect(await pastedPuzzle(ENGINE, await copied('block'))).toEqual(KEY.puzzles[1]);
+    expect(await pastedPuzzle(ENGINE, `https://example.org/${await addressOf(SAFE_WRITE)}`)).toEqual(
+      KEY.puzzles[1],
+    );
   });
 });
 
@@ -193,9 +188,24 @@ describe('marking', () => {
     expect(await outcomes(handIn('Ada'))).toEqual(['solved', 'rightRule']);
     expect(await outcomes(handIn('Ada', [claiming('up-to-date-vote'), claiming('log-check')]))).toEqual([
       'possible',
+      'undecided',
+    ]);
+    expect(await outcomes(handIn('Ada', [moving(), claiming('no-such-rule')]))).toEqual([
+      'blank',
       'wrongRule',
     ]);
     expect(await outcomes(handIn('Ada', [moving('elect S2')]))).toEqual(['unsolved', 'blank']);
+  });
+
+  test('calls another rule wrong only if the student chose among a built-in puzzle’s four', async () => {
+    const key = {
+      title: 'T',
+      puzzles: [await pastedPuzzle(ENGINE, '?puzzle=acknowledged-write'), ...KEY.puzzles.slice(1)],
+    };
+    const marks = (answer: StudentAnswer) =>
+      outcomes(handIn('Ada', [answer, answer], { assignment: idOf(key) }), key);
+    expect(await marks({ ...claiming('log-check'), isAmongFour: true })).toEqual(['wrongRule', 'undecided']);
+    expect(await marks(claiming('election-majority'))).toEqual(['undecided', 'undecided']);
   });
 
   test('accepts a solution with more steps than an author’s may have', async () => {
@@ -227,30 +237,6 @@ describe('marking', () => {
   ])('does not count an edited %s', async (_, edited) => {
     const row = await mark(handIn('Eve', [moving(), { rule: null, ...edited }]));
     expect(row.answers.map(isRight)).toEqual([false, false]);
-  });
-
-  test('gives each link that it cannot mark a row, and notes a repeated name', async () => {
-    const links = [
-      await handIn('Ada Lee'),
-      await handIn('ada  lee'),
-      (await handIn('Bob')).slice(0, -40),
-      await handIn('Cy', RIGHT, { assignment: idOf({ ...KEY, puzzles: KEY.puzzles.slice(1) }) }),
-      await handIn('Dee'),
-      await writeFragment({ kind: 'assignment', content: forStudents(KEY) }),
-    ];
-    const rows = classRows(await Promise.all(links.map((link) => mark(link))));
-    expect(csvParseRows(resultsCsv(KEY, rows)).slice(1)).toEqual([
-      ['ada  lee', '1', '1', '2', 'This name occurs more than once.'],
-      ['Ada Lee', '1', '1', '2', 'This name occurs more than once.'],
-      ['Bob', '', '', '', expect.stringContaining('cut short')],
-      ['Cy', '', '', '', 'This hand-in is for another assignment.'],
-      ['Dee', '1', '1', '2', ''],
-      ['file', '', '', '', 'This is the link of an assignment, and has no answers.'],
-    ]);
-  });
-
-  test.each(['=A1', '+1', '-1', '@a', '\t=1', '＝1'])('keeps the name %j text in the CSV', async (name) => {
-    expect(csvParseRows(resultsCsv(KEY, [await mark(handIn(name))]))[1]?.[0]).toBe(`'${name}`);
   });
 });
 

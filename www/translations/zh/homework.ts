@@ -76,10 +76,14 @@ export const HOMEWORK_LABELS = {
   'Your own puzzles': '你自己的谜题',
   'The link or the text of a puzzle': '谜题的链接或文本',
   'Add|puzzle': '添加',
-  'This is not a puzzle. Open yours, press Share, and copy its link.':
-    '这不是谜题。请打开你的谜题，点击“分享”，再复制链接。',
-  'This puzzle has no solution, so the key could not mark it. In Share, untick “Without the solution”.':
-    '此谜题不含解法，无法批改。请在“分享”中取消勾选“不含解法”。',
+  'Remove “#”': '移除“#”',
+  'Write a puzzle in the editor': '在编辑器中编写谜题',
+  'This is not a puzzle. Paste a text that has a line “#| goal:”, or a link to a puzzle.':
+    '这不是谜题。请粘贴含有“#| goal:”一行的文本，或谜题的链接。',
+  'This link leaves out the solution, so the key could not mark the puzzle. Paste its text instead: in the editor, press “Copy Markdown”.':
+    '此链接不含解法，无法批改这道谜题。请改为粘贴它的文本：在编辑器中点击“Copy Markdown”。',
+  'This puzzle has no solution, so the key could not mark it. Add a line “#| solve:” or “#| impossible:”.':
+    '此谜题不含解法，无法批改。请添加一行“#| solve:”或“#| impossible:”。',
   'The two links': '两个链接',
   'Title|assignment': '标题',
   'Raft homework': 'Raft 作业',
@@ -92,8 +96,14 @@ export const HOMEWORK_LABELS = {
   'The students’ link': '学生链接',
   'Copy the link': '复制链接',
   'For you': '自己保留',
-  'Keep the key, and open it to mark the class. Nothing is stored for you.':
-    '请保存好批改链接，打开它即可批改全班作业。本网站不会替你保存。',
+  'Keep the key, and open it to mark the class. This browser remembers only your latest assignment.':
+    '请保存好批改链接，打开它即可批改全班作业。此浏览器只会记住你最近布置的一份作业。',
+  'The puzzles have changed since you copied this. The link and the key must have the same puzzles, so copy it again.':
+    '复制之后，题目有了变动。学生链接和批改链接的题目必须一致，请重新复制。',
+  'The browser has no space to store your work here. It is lost when you leave this page.':
+    '浏览器没有空间保存这里的内容，离开此页面后就会丢失。',
+  'The browser does not let this page store your work. It is lost when you leave this page.':
+    '浏览器不允许此页面保存你的内容，离开此页面后就会丢失。',
   'The key': '批改链接',
   'Copy the key': '复制批改链接',
 
@@ -109,7 +119,36 @@ export const HOMEWORK_LABELS = {
   '# hand-ins are marked.': '已批改 # 份作业。',
   '1 row has a note.': '1 行有备注。',
   '# rows have a note.': '# 行有备注。',
+  '1 answer is undecided.': '1 个答案待定。',
+  '# answers are undecided.': '# 个答案待定。',
+  '1 submission cannot be marked.': '1 份提交无法批改。',
+  '# submissions cannot be marked.': '# 份提交无法批改。',
   'Download CSV': '下载 CSV',
+  'Copy the table': '复制表格',
+  'The browser does not allow the page to copy. Download the CSV instead.':
+    '浏览器不允许此页面复制。请改为下载 CSV。',
+  'Clear the table': '清空表格',
+  'Remove the row of # (#)': '移除 # 的这一行（#）',
+  '1 row was removed.': '已移除 1 行。',
+  '# rows were removed.': '已移除 # 行。',
+  'Rules to decide': '需要你判定的规则',
+  'The key knows one rule that prevents each goal, but others may prevent it too. Your decision counts for the whole class, and you can change it.':
+    '对于每个目标，批改链接只知道一条能阻止它的规则，但其他规则也可能阻止它。你的判定适用于全班，并且可以更改。',
+  'The key’s rule: #': '参考答案：#',
+  '1 hand-in': '1 份作业',
+  '# hand-ins': '# 份作业',
+  'Try the puzzle without this rule': '去掉这条规则试一试',
+  'Accept|rule': '算对',
+  'Reject|rule': '算错',
+  Undecided: '待定',
+  'Accepted rule': '规则判为正确',
+  'Rejected rule': '规则判为错误',
+  '# to #|points': '# 至 #',
+  'Submitted by': '提交者',
+  'Source|row': '来源',
+  'Last change': '最后修改',
+  'Pasted text': '粘贴的文本',
+  '#, row #': '#，第 # 行',
   'Results|homework': '成绩',
   'Name|student': '姓名',
   '(no name)': '（无姓名）',
@@ -123,9 +162,24 @@ export const HOMEWORK_LABELS = {
   'No answer|homework': '未作答',
   'This hand-in is for another assignment.': '提交的是另一份作业。',
   'This is the link of an assignment, and has no answers.': '这是作业本身的链接，不含答案。',
-  'This name occurs more than once.': '此姓名出现了不止一次。',
-  'There is no hand-in link in this file.': '此文件中没有提交链接。',
+  'This name occurs more than once, and the links do not say which is later.':
+    '此姓名出现了不止一次，从链接中看不出哪一份较晚。',
+  'The latest of # hand-ins with this name.': '此姓名的 # 份作业中最新的一份。',
+  'A later hand-in has this name.': '此姓名还有一份更晚的作业。',
+  '# links with this name and these answers count once.': '姓名和答案都相同的 # 个链接只计一次。',
+  'The same hand-in is in: #.': '同一份作业也出现在：#。',
+  '# submissions share this hand-in.': '有 # 份提交是同一份作业。',
+  'The same saved work was also handed in under another name: #.': '同一份作答记录还以其他姓名提交过：#。',
+  'This solves “#”, which the key calls impossible.': '这份作业解出了“#”，但批改链接认为它无解。',
+  'The key calls “#” impossible too, but another hand-in solves it.':
+    '批改链接也认为“#”无解，但另一份作业解出了它。',
+  'This is the address of a puzzle, not the link from “Hand in”.': '这是谜题的地址，不是“交作业”给出的链接。',
+  'There is no hand-in link in this submission.': '这份提交中没有提交链接。',
   'There is no hand-in link in this text.': '这段文本中没有提交链接。',
-  '“#” has more than # MB.': '“#”超过了 # MB。',
-  '“#” cannot be read. Expected a text file or a ZIP archive.': '无法读取“#”。应为文本文件或 ZIP 压缩包。',
+  'This file cannot be read. Open it, and paste its link here.':
+    '无法读取此文件。请打开它，把其中的链接粘贴到这里。',
+  'This file was not read, because it exceeds the limit of 100 MB at a time.':
+    '未读取此文件，因为超出了每次 100 MB 的上限。',
+  'This file’s format is not supported, so it may hold more submissions. Paste its text or its cells here.':
+    '不支持此文件的格式，其中可能还有别的提交。请把它的文本或单元格粘贴到这里。',
 };
