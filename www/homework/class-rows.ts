@@ -163,7 +163,7 @@ function noteShared(copies: readonly HandInRow[]): void {
       row.notes.push([translatable('# submissions share this hand-in.'), [String(copies.length)]]);
     else
       for (const { origin } of others)
-        row.notes.push([translatable('The same hand-in is in: #.'), [sourceOf(origin)]]);
+        row.notes.push([translatable('The same hand-in is also in #.'), [sourceOf(origin)]]);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
+import { ref } from 'lit-html/directives/ref.js';
 import { Lazy } from '../../engine/lazy.ts';
 import { download, fileStemOf } from '../../export/download.ts';
 import { type ClassRow, classRows, totalOf } from '../../homework/class-rows.ts';
@@ -186,7 +187,7 @@ export class ClassResults implements HomeworkView {
     if (!this.#removed) return nothing;
     const { rows, submissions } = this.#removed;
     return html`${t(rows === 1 ? '1 row was removed.' : '# rows were removed.', rows)}
-      <button type="button" class="link" @click=${() => this.#undo(submissions)}>${t('Undo')}</button>`;
+      <button type="button" class="link" ${ref(takeLostFocus)} @click=${() => this.#undo(submissions)}>${t('Undo')}</button>`;
   }
 
   #summary(): TemplateResult {
@@ -209,6 +210,13 @@ export class ClassResults implements HomeworkView {
       </div>
       ${copied === 'no' ? html`<p role="alert" class="is-bad">${t('The browser does not allow the page to copy. Download the CSV instead.')}</p>` : nothing}`;
   }
+}
+
+/** The button that removes the last row disappears with it. */
+function takeLostFocus(undo: Element | undefined): void {
+  queueMicrotask(() => {
+    if (document.activeElement === document.body) (undo as HTMLElement | undefined)?.focus();
+  });
 }
 
 function summaryOf(rows: readonly ClassRow[]): string {

@@ -322,8 +322,8 @@ describe('several hand-ins', () => {
   test('with the same link are flagged in each file, but not if one is added again', async () => {
     const copied = file('all.zip', zip({ 'ada_1.html': url(ada), 'bob_2.html': url(ada) }));
     expect(await table(ada, copied, copied, ada)).toEqual([
-      'Ada | 2 | all.zip › ada_1.html | The same hand-in is in: all.zip › bob_2.html.',
-      'Ada | 2 | all.zip › bob_2.html | The same hand-in is in: all.zip › ada_1.html.',
+      'Ada | 2 | all.zip › ada_1.html | The same hand-in is also in all.zip › bob_2.html.',
+      'Ada | 2 | all.zip › bob_2.html | The same hand-in is also in all.zip › ada_1.html.',
     ]);
   });
 

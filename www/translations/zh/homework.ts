@@ -167,7 +167,7 @@ export const HOMEWORK_LABELS = {
   'The latest of # hand-ins with this name.': '此姓名的 # 份作业中最新的一份。',
   'A later hand-in has this name.': '此姓名还有一份更晚的作业。',
   '# links with this name and these answers count once.': '姓名和答案都相同的 # 个链接只计一次。',
-  'The same hand-in is in: #.': '同一份作业也出现在：#。',
+  'The same hand-in is also in #.': '同一份作业也出现在：#。',
   '# submissions share this hand-in.': '有 # 份提交是同一份作业。',
   'The same saved work was also handed in under another name: #.': '同一份作答记录还以其他姓名提交过：#。',
   'This solves “#”, which the key calls impossible.': '这份作业解出了“#”，但批改链接认为它无解。',
