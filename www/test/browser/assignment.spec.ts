@@ -38,6 +38,7 @@ async function claim(page: Page, rule: RegExp): Promise<void> {
   await expect(task(page)).toContainText('Answer: it cannot be done.');
 }
 
+const MARKS = 'td:not(.homework-remove)';
 const VOTING_RULE = /^A server does not vote for a candidate/;
 
 test.beforeEach(({ page }) => page.context().grantPermissions(['clipboard-read', 'clipboard-write']));
@@ -124,8 +125,8 @@ test('a lecturer sets five puzzles, two students hand in, and the key marks them
   const file = { name: 'submissions.zip', mimeType: 'application/zip', buffer: Buffer.from(archive) };
   await page.getByLabel('Choose files…').setInputFiles(file);
   const rows = page.locator('tbody tr');
-  await expect(rows.locator('th')).toHaveText(['=1+1, "Eve"', '王小明']);
-  await expect(rows.locator('td')).toHaveText([
+  await expect(rows.locator('th > bdi')).toHaveText(['=1+1, "Eve"', '王小明']);
+  await expect(rows.locator(MARKS)).toHaveText([
     ...['✓ 2 moves', '✗ Unsolved', '✗ Wrong rule', '✗ Called it impossible', 'No answer', '1'],
     ...['✓ 2 moves', '✓ 2 moves', '✓ Right rule', '✓ 1 move', '✓ Right rule', '5'],
   ]);
@@ -134,9 +135,9 @@ test('a lecturer sets five puzzles, two students hand in, and the key marks them
   const [csv] = await Promise.all([page.waitForEvent('download'), press(page, 'Download CSV')]);
   expect(csv.suggestedFilename()).toBe('week-3.csv');
   expect(readFileSync(await csv.path(), 'utf8').split('\n')).toEqual([
-    "\ufeffName,Three leaders,A write disappears,A broken promise,'=Two leaders,丢失写入,Total,Note",
-    `"'=1+1, ""Eve""",1,0,0,0,0,1,`,
-    '王小明,1,1,1,1,1,5,',
+    "\ufeffName,Three leaders,A write disappears,A broken promise,'=Two leaders,丢失写入,Total,Note,Submitted by,Source,Last change",
+    expect.stringContaining(`"'=1+1, ""Eve""",1,0,0,0,0,1,,,submissions.zip › Eve_102_`),
+    expect.stringMatching(/^王小明,1,1,1,1,1,5,,,submissions.zip › wang_101_link.html,[\d-]{10} \d\d:\d\d$/),
     '',
   ]);
 
@@ -176,7 +177,12 @@ test('stored work opens in Chinese, and pasted links are marked', async ({ page 
   await expect(page.getByLabel('Hand-ins')).toBeFocused();
   await page.evaluate((text) => navigator.clipboard.writeText(text), `Hi, ?homework#${released.handIn}.`);
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(page.locator('tbody td')).toHaveText(['✓ 1 move', '✗ Unsolved', '✓ Right rule', '2']);
+  await expect(page.locator('tbody').locator(MARKS)).toHaveText([
+    '✓ 1 move',
+    '✗ Unsolved',
+    '✓ Right rule',
+    '2',
+  ]);
 
   const dataTransfer = await page.evaluateHandle(() => {
     const data = new DataTransfer();
