@@ -101,6 +101,7 @@ function chapterRow(course, { slug, title, items }, { t, up }) {
   const [lesson] = /** @type {[EveningItem]} */ (items);
   return `<li data-chapter="${slug}"><a class="chapter" href="${up}${eveningUrl(lesson)}">${escaped(t(title))}</a>
 <span class="question">${escaped(t(topicAt(course, slug).question))}</span>
+<a class="to-topic" href="${slug}.html" aria-label="${escaped(t('Topic: #', t(title)))}">${t('Topic')}</a>
 <span class="stops">${marks.join('')}</span>
 <span class="state"><span data-open>${t('#\u00a0min', minutesOf(items))}</span><span class="done" data-finished hidden>${t('Done|chapter')}</span></span></li>`;
 }
@@ -113,6 +114,7 @@ const progressFile = ({ t }) => `<section class="progress-file" hidden>
 <label class="button">${t('Open a file')}<input class="unseen" type="file" accept=".json,application/json" /></label></p>
 <p role="status"><span class="done" data-outcome="merged" hidden>${t('The progress in the file has been added.')}</span>
 <span class="failed" data-outcome="foreign" hidden>${t('This is not a progress file of Raft Playground. Choose a file that was saved on this page. Nothing has changed.')}</span>
+<span class="failed" data-outcome="large" hidden>${t('This file is too large. A progress file has at most 2 MB, and a browser keeps at most 500 puzzles. Nothing has changed.')}</span>
 <span class="failed" data-outcome="damaged" hidden>${t('This progress file is damaged. Save it again in the browser that it came from. Nothing has changed.')}</span>
 <span class="failed" data-outcome="unstored" hidden>${t('The browser could not store the progress in this file. Nothing has changed.')}</span></p>
 </section>`;

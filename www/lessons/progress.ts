@@ -21,12 +21,22 @@ export interface LessonPlace {
   readonly step: number;
   /** Within the step, from 0. */
   readonly screen: number;
-  /** When the reader was there, in Unix milliseconds. */
+  /** When the reader got there, in Unix milliseconds. */
   readonly at: number;
   /** How often the reader has finished the lesson and begun it again. Each round has its own answers. */
   readonly round: number;
   /** The first answer to each question, by its step. */
   readonly answers: Readonly<Record<string, LessonAnswer>>;
+  /** The run with the moves that completed the tasks so far, at the beginning of this step. */
+  readonly solution?: LessonMoment;
+  /** The run with the moves in this step's unfinished task, at the time up to which they have played. */
+  readonly moves?: LessonMoment;
+}
+
+export interface LessonMoment {
+  /** A scenario in canonical form. */
+  readonly text: string;
+  readonly atUs: number;
 }
 
 export interface LessonProgress extends LessonResults, Pick<LessonPlace, 'round' | 'answers'> {

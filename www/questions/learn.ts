@@ -33,8 +33,8 @@ function showEvening(): void {
     next.replaceChildren(card.content.cloneNode(true));
     next.dataset.shows = key;
   }
-  const ahead = current ? EVENING.slice(EVENING.indexOf(current)).filter((stop) => !done.includes(stop)) : [];
-  const minutes = ahead.reduce((sum, stop) => sum + stop.minutes, 0);
+  const unfinished = EVENING.filter((stop) => !done.includes(stop));
+  const minutes = unfinished.reduce((sum, stop) => sum + stop.minutes, 0);
   fill('[data-minutes-left]', minutes < 10 ? minutes : Math.round(minutes / 5) * 5);
   show('when', (when) => current !== undefined && when === (hasBegun ? 'begun' : 'new'));
   for (const mark of all('[data-stop]')) {

@@ -10,7 +10,7 @@ import { solvedPuzzles } from './solved-puzzles.ts';
 export interface EveningProgress {
   readonly done: readonly EveningStop[];
   readonly hasBegun: boolean;
-  /** The stop where the visitor was last, or the first unfinished one after it. `undefined` at the end of the evening. */
+  /** The stop that the visitor worked on last, or the next unfinished one. The skipped ones follow the last. `undefined` if all are done. */
   readonly current: EveningStop | undefined;
 }
 
@@ -20,7 +20,8 @@ export function eveningProgress(): EveningProgress {
   const done = EVENING.filter(({ kind, name }) => finished[kind].has(name));
   const times = EVENING.map(({ kind, name }) => places[kind][name]?.at ?? 0);
   const latest = Math.max(...times);
-  const current = EVENING.slice(times.indexOf(latest)).find((stop) => !done.includes(stop));
+  const fromLatest = [...EVENING.slice(times.indexOf(latest)), ...EVENING];
+  const current = fromLatest.find((stop) => !done.includes(stop));
   return { done, hasBegun: latest > 0 || done.length > 0, current };
 }
 

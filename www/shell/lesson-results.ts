@@ -22,6 +22,16 @@ export function syncResults(...added: readonly Partial<LessonResults>[]): SavedR
   return { ...all, unsaved: isUnsaved ? notStored(failure, 'your results') : null };
 }
 
+/** Adds the results of another browser. If its release has more or fewer questions in a lesson, the larger number keeps both scores. */
+export function addResults({ completed, scores }: LessonResults): SavedResults {
+  const known = syncResults().scores;
+  const added = Object.entries(scores).map(([name, { unaided, questions }]) => [
+    name,
+    { unaided, questions: Math.max(questions, known[name]?.questions ?? 0) },
+  ]);
+  return syncResults({ completed, scores: Object.fromEntries(added) });
+}
+
 /** The best score of each lesson wins. The last source decides how many questions the lesson has. */
 function merge(...sources: readonly Partial<LessonResults>[]): LessonResults {
   const scores = new Map<string, LessonScore>();

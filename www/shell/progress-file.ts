@@ -1,9 +1,10 @@
 // All of the visitor's progress as a file. It extends the file of lesson results, which had only `completed` and `scores`.
 
-import { LESSON_PLACES, lessonPlaces, storePlaces, validPlaces } from './lesson-places.ts';
-import { LESSON_RESULTS, syncResults, validResults } from './lesson-results.ts';
-import { PUZZLE_PLACES, puzzlePlaces, storePuzzlePlaces, validPuzzlePlaces } from './puzzle-places.ts';
+import { addPlaces, LESSON_PLACES, lessonPlaces, validPlaces } from './lesson-places.ts';
+import { addResults, LESSON_RESULTS, syncResults, validResults } from './lesson-results.ts';
+import { addPuzzlePlaces, PUZZLE_PLACES, puzzlePlaces, validPuzzlePlaces } from './puzzle-places.ts';
 import {
+  MOST_RESULTS,
   mergePuzzleMarks,
   PUZZLE_HELP,
   puzzleMarks,
@@ -13,20 +14,27 @@ import {
 import { type StorageFailure, Stored } from './storage.ts';
 
 /** Unless it is `merged`, storage is unchanged. */
-export type MergeOutcome = 'merged' | 'foreign' | 'damaged' | 'unstored';
+export type MergeOutcome = 'merged' | 'foreign' | 'large' | 'damaged' | 'unstored';
 
 const RECORDS = [LESSON_RESULTS, LESSON_PLACES, SOLVED_PUZZLES, PUZZLE_HELP, PUZZLE_PLACES];
 /** All progress takes some 20 kB. */
 const LARGEST_FILE = 2_000_000;
 
+/** The same progress gives the same file, in whatever order it was made or merged. */
 export function progressFile(): string {
   const { completed, scores } = syncResults();
   const places = { lessonPlaces: lessonPlaces(), puzzlePlaces: puzzlePlaces() };
-  return JSON.stringify({ completed, scores, ...puzzleMarks(), ...places });
+  return JSON.stringify({ completed: completed.toSorted(), scores, ...puzzleMarks(), ...places }, sortKeys);
+}
+
+function sortKeys(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 export async function mergeProgressFile(file: Blob): Promise<MergeOutcome> {
-  const text = file.size > LARGEST_FILE ? '' : await file.text().catch(() => '');
+  if (file.size > LARGEST_FILE) return 'large';
+  const text = await file.text().catch(() => '');
   let given: Record<string, unknown> | null;
   try {
     given = JSON.parse(text);
@@ -34,6 +42,7 @@ export async function mergeProgressFile(file: Blob): Promise<MergeOutcome> {
     return /^\s*\{\s*"completed"/.test(text) ? 'damaged' : 'foreign';
   }
   if (given?.completed === undefined || given.scores === undefined) return 'foreign';
+  if (hasTooManyPuzzles(given)) return 'large';
   const valid = {
     ...validResults(given),
     ...validPuzzleMarks(given),
@@ -46,13 +55,22 @@ export async function mergeProgressFile(file: Blob): Promise<MergeOutcome> {
 
   const before = RECORDS.map((record) => record.read());
   const failure =
-    syncResults(valid, syncResults()).unsaved ??
+    addResults(valid).unsaved ??
     mergePuzzleMarks(valid) ??
-    storePlaces(valid.lessonPlaces) ??
-    storePuzzlePlaces(valid.puzzlePlaces);
+    addPlaces(valid.lessonPlaces) ??
+    addPuzzlePlaces(valid.puzzlePlaces);
   if (failure === null) return 'merged';
   for (const [i, record] of RECORDS.entries()) record.write(before[i] ?? null);
   return 'unstored';
+}
+
+/** Storage drops the oldest puzzles beyond its limit, but a file must remove nothing. So the stored ones count too. */
+function hasTooManyPuzzles(given: Readonly<Record<string, unknown>>): boolean {
+  for (const [member, stored] of Object.entries({ ...puzzleMarks(), puzzlePlaces: puzzlePlaces() })) {
+    const added = typeof given[member] === 'object' ? given[member] : null;
+    if (Object.keys({ ...stored, ...added }).length > MOST_RESULTS) return true;
+  }
+  return false;
 }
 
 /** Whether two values from JSON are equal, in any order of their keys. */

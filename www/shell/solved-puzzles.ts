@@ -10,7 +10,7 @@ export const SOLVED_PUZZLES = new Stored('raft-playground.solved-puzzles');
 export const PUZZLE_HELP = new Stored('raft-playground.puzzle-help');
 
 /** Later releases can have more puzzles, so unknown names are kept too. Beyond this number, the oldest go. */
-const MOST_RESULTS = 500;
+export const MOST_RESULTS = 500;
 const NAME = /^[\w-]{1,80}$/;
 
 /** A value for each puzzle. The first of the two is never replaced. */

@@ -27,6 +27,8 @@ export const LEARN_PAGE_LABELS: Readonly<Record<string, string>> = {
   'The progress in the file has been added.': '已合并文件中的进度。',
   'This is not a progress file of Raft Playground. Choose a file that was saved on this page. Nothing has changed.':
     '这不是 Raft Playground 的进度文件，请选择从本页导出的文件。现有进度未受影响。',
+  'This file is too large. A progress file has at most 2 MB, and a browser keeps at most 500 puzzles. Nothing has changed.':
+    '文件太大。进度文件不能超过 2 MB，一个浏览器最多保存 500 道谜题。现有进度未受影响。',
   'This progress file is damaged. Save it again in the browser that it came from. Nothing has changed.':
     '进度文件已损坏，请在原来的浏览器中重新导出。现有进度未受影响。',
   'The browser could not store the progress in this file. Nothing has changed.':

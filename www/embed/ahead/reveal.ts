@@ -2,7 +2,7 @@
 
 import type { Size } from '../../diagrams/types.ts';
 import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
-import { keptRun, seenOpening } from '../../pages/play/memory.ts';
+import { isPastOpening, keptRun } from '../../pages/play/memory.ts';
 import { placeBar } from '../../shell/bar.ts';
 import { visitorLanguage } from '../../shell/language.ts';
 import { loadFailure } from '../../shell/load-failure.ts';
@@ -23,7 +23,7 @@ const picture = document.querySelector(FIRST_PICTURE);
 const isPlain =
   location.hash === '' &&
   [...new URLSearchParams(location.search).keys()].every((name) => TRACKING.test(name));
-if (isPlain && isEnglish && keptRun.read() === null && seenOpening.read() === null) {
+if (isPlain && isEnglish && keptRun.read() === null && !isPastOpening()) {
   const measure = () => ({ width: innerWidth, height: picture?.parentElement?.clientHeight ?? innerHeight });
   const arrange = (size: Size) =>
     picture?.querySelector('.stage-picture')?.classList.toggle('stacked', isStacked(size));

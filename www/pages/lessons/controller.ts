@@ -2,7 +2,7 @@
 
 import type { Session } from '../../engine/engine.ts';
 import { fetchLesson, LESSONS } from '../../lessons/lesson.ts';
-import type { LessonCommand, LessonPlace } from '../../lessons/progress.ts';
+import type { LessonCommand, LessonMoment, LessonPlace } from '../../lessons/progress.ts';
 import { differenceOf, withDifference } from '../../scenario/difference.ts';
 import { eveningStop } from '../../scenario/evening.ts';
 import type { Field } from '../../scene/fields.ts';
@@ -20,10 +20,7 @@ import { LessonCursor } from './cursor.ts';
 import { StepPlayer } from './player.ts';
 import { fitPosition, impliedBy, positionOf } from './position.ts';
 import { QuestionFlow } from './questions.ts';
-import { FIRST_PLACE, placeToResume } from './saved.ts';
-
-/** A link's solution is replayed in one go, so it is ignored if it takes longer than this. A lesson lasts a few simulated seconds. */
-const LATEST_STEP_US = 120_000_000;
+import { FIRST_PLACE, fitsLesson, LATEST_STEP_US, placeToResume } from './saved.ts';
 
 /** The actions that do something to the cluster. */
 const COMMANDS: ReadonlySet<Action['type']> = new Set([
@@ -63,6 +60,13 @@ export class LessonController implements Controller {
 
   moved(session: Session): void {
     this.#player.moved(session);
+    this.#cursor.save();
+  }
+
+  settled(): void {
+    if (this.#cursor.progress.isSearching) return;
+    this.#cursor.startSaving();
+    if (!this.#store.state.scene.playing) this.#cursor.saveMoveResult();
   }
 
   handle(action: Action): void {
@@ -73,6 +77,7 @@ export class LessonController implements Controller {
 
   leave(): void {
     this.#visits += 1;
+    this.#cursor.stopSaving();
     this.#player.stopFastForward();
     this.#arrived();
     this.#cursor.pause();
@@ -104,8 +109,11 @@ export class LessonController implements Controller {
       await this.#resume(mode.name);
       return [];
     }
-    if (!(await this.#open(mode.name, false)) || !this.#cursor.progress.lesson) return [];
-    const { step, screen, isJustDone, chosen, explained } = fitPosition(mode, this.#cursor.progress.lesson);
+    const stored = await this.#open(mode.name, false);
+    const { lesson } = this.#cursor.progress;
+    if (!stored || !lesson) return [];
+    const { step, screen, isJustDone, chosen, explained } = fitPosition(mode, lesson);
+    this.#cursor.isGlancing = step === lesson.steps.length - 1 && stored.step < step;
     const { beganUs = null, solution } = history ?? {};
     const isInReach = (beganUs ?? 0) <= LATEST_STEP_US;
     const solved = text && solution && isInReach ? withDifference(this.#run.engine, text, solution) : null;
@@ -124,18 +132,26 @@ export class LessonController implements Controller {
     return solution && !solved ? [FIELDS.history.solution] : [];
   }
 
-  /** Opens a lesson where the reader has left it, with their answers. */
+  /** Opens a lesson where the reader has left it, with their answers and moves. */
   async #resume(name: string): Promise<void> {
     const place = await this.#open(name, true);
-    if (!place || !(await this.#arriveAt(place.step))) return;
+    if (!place) return;
+    const { lesson } = this.#cursor.progress;
+    const fits = (moment: LessonMoment | undefined): moment is LessonMoment =>
+      moment !== undefined && fitsLesson(moment, this.#cursor.scenario.canonical);
+    const isLaterStep = lesson?.steps[place.step] !== undefined && place.step > 0;
+    const solution = isLaterStep && fits(place.solution) ? place.solution : null;
+    if (!(await this.#arriveAt(solution ? place.step - 1 : place.step))) return;
+    if (solution) this.#cursor.startWith(solution.text, solution.atUs, place.step);
     const { step } = this.#cursor.progress;
     const lastScreen = this.#cursor.lastScreenOf(step);
     this.#cursor.enter(step, Math.min(place.screen, lastScreen));
     const quiz = this.#cursor.quiz;
     if (quiz && place.answers[step] && place.screen >= lastScreen) this.#questions.resume(quiz);
+    if (this.#cursor.goalOf()?.isTask && fits(place.moves))
+      this.#cursor.show(place.moves.text, place.moves.atUs);
     this.#cursor.reportMove();
     this.#cursor.update({ isRestoring: false });
-    this.#cursor.save();
   }
 
   /** Returns false if the reader has gone elsewhere meanwhile. */
@@ -148,10 +164,24 @@ export class LessonController implements Controller {
     return visit === this.#visits;
   }
 
+  /** Goes to a step that the reader has chosen, and stores only that place. */
+  #jumpTo(step: number): void {
+    this.#cursor.isPassing = true;
+    this.#arrived = () => {
+      this.#cursor.isPassing = false;
+      this.#cursor.save();
+    };
+    this.#goTo(step);
+  }
+
   /** Carries out what the reader asks of the lesson. */
   #do(command: LessonCommand): void {
     if (this.#cursor.progress.isRestoring && command.type !== 'open' && command.type !== 'focus') return;
-    if (command.type !== 'focus') this.#player.stopFastForward();
+    if (command.type !== 'focus') {
+      this.#player.stopFastForward();
+      this.#cursor.isPassing = false;
+      this.#cursor.startSaving();
+    }
     switch (command.type) {
       case 'open':
         if (this.#canResume(command.name)) this.#cursor.restartStep();
@@ -164,7 +194,7 @@ export class LessonController implements Controller {
         this.#back();
         break;
       case 'goTo':
-        this.#goTo(command.step);
+        this.#jumpTo(command.step);
         break;
       case 'again':
         this.#cursor.restartStep();
@@ -194,9 +224,10 @@ export class LessonController implements Controller {
     this.#cursor.update({ isHintShown: true, reminders: isHintShown ? reminders + 1 : 0 });
   }
 
-  /** Whether the reader is in the middle of this lesson, or has left it there. */
+  /** Whether the reader is in the middle of this lesson, or has left it there. Moves in a task come back from storage instead. */
   #canResume(wanted: string): boolean {
     const { name, lesson, step, isRestoring } = this.#cursor.progress;
+    if (!this.#store.state.isEmbedded && lessonPlaces()[wanted]?.moves) return false;
     return (
       name === wanted && !isRestoring && this.#cursor.isLessonRun() && step < (lesson?.steps.length ?? 0) - 1
     );

@@ -3,7 +3,12 @@
 import { clusterState, stateWithMessages } from '../../engine/cluster-state.ts';
 import type { Session } from '../../engine/engine.ts';
 import type { Goal, Lesson, LessonStep, TaskButton } from '../../lessons/lesson.ts';
-import { type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../../lessons/progress.ts';
+import {
+  type LessonPlace,
+  type LessonProgress,
+  NO_PROGRESS,
+  type OfferedCommand,
+} from '../../lessons/progress.ts';
 import { requestPersistence } from '../../shell/storage.ts';
 import { labelsOf } from '../../state/language.ts';
 import { type LessonPhase, lessonPhase } from '../../state/lesson.ts';
@@ -49,6 +54,16 @@ export class LessonCursor {
   /** The run that `#events` follows. */
   #followedText = '';
   #events: StepEvents | null = null;
+  /** The place at the last call of `save`. `null` until the lesson has opened, because opening it stores nothing. */
+  #lastPlace: LessonPlace | null = null;
+  /** Whether the lesson is passing the steps on its way to another one. Those places are not the reader's. */
+  isPassing = false;
+  /** Whether a link has opened the last step before the reader got there. Reading that step then completes nothing. */
+  isGlancing = false;
+  /** Whether playback is showing what the reader's last move does. */
+  #isMovePlaying = false;
+  /** Whether the reader has completed a task. The tasks on the way to a chosen step need no record, because they end the same each time. */
+  #hasSolved = false;
 
   constructor(store: Store, run: Run, onMove: (session: Session) => void) {
     this.#store = store;
@@ -65,13 +80,70 @@ export class LessonCursor {
     this.#store.apply({ type: 'lessonProgressChanged', progress, mode: positionOf(progress) });
   }
 
-  /** Stores the reader's place, answers and results. The way to the step of a link is not the reader's. */
+  get #place(): LessonPlace {
+    const { step, screen, round, answers, isChanged } = this.progress;
+    const [start, session] = [this.starts[step], this.#run.session];
+    const isSolved = start && this.#hasSolved && this.ownText !== this.scenario.canonical;
+    const hasMoves = session && isChanged && this.goalOf()?.isTask;
+    return {
+      step,
+      screen,
+      at: Date.now(),
+      round,
+      answers,
+      ...(isSolved && { solution: { text: this.ownText, atUs: start.frame.atUs } }),
+      ...(hasMoves && { moves: { text: session.text(), atUs: session.atUs() } }),
+    };
+  }
+
+  /** Call this once the lesson has opened. What changes from now on is the reader's doing. */
+  startSaving(): void {
+    if (!this.progress.isRestoring && this.progress.lesson) this.#lastPlace ??= this.#place;
+  }
+
+  stopSaving(): void {
+    this.#lastPlace = null;
+    this.#isMovePlaying = false;
+    this.isPassing = false;
+    this.isGlancing = false;
+  }
+
+  /** Stores the reader's place, answers, moves and results, if they have changed any. */
   save(): void {
-    if (!this.progress.isRestoring) this.update(saveProgress(this.progress, this.#store.state.isEmbedded));
+    const from = this.#lastPlace;
+    if (from === null || this.isPassing || !this.progress.isOriginalRun) return;
+    const to = this.#place;
+    if (this.isGlancing && to.step === from.step) return;
+    this.isGlancing = false;
+    const hasMoved = to.moves?.text !== from.moves?.text;
+    const isSameScreen = to.step === from.step && to.screen === from.screen;
+    if (isSameScreen && !hasMoved && to.answers === from.answers) return;
+    this.#isMovePlaying = hasMoved && to.moves !== undefined;
+    this.#saveStep(from, to);
+  }
+
+  /** Call this when playback has paused. The lesson then reopens with the result of the last move. */
+  saveMoveResult(): void {
+    if (this.#isMovePlaying && this.#lastPlace) this.#saveStep(this.#lastPlace, this.#place);
+    this.#isMovePlaying = false;
+  }
+
+  #saveStep(from: LessonPlace, to: LessonPlace): void {
+    const { isEmbedded } = this.#store.state;
+    const { name, lesson, completed } = this.progress;
+    const isAtEnd = to.screen === lesson?.steps[to.step]?.screens.length;
+    if (isAtEnd && name !== null && !completed.includes(name)) {
+      this.update({ completed: [...completed, name] });
+      if (!isEmbedded) requestPersistence(); // an embed must not prompt on another site
+    }
+    this.update(saveProgress(this.progress, from, to, isEmbedded));
+    this.#lastPlace = { ...to, answers: this.progress.answers };
   }
 
   /** Opens the lesson's scenario and shows its first screen. */
   begin(lesson: Lesson, scenario: string): void {
+    this.stopSaving();
+    this.#hasSolved = false;
     this.#run.open(scenario, { isLesson: true });
     this.ownText = this.#run.text;
     this.scenario = { text: scenario, canonical: this.ownText };
@@ -115,18 +187,14 @@ export class LessonCursor {
     const atUs = last === frame.atUs ? frame.atUs : frame.atUs - 1;
     const removed = step > 0 ? (this.stepEvents?.removed(session) ?? []) : [];
     this.starts = [...this.starts.slice(0, step), { atUs, frame, text: this.ownText, removed }];
-    const { lesson, name, completed, answers, isRestoring } = this.progress;
+    const { lesson, answers } = this.progress;
     const question = lesson?.steps[step]?.question;
     if (question && !this.quizzes.has(step)) {
       const quiz = new Quiz(question, { text: this.scenario.canonical, atUs });
       quiz.chosen = answers[step]?.chosen ?? [];
       this.quizzes.set(step, quiz);
     }
-    // The last step follows the last task. A link that opens it has completed nothing.
-    if (step + 1 === lesson?.steps.length && name !== null && !completed.includes(name) && !isRestoring) {
-      this.update({ completed: [...completed, name] });
-      if (!this.#store.state.isEmbedded) requestPersistence(); // an embed must not prompt on another site
-    }
+    if (isJustDone && !this.isPassing && !this.progress.isRestoring) this.#hasSolved = true;
     this.enter(step, 0, isJustDone);
     const goal = this.goalOf();
     if (goal !== null) this.offer(session, goal);
@@ -231,6 +299,7 @@ export class LessonCursor {
   /** Makes this the lesson's own run, and starts a step in it. */
   startWith(text: string, atUs: number, step: number): void {
     this.ownText = text;
+    if (text !== this.scenario.canonical) this.#hasSolved = true;
     this.show(text, atUs);
     if (this.#run.session) this.start(this.#run.session, step);
   }

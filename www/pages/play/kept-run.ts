@@ -1,10 +1,11 @@
 // The visitor's run, which the tab keeps while they are in a lesson or on another page. *Play* returns to it.
 
+import { OPENING } from '../../scenario/catalog.ts';
 import { ALL_FIELDS } from '../../scene/scene.ts';
 import type { UrlParts } from '../../scene/url.ts';
 import type { PuzzleState } from '../../state/puzzle.ts';
 import type { ScenarioText } from '../../state/scenario-text.ts';
-import { keptRun } from './memory.ts';
+import { isPastOpening, keptRun, seenOpening } from './memory.ts';
 
 /** What a run's link does not say. */
 export interface RunNotes {
@@ -28,7 +29,12 @@ export const keepRun = (run: KeptRun): void => void keptRun.write(JSON.stringify
 
 export function readKeptRun(): KeptRun | null {
   const kept = keptRun.readJson() as KeptRun | null;
-  return typeof kept?.url?.fragment === 'string' ? kept : null;
+  return typeof kept?.url?.fragment === 'string' && !hasOutgrownKeptRun() ? kept : null;
+}
+
+/** Whether the visitor has left in the middle of the opening, and has begun the course since. *Play* then does not return to it. */
+export function hasOutgrownKeptRun(): boolean {
+  return !seenOpening.read() && isPastOpening() && Boolean(keptRun.read()?.includes(`/from=${OPENING}`));
 }
 
 /** The kept run, for an address that names no run and no moment. The list of lessons and *Ask the logs* open above it. */

@@ -6,3 +6,9 @@ import { Stored } from '../../shell/storage.ts';
 export const keptRun = new Stored('raft-playground.run', 'tab');
 
 export const seenOpening = new Stored('raft-playground.seen-opening');
+
+/** Whether the visitor has seen the opening, or has gone on to lessons or puzzles without it. The keys are in shell/STORAGE.md. */
+export const isPastOpening = (): boolean =>
+  ['seen-opening', 'lesson-places', 'lesson-results', 'puzzle-places'].some(
+    (key) => new Stored(`raft-playground.${key}`).read() !== null,
+  );

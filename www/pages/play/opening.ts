@@ -10,7 +10,7 @@ import { ownText } from './element-content.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import { type KeptRun, keptRunAt, type RunNotes } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
-import { seenOpening } from './memory.ts';
+import { isPastOpening } from './memory.ts';
 
 /** The fields that an element states. Its attributes win over its content. */
 export function sceneAttributes(element: Element): Map<string, string> {
@@ -44,7 +44,7 @@ export function openingOf(
     attributes.set('view', 'stage');
     // A link's fields, such as its moment, are about the opening.
     const hasFields = ALL_FIELDS.some(({ name }) => name !== 'lang' && query.has(name));
-    if (!hasFields && element.hasAttribute('home') && seenOpening.read()) {
+    if (!hasFields && element.hasAttribute('home') && isPastOpening()) {
       attributes.set('at', TIME.write(FRESH_RUN_US));
       return { url, attributes, source: { text: FRESH_RUN } };
     }

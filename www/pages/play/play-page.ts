@@ -17,7 +17,8 @@ import type { ViewModel } from '../../state/view-model.ts';
 import { t } from '../../translations/t.ts';
 import { helpers } from '../run/helpers.ts';
 import { RaftPlayground } from './element.ts';
-import { seenOpening } from './memory.ts';
+import { hasOutgrownKeptRun } from './kept-run.ts';
+import { isPastOpening, seenOpening } from './memory.ts';
 
 const EVENING = new Lazy(() => import('../../shell/evening-progress.ts'));
 
@@ -96,7 +97,7 @@ export class PlayPage extends RaftPlayground {
     const showsOpening = showsOnlyOpening(viewModel, state);
     if (this.#showsOpening && !showsOpening) seenOpening.write('1');
     this.#showsOpening = showsOpening;
-    if (page === 'play' && this.#last?.page !== 'play' && seenOpening.read()) void this.#findEveningPlace();
+    if (page === 'play' && this.#last?.page !== 'play' && isPastOpening()) void this.#findEveningPlace();
     if (state.scene.overlay === 'lessons') queueMicrotask(() => this.#openLearn()); // after this rendering
   }
 
@@ -147,8 +148,8 @@ export class PlayPage extends RaftPlayground {
       return;
     }
     if (this.returnToOwnRun()) return;
-    if (isPuzzle(this.state)) {
-      // A new history entry, so that *Back* returns to the puzzle.
+    if (isPuzzle(this.state) || (this.state.scene.mode.type === 'lesson' && hasOutgrownKeptRun())) {
+      // A new history entry, so that *Back* returns to the puzzle or the lesson.
       location.assign(link.href);
       return;
     }

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { englishTexts } from './english-texts.ts';
-import { accessibilityProblems, expect, freshTest, hold, openIntro, server, test } from './page.ts';
+import { accessibilityProblems, expect, freshTest, goToPage, hold, openIntro, server, test } from './page.ts';
 
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
 const title = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -41,6 +41,8 @@ test('a returning visitor gets the stage and a link to where they were, and no g
   await link(page, 'learn Raft in one evening').click();
   await link(page, 'Puzzle: Three leaders').click();
   await expect(link(page, 'Skip')).toHaveAttribute('href', '?puzzle=lost-write&evening');
+  for (const name of ['Run for leader…', 'S2', 'All of them'])
+    await page.getByRole('button', { name, exact: true }).click();
 
   const later = await context.newPage();
   const release = await hold(later, /raft_wasm_bg/);
@@ -53,6 +55,36 @@ test('a returning visitor gets the stage and a link to where they were, and no g
 
   await later.goto('./?at=100ms'); // a link into the opening keeps its meaning
   await expect(later.getByRole('button', { name: 'Skip', exact: true })).toBeVisible();
+});
+
+test('a visitor who leaves the opening for a lesson does not get it again', async ({ page }) => {
+  await openIntro(page);
+  await goToPage(page, 'Learn');
+  await link(page, 'Lesson: Partitions and the deposed leader').click();
+  await page.getByRole('button', { name: /^Continue/ }).click();
+  await goToPage(page, 'Play');
+  await expect(link(page, 'continue with “Partitions”')).toBeVisible();
+  await page.evaluate(() => sessionStorage.clear());
+  await page.goto('./learn/');
+  await expect(page.locator('[data-minutes-left]')).toHaveText(
+    /\d+/.exec((await page.locator('.lead [data-when=new]').textContent()) ?? '')?.[0] ?? 'missing',
+  );
+  await goToPage(page, 'Play');
+  await expect(link(page, 'continue with “Partitions”')).toBeVisible();
+});
+
+test('a chapter and a section of the article link to their topic', async ({ page }) => {
+  await page.goto('./learn/');
+  await link(page, 'Topic: Reads and leases').click();
+  await expect(title(page)).toHaveText('Reads and leases');
+  for (const [path, topic] of [
+    ['start/', '../learn/voting-rule.html'],
+    ['start/zh/', '../../learn/zh/voting-rule.html'],
+  ] as const) {
+    await page.goto(`./${path}`);
+    await expect(page.locator('.to-topic a')).toHaveCount(17);
+    await expect(page.locator('.to-topic a').nth(6)).toHaveAttribute('href', topic);
+  }
 });
 
 test('progress appears from another tab, and travels in a file', async ({ page, context }) => {

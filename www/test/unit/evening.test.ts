@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { readTopics } from '../../../scripts/lib/catalog.mjs';
-import { EVENING } from '../../scenario/evening.ts';
+import { EVENING, type EveningStop } from '../../scenario/evening.ts';
 import { eveningUrl, SUMMARY_URL } from '../../scenario/topics.ts';
 import { eveningPlace, eveningProgress } from '../../shell/evening-progress.ts';
-import { storePlaces } from '../../shell/lesson-places.ts';
+import { addPlaces } from '../../shell/lesson-places.ts';
 import { syncResults } from '../../shell/lesson-results.ts';
 import { mergeProgressFile, progressFile, storageFailure } from '../../shell/progress-file.ts';
-import { puzzlePlaces, storePuzzlePlaces } from '../../shell/puzzle-places.ts';
+import { addPuzzlePlaces, puzzlePlaces } from '../../shell/puzzle-places.ts';
 import { markHelp, markSolved } from '../../shell/solved-puzzles.ts';
 import { LEARN_PAGE_LABELS } from '../../translations/learn-pages.ts';
 import { FakeStorage } from '../fake-storage.ts';
@@ -18,11 +18,10 @@ const newBrowser = () => void vi.stubGlobal('localStorage', new FakeStorage());
 beforeEach(newBrowser);
 
 const visitLesson = (name: string, at: number) =>
-  storePlaces({
+  addPlaces({
     [name]: { step: 2, screen: 0, at, round: 0, answers: { 1: { chosen: ['S1'], result: 'right' } } },
   });
-const visitPuzzle = (name: string, at: number) =>
-  storePuzzlePlaces({ [name]: { text: `moves at ${at}`, at } });
+const visitPuzzle = (name: string, at: number) => addPuzzlePlaces({ [name]: { text: `moves at ${at}`, at } });
 const merge = (text: string) => mergeProgressFile(new Blob([text]));
 
 test('the path leads through seven chapters to the summary', () => {
@@ -49,7 +48,7 @@ describe('Continue', () => {
     expect(eveningPlace()).toEqual({ url: '?puzzle=three-copies&evening', title: 'The replicated log' });
   });
 
-  test('leads to the latest place, or past it once that is finished, and not back to what was skipped', () => {
+  test('leads to the latest place, or past it once that is finished, and only then to what was skipped', () => {
     visitPuzzle('ghost', 1);
     visitLesson('07-partitions', 2);
     expect(eveningProgress().current?.name).toBe('07-partitions');
@@ -58,10 +57,20 @@ describe('Continue', () => {
     expect(eveningProgress().current?.name).toBe('lost-write');
     visitPuzzle('ghost', 3);
     markSolved('ghost', 'unaided');
+    expect(eveningProgress().current?.name).toBe('01-consensus');
+  });
+
+  test.each(EVENING)('comes round to $name, and ends only when that is done too', (last) => {
+    const finish = ({ kind, name }: EveningStop) =>
+      kind === 'lesson' ? syncResults({ completed: [name] }) : markSolved(name, 'helped');
+    for (const stop of EVENING) if (stop !== last) finish(stop);
+    visitPuzzle('ghost', 1);
+    expect(eveningProgress().current).toBe(last);
+    finish(last);
     expect(eveningProgress().current).toBeUndefined();
   });
 
-  test('keeps the puzzles of two tabs, and the later moves of each', () => {
+  test('keeps the puzzles of two browsers, and the later of two equally long attempts', () => {
     visitPuzzle('ghost', 2);
     visitPuzzle('figure-8', 1);
     visitPuzzle('ghost', 1);
@@ -94,7 +103,7 @@ describe('the file of progress', () => {
     visitPuzzle('ghost', 9);
     await merge(file);
     expect(JSON.parse(progressFile())).toMatchObject({
-      completed: ['08-clients', '01-consensus'],
+      completed: ['01-consensus', '08-clients'],
       solvedPuzzles: { 'three-copies': 'unaided' },
       puzzlePlaces: { ghost: { at: 9 } },
     });
@@ -111,11 +120,82 @@ describe('the file of progress', () => {
     ['{"completed":["08-clients"],"scores":{},"solvedPuzzles":{"ghost":"yes"}}', 'damaged'],
     ['{"completed":["08-clients"],"scores":{},"puzzlePlaces":{"ghost":null}}', 'damaged'],
     ['{"completed":["08-clients"],"scores":{},"lessonPlaces":{"a":{"step":-1}}}', 'damaged'],
+    ['{"completed":[],"scores":{},"puzzlePlaces":{"ghost":{"text":"","at":1,"others":[1]}}}', 'damaged'],
   ])('“%s” is %s, and changes nothing', async (text, outcome) => {
     makeProgress();
     const before = { ...localStorage };
     expect(await merge(text)).toBe(outcome);
     expect({ ...localStorage }).toEqual(before);
+  });
+
+  const puzzles = (count: number, value: unknown) =>
+    Object.fromEntries(Array.from({ length: count }, (_, i) => [`puzzle-${i}`, value]));
+
+  test.each([
+    ['30 MB', { note: ' '.repeat(30_000_000) }],
+    ['5,000 solved puzzles', { solvedPuzzles: puzzles(5_000, 'helped') }],
+    ['help in 5,000 puzzles', { puzzleHelp: puzzles(5_000, 'hint') }],
+    ['moves in 5,000 puzzles', { puzzlePlaces: puzzles(5_000, { text: '', at: 1 }) }],
+    ['so many puzzles that a stored one would go', { solvedPuzzles: puzzles(500, 'helped') }],
+  ])('is too large with %s, and changes nothing', async (_, members) => {
+    makeProgress();
+    const before = { ...localStorage };
+    expect(await merge(JSON.stringify({ completed: [], scores: {}, ...members }))).toBe('large');
+    expect({ ...localStorage }).toEqual(before);
+  });
+
+  test('can have 500 puzzles', async () => {
+    const file = JSON.stringify({ completed: [], scores: {}, solvedPuzzles: puzzles(500, 'helped') });
+    expect([await merge(file), await merge(file)]).toEqual(['merged', 'merged']);
+  });
+
+  test('without progress stores nothing', async () => {
+    expect(await merge(progressFile())).toBe('merged');
+    expect({ ...localStorage }).toEqual({});
+  });
+
+  test('keeps the best score, whichever release had more questions', async () => {
+    const files = [3, 1].map((questions) =>
+      JSON.stringify({ completed: [], scores: { a: { unaided: questions, questions } } }),
+    );
+    for (const order of [files, files.toReversed()]) {
+      newBrowser();
+      for (const file of order) await merge(file);
+      expect(syncResults().scores).toEqual({ a: { unaided: 3, questions: 3 } });
+    }
+  });
+
+  test('of release 0.15.0 opens whole, and what that only opened removes nothing', async () => {
+    const position = 'raft 1\nservers 5\nmove-by-move\n';
+    const worked = {
+      completed: ['01-consensus'],
+      scores: { '07-partitions': { unaided: 1, questions: 3 } },
+      solvedPuzzles: { 'three-copies': 'unaided' },
+      puzzleHelp: { ghost: 'hint' },
+      lessonPlaces: {
+        '07-partitions': {
+          step: 2,
+          screen: 1,
+          at: 5,
+          round: 0,
+          answers: { 1: { chosen: ['S3'], result: 'right' } },
+        },
+      },
+      puzzlePlaces: { ghost: { text: `${position}move elect S3\nelect S3\n`, at: 6 } },
+    };
+    const opened = {
+      completed: [],
+      scores: {},
+      solvedPuzzles: {},
+      puzzleHelp: {},
+      lessonPlaces: { '07-partitions': { step: 0, screen: 0, at: 8, round: 0, answers: {} } },
+      puzzlePlaces: { ghost: { text: position, at: 9 } },
+    };
+    for (const order of [[worked], [worked, opened], [opened, worked]]) {
+      newBrowser();
+      for (const file of order) expect(await merge(JSON.stringify(file))).toBe('merged');
+      expect(JSON.parse(progressFile())).toEqual(worked);
+    }
   });
 
   test('changes nothing if the room ends in the middle of it', async () => {

@@ -1,6 +1,7 @@
 // What a lesson remembers after its page was closed.
 
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { OfferedCommand } from '../../lessons/progress.ts';
 import { LESSON_PLACES, lessonPlaces } from '../../shell/lesson-places.ts';
 import {
   browser,
@@ -11,6 +12,7 @@ import {
   resetBrowser,
   startLessons,
 } from '../lessons.ts';
+import { unrenderedPage } from '../unrendered-page.ts';
 
 beforeAll(startLessons);
 beforeEach(resetBrowser);
@@ -76,6 +78,112 @@ test('a finished lesson begins again without its answers, and stays finished', a
   expect(again.progress().scores[NAME]?.unaided).toBe(1);
 });
 
+test('a lesson is done at its end, and not on the first screen of its last step', async () => {
+  const page = await openLesson(NAME);
+  page.act({ type: 'goTo', step: 7 });
+  page.expectStep(7);
+  const again = await reopenLesson(NAME);
+  expect(again.progress()).toMatchObject({ step: 7, screen: 0, completed: [] });
+  again.read();
+  expect(again.progress().completed).toEqual([]);
+  again.act({ type: 'next' });
+  expect([again.phase(), again.progress().completed]).toEqual(['end', [NAME]]);
+});
+
+test('opening a lesson or a link into it, and reading a screen again, store nothing', async () => {
+  const page = await openLesson(NAME);
+  expect(browser.stored).toEqual({});
+  goToStep(page, 2);
+  const stored = { ...browser.stored };
+  const again = await reopenLesson(NAME);
+  again.act({ type: 'back' });
+  again.act({ type: 'goTo', step: 1 });
+  again.act({ type: 'next' });
+  for (const fields of ['step=1', 'step=7', 'step=8', 'step=8&screen=9']) {
+    const linked = unrenderedPage();
+    const opening = linked.open(`?lesson=${NAME}&${fields}`);
+    await vi.waitUntil(() => !linked.effects.opener.isBusy, { timeout: 60_000, interval: 1 });
+    await opening;
+    expect(linked.state().lessonProgress?.isRestoring).toBe(false);
+    // A link to the last step does not even count when it is read to the end.
+    for (let presses = 0; fields === 'step=8' && presses < 5; presses++)
+      linked.dispatch({ type: 'lessonCommanded', command: { type: 'next' } });
+  }
+  expect(browser.stored).toEqual(stored);
+});
+
+test('after a glance at the last step, the next answer brings the place back', async () => {
+  const page = await openLesson(NAME);
+  page.act({ type: 'goTo', step: 7 });
+  page.expectStep(7);
+  answer(page, 0, 'S3');
+  expect((await reopenLesson(NAME)).progress().step).toBe(0);
+});
+
+describe('the moves in a task', () => {
+  const [PARTITIONS, TASK] = ['07-partitions', 7];
+
+  /** The first control does not complete the task, and the second one does. */
+  async function press(page: LessonPage, control: number): Promise<void> {
+    page.act({ type: 'press', offered: page.progress().controls[control] as OfferedCommand });
+    await vi.runAllTimersAsync();
+  }
+
+  async function afterWrongMove(): Promise<LessonPage> {
+    const page = await openLesson(PARTITIONS);
+    goToStep(page, TASK);
+    await press(page, 0);
+    expect(page.progress()).toMatchObject({ step: TASK, isChanged: true });
+    return page;
+  }
+
+  const shown = (page: LessonPage) => {
+    const { step, feedback } = page.progress();
+    return { step, feedback, text: page.session().text(), atUs: page.session().atUs() };
+  };
+
+  test('come back with their result, until the reader takes them back', async () => {
+    const page = await afterWrongMove();
+    const stored = { ...browser.stored };
+    const again = await reopenLesson(PARTITIONS);
+    expect(shown(again)).toEqual(shown(page));
+    expect(browser.stored).toEqual(stored);
+    again.act({ type: 'back' });
+    expect((await reopenLesson(PARTITIONS)).progress()).toMatchObject({ step: TASK, isChanged: false });
+  });
+
+  test('outlast a look at an earlier step, and leaving the lesson', async () => {
+    const page = await afterWrongMove();
+    const before = shown(page);
+    page.act({ type: 'goTo', step: 1 });
+    page.dispatch({ type: 'modeLeft' });
+    page.act({ type: 'open', name: PARTITIONS });
+    await vi.dynamicImportSettled();
+    await vi.runAllTimersAsync();
+    expect(shown(page)).toEqual(before);
+  });
+
+  test('stay in the steps after the task', async () => {
+    const page = await afterWrongMove();
+    for (const control of [2, 1]) await press(page, control);
+    for (let skips = 0; skips < 20 && page.progress().step === TASK; skips++) page.act({ type: 'next' });
+    page.expectStep(TASK + 1);
+    expect(shown(await reopenLesson(PARTITIONS))).toEqual(shown(page));
+  });
+
+  test.each(['no scenario', 'raft 1\nservers 3\n'])(
+    'are left out if a file has “%s” for them',
+    async (text) => {
+      const run = { text, atUs: 1 };
+      browser.stored[LESSON_PLACES.key] = JSON.stringify({
+        [PARTITIONS]: { step: TASK, screen: 0, at: 1, round: 0, answers: {}, solution: run, moves: run },
+      });
+      const page = await reopenLesson(PARTITIONS);
+      expect(page.progress()).toMatchObject({ step: TASK, isChanged: false, isOriginalRun: true });
+    },
+  );
+});
+
 test('a place from a longer version of the lesson opens the nearest screen', async () => {
   const answers = { 4: { chosen: ['9'], result: 'right' } };
   browser.stored[LESSON_PLACES.key] = JSON.stringify({
@@ -92,8 +200,8 @@ test.each([
     throw new DOMException('', name);
   });
   const page = await openLesson(NAME);
-  expect(page.progress().unsaved).toBe(says);
   answer(page, 0, 'S3');
+  expect(page.progress().unsaved).toBe(says);
   answer(page, 4, '1');
   expect(page.progress()).toMatchObject({ unsaved: says, scores: { [NAME]: { unaided: 2 } } });
 });

@@ -311,7 +311,9 @@ test('does nothing after the reader has left, and goes on at the same step', asy
 
 test('keeps the lessons that a reader has completed earlier', async () => {
   browser.stored['raft-playground.lessons-done'] = '["06-figure-8"]';
-  goToStep(await openLesson('13-transfer'), 5);
+  const page = await openLesson('13-transfer');
+  goToStep(page, 5);
+  page.act({ type: 'next' });
   expect((await openLesson('01-consensus')).progress().completed).toEqual(['06-figure-8', '13-transfer']);
 });
 

@@ -6,7 +6,15 @@ import type { OfferedCommand } from '../../lessons/progress.ts';
 import { shortcut } from '../../pages/play/shortcuts.ts';
 import { DEFAULT_SPEED, SPEEDS } from '../../scene/speed.ts';
 import { commandsOf, given } from '../engine.ts';
-import { goBack, goToStep, type LessonPage, openLesson, resetBrowser, startLessons } from '../lessons.ts';
+import {
+  goBack,
+  goToStep,
+  type LessonPage,
+  openLesson,
+  reopenLesson,
+  resetBrowser,
+  startLessons,
+} from '../lessons.ts';
 import { picker, sample } from '../sample.ts';
 
 beforeAll(startLessons);
@@ -100,7 +108,7 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
     }
     expectMarksToPoint(page);
     const { lesson, completed } = progress();
-    expect(completed).toEqual([name]);
+    expect(completed).toEqual([]);
     expect(lesson?.minutes, 'how long it takes').toBe(lesson && minutesOf(lesson, ranUs));
     for (let step = steps - 2; step >= 0; step--) {
       goBack(page);
@@ -109,6 +117,9 @@ describe.each(LESSONS)('$name', ({ name, steps }) => {
       expect(seq, `back at step ${step + 1}`).toBe(marks[step]?.seq);
       expect(session().fingerprint(), `back at step ${step + 1}`).toBe(marks[step]?.fingerprint);
     }
+    const later = await reopenLesson(name);
+    later.act({ type: 'next' });
+    expect(later.progress().completed).toEqual([name]);
   });
 });
 

@@ -35,8 +35,8 @@ import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
 import type { StageHomework } from '../homework.ts';
 import { OpenDetails } from './details.ts';
-import { EveningMoves } from './evening-moves.ts';
 import { guarded } from './guard.ts';
+import { StoredAttempts } from './stored-attempts.ts';
 
 /** Only the website has homework. Testing the mode keeps its code out of the element's bundles. */
 export const HOMEWORK =
@@ -56,11 +56,12 @@ export class PuzzleController implements Controller {
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
   #hasActed = false;
   readonly #details = new OpenDetails();
-  readonly #eveningMoves = new EveningMoves();
+  readonly #attempts: StoredAttempts;
 
   constructor(store: Store, run: Run) {
     this.#store = store;
     this.#run = run;
+    this.#attempts = new StoredAttempts(store, run);
   }
 
   /** The puzzle begins in `settled`, when the link's run and scene are complete. */
@@ -86,6 +87,7 @@ export class PuzzleController implements Controller {
   leave(): void {
     this.#store.apply({ type: 'puzzleChanged', puzzle: null });
     this.#details.forget();
+    this.#attempts.forget();
   }
 
   guard(action: Action): Action {
@@ -149,7 +151,7 @@ export class PuzzleController implements Controller {
       this.#hasActed = false;
       this.#change({ unsaved: markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided') });
     }
-    if (this.#store.state.isOnEvening && !this.#isFigure) this.#eveningMoves.store(standing);
+    if (!this.#homework) this.#attempts.follow(standing);
     const details = this.#isFigure ? null : this.#details.follow(this.#store.state);
     if (details) this.#changeScene(details);
   }
@@ -192,9 +194,8 @@ export class PuzzleController implements Controller {
       if (!found) this.#changeScene(NO_PUZZLE);
     }
     if (!found) return;
-    const mayResume = state.isOnEvening && !this.#isFigure && this.#run.scenario.fork?.moves.length === 0;
-    const resumed = mayResume ? this.#eveningMoves.unfinished(found) : null;
-    if (resumed) this.#open(resumed, { puzzleName: resultName(found) }, true);
+    if (!this.#homework)
+      this.#attempts.resume(found, (text) => this.#open(text, { puzzleName: resultName(found) }, true));
     const { scene, history } = this.#store.state;
     const hasSolution =
       (scene.claim !== null && ['right', 'unknown'].includes(judgeClaim(found.puzzle, scene.claim))) ||
