@@ -105,7 +105,7 @@ function manualEntries({ source, path, title, html }) {
 }
 
 const NOT_PROSE =
-  /<figure>.*?<\/raft-playground>|<(template|nav|thead)\b.*?<\/\1>|<(\w+) class="code-actions".*?<\/\2>|<a class="(?:edit|button).*?<\/a>/gs;
+  /<figure>.*?<\/raft-playground>|<(template|nav|thead)\b.*?<\/\1>|<(\w+) class="(?:code-actions|to-topic)".*?<\/\2>|<a class="(?:edit|button).*?<\/a>/gs;
 const SECTION = /<h\d(?: id="([^"]*)")?>(.*?)<\/h\d>(.*?)(?=<h\d|$)/gs;
 
 /**
