@@ -29,10 +29,9 @@ export function countWithin({ values }: Distribution, limit: number): number {
 /** How many of the values are finite. */
 export const countEnded = (data: Distribution): number => countWithin(data, Number.MAX_VALUE);
 
-/** The mean of the finite values. They are sorted, so the sum is always the same. */
-export function mean(data: Distribution): number {
-  const ended = countEnded(data);
+/** The mean; `NEVER` if a value did not end, or if there are none. The values are sorted, so the sum is always the same. */
+export function mean({ values }: Distribution): number {
   let sum = 0;
-  for (let at = 0; at < ended; at += 1) sum += data.values[at] ?? 0;
-  return ended === 0 ? NEVER : sum / ended;
+  for (const value of values) sum += value;
+  return values.length === 0 ? NEVER : sum / values.length;
 }

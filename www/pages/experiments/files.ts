@@ -77,9 +77,8 @@ export function csv(plan: Results['plan'], dataOf: (index: number) => Distributi
     const data = dataOf(index);
     const { length } = data.values;
     const ended = countEnded(data);
-    const figures = [0, ...SHARES].map((share) => quantile(data, share));
-    const largest = data.values[ended - 1] ?? NEVER;
-    return [...values, length, length - ended, ...figures, largest, mean(data)].map(field);
+    const figures = [0, ...SHARES, 1].map((share) => quantile(data, share));
+    return [...values, length, length - ended, ...figures, mean(data)].map(field);
   });
   return `${csvFormatRows([[...plan.varied, ...names], ...lines])}\n`;
 }

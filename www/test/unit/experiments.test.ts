@@ -7,6 +7,7 @@ import type { Part, Plan } from '../../engine/experiment-task.ts';
 import { type Samples, sorted } from '../../engine/samples.ts';
 import { BUILT_IN } from '../../pages/experiments/catalog.ts';
 import { draftOf } from '../../pages/experiments/editor.ts';
+import { csv as tableOf } from '../../pages/experiments/files.ts';
 import { Parts, type Runner, work } from '../../pages/experiments/parts.ts';
 import { isSameCluster, publishedFor } from '../../pages/experiments/published.ts';
 import { Collected } from '../../pages/experiments/results.ts';
@@ -123,6 +124,21 @@ describe('the built-in experiments', () => {
     const files = readdirSync('scenarios/experiments').filter((name) => name.endsWith('.raft'));
     expect(BUILT_IN.map(({ name }) => `${name}.raft`).sort()).toEqual(files.sort());
   });
+});
+
+test('the CSV has a maximum and a mean only if every value has ended', () => {
+  const plan: Plan = { varied: ['servers'], cases: [['3'], ['5']], runs: 3, measure: 'leaderless' };
+  const dataOf = (index: number): Samples => ({
+    values: Float64Array.of(10, 20, index === 0 ? 60 : NEVER),
+    runs: Uint32Array.of(0, 1, 2),
+    begins: new Float64Array(3),
+  });
+  expect(tableOf(plan, dataOf).split('\n')).toEqual([
+    'servers,values,without_value,min,p1,p10,p25,p50,p75,p90,p99,max,mean',
+    '3,3,0,10,10,10,10,20,60,60,60,60,30',
+    '5,3,1,10,10,10,10,20,,,,,',
+    '',
+  ]);
 });
 
 describe('the published values', () => {
