@@ -29,6 +29,7 @@ import { linesToContinue, withReadersSteps } from '../state/figure/variation.ts'
 import type { Attempt, ForkPoint } from './attempts.ts';
 import { readModesIn } from './offers.ts';
 import { ownCaseStory, SERVER_LETTERS } from './own-case.ts';
+import { withPastAndSteps } from './story-to-run.ts';
 import { MoveWording } from './wording.ts';
 
 export interface CutStory {
@@ -73,7 +74,7 @@ export function cutStory(story: string, { caseIndex, atUs }: ForkPoint): CutStor
   const hide = scene.hide?.filter((word) => word !== 'rules');
   const { pictures, lang, labels, source, whatIfAfter } = scene;
   return {
-    text: editScenario(run.text, { cases: null, clients, steps: linesUpTo(run.scenario, stops) }),
+    text: textUpTo(run, stops, clients),
     stops: stops.length,
     scene: {
       pictures,
@@ -88,6 +89,16 @@ export function cutStory(story: string, { caseIndex, atUs }: ForkPoint): CutStor
     wording: new MoveWording(scene, withJoinerNames(run.scenario, withClientNames(scene, clients + 1, run))),
     readModes: readModesIn(runs.flatMap(({ scenario }) => scenario.script)),
   };
+}
+
+/** Steps can only follow a fork, so a story that is cut within its timed past forks right after the last of `stops`. */
+function textUpTo({ text, scenario }: StoryRun, stops: readonly Stop[], clients: number): string {
+  const { fork, script } = scenario;
+  const lastUs = stops.at(-1)?.atUs ?? 0;
+  if (!fork?.isTimed || lastUs >= fork.atUs)
+    return editScenario(text, { cases: null, clients, steps: linesUpTo(scenario, stops) });
+  const past = script.slice(0, fork.pastCommands).filter(({ latestUs }) => latestUs <= lastUs);
+  return withPastAndSteps(text, { script: past, forkUs: lastUs + 1 }, []);
 }
 
 /** The scenario in which these moves follow, each panel with a bare `say`. */

@@ -1,4 +1,4 @@
-// Makes a run that is played move by move from a shared case, so that its recipient can continue it on the stage.
+// Makes a run from a shared story, so that its recipient can continue it on the stage.
 
 import { editScenario, parseScenario } from '../engine/engine.ts';
 import { isWithoutEffect, startUsOf } from '../engine/scenario.ts';
@@ -45,9 +45,30 @@ export function runOfStory(story: string, pastStops: number): string {
   );
 }
 
-function stepAfter(scenario: Scenario, stops: number): number {
+/** A run whose timers were never held for a move, without its fork. Any other run stays as it is. */
+export function withoutIdleFork(run: string): string {
+  const { fork, script } = parseScenario(run);
+  if (!fork?.isTimed || fork.moves.length > 0) return run;
+  return editScenario(run, { script: script.slice(0, fork.pastCommands) });
+}
+
+/** When `run` shows this panel of its story. A caption among steps takes time, so after the fork only the steps can be matched. */
+export function timeOfPanel(story: Scenario, panel: number, run: Scenario): number {
+  const atUs = timeOfStop(story, panel);
+  if (story.fork?.isTimed && atUs <= story.fork.atUs) return atUs;
+  const played = story.steps.filter((step) => isActing(step) && step.result && step.result.toUs <= atUs);
+  const steps = run.steps.filter(isActing);
+  if (played.length >= steps.length) return run.endUs;
+  return steps[played.length - 1]?.result?.toUs ?? startUsOf(run);
+}
+
+function timeOfStop(scenario: Scenario, number: number): number {
   const fromUs = startUsOf(scenario);
-  const atUs = saidStops(scenario, { fromUs, toUs: scenario.endUs })[stops - 1]?.atUs ?? fromUs;
+  return saidStops(scenario, { fromUs, toUs: scenario.endUs })[number - 1]?.atUs ?? fromUs;
+}
+
+function stepAfter(scenario: Scenario, stops: number): number {
+  const atUs = timeOfStop(scenario, stops);
   return scenario.steps.findLastIndex(({ result }) => result && result.toUs <= atUs) + 1;
 }
 

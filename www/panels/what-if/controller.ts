@@ -11,6 +11,7 @@ import type { Move } from '../../moves/typed/kinds.ts';
 import { type MoveMenu, SUGGESTED } from '../../moves/typed/menu.ts';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
 import { figureLinkOf } from '../../scene/figure-link.ts';
+import { modeOf } from '../../scene/scene.ts';
 import { screenOf } from '../../scene/screen.ts';
 import type { SceneLink } from '../../scene/url.ts';
 import { type Dispatch, problem } from '../../state/actions.ts';
@@ -123,23 +124,29 @@ class WhatIfController {
 
   /** A story with times continues on the stage, and one without room on the story page. */
   #elsewhere(point: ForkPoint, attempts: Attempts, isConfined: boolean): SceneLink | null {
-    const played = runsOf(this.#story, this.props.state.scene)[point.caseIndex];
+    const { scene: shown } = this.props.state;
+    const played = runsOf(this.#story, shown)[point.caseIndex];
     const { fork } = played?.scenario ?? {};
-    if (played && (!hasSteps(played.scenario) || (fork?.isTimed && point.atUs < fork.atUs)))
-      return { run: { text: played.text }, scene: { view: 'stage', atUs: point.atUs, playing: false } };
+    // A fork comes 1 µs after the event at which the sender has stopped, so the panel of that event counts as the fork's.
+    if (played && (!hasSteps(played.scenario) || (fork?.isTimed && point.atUs + 1 < fork.atUs))) {
+      const mode = modeOf('play', { clientNames: shown.names });
+      return { run: { text: played.text }, scene: { mode, view: 'stage', atUs: point.atUs, playing: false } };
+    }
     if (!isConfined) return null;
     const { run, scene } = figureLinkOf(this.#story);
     const { controls: _, loop: __, ...rest } = scene;
     return { run, scene: { ...rest, story: true, variations: writeAttempts(attempts.slice(-1)) } };
   }
 
-  /** Opens what the page shows on the stage, with the reader's own moves. */
+  /** Opens the stage after the reader's own moves, or else at the moment that the sender has shared. */
   async continueOnStage(): Promise<void> {
     const { state, dispatch } = this.props;
-    const shown = state.scene.variations ? this.#latest?.continuation : undefined;
+    const { variations, isPointed, deciding } = state.scene;
+    const shown = variations ? this.#latest?.continuation : undefined;
+    const panel = !shown && isPointed && deciding ? deciding : undefined;
     try {
       const cut = shown?.cut ?? cutStory(this.#story, { caseIndex: 0, atUs: Infinity });
-      visit(state, await stageLink(state, cut, shown?.moves ?? []));
+      visit(state, await stageLink(state, cut, shown?.moves ?? [], panel));
     } catch (thrown) {
       if (!isRefusal(thrown)) throw thrown;
       dispatch(problem({ type: 'commandRefused', reason: thrown.message }));

@@ -1,16 +1,20 @@
 // Where *What if…?* leads outside its figure: to the story page, the editor and the stage.
 
-import { editScenario, engine } from '../../engine/engine.ts';
+import { editScenario, engine, parseScenario } from '../../engine/engine.ts';
+import { isMoveByMove } from '../../engine/scenario.ts';
+import { titleOfMoves } from '../../moves/run-title.ts';
 import { withTypedMoves } from '../../moves/typed/append.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
 import { compress } from '../../scenario/link-compression.ts';
 import { writeLink } from '../../scenario/link-format.ts';
 import { immediateLink, LinkMaker } from '../../scenario/links.ts';
+import { YOUR_RUN } from '../../scenario/public-title.ts';
 import { NAMES } from '../../scene/figure-formats.ts';
+import { TIME } from '../../scene/formats.ts';
 import { joinUrl, type SceneLink, urlOf } from '../../scene/url.ts';
 import type { State } from '../../state/state.ts';
 import type { CutStory } from '../../what-if/cut-story.ts';
-import { runOfStory } from '../../what-if/story-to-run.ts';
+import { runOfStory, timeOfPanel, withoutIdleFork } from '../../what-if/story-to-run.ts';
 import { isOwnPage, websiteOf } from '../share/website.ts';
 
 /** `null` if it would be too long. */
@@ -19,19 +23,28 @@ export async function linkTo(state: State, link: SceneLink): Promise<string | nu
   return url && joinUrl(websiteOf(state), url);
 }
 
-/** A link to the stage with these moves, and *Move by move* on. Throws a refusal. */
+/** A link to the story's run on the stage. It opens after `moves`, or without any at the panel with this number. Throws a refusal. */
 export async function stageLink(
   state: State,
-  { text, scene, wording }: CutStory,
+  { text, stops, scene, wording }: CutStory,
   moves: readonly Move[],
+  panel = stops,
 ): Promise<string> {
-  const run = withTypedMoves(runOfStory(text, scene.whatIfAfter ?? 0), moves);
-  const names = scene.names ? NAMES.write(scene.names) : undefined;
-  const fragment = immediateLink(
-    await engine(),
-    editScenario(run, { title: wording.label('Your own case') }),
-    { view: 'stage', clientnames: names, lang: scene.lang ?? undefined },
-  );
+  const run = withoutIdleFork(withTypedMoves(runOfStory(text, scene.whatIfAfter ?? 0), moves));
+  const scenario = parseScenario(run);
+  const atUs =
+    moves.length > 0 ? scenario.endUs : timeOfPanel(parseScenario(text), Math.min(panel, stops), scenario);
+  // The page replaces either title as soon as the reader makes a move.
+  const title = isMoveByMove(scenario)
+    ? wording.label('Your own case')
+    : YOUR_RUN + titleOfMoves(scenario, scenario);
+  const fragment = immediateLink(await engine(), editScenario(run, { title }), {
+    view: 'stage',
+    at: TIME.write(atUs),
+    play: '0',
+    clientnames: scene.names ? NAMES.write(scene.names) : undefined,
+    lang: scene.lang ?? undefined,
+  });
   return joinUrl(websiteOf(state), { query: '', fragment });
 }
 

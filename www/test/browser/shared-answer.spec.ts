@@ -50,6 +50,14 @@ const CASES = [
 
 const toCopy = (page: Page) => page.getByRole('textbox', { name: 'Text to copy' });
 
+/** The playhead, and what the stage says about each server and each entry. */
+const momentOn = (page: Page) =>
+  page.locator('raft-playground').evaluate((stage: HTMLElementTagNameMap['raft-playground']) => ({
+    ms: stage.currentTime,
+    isPaused: stage.paused,
+    labels: Array.from(stage.shadowRoot?.querySelectorAll('.server, .entry') ?? [], (one) => one.ariaLabel),
+  }));
+
 async function expectAnswered(page: Page, question: string, ...texts: RegExp[]): Promise<void> {
   await page.getByRole('textbox', { name: 'Question' }).fill(question);
   await expect(toCopy(page)).toHaveValue(/\/is=.*\/asked=[A-Z]/);
@@ -99,14 +107,18 @@ freshTest(
 );
 
 freshTest(
-  'a won election is shared with its sentence and the rule of the majority @main',
+  'a won election is shared with its sentence and its rule, and the recipient continues from that moment @main',
   async ({ page }) => {
+    const size = { width: 1366, height: 768 };
+    await page.setViewportSize(size);
     await page.goto('./');
     await button(page, 'Skip').click();
     await page.locator('[data-control]', { hasText: 'Crash' }).click();
     const sentence = page.locator('.stage-text');
     await playUntil(page, sentence.filter({ hasText: /S\d wins term 2/ }), 'ArrowRight');
     const [won = ''] = /S\d wins term 2[^.]*/.exec((await sentence.textContent()) ?? '') ?? [];
+    await expect.poll(async () => (await momentOn(page)).isPaused).toBe(true);
+    const sent = await momentOn(page);
     await button(page, 'Share').click();
     await expectAnswered(
       page,
@@ -114,6 +126,12 @@ freshTest(
       new RegExp(won),
       /needs votes from a majority \(3 of 5\)/,
     );
+    await page.setViewportSize(size);
+    await button(page, 'Continue on the stage').click();
+    await expect(sentence).toContainText(won);
+    await expect.poll(() => momentOn(page)).toEqual(sent);
+    await page.locator('[data-control]', { hasText: 'Write' }).click();
+    await playUntil(page, sentence.filter({ hasText: /x=2.* committed/ }), 'ArrowRight');
   },
 );
 

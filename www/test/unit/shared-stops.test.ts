@@ -4,58 +4,28 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { vocabularyOf } from '../../diagrams/appearance.ts';
 import { ruleSentence } from '../../explain/rule-behind.ts';
-import { withTypedMoves } from '../../moves/typed/append.ts';
-import { type Move, readMove } from '../../moves/typed/kinds.ts';
 import { stageRule, stageSentence } from '../../panels/share/run-answer.ts';
-import { LinkMaker } from '../../scenario/links.ts';
 import { element, opened } from '../drawn-figure.ts';
-import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
-import { ENGINE } from '../engine.ts';
+import { type DrawnPage, loadPage } from '../drawn-page.ts';
 import { inTurn, picker, sample } from '../sample.ts';
+import {
+  ask,
+  field,
+  linkTo,
+  propsOf,
+  runWithSteps,
+  STOP_NUMBERS,
+  stopsOf,
+  timedRun,
+  toCopy,
+  visit,
+} from '../shared-runs.ts';
 
 beforeAll(loadPage);
 
 const plain = (text = ''): string => text.replace(/\s+/g, ' ').trim();
 const textOf = ({ root }: Pick<DrawnPage, 'root'>, selector: string): string =>
   plain(root.querySelector(selector)?.textContent);
-const field = ({ root }: DrawnPage, selector: string) => root.querySelector(selector) as HTMLTextAreaElement;
-const toCopy = (page: DrawnPage): Promise<string> =>
-  vi.waitUntil(() => field(page, '.share-text').value, { timeout: 60_000, interval: 1 });
-
-async function visit(link: string): Promise<DrawnPage> {
-  const page = await drawnPage(link.slice(link.indexOf('#')));
-  await page.settle(); // the answer loads when it is first drawn
-  expect(page.refusals).toEqual([]);
-  return page;
-}
-
-const linkTo = async (text: string): Promise<string> =>
-  `#${await new LinkMaker(ENGINE).make({ text }, { view: 'stage' }, false)}`;
-
-const OPTIONS = [
-  'pre-vote on',
-  'check-quorum on',
-  'forwarding on',
-  'snapshot-every 2',
-  'election-timeout 150ms..160ms',
-];
-
-function timedRun(seed: number, header = 'servers 5', moves = 5): string {
-  const pick = picker(seed);
-  const lines = ['raft 1', ...header.split('; '), 'clients 3', `seed ${seed}`];
-  for (const option of OPTIONS) if (pick([true, false, false])) lines.push(`set ${option}`);
-  lines.push('@0ms timeout S1');
-  let ms = 100;
-  for (let i = 1; i <= moves; i++) {
-    const server = pick(['S1', 'S2', 'S3']);
-    const write = `${pick(['C1', 'C2'])} put x=${i} via ${pick([server, 'leader'])}`;
-    const read = `C2 get x ${pick(['stale', 'read-index'])} via ${server}`;
-    const faults = ['crash leader', 'isolate leader', `isolate ${server}`, `transfer ${server}`];
-    lines.push(`@${ms}ms ${pick([write, write, write, read, ...faults, 'heal', 'restart S1 S2 S3'])}`);
-    ms += pick([3, 40, 400, 700]);
-  }
-  return lines.join('\n');
-}
 
 /** Several thousand events lie between a sentence and the next one. */
 const busyRun = (seed: number): string =>
@@ -63,22 +33,6 @@ const busyRun = (seed: number): string =>
     'timeout S1',
     `timeout S1${seed % 2 ? '' : '\n@50ms load C3 put every 4ms queue 100'}`,
   );
-
-function runWithSteps(seed: number, start: string): string {
-  const pick = picker(seed);
-  let text = start;
-  for (let i = 1; i <= 5; i++) {
-    const server = pick(['S1', 'S2', 'S3']);
-    // biome-ignore format: a list of moves
-    const words = pick([
-      `crash ${server}`, `isolate ${server}`, 'heal', `restart ${server}`, 'run 1500ms', 'run 1500ms', `elect ${server}`,
-      'timeoutAll S2.S3', `write C1 x=${i}`, `append C1 x=${i} ${server}`, `writeUnanswered C1 x=${i} ${server}`,
-      `stale C1 x ${server}`, `read-index C1 x ${server}`, `transfer S1 ${pick(['S2', 'S3'])}`,
-    ]);
-    text = withTypedMoves(text, [readMove(words.split(' ')) as Move]);
-  }
-  return text;
-}
 
 interface Told {
   readonly sentence: string;
@@ -97,12 +51,6 @@ async function received(link: string): Promise<Told> {
   return { sentence, rule: ruleOn(page) };
 }
 
-const propsOf = (page: DrawnPage) => ({
-  viewModel: page.view(),
-  state: page.state(),
-  dispatch: page.dispatch,
-});
-
 /** Without spaces, because an image breaks its lines itself. */
 async function imageText(page: DrawnPage): Promise<string> {
   async function image() {
@@ -115,11 +63,6 @@ async function imageText(page: DrawnPage): Promise<string> {
     .join('')
     .replace(/<.*?>|\s/gs, '')
     .replaceAll('&gt;', '>');
-}
-
-async function ask(page: DrawnPage, question: string): Promise<void> {
-  Object.assign(field(page, '.share-answer input'), { value: question }).dispatchEvent(new Event('input'));
-  await page.settle();
 }
 
 function seenBy(sender: DrawnPage): Told {
@@ -163,19 +106,10 @@ async function expectSameForRecipient(sender: DrawnPage): Promise<Told> {
   return seen;
 }
 
-/** The sender goes from stop to stop, so their narrator has read the run from its start. */
 async function shareEachStop(textOrLink: string, every: number): Promise<Told[]> {
-  const walker = await visit(textOrLink.startsWith('#') ? textOrLink : await linkTo(textOrLink));
-  walker.dispatch({ type: 'scrubbed', atUs: 0 });
   const told: Told[] = [];
-  const presses = [...Array(60).keys()];
-  const shared = new Set(sample(presses, every));
-  for (const press of presses) {
-    const beforeUs = walker.scene().atUs;
-    await walker.press('ArrowRight');
-    if (walker.scene().atUs === beforeUs) break;
-    if (shared.has(press)) told.push(await expectSameForRecipient(walker));
-  }
+  for await (const sender of stopsOf(textOrLink, sample(STOP_NUMBERS, every)))
+    told.push(await expectSameForRecipient(sender));
   return told;
 }
 
