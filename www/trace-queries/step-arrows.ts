@@ -17,6 +17,7 @@ import {
   termOf,
 } from '../diagrams/transmission.ts';
 import type { SessionView } from '../engine/engine.ts';
+import { sayLineAt } from '../explain/say-lines.ts';
 import { isReported } from '../explain/steps/results.ts';
 import type { Frame, MessageFrame, PacketKind, Scenario, ToldStepFrame } from '../generated/engine.ts';
 import type { Label } from '../translations/labels.ts';
@@ -57,13 +58,25 @@ export function stepArrowsIn(
     const { atUs } = frame;
     const isRunning = ({ result }: ToldStepFrame) => result && result.fromUs <= atUs && atUs < result.toUs;
     if (atUs > scenario.endUs || scenario.steps.some(isRunning)) return null;
-    const steps = stepsOfStop(scenario, atUs, options);
-    const rounds =
-      known.get(atUs) ??
-      roundsOf(messagesAt(session, scenario, frame, steps, noted, ui), ui, wordsOf, session);
+    const told = () =>
+      isTimedCaption(scenario, atUs)
+        ? requestsInFlight(session, frame, ui)
+        : messagesAt(session, scenario, frame, stepsOfStop(scenario, atUs, options), noted, ui);
+    const rounds = known.get(atUs) ?? roundsOf(told(), ui, wordsOf, session);
     known.set(atUs, rounds);
     return rounds;
   };
+}
+
+const isTimedCaption = (scenario: Scenario, atUs: number): boolean =>
+  Boolean(scenario.fork?.isTimed && atUs <= scenario.fork.atUs && sayLineAt(scenario, atUs)?.atUs === atUs);
+
+/** A caption in a timed past has no step. But it can tell a request that has only just left, which the picture would otherwise leave out. */
+function requestsInFlight(session: SessionView, { seq, atUs }: Frame, ui: Styled): Transmission[] {
+  const requests = traceBefore(session, seq, atUs, ui).filter(
+    (one) => one.packet.type === 'Request' && one.end === null,
+  );
+  return requests.filter((one) => one === requests.findLast((other) => goesAlong(one, other)));
 }
 
 /** The latest first. A result is about its own step, and a `say` line about all steps since the one before. */

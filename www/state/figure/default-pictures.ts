@@ -16,12 +16,19 @@ function mentions(topic: CaptionTopic, { text, result }: ToldStepFrame): boolean
   return isAbout(topic, { text }) || isAbout(topic, { text, phrases: { clauses, asides: [] } });
 }
 
+/** Whether a step, or a caption of the timed run before the steps, is about this. */
+function speaksOf(topic: CaptionTopic, { steps, script, fork }: Scenario): boolean {
+  for (const { command } of script.slice(0, fork?.pastCommands ?? 0))
+    if (command.type === 'say' && isAbout(topic, command)) return true;
+  return steps.some((step) => mentions(topic, step));
+}
+
 /** Whether any server has an entry after any step. A new leader's lone no-op counts only if the story speaks of logs. */
 export function* hasEntries(sessions: readonly SessionView[]): Sliced<boolean> {
   for (const session of sessions) {
-    const { steps } = session.scenario();
-    const isAboutLogs = steps.some((step) => mentions('logs', step));
-    for (const { result } of steps.toReversed()) {
+    const scenario = session.scenario();
+    const isAboutLogs = speaksOf('logs', scenario);
+    for (const { result } of scenario.steps.toReversed()) {
       if (!result) continue;
       const { servers } = yield* frameAt(session, result.toUs, null);
       const count = servers.reduce((sum, { lastIndex }) => sum + lastIndex, 0);
@@ -39,7 +46,7 @@ export function isAboutClients(
 ): boolean {
   if (!hasSteps(scenario) || scenario.clients > 1 || buttons?.length || isPlayable || goal) return true;
   return (
-    scenario.steps.some((step) => mentions('clients', step)) ||
+    speaksOf('clients', scenario) ||
     [...Object.keys(names ?? {}), caption ?? ''].some((text) => isAbout('clients', { text })) ||
     hasCommand(scenario, (command) => 'operation' in command && isRead(command.operation)) ||
     hasCommand(
