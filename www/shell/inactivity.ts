@@ -4,13 +4,7 @@ const INACTIVE_MS = 120_000;
 const INPUTS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'click', 'visibilitychange'];
 
 export class Inactivity {
-  readonly #resume: () => void;
   #lastInputMs = performance.now();
-
-  /** `resume` is called on the first input after a period of inactivity. */
-  constructor(resume: () => void) {
-    this.#resume = resume;
-  }
 
   get isInactive(): boolean {
     return performance.now() - this.#lastInputMs > INACTIVE_MS;
@@ -25,8 +19,6 @@ export class Inactivity {
   }
 
   handleEvent(): void {
-    const { isInactive } = this;
     this.#lastInputMs = performance.now();
-    if (isInactive) this.#resume();
   }
 }

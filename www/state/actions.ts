@@ -135,7 +135,7 @@ export type Action =
     }
   | FigureAction
   | { readonly type: 'playToggled' }
-  | { readonly type: 'paused' }
+  | { readonly type: 'paused'; readonly by?: 'inactivity' }
   /** Playback moves on. It stops at `restUs`. */
   | { readonly type: 'ticked'; readonly atUs: number; readonly restUs?: number | null }
   | { readonly type: 'steppedForward' }

@@ -42,6 +42,8 @@ export function withPauses(before: State, after: State, action: Action | Report)
   if (opens && (before.scene.playing || scene.playing)) return set(false, 'inspection');
   if (scene.playing) return pausedBy === null ? after : set(true, null);
   if (action.type === 'playToggled') return set(false, 'user');
+  if (action.type === 'paused' && action.by) return set(false, action.by);
+  if (pausedBy === 'inactivity' && scene.atUs !== before.scene.atUs) return set(false, null);
   // A reader who has gone to a stop wants to stay there when the card closes.
   if (action.type === 'stepChosen' && pausedBy === 'inspection') return set(false, null);
   if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after))

@@ -160,8 +160,8 @@ export interface State extends Host {
   readonly stoppedAtRevision: number;
   /** The value of `revision` when the reader last asked for a stop after the last one. */
   readonly lastStopAtRevision: number;
-  /** Why playback is paused: by the pause button, or while a card or dialog is open. `null` for any other reason. */
-  readonly pausedBy: 'user' | 'inspection' | null;
+  /** Why playback is paused: by the pause button, while a card or dialog is open, or because nobody uses the page. `null` for any other reason. */
+  readonly pausedBy: 'user' | 'inspection' | 'inactivity' | null;
 
   readonly layout: Layout;
   /** The size of the whole element. */

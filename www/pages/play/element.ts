@@ -89,7 +89,7 @@ export class RaftPlayground extends HTMLElement {
     this.#visibilityChanged(entries.some(({ isIntersecting }) => isIntersecting)),
   );
 
-  readonly #inactivity = new Inactivity(() => this.#requestRender());
+  readonly #inactivity = new Inactivity();
   readonly #eventScroll = new EventScroll();
   readonly #questionFocus = new QuestionFocus();
   readonly #store = new Store();
@@ -129,6 +129,7 @@ export class RaftPlayground extends HTMLElement {
     this.#store.subscribe((change) => this.#changed(change));
     this.#player = new Player({
       tick: (atUs) => {
+        if (this.#isForgotten()) return this.act({ type: 'paused', by: 'inactivity' });
         this.#requestedFrame ??= 0; // renders in this frame, because a new request would wait for the next one
         // A reader who has chosen a speed wants to see time pass.
         const restUs = this.#followsStory() ? (this.#viewModel?.narration?.restUs ?? null) : null;
@@ -358,7 +359,7 @@ export class RaftPlayground extends HTMLElement {
 
   /** Between two events only positions change. Returns false if more has changed, or if a render was requested anyway. */
   #moveOnly(): boolean {
-    if (this.#acted || this.#requestedFrame !== 0 || this.#isForgotten()) return false;
+    if (this.#acted || this.#requestedFrame !== 0) return false;
     if (this.#effects?.run.work || !this.#builder?.move(this.state)) return false;
     this.#requestedFrame = null;
     this.#announce();
@@ -456,7 +457,7 @@ export class RaftPlayground extends HTMLElement {
   #rendered(): void {
     const { playing, atUs, speed } = this.state.scene;
     const isSeen = this.#isVisible && document.visibilityState === 'visible';
-    const running = playing && !this.#isForgotten() && isSeen;
+    const running = playing && isSeen;
     const told = this.#viewModel?.narration;
     const isToldPace = this.#followsStory() || (told?.isPaceFixed && screenOf(this.state).pace !== 'fixed');
     const pace = isToldPace ? (told?.pace ?? lessonPace(this.state)) : undefined;

@@ -147,7 +147,10 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   const isAskedInBar = isQuestion(state.problem) && offersMoves(props);
   if (state.problem !== null && !isAskedInBar) return problemText(state.problem, dispatch);
   if (state.isLoadingMoves) return stageText(loadingMoves());
-  const ending = (presentViews(state)?.endingOfTalk ?? endingOf)(props);
+  const ending =
+    state.pausedBy === 'inactivity'
+      ? t('Paused after two minutes without input.')
+      : (presentViews(state)?.endingOfTalk ?? endingOf)(props);
   if (ending) return stageText({ ...said, aside: null }, html` <b class="last-stop">${ending}</b>`);
   // Links are of no use to an audience, and the help for an outage would tell what comes next.
   if (isPresenting(state)) return stageText(said);

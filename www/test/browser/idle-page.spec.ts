@@ -71,9 +71,7 @@ test('a hidden page requests no frames, and continues when it is visible again',
   await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
 });
 
-test('the stage rests after two minutes without input, and goes on when the pointer moves', async ({
-  page,
-}) => {
+test('the stage pauses after two minutes without input, and says so', async ({ page }) => {
   await counting(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=300ms/play=1');
@@ -86,6 +84,9 @@ test('the stage rests after two minutes without input, and goes on when the poin
     performance.now = () => now() + 121_000;
   });
   await expect.poll(() => withinASecond(page)).toEqual({ frames: 0, timers: 0 });
-  await page.mouse.move(200, 200);
+  const sentence = page.locator('.stage-text');
+  await expect(sentence).toContainText('Paused after two minutes without input.');
+  await page.locator('.stage-main').getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => (await withinASecond(page)).frames).toBeGreaterThan(5);
+  await expect(sentence).not.toContainText('Paused');
 });

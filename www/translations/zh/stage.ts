@@ -10,6 +10,7 @@ export const STAGE_LABELS = {
   Cancel: '取消',
 
   // Stops, and *Present*.
+  'Paused after two minutes without input.': '两分钟没有操作，已暂停。',
   'That was the last move.': '这是最后一步操作。',
   'This run has no moves.': '本次运行没有任何操作。',
   Present: '演示',
