@@ -81,6 +81,13 @@ export class Tab {
     await this.#start();
   }
 
+  /** Opens a link that differs only in its fragment. The page stays, and learns of it when its entry is no longer the current one. */
+  async paste(fragment: string): Promise<void> {
+    this.#add(`/#${fragment}`, null);
+    this.#send('popstate');
+    await this.settle();
+  }
+
   async reload(): Promise<void> {
     this.#unload('reload');
     await this.#start();

@@ -103,7 +103,6 @@ export class LinkOpener {
       const { apply } = this.#store;
       const { url } = opening;
       const query = new URLSearchParams(url.query);
-      const name = query.get('scenario');
       const found = url.fragment
         ? await this.#read(url.fragment)
         : await fetched(namedSource(query) ?? opening.source);
@@ -149,7 +148,8 @@ export class LinkOpener {
           opening.figure ?? this.#figureOf(stated, figureFields(own, fields, isLink, isEmbedded));
         apply({ type: 'figureTextOpened', text: figure });
       }
-      const missing = opens ? await this.#restore(stated, text, isCurrent) : [];
+      const moment = isResumed && opening.history ? whereLeft(stated, opening.history) : stated;
+      const missing = opens ? await this.#restore(moment, text, isCurrent) : [];
       if (!isCurrent()) return;
       this.#run.recorder.save(); // the next action may remove the link's question
       const damaged = [
@@ -163,11 +163,7 @@ export class LinkOpener {
       else if (isLink && !opens && notes.length === undefined) apply(problem({ type: 'linkInvalid' }));
       else if (invalid !== '') apply(problem({ type: 'fieldsInvalid', reason: invalid }));
       else if (damaged.length > 0) apply(problem({ type: 'fieldsDamaged', fields: damaged }));
-      // Nobody can change a built-in scenario, or the run that a link has recorded.
-      const isWritten = isLink
-        ? fields.has('figure')
-        : !name && opening.source && !('name' in opening.source);
-      if (opens && text !== undefined && isWritten && !opening.hasOwnWarnings)
+      if (opens && text !== undefined && isWritten(opening, fields) && !opening.hasOwnWarnings)
         void helpers.warnAuthor?.(text, attributes);
       if ((opens && !found.problem) || found.problem?.type === 'unknownScenario')
         this.#compare(found).catch(() => {}); // the run of a lesson may be no scenario
@@ -374,6 +370,18 @@ export class LinkOpener {
     if (!differs || this.#run.text !== shown) return;
     apply(problem({ type: 'runDiffers', theirs: by, ours: engine.version() }));
   }
+}
+
+/** Whether an author has written the text. Nobody can change a built-in scenario, or the run that a link has recorded. */
+function isWritten({ url, source }: Opening, fields: SceneText): boolean {
+  if (url.fragment !== '') return fields.has('figure');
+  return !new URLSearchParams(url.query).get('scenario') && source !== undefined && !('name' in source);
+}
+
+/** The URL does not follow playback, and cannot be updated once the reader has left its entry. The run's history knows where they were. */
+function whereLeft(stated: StatedScene, { present: { atUs } }: RunHistory): StatedScene {
+  if (withDefaults(stated).mode.type !== 'play' || atUs === (stated.atUs ?? 0)) return stated;
+  return { ...stated, atUs, history: { ...stated.history, seq: null, isPastEnd: true } };
 }
 
 const hasAuthor = (scene: Scene): boolean => isFigure(scene) || hasFigureFields(scene);

@@ -3,6 +3,7 @@
 
 import { clusterState } from '../../engine/cluster-state.ts';
 import { isRefusal, parseScenario } from '../../engine/engine.ts';
+import { PARTS } from '../../panels/on-demand.ts';
 import { LinkMaker } from '../../scenario/links.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../../scene/scene.ts';
 import { isPuzzle, isReadersRun, screenOf } from '../../scene/screen.ts';
@@ -97,7 +98,9 @@ export class Places {
     this.#run = run;
     this.#opening = opening;
     const { identity, recorder } = this.#effects.run;
-    if (notes?.origin && !HISTORY.value) await HISTORY.load().catch(() => {}); // offline, the link still has the run
+    // Without `yourRun`, a changed run would be drawn with the title of its original. Offline, the link still has the run.
+    if (notes?.origin && !(HISTORY.value && PARTS.yourRun.value))
+      await Promise.allSettled([HISTORY.load(), PARTS.yourRun.load()]);
     if (this.#opening !== opening) return;
     const remembered = notes?.origin ? this.#remembered(run) : null;
     const history = remembered?.history;

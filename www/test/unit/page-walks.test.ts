@@ -209,3 +209,23 @@ test('Back returns to the commands that choosing a case has dropped', async () =
   await tab.back();
   expect(tab.page?.text()).toContain('crash S2');
 });
+
+test.each([
+  ['leaves it alone', () => {}],
+  ['makes a move in it', (tab: Tab) => tab.page?.dispatch(given('crash S1'))],
+])('Back from a pasted link returns to the moment of playback, if the visitor %s', async (_, use) => {
+  const tab = new Tab();
+  await tab.go(`/#${ENGINE.linkOf('@0ms timeout S1')}/view=stage/at=200ms/play=1`);
+  await tab.page?.places.leave();
+  tab.page?.dispatch({ type: 'ticked', atUs: 210_000 });
+  tab.page?.dispatch(given('crash S2'));
+  await tab.settle();
+  tab.page?.dispatch({ type: 'ticked', atUs: 220_000 });
+  const left = { text: tab.page?.text(), atUs: tab.page?.scene().atUs };
+  expect(left.atUs).toBeGreaterThan(200_000);
+  await tab.paste(`${ENGINE.linkOf('servers 3')}/view=stage/at=600ms`);
+  use(tab);
+  await tab.settle();
+  await tab.back();
+  expect({ text: tab.page?.text(), atUs: tab.page?.scene().atUs }).toEqual(left);
+});
