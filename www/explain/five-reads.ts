@@ -4,6 +4,7 @@ import type { Command, Scenario, TriedRead } from '../generated/engine.ts';
 import type { Phrase } from '../translations/phrase.ts';
 import { t } from '../translations/t.ts';
 import { type Caption, narrated, resultCaption } from './caption.ts';
+import type { Statement } from './claims.ts';
 import { duration } from './format.ts';
 import { writtenValue } from './operation.ts';
 import { shortened } from './operation-result.ts';
@@ -11,7 +12,7 @@ import { named, phraseOf, verbatim } from './phrases.ts';
 import { type ReadQuestion, type Reason, reachText, reasonText } from './read-reasons.ts';
 import type { StaleAnswer } from './stale-answer.ts';
 import { staleSentence } from './stale-sentence.ts';
-import { WAYS, WAYS_TO_READ, type Way } from './ways-to-read.ts';
+import { WAYS, WAYS_TO_READ, type Way, wayName } from './ways-to-read.ts';
 import { numberOf, printed } from './wording.ts';
 
 /** What became of a question that was asked in one way. */
@@ -201,4 +202,12 @@ export function whyNoWays({ protocol, program }: Scenario): string | null {
         'These servers run a program, which decides for itself how it reads. The five read modes belong to the built-in Raft.',
       )
     : null;
+}
+
+/** The result of a read names its mode, unless that is the one that is played. */
+export function withOtherMode<Said extends Statement>(said: Said, played: Way): Said {
+  if (!said.way || !said.phrases || said.way === played) return said;
+  const [result = ''] = said.phrases.clauses;
+  const clause = phraseOf('Another read used the mode “#”: #', phraseOf(wayName(said.way)), result);
+  return { ...said, phrases: { ...said.phrases, clauses: [clause] } };
 }

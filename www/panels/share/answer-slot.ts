@@ -3,12 +3,14 @@
 import { nothing } from 'lit-html';
 import { Lazy } from '../../engine/lazy.ts';
 import type { PageProps } from '../card.ts';
+import type { GridPlan } from '../stage/grid-plan.ts';
 
 export const STAGE_ANSWER = new Lazy(() => import('./stage-answer.ts'));
 
-export function sharedAnswer(props: PageProps): unknown {
+/** `detail` is the card or panel with which the answer has to share a small page. */
+export function sharedAnswer(props: PageProps, detail: GridPlan['detail']): unknown {
   const { asked, answers, comment, isPointed } = props.state.scene;
   return asked || comment || answers?.length || isPointed
-    ? STAGE_ANSWER.request()?.stageAnswer(props)
+    ? STAGE_ANSWER.request()?.stageAnswer(props, detail)
     : nothing;
 }

@@ -3,12 +3,14 @@
 import { memo } from '../../diagrams/memo.ts';
 import type { AnalysisLine } from '../../explain/analysis/line.ts';
 import { withAside } from '../../explain/caption.ts';
+import { withOtherMode } from '../../explain/five-reads.ts';
 import { QUESTION } from '../../scene/formats.ts';
 import type { StatedScene } from '../../scene/scene.ts';
 import { briefLinesAt } from '../../state/figure/brief-answer.ts';
 import { languageOf } from '../../state/language.ts';
 import { audienceOf, type ExplainedMoment, RULE_POINTER, toldAt } from '../../state/moment-rule.ts';
-import { sentenceOf } from '../../state/sentence.ts';
+import { chooseSentence, sentenceOf } from '../../state/sentence.ts';
+import { fiveReadsIn, panelSentence } from '../../state/shown-reads.ts';
 import { stagePanelOf } from '../../state/state.ts';
 import { STOPS } from '../../state/stops/load.ts';
 import type { FoundRule } from '../../trace-queries/rule-at.ts';
@@ -47,6 +49,13 @@ export const hasAnswer = (options: AnswerOptions): boolean =>
 
 export const stageSentence = ({ viewModel }: PageProps): string => withAside(sentenceOf(viewModel));
 
+/** While *Compare reads* is open, the stage tells what the reads show. A story and a figure tell the run instead. */
+function sentenceOfReads({ viewModel, state }: PageProps): string {
+  const played = fiveReadsIn(state)?.played;
+  const said = panelSentence(state) ?? chooseSentence(viewModel);
+  return withAside(sentenceOf(viewModel, played ? withOtherMode(said, played) : said));
+}
+
 const knownMoments = memo<ExplainedMoment | null>();
 
 /** The rule behind the stage's sentence. */
@@ -78,6 +87,8 @@ function embeddedSentence({ viewModel }: PageProps, atUs: number): string {
 
 interface OptionsOfTab extends AnswerOptions {
   readonly tab: ShareTab;
+  /** Whether an embed is the stage with its controls, and not a figure. */
+  readonly explores?: boolean;
   /** The time of another moment than the playhead's, which the sender has chosen among the panels of the story. */
   readonly pointedUs?: number | undefined;
 }
@@ -88,8 +99,12 @@ export const isChineseFigure = ({ isChinese, tab }: OptionsOfTab): boolean => is
 export function answerOfferOf(options: OptionsOfTab, props: PageProps): AnswerOffer {
   const { frame, ui, text, query } = props.viewModel;
   const isSendersLanguage = options.isChinese === (languageOf(props.state) !== null);
+  const isStage =
+    options.tab === 'link' || (options.tab === 'embed' && options.explores && !options.isChinese);
   let sentence = '';
-  if (options.tab === 'embed' && !options.isChinese)
+  if (isStage && isSendersLanguage && stagePanelOf(props.state) === 'reads')
+    sentence = sentenceOfReads(props);
+  else if (options.tab === 'embed' && !options.isChinese)
     sentence = embeddedSentence(props, options.pointedUs ?? frame.atUs);
   else if (isSendersLanguage && !isChineseFigure(options)) sentence = stageSentence(props);
   return {

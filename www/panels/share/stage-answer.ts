@@ -19,20 +19,26 @@ import { answerSheet } from '../../style/sheets.ts';
 import { t, tParts } from '../../translations/t.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
+import type { GridPlan } from '../stage/grid-plan.ts';
 
 answerSheet.replaceSync(findings + style);
 
 const knownLines = memo<AnalysisLine[]>();
 const knownMoments = memo<ExplainedMoment | null>();
 
-export function stageAnswer({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing {
+/** The question may be about the open `detail`, so the sender's own words stay. The page's additions give it their room. */
+export function stageAnswer(
+  { viewModel, state, dispatch }: PageProps,
+  detail: GridPlan['detail'],
+): TemplateResult | typeof nothing {
+  if (detail === 'more') return nothing; // the reader is choosing a move
   const { frame, text, ui } = viewModel;
   const { asked, answers, answeredUs, isBrief, isPointed, comment } = state.scene;
   const atUs = answeredUs ?? viewModel.scenario.endUs;
   let lines: AnalysisLine[] = [];
   // After a reload at an earlier time, the run has not been simulated that far.
   const isKnown = atUs <= Math.max(frame.endUs, viewModel.reachedUs);
-  if (isKnown && answers?.length)
+  if (isKnown && answers?.length && detail !== 'card')
     lines = viewModel.query((session) =>
       knownLines(session, [text, atUs, answers, isBrief], () =>
         isBrief
@@ -41,14 +47,14 @@ export function stageAnswer({ viewModel, state, dispatch }: PageProps): Template
       ),
     );
   let moment: ExplainedMoment | null = null;
-  if (isKnown && isPointed && STOPS.request())
+  if (isKnown && isPointed && detail === null && STOPS.request())
     moment = viewModel.query((session) =>
       knownMoments(session, [text, atUs, ui.translations], () =>
         toldAt(session, atUs, audienceOf(viewModel, state)),
       ),
     );
   const rule = shownRule(moment?.rule?.fact, ui);
-  const hasQuestion = Boolean(asked || comment || answers?.length);
+  const hasQuestion = Boolean(asked || comment || (answers?.length && detail !== 'card'));
   if (!hasQuestion && rule === null) return nothing;
   const time = html`<button type="button" class="link" title=${t('Go to this moment')}
     @click=${() => dispatch({ type: 'scrubbed', atUs })}>${duration(atUs)}</button>`;
@@ -60,7 +66,7 @@ export function stageAnswer({ viewModel, state, dispatch }: PageProps): Template
   const repeatsSentence = hasQuestion && moment !== null && state.layout === 'narrow' && !isLow(state.page);
   return html`<section class="shared-answer ${hasQuestion ? '' : 'only-rule'}" aria-label=${hasQuestion ? t('Shared question') : t('Shared moment')}>
     <div class="shared-question">${asked ? html`<h2 dir=${dirOf(asked)}>${asked}</h2>` : nothing}
-      <small>${about}</small></div>
+      ${detail === null ? html`<small>${about}</small>` : nothing}</div>
     ${repeatsSentence ? html`<p class="finding-sentence">${moment?.sentence}</p>` : nothing}
     ${lines.length > 0 ? answerLines(lines, () => lines.length === 1 && !isBrief) : nothing}
     ${sendersComment(state.scene, ui)}${ruleHtml(rule, ui, state.home && './')}

@@ -7,13 +7,11 @@ import { round } from '../../diagrams/geometry.ts';
 import { axisUs, laneNames, readCourse } from '../../diagrams/read-course.ts';
 import { answerText, isProven, type ReadRow, verdictOf } from '../../explain/five-reads.ts';
 import { inLanguage } from '../../explain/in-language.ts';
-import { phraseOf } from '../../explain/phrases.ts';
 import { type ReadQuestion, reasonText } from '../../explain/read-reasons.ts';
-import { WAYS_TO_READ, type Way, wayName } from '../../explain/ways-to-read.ts';
+import { WAYS_TO_READ } from '../../explain/ways-to-read.ts';
 import { isNewClient, READ_CASES, wordedQuestion } from '../../scenario/read-question.ts';
 import { hasDrawer, isFullStage, screenOf } from '../../scene/screen.ts';
 import type { Action, Dispatch } from '../../state/actions.ts';
-import type { Sentence } from '../../state/sentence.ts';
 import type { FiveReads, LeaseExperiment } from '../../state/stage-panels.ts';
 import { t, tParts, translatable } from '../../translations/t.ts';
 import { answerLink } from '../answer-link.ts';
@@ -22,6 +20,8 @@ import { lines } from '../icons.ts';
 import { withServerNames } from '../renamed.ts';
 import { menuItem, toolsMenu } from '../tools-menu.ts';
 import { panelFrame } from './panel-frame.ts';
+
+export { withOtherMode } from '../../explain/five-reads.ts';
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
 
@@ -163,12 +163,4 @@ function row(
   </button>
   <span class="read-more">${answerLink(state, explainedIn, t('Why?'), t('Why? More about #', name))}<button type="button" class="read-messages" aria-label=${t('Show the messages: #', name)} title=${t('Show its messages')}
     @click=${() => dispatch({ type: 'sceneChanged', changes: { messagesOf: way } })}>${SEQUENCE_ICON}</button></span>`;
-}
-
-/** The result of a read names its mode, unless that is the one that is played. */
-export function withOtherMode(said: Sentence, played: Way): Sentence {
-  if (!said.way || !said.phrases || said.way === played) return said;
-  const [result = ''] = said.phrases.clauses;
-  const clause = phraseOf('Another read used the mode “#”: #', phraseOf(wayName(said.way)), result);
-  return { ...said, phrases: { ...said.phrases, clauses: [clause] } };
 }

@@ -9,8 +9,8 @@ import { readClaims } from '../../explain/claims.ts';
 import { drawerOf, isFullStage, screenOf } from '../../scene/screen.ts';
 import { showsBoard } from '../../state/flow.ts';
 import type { Sentence } from '../../state/sentence.ts';
-import type { FiveReads } from '../../state/stage-panels.ts';
-import { hasCard, type State, stagePanelOf } from '../../state/state.ts';
+import { fiveReadsIn } from '../../state/shown-reads.ts';
+import { type State, stagePanelOf } from '../../state/state.ts';
 import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { morePanel } from '../more/frame.ts';
@@ -65,15 +65,6 @@ export function lanesWithin(height: number, count: number, largestFont: number):
   while (fontSize > SMALLEST_FONT && runRows(count, fontSize).height > height) fontSize -= 1;
   const spare = height - runRows(count, fontSize, 0).height;
   return runRows(count, fontSize, clamp(Math.floor(spare / count), 0, fontSize));
-}
-
-const fiveReadsIn = (state: State): FiveReads | null =>
-  stagePanelOf(state) === 'reads' && screenOf(state).hasMainControls ? state.stagePanels.fiveReads : null;
-
-/** What the five answers show. It takes the place of the story while the stage stands still at their moment. */
-export function panelSentence({ state }: PageProps): Sentence | null {
-  const reads = fiveReadsIn(state);
-  return reads?.played === null && !state.scene.playing && !hasCard(state) ? reads.comparison : null;
 }
 
 /** Below a highlighted row, the result of any read looks like that row's. So the result of a read in another mode names its mode. */

@@ -17,6 +17,7 @@ import { isAtRest, isStop } from '../../state/narration.ts';
 import { isUntouched, showsOnlyOpening } from '../../state/opening.ts';
 import { isStacked } from '../../state/page-shape.ts';
 import { chooseSentence, type Sentence, sentenceOf, showing } from '../../state/sentence.ts';
+import { panelSentence } from '../../state/shown-reads.ts';
 import { hasCard, playsAnswer, type State, stagePanelOf } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { withPointedLine } from '../analysis/load.ts';
@@ -28,7 +29,7 @@ import { PARTS } from '../on-demand.ts';
 import { drawChosen } from './chosen.ts';
 import { footer, hasBottomBar, lessonsOffer, offersMoves } from './footer.ts';
 import type { GridPlan } from './grid-plan.ts';
-import { panelClaims, panelSentence, stagePanel, withReadMode } from './panel.ts';
+import { panelClaims, stagePanel, withReadMode } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { PRESENT } from './present-code.ts';
@@ -55,8 +56,7 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
   const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
-  // On a small page, a card or a panel needs the room of a link's question.
-  const answer = plan?.isCompact && plan.detail !== null ? nothing : sharedAnswer(props);
+  const answer = sharedAnswer(props, plan?.isCompact ? plan.detail : null);
   return stagePage(props, {
     look: isFull
       ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''} ${calmLook(props)}`
@@ -79,7 +79,7 @@ function calmLook({ viewModel, state }: PageProps): string {
 
 function saidAt(props: PageProps): Sentence {
   const moment = withoutStepLines(props.viewModel);
-  return sentenceOf(moment, panelSentence(props) ?? withReadMode(chooseSentence(moment), props.state));
+  return sentenceOf(moment, panelSentence(props.state) ?? withReadMode(chooseSentence(moment), props.state));
 }
 
 function pictureAndSentence(props: PageProps): TemplateResult {

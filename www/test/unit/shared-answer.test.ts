@@ -11,6 +11,7 @@ import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { figure as paintedFigure } from '../painted-figure.ts';
 import { RELEASED_CASE_URL } from '../released-case.mjs';
+import { ask, field, propsOf, toCopy, visit } from '../shared-runs.ts';
 
 beforeAll(loadPage);
 
@@ -18,20 +19,8 @@ const STAGE = '#raft+1/servers+3/0ms+timeout+S1/200ms+crash+S1/view=stage/at=900
 
 const texts = ({ root }: DrawnPage, selector: string): string[] =>
   Array.from(root.querySelectorAll(selector), (one) => one.textContent.trim());
-const propsOf = (page: DrawnPage) => ({
-  viewModel: page.view(),
-  state: page.state(),
-  dispatch: page.dispatch,
-});
 const copied = (format: ShareFormat, snippet: Snippet): string =>
   snippetText(format, snippet, 'https://raft.example/') ?? '';
-
-async function visit(link: string): Promise<DrawnPage> {
-  const page = await drawnPage(link.slice(link.indexOf('#')));
-  await page.settle(); // the answer and the moves load when they are first drawn
-  expect(page.refusals).toEqual([]);
-  return page;
-}
 
 async function ownCase(moves: string) {
   return shareableFigure(propsOf(await visit(RELEASED_CASE_URL.replace('5+paper+0', `3+paper+0+${moves}`))));
@@ -158,4 +147,41 @@ test('a brief list leaves out the rounds of the start together with its heading'
   expect(spoken()).toMatch(/^Start.*vote.*Write x=1/s);
   expect(spoken({ brief: '1' })).toMatch(/^1\. Write x=1/);
   expect(spoken({ brief: '1' })).not.toContain('vote');
+});
+
+const READS =
+  '#raft+1/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/200ms+isolate+S1/view=stage/at=250ms/panel=reads';
+const PHONE = { width: 390, height: 664 };
+
+test('with Compare reads open, the field Answer has the sentence that the recipient gets', async () => {
+  const sender = await visit(READS);
+  await sender.press('s');
+  await sender.settle();
+  await ask(sender, 'Which read is stale?');
+  const offered = field(sender, '#share-answer').value;
+  expect(offered).toMatch(/modes/);
+  const shown = ({ root }: Pick<DrawnPage, 'root'>) =>
+    root.querySelector('.stage-text')?.textContent.replace(/\s+/g, ' ');
+  expect(shown(await visit(await toCopy(sender)))).toContain(offered);
+  await sender.click('Embed', '.share');
+  const embed = await opened(element((await toCopy(sender)).replace(/<\/?div>|<script.*/g, '')));
+  expect(shown(embed)).toContain(field(sender, '#share-answer').value);
+});
+
+test.each(['panel=reads', 'panel=timeouts', 'select=S1'])(
+  'a phone shows the question and the sender’s answer together with %s',
+  async (detail) => {
+    const page = await drawnPage(`${READS.replace('panel=reads', detail)}/asked=Why/comment=Look`, PHONE);
+    await page.settle();
+    expect(page.root.querySelector('.stage-grid:not(.detail-none)')).not.toBeNull();
+    expect(texts(page, '.shared-answer :is(h2, q)')).toEqual(['Why', 'Look']);
+  },
+);
+
+test('the story of the moment at which a client sends its write shows that client and its request', async () => {
+  const sender = await visit('#raft+1/0ms+timeout+S3/200ms+C1+put+x=2+via+S3/view=stage/at=201ms/asked=Why');
+  const story = await visit(await sender.share());
+  expect(texts(story, '.finding-sentence')).toEqual(['C1 asks S3 to write x=2.']);
+  expect(story.root.querySelector('.story-deciding .client')?.textContent).toContain('C1');
+  expect(story.root.querySelector('.story-deciding [role=img]')?.ariaLabel).toMatch(/C1.*S3.*put x=2/);
 });
