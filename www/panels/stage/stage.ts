@@ -168,8 +168,9 @@ function sentence(props: PageProps, said: Sentence): TemplateResult {
   // An ordinary election needs no help, nor does a run that plays an answer.
   const isStuck =
     isIdle || narration?.steps[narration.at]?.kind === 'stalemate' || frame.scenarioEndUs !== null;
+  const canBeHelped = !said.isBad || said.kind === 'stalemate';
   const help =
-    isStuck && !said.isBad && !hasSteps(viewModel.scenario) && !playsAnswer(state)
+    isStuck && canBeHelped && !hasSteps(viewModel.scenario) && !playsAnswer(state)
       ? helpLink(frame, state, dispatch, isIdle || !state.scene.playing)
       : nothing;
   const hint =
