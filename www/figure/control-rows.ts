@@ -30,6 +30,7 @@ export function arrangeControls(
   { toUs, hasStopButtons }: FigurePlan,
   scene: Scene,
   room: number,
+  hasUndo = false,
 ): ControlRows {
   const hasTime = hasPlayButton(scene) && !hasStopButtons && toUs !== null && scene.controls !== 'none';
   const plays = hasStopButtons ? movesByItself(scene) : hasPlayButton(scene);
@@ -39,7 +40,8 @@ export function arrangeControls(
     ({ label }) => textWidth(label, BUTTON_FONT_SIZE) + WIDTHS.buttonPadding,
   );
   if (scene.slider) inputs.unshift(WIDTHS.slider);
-  const reset = hasInputs(scene) ? WIDTHS.icon : 0;
+  // A playable figure has *Reset* in another row. Its *Undo* and *Redo* take that room, and as much again.
+  const reset = hasInputs(scene) ? WIDTHS.icon * (hasUndo ? 2 : 1) : 0;
   const together = inputs.reduce((sum, width) => sum + width, player + reset);
   if (together === 0) return { rows: 0, hasInputsBelow: false, hasShortLink: false };
   // A slider alone makes room by putting its label above its track.

@@ -16,11 +16,17 @@ import { playerWhatIf } from '../what-if/load.ts';
 import { stopButtons } from './stop-buttons.ts';
 import { timeSlider } from './time-slider.ts';
 
+interface Extras {
+  readonly afterLastStop?: (() => void) | undefined;
+  /** *Undo* and *Redo* of a playable figure. */
+  readonly undo?: TemplateResult | null;
+}
+
 export function figureControls(
   props: PageProps,
   figure: FigureState,
   width: number,
-  afterLastStop?: () => void,
+  { afterLastStop, undo = null }: Extras,
 ): TemplateResult | typeof nothing {
   const {
     viewModel: { ui, frame },
@@ -38,11 +44,11 @@ export function figureControls(
   const hasPlayer = hasStopButtons ? movesByItself(played) : hasPlayButton(played);
   // A playable figure has its buttons and *Reset* in a row of their own.
   const hasReset = !scene.isPlayable && (isChanged || hasInputs(scene));
-  if (!hasPlayer && !hasReset && !hasStopButtons) return nothing;
+  if (!hasPlayer && !hasReset && !hasStopButtons && !undo) return nothing;
   const isAtEnd = frame.atUs >= (toUs ?? Infinity) && (figure.hasPlayed || !scene.isRecap);
   const seek = (atUs: number) => dispatch({ type: 'scrubbed', atUs });
   const hasTime = hasPlayer && !hasStopButtons && toUs !== null && screenOf(props.state).bars !== 'none';
-  const { hasInputsBelow, hasShortLink } = arrangeControls(figure.plan, scene, width);
+  const { hasInputsBelow, hasShortLink } = arrangeControls(figure.plan, scene, width, undo !== null);
   const inputs = html`${slider && settingSlider(props, slider)}
     ${buttons.length > 0 && !scene.isPlayable ? html`<div class="figure-buttons">${buttons.map((button, index) => authorButton(props, button, index))}</div>` : nothing}`;
   return html`<div class="figure-controls" @pointerdown=${keepsMoment(scene) ? holdPictures : nothing} @pointerleave=${releasePictures}>
@@ -51,7 +57,7 @@ export function figureControls(
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
     ${hasStopButtons ? playerWhatIf(props, figure.plan) : nothing}
     ${hasInputsBelow ? nothing : inputs}
-    <div class="figure-end">${hasReset ? resetButton(props, isChanged) : nothing}${surroundings ? linkPlace(ui, hasShortLink) : nothing}</div>
+    <div class="figure-end">${undo ?? nothing}${hasReset ? resetButton(props, isChanged) : nothing}${surroundings ? linkPlace(ui, hasShortLink) : nothing}</div>
     ${hasInputsBelow ? html`<div class="figure-inputs">${inputs}</div>` : nothing}
   </div>`;
 }

@@ -58,7 +58,7 @@ export function figureCard(
     ${drawing.hasTabs ? caseTabs(figure.plan.headings, tab, drawing.isShared, (index) => chooseCase(props, figure.plan, index)) : nothing}
     ${pictures(props, drawing, drawnWidth, zoom)}${drawing.pictureTabs && pictureTabs(props, figure.plan, drawing.pictureTabs)}${table}
     ${sentence(props, figure, drawing, width)}${figure.plan.form.kind === 'lockstep' && !scene.loop ? spokenCaptions(drawing) : nothing}
-    ${figureControls(props, figure, contentWidth(width, surroundings), drawing.hasTabs ? nextCase(props, figure.plan) : undefined)}
+    ${figureControls(props, figure, contentWidth(width, surroundings), { afterLastStop: drawing.hasTabs ? nextCase(props, figure.plan) : undefined })}
   </div>`;
 }
 

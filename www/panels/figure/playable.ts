@@ -11,6 +11,7 @@ import { NARROW } from '../../state/figure/outline.ts';
 import type { FigureState } from '../../state/figure/state.ts';
 import { contentWidth, ON_CARD } from '../../state/figure/surroundings.ts';
 import type { Label } from '../../translations/labels.ts';
+import { icons } from '../icons.ts';
 import { figureControls } from './controls.ts';
 import { type FigureProps, pictures, problemNotice, sentence } from './figure.ts';
 
@@ -37,7 +38,7 @@ export function playableCard(props: FigureProps, figure: FigureState, width: num
     ${isHidden(figure.plan, 'legend') ? nothing : legend(figure.plan, viewModel.frame)}
     ${sentence(props, figure, drawing, width)}
     ${readersButtons(props, figure, width < NARROW)}
-    ${figureControls(props, figure, inner)}
+    ${figureControls(props, figure, inner, { undo: undoButtons(props, figure) })}
   </div>`;
 }
 
@@ -56,6 +57,19 @@ function legend(ui: Styled, { servers }: Frame): TemplateResult {
     ([label, mark]) =>
       html`<span><svg width="18" height="16" viewBox="-9 -8 18 16">${mark}</svg>${labelOf(ui, label)}</span>`,
   )}</div>`;
+}
+
+/** Both buttons appear with the reader's first move, and then stay, so that they keep the focus. */
+function undoButtons(
+  { dispatch }: FigureProps,
+  { plan, canUndo, canRedo }: FigureState,
+): TemplateResult | null {
+  if (!canUndo && !canRedo) return null;
+  const [undo, redo] = [labelOf(plan, 'Undo'), labelOf(plan, 'Redo')];
+  return html`<span class="playable-undo">
+    <button type="button" class="tool" aria-label=${undo} title=${undo} aria-disabled=${!canUndo} @click=${() => dispatch({ type: 'figureUndone' })}>${icons.undo}</button>
+    <button type="button" class="tool redo" aria-label=${redo} title=${redo} aria-disabled=${!canRedo} @click=${() => dispatch({ type: 'figureRedone' })}>${icons.undo}</button>
+  </span>`;
 }
 
 /** A button that cannot be used keeps its place and the focus. */

@@ -31,6 +31,8 @@ export interface FigureState {
   readonly isChanged: boolean;
   /** Those changes, as the field `changes` of a link. */
   readonly linkedChanges?: string;
+  readonly canUndo?: boolean;
+  readonly canRedo?: boolean;
   readonly hasPlayed: boolean;
   /** Whether Next is playing to a stop. */
   readonly isAdvancing?: boolean;
@@ -52,4 +54,6 @@ export type FigureAction =
   | { readonly type: 'figureStepped'; readonly by: 1 | -1 }
   /** `finished`: the case that the reader leaves, if they have seen its end. */
   | { readonly type: 'figureCaseChosen'; readonly index: number; readonly finished?: number | undefined }
-  | { readonly type: 'figureReset' };
+  | { readonly type: 'figureReset' }
+  | { readonly type: 'figureUndone' }
+  | { readonly type: 'figureRedone' };

@@ -51,6 +51,11 @@ for (const [format, run, tag] of [
       await expect(leader).toHaveAttribute('aria-label', /^S[2-5]/);
       expect([await end(), await smallPlayableTexts(embed)]).toEqual([height, []]);
 
+      await embed.getByRole('button', { name: 'Undo' }).click();
+      await expect(leader).toHaveAttribute('aria-label', /^S1/);
+      await embed.getByRole('button', { name: 'Redo' }).click();
+      await expect(leader).toHaveAttribute('aria-label', /^S[2-5]/);
+
       await embed.getByRole('button', { name: 'Reset' }).click();
       await expect(leader).toHaveAttribute('aria-label', /^S1/);
       await expect(sentence).toHaveText(authors);

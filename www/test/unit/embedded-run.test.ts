@@ -65,6 +65,24 @@ test.each(sample(SEEDS, 11))('the embed of the clicks with seed %i plays each of
   expect(playerOf(embed)).toEqual(['Reset', 'Play again', 'Time']);
 });
 
+test.each([
+  ['times', STAGE],
+  ['moves', '#raft+1/leader+S1/move-by-move/move+write+C1+x=1/put+x=1+to+S2+S3/view=stage'],
+])('the embed of a run with %s has Undo and Redo once the reader has moved', async (_, link) => {
+  const embed = await embedOf(await drawnPage(link));
+  embed.store.apply({ type: 'hostChanged', host: { prefersStill: true } });
+  const shown = () => [embed.text(), ...momentOf(embed)];
+  const authors = shown();
+  expect(embed.controls()).not.toContain('Undo');
+  await embed.click('Crash S1');
+  const crashed = shown();
+  expect(embed.controls().slice(-2)).toEqual(['Undo', 'Redo']);
+  await embed.click('Undo');
+  expect(shown()).toEqual(authors);
+  await embed.click('Redo');
+  expect(shown()).toEqual(crashed);
+});
+
 test('an overwritten write stays struck out, and only the first Play starts over', async () => {
   const sender = await drawnPage(STAGE);
   for (const [label, ms] of Object.entries({ Split: 5, Write: 600, Heal: 150 })) {

@@ -54,6 +54,48 @@ test('a command drops the rest of the run, whether that is the author’s or the
   expect(figure.text()).not.toMatch(/put|partition|heal/);
 });
 
+test('Undo takes back one change at a time, also Reset and a move that has dropped later ones', async () => {
+  const figure = await playable(TIMED);
+  const enabled = () =>
+    Array.from(figure.root.querySelectorAll('.playable-undo [aria-disabled=false]'), (one) =>
+      one.getAttribute('aria-label'),
+    );
+  const shown = () => [figure.text(), figure.scene().atUs, figure.frame().servers];
+  const versions = [];
+  for (const label of ['Crash S1', 'Write x=2', 'Split', 'Reset']) {
+    if (label === 'Split') await figure.seek(200);
+    versions.push(shown());
+    await figure.click(label);
+  }
+  const last = shown();
+  expect(enabled()).toEqual(['Undo']);
+  for (const version of versions.toReversed()) {
+    await figure.click('Undo');
+    expect(shown()).toEqual(version);
+  }
+  expect(enabled()).toEqual(['Redo']);
+  for (const version of [...versions.slice(1), last]) {
+    await figure.click('Redo');
+    expect(shown()).toEqual(version);
+  }
+  await figure.click('Undo');
+  await figure.click('Write');
+  expect(enabled()).toEqual(['Undo']);
+});
+
+test('Undo also takes back the changes that came with a link', async () => {
+  const figure = await playable(TIMED, 'changes="command 200000 crash S1\ncommand 700000 restart S1"');
+  await figure.click('Undo');
+  expect([figure.state().figure?.linkedChanges, figure.scene().atUs]).toEqual([
+    'command 200000 crash S1',
+    700_000,
+  ]);
+  await figure.click('Undo');
+  expect(figure.state().figure?.isChanged).toBe(false);
+  await figure.click('Redo');
+  expect(figure.text()).toContain('crash S1');
+});
+
 test('the buttons and the legend are in the figure’s language, and use its names', async () => {
   const figure = await playable(TIMED, 'at="end" lang="zh" narration="none" names="A, B, C, D, E"');
   expect(figure.controls().slice(0, 5)).toEqual(['写入 x=2', '让 A 宕机', '重启', '分区', '重置']);

@@ -1,6 +1,7 @@
 // Opens a figure, and passes each action on to its playhead, its planner or its controls.
 
 import type { Session } from '../../../engine/engine.ts';
+import type { Sliced } from '../../../engine/sliced.ts';
 import { FIELDS, type Field } from '../../../scene/fields.ts';
 import { isFigure, type StatedScene } from '../../../scene/scene.ts';
 import { isDefaultFigure } from '../../../scene/screen.ts';
@@ -81,6 +82,8 @@ export class FigureController implements Controller {
     const { scene } = this.#store.state;
     const { plan } = figure;
     const run = this.#run;
+    const change = (work: Sliced): void =>
+      void run.inSlices(this.#controls.asStep(figure, work, action.type === 'figureSliderMoved'));
     switch (action.type) {
       case 'scrubbed':
       case 'stepChosen':
@@ -95,24 +98,28 @@ export class FigureController implements Controller {
         return true;
       case 'commandsWritten':
         if (!isFigure(scene)) return false;
-        void run.inSlices(this.#controls.give(figure, action.lines));
+        change(this.#controls.give(figure, action.lines));
         return true;
       case 'figureButtonPressed':
-        void run.inSlices(this.#controls.press(figure, action.index));
+        change(this.#controls.press(figure, action.index));
         return true;
       case 'figureSliderMoved':
-        void run.inSlices(
-          scene.rerun ? this.#controls.followHandle(figure) : this.#controls.drag(figure, action),
-        );
+        change(scene.rerun ? this.#controls.followHandle(figure) : this.#controls.drag(figure, action));
         return true;
       case 'figureServerClicked':
-        void run.inSlices(this.#controls.click(figure, action));
+        change(this.#controls.click(figure, action));
         return true;
       case 'figureStepped':
         this.#playhead.step(figure, action.by);
         return true;
       case 'figureReset':
-        void run.inSlices(this.#controls.reset(figure));
+        change(this.#controls.reset(figure));
+        return true;
+      case 'figureUndone':
+        void run.inSlices(this.#controls.undo(figure));
+        return true;
+      case 'figureRedone':
+        void run.inSlices(this.#controls.redo(figure));
         return true;
       default:
         return false;

@@ -13,6 +13,7 @@ import { withinClip } from '../../../state/figure/plan.ts';
 import { clickCommand } from '../../../state/figure/server-click.ts';
 import { PATIENCE_MS, type Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
+import type { ChangedMoment } from './change-history.ts';
 import type { ChangeSet, UserChanges } from './changes.ts';
 import { readChanges } from './linked-changes.ts';
 import { type OpenFigure, simulateCases } from './open-figure.ts';
@@ -60,6 +61,32 @@ export class FigureControls {
       if (!isRefusal(thrown)) throw thrown;
     }
     yield* this.#showChange(figure, null);
+  }
+
+  /** Does the work, and makes it a step of *Undo* if it has changed the run. */
+  *asStep(figure: OpenFigure, work: Sliced, isSliding: boolean): Sliced {
+    const before = presentOf(figure);
+    const { linkedChanges = '' } = figure;
+    yield* work;
+    if ((figure.linkedChanges ?? '') === linkedChanges) return;
+    figure.history.record(before, isSliding);
+    yield* this.#planner.report(figure);
+  }
+
+  *undo(figure: OpenFigure): Sliced {
+    const { history, changes } = figure;
+    if (history.canUndo(!changes.isEmpty)) yield* this.#returnTo(figure, history.undo(presentOf(figure)));
+  }
+
+  *redo(figure: OpenFigure): Sliced {
+    if (figure.history.canRedo) yield* this.#returnTo(figure, figure.history.redo(presentOf(figure)));
+  }
+
+  /** Pauses, because the commands after this moment would otherwise play by themselves. */
+  *#returnTo(figure: OpenFigure, { changes, atUs }: ChangedMoment): Sliced {
+    yield* figure.changes.replace(changes);
+    yield* this.#playhead.seek(figure, atUs);
+    yield* this.#showChange(figure, false);
   }
 
   *give(figure: OpenFigure, lines: string): Sliced {
@@ -203,6 +230,11 @@ export class FigureControls {
     this.#playhead.roundStarted();
   }
 }
+
+const presentOf = ({ changes }: OpenFigure): ChangedMoment => ({
+  changes: changes.all,
+  atUs: changes.session.atUs(),
+});
 
 /** Finds the present moment in another version of the run: the same time, or with steps the end of the same step. */
 function keptMoment({ changes, plan }: OpenFigure): (other: Session) => number {

@@ -3,12 +3,14 @@
 import { type Sliced, simulate } from '../../../engine/sliced.ts';
 import { casesOf } from '../../../state/figure/forms.ts';
 import type { FigurePlan } from '../../../state/figure/plan.ts';
+import type { ChangeHistory } from './change-history.ts';
 import type { UserChanges } from './changes.ts';
 import type { FigureParts } from './parts.ts';
 
 /** A figure whose parts have loaded. */
 export interface OpenFigure extends FigureParts {
   readonly changes: UserChanges;
+  readonly history: ChangeHistory;
   /** The plan of the author's run, and that with the user's changes. */
   readonly original: FigurePlan;
   plan: FigurePlan;

@@ -18,6 +18,7 @@ import { type FigurePlan, planInSlices } from '../../../state/figure/plan.ts';
 import { hasOtherRuns, isScripted } from '../../../state/figure/scripted.ts';
 import type { Run } from '../../run/run.ts';
 import type { Store } from '../../run/store.ts';
+import { ChangeHistory } from './change-history.ts';
 import { UserChanges } from './changes.ts';
 import { writeChanges } from './linked-changes.ts';
 import type { OpenFigure } from './open-figure.ts';
@@ -103,7 +104,7 @@ export class FigurePlanner {
     const changes =
       before?.changes ?? new UserChanges(this.#run, session, preset, casesOf(plan.form), scene.isPlayable);
     const original = before && !changes.isEmpty ? before.original : plan;
-    this.#figure = { ...parts, changes, original };
+    this.#figure = { ...parts, changes, original, history: before?.history ?? new ChangeHistory() };
     if (needsPlayer(scene, plan))
       this.#store.apply({ type: 'sceneChanged', changes: { statedControls: 'steps' } });
     else if (scene.story && before?.plan.form.kind === 'stills' && plan.form.kind !== 'stills') {
@@ -134,7 +135,7 @@ export class FigurePlanner {
     }
   }
 
-  *report({ plan, changes, buttons, slider, linkedChanges }: OpenFigure): Sliced {
+  *report({ plan, changes, history, buttons, slider, linkedChanges }: OpenFigure): Sliced {
     const { session } = changes;
     const offered = buttons ? yield* buttons.offered(session, plan, changes.preset) : [];
     const { state, apply } = this.#store;
@@ -143,6 +144,8 @@ export class FigurePlanner {
       buttons: offered,
       slider: slider?.shown(session, this.dragged) ?? null,
       isChanged: !changes.isEmpty,
+      canUndo: history.canUndo(!changes.isEmpty),
+      canRedo: history.canRedo,
       ...(linkedChanges && { linkedChanges }),
       hasPlayed: (state.scene.playing && !this.#playhead.isAdvancing) || Boolean(state.figure?.hasPlayed),
       isAdvancing: this.#playhead.isAdvancing,
