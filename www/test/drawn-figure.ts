@@ -12,8 +12,8 @@ export function element(markup: string, selector = 'raft-playground'): Element {
   return page.querySelector(selector) as Element;
 }
 
-export async function opened(tag: Element) {
-  const page = await drawnPage('#raft+1', { width: 680, height: 400 });
+export async function opened(tag: Element, size = { width: 680, height: 400 }) {
+  const page = await drawnPage('#raft+1', size);
   page.store.apply({ type: 'hostChanged', host: { isEmbedded: true } });
   await page.effects.opener.open(openingOf(tag));
   await page.settle();

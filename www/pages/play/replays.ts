@@ -20,9 +20,11 @@ import { type Action, problem } from '../../state/actions.ts';
 import { hasRoomForFlow } from '../../state/flow.ts';
 import { type Change, newVariation } from '../../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../../state/move-notes.ts';
+import { keepsAuthorsRun } from '../../state/start-over.ts';
 import { hasTask, moveNotesOf, stagePanelOf } from '../../state/state.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from '../run/run.ts';
 import type { Store } from '../run/store.ts';
+import { returnToAuthorsRun } from './authors-run.ts';
 
 type EditAction = Extract<Action, { type: 'runEdited' }>;
 
@@ -43,6 +45,8 @@ export class Replays {
     const run = this.#run;
     const { session, text } = run;
     if (session === null) return;
+    if (action.edit.type === 'startOver' && keepsAuthorsRun(this.#store.state))
+      return returnToAuthorsRun(this.#store, run);
     const work = this.#carryOut(action, session);
     this.#work = work;
     try {

@@ -8,6 +8,7 @@ import { PANES } from '../../scene/fields.ts';
 import type { DrawerTab } from '../../scene/scene.ts';
 import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
+import { keepsAuthorsRun } from '../../state/start-over.ts';
 import { canSwitch } from '../../state/state.ts';
 import { t, translatable } from '../../translations/t.ts';
 import { type ControlsProps, withObstacle } from '../controls/panel.ts';
@@ -51,6 +52,18 @@ const chip = (
   isPossible = true,
 ) =>
   html`<button type="button" class="chip toggle" aria-pressed=${isOn} ?disabled=${!isPossible} @click=${() => dispatch(action)}>${label}</button>`;
+
+const REMOVES_MOVES = translatable('Removes all moves, and keeps the size and the rules.');
+
+function startOver(panel: ControlsProps): unknown {
+  const description = keepsAuthorsRun(panel.state)
+    ? t('Removes your changes, and returns to the original run.')
+    : t(REMOVES_MOVES);
+  return explained(
+    actionButton('Start over', { type: 'runEdited', edit: { type: 'startOver' } }, panel),
+    description,
+  );
+}
 
 function undoAndRedo(panel: ControlsProps): unknown {
   const [undoes, redoes] = [panel.viewModel.undoable !== null, canRedo(panel.state)];
@@ -162,10 +175,7 @@ const RUN: readonly Findable[] = [
       ASK_THE_LOGS,
     ),
   ),
-  item('Start over', 'Removes all moves, and keeps the size and the rules.', 'Start over', {
-    type: 'runEdited',
-    edit: { type: 'startOver' },
-  }),
+  { title: 'Start over', description: REMOVES_MOVES, draw: startOver },
   {
     ...row('Undo and redo', 'Takes back your last move, or makes it again.', undoAndRedo),
     names: ['undo', 'redo'],

@@ -22,6 +22,7 @@ import {
 import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { runsOn } from '../../state/running.ts';
+import { startOverHint } from '../../state/start-over.ts';
 import type { State } from '../../state/state.ts';
 import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
 import { t, tParts } from '../../translations/t.ts';
@@ -140,7 +141,7 @@ export function stepButtons(props: PageProps, narration: NarrationView): Playbac
 function startOverButton({ state, dispatch }: PageProps): TemplateResult | typeof nothing {
   const hasRoom = fitsStartOver(state.page);
   if (!screenOf(state).isFull || playsAnswer(state) || !hasRoom) return nothing;
-  return html`<button type="button" class="tool start-over" title=${t('Remove all moves, and keep the size and the rules')}
+  return html`<button type="button" class="tool start-over" title=${t(startOverHint(state))}
     @click=${() => dispatch({ type: 'runEdited', edit: { type: 'startOver' } })}>${t('Start over')}</button>`;
 }
 

@@ -15,6 +15,7 @@ import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../st
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
+import { startOverHint } from '../../state/start-over.ts';
 import {
   canChangeMembers,
   canSwitch,
@@ -229,7 +230,7 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
     'start-over',
     'Start over',
     { type: 'runEdited', edit: { type: 'startOver' } },
-    { detail: 'Remove all moves, and keep the size and the rules' },
+    { detail: startOverHint(state) },
   );
   const moveByMove = () =>
     menuItem({

@@ -135,6 +135,7 @@ export const MORE_LABELS = {
   'Who can win an election with these logs, and which entries are safe?':
     '给定这些日志，谁能当选？哪些条目是安全的？',
   'Removes all moves, and keeps the size and the rules.': '移除所有操作，保留节点数和规则。',
+  'Removes your changes, and returns to the original run.': '移除你的改动，回到原来的运行。',
   'Undo and redo': '撤销和重做',
   'Takes back your last move, or makes it again.': '撤回上一步操作，或再做一遍。',
   'A move in the past starts a variation. Switch between them, name them or compare them.':

@@ -94,6 +94,7 @@ export const STAGE_LABELS = {
   'Open or close the drawer': '打开或关闭抽屉',
   Undo: '撤销',
   'Start over': '重新开始',
+  'Remove your changes, and return to the original run': '移除你的改动，回到原来的运行',
   'Remove all moves, and keep the size and the rules': '移除所有操作，保留节点数和规则',
   'Next moves': '下一步操作',
   'This run is too long for another move.': '本次运行过长，无法再添加操作。',
