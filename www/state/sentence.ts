@@ -98,6 +98,8 @@ export function chooseSentence({
   }
   const isCaption = step?.kind === 'caption';
   if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration))) {
+    const ofTiming = isCaption ? null : VIEW_DETAILS.value?.timingViolation(violation, frame);
+    if (ofTiming) return { ...ofTiming, kind: 'stalemate', isBad: true };
     const said = VIEW_DETAILS.value?.violationSentence(violation, frame.servers, !!ui.translations) ?? {
       text: violation.text,
     };

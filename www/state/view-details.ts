@@ -5,7 +5,7 @@ export { outcome } from '../explain/outcome.ts';
 export { staleAnswerIn } from '../explain/stale-answer.ts';
 export { stepCaptionAt } from '../explain/steps/results.ts';
 export { highlightOf } from '../explain/violation-highlight.ts';
-export { violationSentence } from '../explain/violation-sentence.ts';
+export { timingViolation, violationSentence } from '../explain/violation-sentence.ts';
 export { captionOf } from '../scenario/shown-caption.ts';
 export { EventListBuilder } from './event-list.ts';
 export { moveWindow } from './move-window.ts';
