@@ -17,7 +17,7 @@ import { TIME } from '../scene/formats.ts';
 import { expectedScene } from '../scene/request.ts';
 import type { Scene } from '../scene/scene.ts';
 import { hasFigureFields, isFigure, modeOf } from '../scene/scene.ts';
-import { isInArticle, screenOf } from '../scene/screen.ts';
+import { isFullStage, isInArticle, screenOf } from '../scene/screen.ts';
 import { joinUrl, type SceneLink, urlOf } from '../scene/url.ts';
 import { problem } from '../state/actions.ts';
 import { casesOf, timeInCase } from '../state/figure/forms.ts';
@@ -41,6 +41,7 @@ import { coveredTop } from './sticky-header.ts';
 import { reportStranded } from './stranded.ts';
 import unseenStyle from './unseen.css?inline';
 import { warnAuthor } from './warn-author.ts';
+import wholeStageStyle from './whole-stage.css?inline';
 
 // An embed reads its fields as soon as it is connected, to reserve its height.
 FIGURE_TEXT.value = figureText;
@@ -59,6 +60,7 @@ const OPEN = 'Open in the playground';
 
 const sheet = sheetOf(style);
 const inArticle = sheetOf(articleStyle);
+const asWholeStage = sheetOf(wholeStageStyle);
 const asFigure = sheetOf(figureStyle);
 /** Without controls, nothing may change the run. */
 const withoutHeal = sheetOf('.heal{display:none}');
@@ -223,6 +225,7 @@ export class EmbeddedPlayground extends RaftPlayground {
     this.#isFigure = isFigure(scene);
     toggleSheet(this, inArticle, isInArticle(hosted));
     toggleSheet(this, asFigure, this.#isFigure);
+    toggleSheet(this, asWholeStage, isFullStage(hosted));
     toggleSheet(this, asStory, scene.story);
     toggleSheet(this, withoutHeal, screenOf(hosted).bars === 'none');
     this.#look = lookOf(scene);
@@ -457,8 +460,8 @@ export class EmbeddedPlayground extends RaftPlayground {
   }
 }
 
-const lookOf = ({ mode, controls, theme, caption, story }: Scene): string =>
-  `${mode.type} ${controls} ${theme} ${caption} ${story}`;
+const lookOf = ({ mode, view, controls, theme, caption, story }: Scene): string =>
+  `${mode.type} ${view} ${controls} ${theme} ${caption} ${story}`;
 
 function createLink(text: string): HTMLAnchorElement {
   const element = document.createElement('a');

@@ -158,3 +158,23 @@ test('the keyboard opens the menu of a move, and keeps its place in the list', a
   await expect(list(page)).toBeFocused();
   expect(await accessibilityProblems(page)).toEqual([]);
 });
+
+test('a sentence of two lines fits above the timers at 1280×800', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const caption =
+    'The leader has crashed, so the followers hear nothing, and one of them will soon begin an election.';
+  await page.goto(
+    `./#raft+1/0ms+timeout+S1/100ms+say+.q${caption.replaceAll(',', '.c').replace(/\.$/, '').replaceAll(' ', '+')}.q/view=stage/at=100ms/panel=timeouts`,
+  );
+  const sentence = page.locator('.grid-board > .stage-text', { hasText: 'begin an election' });
+  const { lines, overflow } = await sentence.evaluate((one) => {
+    const text = new Range();
+    text.selectNodeContents(one);
+    const lineHeight = Number.parseFloat(getComputedStyle(one).lineHeight);
+    return {
+      lines: Math.round(text.getBoundingClientRect().height / lineHeight),
+      overflow: one.scrollHeight - one.clientHeight,
+    };
+  });
+  expect([lines, overflow]).toEqual([2, 0]);
+});
