@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit-html';
 import { directive } from 'lit-html/directive.js';
-import { repeat } from 'lit-html/directives/repeat.js';
+import { repeat } from '../diagrams/repeat.ts';
 import { belongsToInputMethod } from '../keyboard/input-method.ts';
 import { t } from '../translations/t.ts';
 import { icons } from './icons.ts';

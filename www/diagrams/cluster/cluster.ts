@@ -2,7 +2,6 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { repeat } from 'lit-html/directives/repeat.js';
 import type { Frame } from '../../generated/engine.ts';
 import { t } from '../../translations/t.ts';
 import { withoutHeartbeats } from '../appearance/heartbeats.ts';
@@ -11,6 +10,7 @@ import { type Box, type Point, within } from '../geometry.ts';
 import { glide } from '../glide.ts';
 import { summarizeBySide } from '../large-clusters.ts';
 import { moving } from '../motion.ts';
+import { repeat } from '../repeat.ts';
 import { classes, dispatching } from '../selectable.ts';
 import type { Dispatch, Name, Ui } from '../types.ts';
 import { caption } from './caption.ts';

@@ -2,7 +2,6 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { repeat } from 'lit-html/directives/repeat.js';
 import { isInitialEntry } from '../../explain/operation.ts';
 import { recordText } from '../../explain/two-phase-names.ts';
 import {
@@ -22,6 +21,7 @@ import {
   withNames,
 } from '../appearance.ts';
 import { round } from '../geometry.ts';
+import { repeat } from '../repeat.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { emphasisOfEntry, spokenEmphasis } from '../spotlight.ts';
 import { serverColour, termClass, type Ui } from '../types.ts';

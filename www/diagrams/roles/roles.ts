@@ -1,13 +1,13 @@
 // Draws the paper's Figure 4, with each server in its role. The arrows that brought them there stand out.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { repeat } from 'lit-html/directives/repeat.js';
 import { serverNumber } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { editableName, isHidden, labelOf, nameOf } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';
 import type { RoleChange } from '../past.ts';
+import { repeat } from '../repeat.ts';
 import { classes } from '../selectable.ts';
 import { fitted, textWidth } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';

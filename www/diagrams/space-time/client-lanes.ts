@@ -1,13 +1,13 @@
 // Draws the client lanes of the space-time diagram: each operation is a bar from invocation to return.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { repeat } from 'lit-html/directives/repeat.js';
 import { staleWord } from '../../explain/operation.ts';
 import { operationResult } from '../../explain/operation-result.ts';
 import type { OpFrame } from '../../generated/engine.ts';
 import { labelOf, nameOf } from '../appearance.ts';
 import { type Box, overlap, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { rowsOf } from '../operation-rows.ts';
+import { repeat } from '../repeat.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
 import { fittedBy, monospaceWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeData, Ui } from '../types.ts';

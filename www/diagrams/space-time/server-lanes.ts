@@ -1,11 +1,11 @@
 // Draws the server lanes of the space-time diagram, and the signs and texts of their events.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { repeat } from 'lit-html/directives/repeat.js';
 import type { LaneMark } from '../../generated/engine.ts';
 import { nameOf } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { openSpans } from '../open-spans.ts';
+import { repeat } from '../repeat.ts';
 import { classes, dispatching, sortedByLook } from '../selectable.ts';
 import { type Dispatch, type SpaceTimeData, termClass, type Ui } from '../types.ts';
 import { drawBands } from './bands.ts';

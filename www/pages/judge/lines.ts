@@ -1,7 +1,7 @@
 // The lines around the playhead, one sentence each. The current one also has its text, its rule and its causes.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { repeat } from 'lit-html/directives/repeat.js';
+import { repeat } from '../../diagrams/repeat.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import type { RecordedFault } from '../../generated/recording.ts';
 import { icons } from '../../panels/icons.ts';

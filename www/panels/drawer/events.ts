@@ -1,7 +1,7 @@
 // The list of events around the playhead, with one sentence per event.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { repeat } from 'lit-html/directives/repeat.js';
+import { repeat } from '../../diagrams/repeat.ts';
 import { classes } from '../../diagrams/selectable.ts';
 import type { EventLevel } from '../../engine/trace-reader.ts';
 import { describeEvent } from '../../explain/events.ts';

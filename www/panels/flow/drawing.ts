@@ -2,7 +2,6 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { repeat } from 'lit-html/directives/repeat.js';
 import { type Bracket, bracketOf, drawFoot, drawHead, drawLine } from '../../diagrams/flow/flow.ts';
 import { FOOT_HEIGHT } from '../../diagrams/flow/layout.ts';
 import type { FlowView } from '../../diagrams/flow/round.ts';
@@ -10,6 +9,7 @@ import type { FlowLine } from '../../diagrams/flow/types.ts';
 import { heartbeatsText } from '../../diagrams/flow/words.ts';
 import { clamp } from '../../diagrams/geometry.ts';
 import { LANES_HEIGHT } from '../../diagrams/moves/rounds.ts';
+import { repeat } from '../../diagrams/repeat.ts';
 import { selectedRound } from '../../state/flow.ts';
 import type { PageProps } from '../card.ts';
 import { alternativeCells } from './alternative-cells.ts';
