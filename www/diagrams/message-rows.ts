@@ -71,6 +71,15 @@ export const arrowAt = (rows: Float64Array, row: number): Arrow => {
 
 export const arrowCount = (rows: Float64Array): number => Math.floor(rows.length / ROW_LENGTH);
 
+/** When the last message up to `untilUs` was sent that is not routine, or else 0. */
+export function lastSentBy(rows: Float64Array, untilUs: number): number {
+  for (let row = arrowCount(rows) - 1; row >= 0; row--) {
+    const arrow = arrowAt(rows, row);
+    if (arrow.sentUs <= untilUs && !isRoutine(arrow)) return arrow.sentUs;
+  }
+  return 0;
+}
+
 /** Whether messages are wide enough to be visible in a window of time. */
 export const areArrowsVisible = (
   { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },

@@ -2,7 +2,7 @@
 
 import { exceptions, isSameValue, type Settings } from '../engine/settings.ts';
 import { isMajority, leaderOf, majorities } from '../explain/quorum.ts';
-import type { Command, Frame, TimeRange } from '../generated/engine.ts';
+import type { Command, Frame, Setting, TimeRange } from '../generated/engine.ts';
 import { DEFAULTS } from '../generated/settings.ts';
 import { translatable } from '../translations/t.ts';
 import { fault } from './commands.ts';
@@ -23,13 +23,11 @@ export const TIMEOUT_CHOICES: readonly TimeoutChoice[] = [
   { name: translatable('Too long'), timeout: { minUs: 2_000_000, maxUs: 4_000_000 }, crashes: true },
 ];
 
-const settingsOf = ({ timeout }: TimeoutChoice): Settings => [
-  { name: 'election-timeout', value: timeout },
-  { name: 'heartbeat', value: DEFAULTS.heartbeat },
-];
+const timeoutOf = ({ timeout }: TimeoutChoice): Setting => ({ name: 'election-timeout', value: timeout });
 
-/** The sliders' other setting. Few runs change it, so a choice sets it only if it differs. */
-const LATENCY = { name: 'latency', value: DEFAULTS.latency } as const;
+/** The sliders' other settings. A choice sets each only if it differs, so that its move names what has changed. */
+const HEARTBEAT: Setting = { name: 'heartbeat', value: DEFAULTS.heartbeat };
+const LATENCY: Setting = { name: 'latency', value: DEFAULTS.latency };
 
 /** Whether all servers and links have these settings. */
 const haveAll = (now: Settings, settings: Settings): boolean =>
@@ -38,12 +36,13 @@ const haveAll = (now: Settings, settings: Settings): boolean =>
 
 /** Whether every slider of the panel stands where a choice puts it. */
 export const isChosen = (choice: TimeoutChoice, { settings }: Frame): boolean =>
-  haveAll(settings, [...settingsOf(choice), LATENCY]);
+  haveAll(settings, [timeoutOf(choice), HEARTBEAT, LATENCY]);
 
 /** The commands of a choice at this moment. It replaces all settings of a real system, because PreVote would hide its effect. */
 export function choiceCommands(choice: TimeoutChoice, run: PresetContext): readonly Command[] {
   const { frame } = run;
-  const settings = [...settingsOf(choice), ...(haveAll(frame.settings, [LATENCY]) ? [] : [LATENCY])];
+  const differing = [HEARTBEAT, LATENCY].filter((setting) => !haveAll(frame.settings, [setting]));
+  const settings = [timeoutOf(choice), ...differing];
   const stop = stopWriter(run);
   // After a slider has moved, only its client is left to tell that a system was chosen.
   const set =

@@ -205,7 +205,7 @@ export class ViewModelBuilder {
     const logCount = isSimple ? STAGE_COLUMNS + 2 : detailedColumns(state.size.logs, this.#rowCount());
     if (this.#frame === null || this.#schedule.isDue('cluster'))
       this.#frame = this.#fetchFrame(state.scene, logCount);
-    const frame = this.#frame;
+    let frame = this.#frame;
     if (frame.branch !== this.#branch) this.#resetForBranch(frame.branch);
     const violation = this.#shownViolation(state, frame);
     const branchComparison = compared && this.session.compare(compared);
@@ -214,8 +214,13 @@ export class ViewModelBuilder {
     const drawer = shownTabOf(state);
     const drawsTime = drawer === 'space-time' || mayShow(hasWindow, state);
     const unusedSpaceTime = playing && !drawsTime ? this.#spaceTime : null;
-    const spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
+    let spaceTime = unusedSpaceTime ?? this.#spaceTimeData(state, frame, parts.scenario);
     const narration = isNarrated(state) ? this.#narrate(state, frame, parts, undoable) : null;
+    // The narrator simulates ahead, which shows for example that a heartbeat is a probe. A paused page may get no further render.
+    if (!playing && drawsTime && this.session.eventCount() > frame.version) {
+      frame = this.#frame = this.#fetchFrame(state.scene, logCount);
+      spaceTime = this.#spaceTimeData(state, frame, parts.scenario);
+    }
     this.#still = playing
       ? { motion: new Motion(frame.atUs), untilUs: stillUntilUs(state, frame, narration, parts.scenario) }
       : null;

@@ -101,7 +101,11 @@ export function costOf(box: Box, arrows: readonly DrawnArrow[]): number {
 
 /** The ways to write a label, the fullest first. */
 function textsOf({ mark, x }: PlacedSign, { layout, solids }: Surroundings): string[] {
-  if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ''];
+  const [firstWord = ''] = mark.text.split(/[ ,，]/);
+  // The label of several settings must not seem to name them all if it has only the first.
+  const [first, ...others] = mark.kind === 'setting' ? mark.text.split(', ') : [];
+  if (others.length > 0) return [mark.text, `${first}, …`, `${firstWord}, …`];
+  if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, firstWord];
   if (mark.kind !== 'said') return [mark.text];
   const later = solids.filter(
     (one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY,

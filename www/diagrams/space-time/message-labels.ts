@@ -34,14 +34,11 @@ const kindOf = ({ kind }: Arrow): PacketKind => KINDS[kind] as PacketKind;
 const isGrantedVote = (arrow: Arrow): boolean =>
   !arrow.refused && /^(RequestVoteReply|PreVoteReply|Vote)$/.test(kindOf(arrow));
 
-/** `null` if there are too many to label. */
-export function namedArrows(
-  arrows: readonly DrawnArrow[],
-  data: SpaceTimeData,
-  ui: Ui,
-): NamedArrows[] | null {
-  const { wordsOf, frame } = data;
-  if (!wordsOf) return [];
+/** A pause of this many pixels between messages ends a burst. */
+const BURST_GAP = 24;
+
+/** The arrows that would share a label, in the order in which they were sent. */
+function groupsOf(arrows: readonly DrawnArrow[]): DrawnArrow[][] {
   const groups = new Map<string, DrawnArrow[]>();
   /** Two-phase commit has no terms, so each transaction's votes are told apart by the request before them. */
   const preparedUs = new Map<number, number>();
@@ -54,9 +51,47 @@ export function namedArrows(
     else if (MESSAGES[kindOf(drawn.arrow)].isReply) continue;
     if (!copy) groups.set(key, [...(groups.get(key) ?? []), drawn]);
   }
-  if (groups.size > MOST_NAMED) return arrows.every(({ isCalm }) => isCalm) ? [] : null;
+  return [...groups.values()];
+}
+
+/** The last burst of messages that begins by `untilUs`, such as one election. Heartbeats do not count. */
+function latestBurst(arrows: readonly DrawnArrow[], untilUs: number): DrawnArrow[] {
+  let burst: DrawnArrow[] = [];
+  let right = -Infinity;
+  for (const drawn of arrows) {
+    if (drawn.isCalm) continue;
+    const [x1, , x2] = drawn.ends;
+    if (x1 > right + BURST_GAP) {
+      if (burst.length > 0 && drawn.arrow.sentUs > untilUs) break;
+      burst = [];
+    }
+    burst.push(drawn);
+    right = Math.max(right, x2);
+  }
+  return burst;
+}
+
+/** All groups, or if they are too many, those of the latest burst. In a large election, only its requests fit. */
+function groupsToName(arrows: readonly DrawnArrow[], untilUs: number) {
+  const all = groupsOf(arrows);
+  if (all.length <= MOST_NAMED) return { groups: all, isPartial: false };
+  const latest = groupsOf(latestBurst(arrows, untilUs));
+  const requests = latest.filter(([first]) => !first?.arrow.refused);
+  const groups = [latest, requests].find(({ length }) => length <= MOST_NAMED) ?? [];
+  return { groups, isPartial: arrows.some(({ isCalm }) => !isCalm) };
+}
+
+/** `isPartial` says that the window has too many messages to label them all. */
+export function namedArrows(
+  arrows: readonly DrawnArrow[],
+  { wordsOf, frame }: SpaceTimeData,
+  ui: Ui,
+  untilUs: number,
+): { readonly named: NamedArrows[]; readonly isPartial: boolean } {
+  if (!wordsOf) return { named: [], isPartial: false };
+  const { groups, isPartial } = groupsToName(arrows, untilUs);
   const named: { arrows: DrawnArrow[]; texts: readonly string[] }[] = [];
-  for (const group of groups.values()) {
+  for (const group of groups) {
     const { arrow } = group[0] as DrawnArrow;
     const texts = wordsOf(arrow.seq);
     // A leader sends an entry to each follower when that one is ready.
@@ -69,7 +104,7 @@ export function namedArrows(
   }
   const nameOfLane = (lane: number): string =>
     nameOf(ui, [...frame.servers, ...frame.clients][lane]?.id ?? '');
-  return named.map((group) => ({ ...group, texts: withEnds(group, nameOfLane, ui) }));
+  return { named: named.map((group) => ({ ...group, texts: withEnds(group, nameOfLane, ui) })), isPartial };
 }
 
 /** Among other arrows, a label must say whose it is: who has voted, or which single server is asked. */
@@ -110,7 +145,27 @@ export function withNamedInFront(arrows: readonly DrawnArrow[], named: readonly 
 /** What it costs to stand one lane further from the sender, to take two lines, and to use a shorter text. */
 const COST = { further: 5, wrapped: 2, shorter: 24 };
 
-/** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
+const isVote = ({ arrows: [first] }: NamedArrows): boolean =>
+  first !== undefined && isGrantedVote(first.arrow);
+const isRequest = (group: NamedArrows): boolean => !isVote(group) && !group.arrows[0]?.arrow.refused;
+
+/** The lost messages that share the label “lost”: those of one request, and those whose crosses are close together. */
+function lossesOf(named: readonly NamedArrows[]): DrawnArrow[][] {
+  const losses: DrawnArrow[][] = [];
+  for (const { arrows } of named) {
+    const lost = arrows.filter(({ arrow }) => isLost(arrow));
+    const [first] = lost;
+    if (!first || lost.length === arrows.length) continue; // then its own label says so
+    const isClose = ({ arrow, ends }: DrawnArrow): boolean =>
+      arrow.to === first.arrow.to && Math.abs(ends[2] - first.ends[2]) < BURST_GAP;
+    const close = losses.find((others) => others.some(isClose));
+    if (close) close.push(...lost);
+    else losses.push(lost);
+  }
+  return losses;
+}
+
+/** Requests get their labels first, then losses. Refusals are many, and would leave no room for these. Votes come last. */
 export function placeMessageLabels(
   named: readonly NamedArrows[],
   around: Surroundings,
@@ -150,6 +205,7 @@ export function placeMessageLabels(
     const boxes = [x + 6, x - width - 6, x + 24].map((left) =>
       textBox(left, room.layout.lanes[lane] ?? 0, width),
     );
+    const margin = look === 'lost' ? 0 : 2; // a loss has no other place between close lanes
     const fits = (box: Box) =>
       box.x >= band.box.x &&
       box.x + width <= Math.min(band.box.x + band.box.width, room.layout.scale.right) &&
@@ -157,31 +213,30 @@ export function placeMessageLabels(
         (solid) =>
           !bands.some((one) => one.box === solid) &&
           solid.height >= FONT_SIZE &&
-          overlap(grown(box, 2), solid),
+          overlap(grown(box, margin), solid),
       );
     const box = boxes.find(fits);
     if (box) add({ text, box, look: band.span.up ? `${look} in-${band.span.role}` : look });
     return box !== undefined;
   }
-  const rank = ({ arrows: [first] }: NamedArrows): number =>
-    first && isGrantedVote(first.arrow) ? 2 : Number(first?.arrow.refused);
-  for (const group of named.toSorted((a, b) => rank(a) - rank(b))) {
+  function placeGroup(group: NamedArrows): void {
     const first = group.arrows[0] as DrawnArrow;
     const { arrow } = first;
     const look = arrow.refused ? 'refused' : messageColour({ kind: kindOf(arrow), term: arrow.term });
-    if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) continue;
+    if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) return;
     // Votes have many senders, so they stand where they arrive.
     const [lane, x] = isGrantedVote(arrow) ? [arrow.to, first.ends[2]] : [arrow.from, first.ends[0]];
     group.texts.some((text) => placeInBand(text, look, lane, x));
   }
-  for (const { arrows } of named) {
-    const lost = arrows.filter(({ arrow }) => isLost(arrow));
-    const [first] = lost;
-    if (!first || lost.length === arrows.length) continue; // then its own label says so
+  for (const group of named.filter(isRequest)) placeGroup(group);
+  for (const lost of lossesOf(named)) {
+    const last = lost.reduce((a, b) => (b.ends[2] > a.ends[2] ? b : a));
     const text = labelOf(ui, 'lost');
     if (!place([text], 'lost', (width) => [besideCrosses(lost, width)]))
-      placeInBand(text, 'lost', first.arrow.to, first.ends[2]);
+      placeInBand(text, 'lost', last.arrow.to, last.ends[2]);
   }
+  const replies = named.filter((group) => !isRequest(group));
+  for (const group of replies.toSorted((a, b) => Number(isVote(a)) - Number(isVote(b)))) placeGroup(group);
   return labels;
 }
 

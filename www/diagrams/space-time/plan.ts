@@ -35,14 +35,19 @@ const LABELS_HINT = translatable('zoom in to see labels');
 
 const SIGN = { width: 2 * SIGN_RADIUS, height: 2 * SIGN_RADIUS };
 
-/** Only the events up to `toldUs` get texts. */
-export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, toldUs: number) {
+/** Only the events up to `toldUs` get texts. If not all messages can have labels, those around `lastSentUs` get them. */
+export function planOf(
+  data: SpaceTimeData,
+  plain: SpaceTimeLayout,
+  ui: Ui,
+  toldUs: number,
+  lastSentUs: number,
+) {
   const bands = bandsOf(data, plain);
   const layout = withBands(plain, bands);
   const { arrows: plainArrows, hint: arrowsHint } = drawnArrows(data, layout);
-  const allNamed = namedArrows(plainArrows, data, ui);
-  const named = allNamed ?? [];
-  const hintText = allNamed === null ? LABELS_HINT : arrowsHint;
+  const { named, isPartial } = namedArrows(plainArrows, data, ui, lastSentUs);
+  const hintText = isPartial ? LABELS_HINT : arrowsHint;
   const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
   const signs = placeSigns(data, layout, ui);
   const rings = violationPlaces(data.frame, layout, ui.highlight);
@@ -71,7 +76,7 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
   );
   fixed.push(...ofMessages.map(({ box }) => box));
   solids.push(...ofMessages.map(({ box }) => grown(box, 2)));
-  const labels = placeLabels(needingLabels(told, inBands), { layout, arrows, solids });
+  const labels = placeLabels(needingLabels(withJoinedSettings(told), inBands), { layout, arrows, solids });
   const ofBars = bars.flatMap(({ label }) => label ?? []);
   /** Lines that are drawn before the bars pass behind them, so they need no gap there. */
   const texts = [...fixed, ...[...labels, ...ofBars.filter((one) => one.isBeside)].map(({ box }) => box)];
@@ -93,6 +98,18 @@ export function planOf(data: SpaceTimeData, plain: SpaceTimeLayout, ui: Ui, told
     texts,
     allTexts,
   };
+}
+
+/** The signs of one move's settings stand side by side, so only the last one has room for a label. That label names them all. */
+function withJoinedSettings(signs: readonly PlacedSign[]): PlacedSign[] {
+  const isSetting = ({ mark, lane }: PlacedSign): boolean => mark.kind === 'setting' && lane < 0;
+  const byTime = Map.groupBy(signs.filter(isSetting), ({ mark }) => mark.atUs);
+  return signs.flatMap((sign) => {
+    const together = isSetting(sign) ? byTime.get(sign.mark.atUs) : undefined;
+    if (!together) return sign;
+    if (sign !== together.reduce((a, b) => (b.x > a.x ? b : a))) return [];
+    return { ...sign, mark: { ...sign.mark, text: together.map(({ mark }) => mark.text).join(', ') } };
+  });
 }
 
 function needingLabels(signs: readonly PlacedSign[], inBands: readonly BandLabel[]) {

@@ -3,7 +3,6 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { repeat } from 'lit-html/directives/repeat.js';
 import { time } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
 import { translatable } from '../../translations/t.ts';
@@ -11,6 +10,8 @@ import { editableName, nameOf, translated } from '../appearance.ts';
 import { type Box, clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName } from '../large-clusters.ts';
 import { memo } from '../memo.ts';
+import { lastSentBy } from '../message-rows.ts';
+import { repeat } from '../repeat.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';
 import { balanced, monospaceWidth, textWidth } from '../text-size.ts';
 import type { Dispatch, SpaceTimeData, SpaceTimeDiagram, Ui } from '../types.ts';
@@ -50,6 +51,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
   const past = data.lanes.marks.findLastIndex((mark) => mark.atUs <= atUs);
   // A stage does not tell what is still to come.
   const toldUs = ui.isOnStage ? Math.max(frame.atUs, data.lanes.marks[past]?.atUs ?? 0) : Infinity;
+  const lastSentUs = data.wordsOf ? lastSentBy(data.arrows, atUs) : 0;
   // What does not move with the playhead is planned and drawn again only when it changes.
   const inputs = [
     summary.arrows,
@@ -62,6 +64,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
     frame.endUs,
     frame.clients.length,
     toldUs,
+    lastSentUs,
   ];
   const plan = plans(summary.lanes, inputs, () => {
     const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));
@@ -73,7 +76,7 @@ export const spaceTimeDiagram: SpaceTimeDiagram = (whole, ui, dispatch) => {
       toUs,
       nameWidth,
     );
-    return { ...planOf(data, rows, ui, toldUs), times: timesOf(rows, ui, data) };
+    return { ...planOf(data, rows, ui, toldUs, lastSentUs), times: timesOf(rows, ui, data) };
   });
   const { layout, texts, allTexts, times } = plan;
   const { left, right } = layout.scale;

@@ -236,6 +236,48 @@ test('a diagram with too many messages to label says so', async () => {
   expect(diagramTexts(await drawnDiagram(run), '.zoom-hint')).toEqual(['zoom in to see labels']);
 });
 
+const SPLIT_VOTES = '0ms+timeout+S3/255ms+set+election-timeout+150ms..152ms/255ms+failover';
+
+test.each([
+  ['', 971, 0.7],
+  ['', 680, 0.1],
+  ['servers+9/', 971, 0.7],
+])('among too many elections (%s at %i ms), the latest one has labels', async (header, atMs, place) => {
+  const page = await drawnDiagram(`${header}${SPLIT_VOTES}/at=1050ms/zoom=550ms..1050ms`);
+  // The drawer's size at 1280×800, where the lanes are close.
+  const { layout, size } = page.state();
+  const drawer = { width: 872, height: header === '' ? 205 : 300 };
+  page.dispatch({ type: 'resized', layout, page: { width: 1280, height: 750 }, size: { ...size, drawer } });
+  page.dispatch({ type: 'scrubbed', atUs: atMs * 1000 });
+  await page.settle();
+  expect(diagramTexts(page, '.zoom-hint')).toEqual(['zoom in to see labels']);
+  expect(diagramTexts(page)).toEqual(expect.arrayContaining(['vote?', 'lost']));
+  for (const label of page.root.querySelectorAll('.drawer .message-label'))
+    expect(Math.abs(Number(label.getAttribute('x')) / drawer.width - place - 0.1)).toBeLessThan(0.25);
+});
+
+test.each([
+  ['', 'election-timeout 150ms..152ms'],
+  ['set+heartbeat+80ms/', 'election-timeout 150ms..152ms, heartbeat 50ms'],
+])('the mark of Too similar names what has changed, after “%s”', async (header, mark) => {
+  const page = await drawnDiagram(`${header}0ms+timeout+S3/at=255ms/panel=timeouts`);
+  await page.click('Too similar');
+  page.dispatch({ type: 'paused' });
+  await page.settle();
+  expect(diagramTexts(page, '.mark-label.setting')).toEqual([mark]);
+});
+
+test('the first diagram of a link is the one that a redraw gives', async () => {
+  // The heartbeat to S1 is in flight, and will turn out to be a probe. This window is too long for heartbeats, but draws probes.
+  const run = '0ms+timeout+S3/100ms+crash+S1/120ms+C1+put+x=1+via+S3/400ms+restart+S1';
+  const page = await drawnDiagram(`${run}/at=438ms/zoom=0ms..3000ms`);
+  const arrows = () =>
+    Array.from(page.root.querySelectorAll('.drawer .arrow'), (one) => one.getAttribute('d'));
+  const first = arrows();
+  page.draw();
+  expect(arrows()).toEqual(first);
+});
+
 test('the time without a leader says that it is not the outage', async () => {
   const page = await drawnPage(`${SPLIT}/drawer=checks`);
   expect(textOf(page, '.drawer')).toContain('Time without any leader, even a cut-off one');

@@ -172,11 +172,6 @@ async function expectSame(sender: DrawnPage, url: string, path: readonly string[
     // A link says until when the future is known, but not how many of the events at that very time.
     await lookEquallyFar(sender);
   }
-  // The reader's page is drawn just before its narrator looks ahead. Only then does it know, for example, that a heartbeat is a probe.
-  if (reader.root.querySelector('.space-time')) {
-    reader.dispatch({ type: 'paused' });
-    await reader.settle();
-  }
   // "That was the last move" answers a key press, so a link does not keep it.
   if (sender.root.querySelector('.last-stop')) await reader.press('ArrowRight');
   expect(reader.refusals, how).toEqual([]);
