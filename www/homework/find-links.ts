@@ -10,6 +10,9 @@ const WHOLE = `${START}[\\w\\n]+${wrapped('/deflate=')}(?<data>[\\w=\\n-]+)${wra
 const WHOLE_LINK = new RegExp(WHOLE, 'g');
 const ANY_LINK = new RegExp(`${WHOLE}|${START}[\\w=/-]*|(?<=\\?homework#)[\\w=/-]*`, 'g');
 
+/** No link is this long. The key's page stores what it finds, so one damaged file must not fill the storage. */
+const MAX_FRAGMENT_LENGTH = 10_000;
+
 /** The address bar while a student works on a puzzle. */
 const PUZZLE_ADDRESS = /[?&]assignment=[\da-f]{8}\.\d+/g;
 
@@ -56,7 +59,8 @@ function fragmentOf({ 0: link, groups }: RegExpExecArray): string {
   // Digits on the next line may begin something else, such as a numbered list. They belong to the length if it is too small without them:
   // no text is less than half as long as its compressed form.
   const hasLength = Number(length) >= data.length / 2;
-  return link.slice(0, link.length - (hasLength ? more.length : 0)).replaceAll('\n', '');
+  const fragment = link.slice(0, link.length - (hasLength ? more.length : 0)).replaceAll('\n', '');
+  return fragment.slice(0, MAX_FRAGMENT_LENGTH);
 }
 
 /** The fragment of each link, also of one that was cut short. */

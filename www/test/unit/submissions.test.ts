@@ -105,6 +105,11 @@ describe('links are found', async () => {
     expect(findFragments(`${url(ada.slice(0, 90))}\n${url(bob)}`)).toEqual([ada.slice(0, 90), bob]);
   });
 
+  test('without the megabyte of letters that follows a cut', async () => {
+    const [found, ...others] = await pastedSubmissions(url(ada.slice(0, 90)) + 'a'.repeat(1e6));
+    expect([found?.fragment?.length, others]).toEqual([10_000, []]);
+  });
+
   test('if Moodle has replaced a part by an emoticon', async () => {
     const link =
       'hand-in=1/is=f1c623f1/deflate=hcqxCsMgFEbhVwn=rNBGh-DWvkLGkuESL6Wg1xI1oQTfvTh17HbgfCeEIsPh5gkKlPPrKZGlwGG8-omsmaAgSdauzMXaziQfvGW4x4mYdu4FDryW-2eYx2E2WBS2GhhOaghN=dz=gfrWJWlPhfWeCqMt7Qs/length=168';
