@@ -132,3 +132,19 @@ test('the challenge of Break Raft fits one screen of a phone', async ({ page }) 
   await press(page, 'Hint', 'Hint', 'Hint');
   await expectOneScreen(page, '.main-controls button');
 });
+
+for (const [name, choices] of [
+  ['fresh-leader', [/^Write…/, 'S1', 'S2', /^C1/]],
+  ['ghost', [/^Run for leader…/, 'S3', 'All of them']],
+] as const)
+  test(`${name} keeps all its buttons in view on a short phone, with a hint and a move`, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.goto(`./?puzzle=${name}&evening`);
+    await press(page, 'Hint', choices[0]);
+    for (const choice of choices.slice(1))
+      await page.locator('.move-menu').getByRole('button', { name: choice, exact: true }).click();
+    await expect(task(page).getByRole('button', { name: 'Undo' })).toBeVisible();
+    await rendered(page);
+    for (const part of await page.locator('svg.picture, .task-card, .task-card .button').all())
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  });
