@@ -22,7 +22,7 @@ export const LEARN_URL = 'learn/';
 /** *Raft on one page*, with which the evening ends. */
 export const SUMMARY_URL = 'learn/one-page.html';
 
-/** A puzzle with `evening` in its URL leads on to the evening's next item, and keeps its moves. */
+/** A puzzle with `evening` in its URL leads on to the evening's next item. */
 export const eveningUrl = ({ kind, name }: EveningItem): string =>
   kind === 'lesson' ? `?lesson=${name}` : `?puzzle=${name}&evening`;
 
