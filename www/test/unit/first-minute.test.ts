@@ -170,8 +170,8 @@ test('the timeline and Undo name a preset in plain words', async () => {
   page.dispatch({ type: 'scrubbed', atUs: 300_000 });
   const lanes = page.session().timelineLanes(0, 300_000, true);
   expect(notesOf({}, lanes, { fromUs: 0, toUs: 300_000 })[0]?.texts).toEqual([
-    'election timeout 150–152 ms, heartbeat interval 50 ms',
-    'settings changed',
+    'election timeout 150–152 ms',
+    'election timeout changed',
   ]);
 });
 
