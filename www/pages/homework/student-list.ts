@@ -99,7 +99,7 @@ export class StudentList implements HomeworkView {
         html`<p class="soft">${t('This browser stores your work, so you can return with the same link.')}</p>`
       );
     const newTab = html`<a class="link" href=${this.#url} target="_blank">${t('Open it in a new tab')}</a>`;
-    return html`${failure}<p class="homework-warning">${tParts('This homework is inside another website, where the browser may not keep your work. #', newTab)}
+    return html`${failure}<p class="homework-warning">${tParts('This homework is inside another website, where the browser may not keep your work. #.', newTab)}
       ${this.#work.answers.some(isStarted) ? t('To take your answers along, copy your link below and open it there.') : nothing}</p>`;
   }
 

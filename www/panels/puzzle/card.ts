@@ -66,8 +66,7 @@ export const markOf = ({ scene: { mark } }: State): string | undefined => (mark 
 
 function remarkOf({ claim }: Standing, state: State): string | undefined {
   if (state.scene.mark || claim !== 'unknown') return markOf(state);
-  if (state.puzzle?.homework)
-    return t('This stays your answer until you solve the puzzle or choose another rule.');
+  if (state.puzzle?.homework) return t('This stays your answer until you give another.');
   return t('This link has no solution to check that against.');
 }
 

@@ -96,7 +96,12 @@ export interface TaskActions {
 
 export function taskCard(card: TaskCard, actions: TaskActions): TemplateResult {
   const { place, task, moves, solved, freePlay, rules, middle } = card;
-  const look = classes('task-card', freePlay ? 'is-free' : solved && 'is-solved', rules && 'asks-rule');
+  const look = classes(
+    'task-card',
+    freePlay ? 'is-free' : solved && 'is-solved',
+    rules && 'asks-rule',
+    actions.handIn !== undefined && 'is-homework',
+  );
   const count = moves === undefined || solved ? '' : moveCount(moves);
   return html`<section class=${look} aria-label=${t('Puzzle')} tabindex="-1" ${keepsFocus()}>
     ${place ? html`<p class="task-place"><span>${place}</span> <span class="task-count">${count}</span></p>` : nothing}

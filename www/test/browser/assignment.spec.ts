@@ -152,7 +152,7 @@ test('an impossible puzzle has the buttons and the rules of a solvable one', asy
     await page.goto(`./?homework#${released.assignment}`);
     await follow(page, title);
     await expect(page.getByRole('link', { name: 'Hand in' })).toBeVisible();
-    const buttons = await task(page).getByRole('button').allTextContents();
+    const buttons = await task(page).locator('.task-buttons button').allTextContents();
     await press(page, 'It cannot be done');
     await expect(page.getByRole('button', { name: 'Keep trying' })).toBeVisible();
     shown.push([...buttons, ...(await page.locator('.task-options button').allTextContents())]);

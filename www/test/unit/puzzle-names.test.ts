@@ -4,7 +4,7 @@
 
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { forStudents, writeFragment } from '../../homework/links.ts';
-import { keyPuzzle } from '../../homework/puzzles.ts';
+import { pastedPuzzle } from '../../homework/own-puzzle.ts';
 import { puzzleOnStage } from '../../panels/puzzle/stage-link.ts';
 import { type Puzzle, readPuzzleText } from '../../puzzles/puzzle.ts';
 import { LinkMaker } from '../../scenario/links.ts';
@@ -61,12 +61,7 @@ describe.each([
   });
 
   test('are in homework', async () => {
-    const content = forStudents({
-      title: 'T',
-      puzzles: [
-        keyPuzzle('T', readPuzzleText(text).puzzle as Puzzle, readScene(readFigureText(text).fields).stated),
-      ],
-    });
+    const content = forStudents({ title: 'T', puzzles: [await pastedPuzzle(ENGINE, text)] });
     const tab = await StudentTab.open(`?homework#${await writeFragment({ kind: 'assignment', content })}`);
     await tab.click('Start with the first one');
     await solve(tab);

@@ -16,8 +16,8 @@ export const HOMEWORK_LABELS = {
     '请达成每道题的目标。如果你认为做不到，请指出是哪条规则阻止了它。',
   'This browser stores your work, so you can return with the same link.':
     '此浏览器会保存你的进度，之后可以用同一个链接继续。',
-  'This homework is inside another website, where the browser may not keep your work. #':
-    '这份作业嵌在另一个网站里，浏览器可能不会保留你的进度。#',
+  'This homework is inside another website, where the browser may not keep your work. #.':
+    '这份作业嵌在另一个网站里，浏览器可能不会保留你的进度。#。',
   'Open it in a new tab': '在新标签页中打开',
   'To take your answers along, copy your link below and open it there.':
     '如需带上已有的答案，请复制下方你的链接，并在那里打开。',
@@ -63,8 +63,7 @@ export const HOMEWORK_LABELS = {
   'An answer can have at most # moves. Undo some, or start over.':
     '一个答案最多 # 步。请撤销几步，或重新开始。',
   'Puzzle # of #: #': '第 #/# 题：#',
-  'This stays your answer until you solve the puzzle or choose another rule.':
-    '在你解出此题或改选其他规则之前，这就是你的答案。',
+  'This stays your answer until you give another.': '在你给出新答案之前，这就是你的答案。',
   'Answer: your solution in 1 move.': '回答：你的 1 步解法。',
   'Answer: your solution in # moves.': '回答：你的 # 步解法。',
   'Another rule': '换一条规则',
