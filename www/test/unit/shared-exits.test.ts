@@ -14,9 +14,9 @@ import { shownVariationText } from '../../what-if/playable-moves.ts';
 import { element, opened } from '../drawn-figure.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../drawn-page.ts';
 import { ENGINE } from '../engine.ts';
-import { inTurn } from '../sample.ts';
 import {
   ask,
+  linkTo,
   propsOf,
   runWithSteps,
   STOP_NUMBERS,
@@ -98,6 +98,12 @@ async function expectStage(link: string, sent: Sent, way: string): Promise<void>
   expect(page.scene(), `${way}, ${sent.where}`).toMatchObject({ view: 'stage', playing: false });
 }
 
+/** The link must open a story that leads with the sender's moment. */
+async function expectPanel(link: string, sent: Sent, way: string): Promise<void> {
+  const { scene, text } = await follow(link);
+  expect(logsInPanel(text(), scene().deciding ?? 0), `${way}, ${sent.where}`).toEqual(sent.logs);
+}
+
 function expectQuestion(page: DrawnPage, sent: Sent): void {
   expect(page.state().asking?.asked.logs, `Ask the logs, ${sent.where}`).toEqual(sent.onDisk);
 }
@@ -177,6 +183,7 @@ async function leaveStory(link: string, sent: Sent): Promise<void> {
   await story.click('Continue on the stage');
   await expectStage(await nextVisit(), sent, 'Continue on the stage');
   expect(logsInPanel(firstEntry(propsOf(story)).text, panel), `Edit, ${sent.where}`).toEqual(sent.logs);
+  await expectPanel(await story.share(), sent, 'Share');
   await press(story, `.story-body [data-stop="${panel}"] .what-if`);
   await expectVariation(story, panel, sent);
   if (panel === story.state().figure?.plan.story?.stops) await expectEndings(story, panel, sent);
@@ -274,8 +281,20 @@ async function leaveEachForm(sender: DrawnPage): Promise<boolean> {
   return isStory;
 }
 
+const UNDECIDED =
+  'raft 1\nservers 3\n@0ms timeout S3\n@200ms partition S3 C1 | S1 S2\n@201ms C1 put x=2 via S3\n@250ms crash S3\n@260ms heal';
+
+test('after a crash that leaves a write undecided', async () => {
+  const sender = await visit(`${await linkTo(UNDECIDED)}/at=250ms`);
+  expect(sender.root.textContent).toContain('x=2 can still go either way');
+  expect(await leaveEachForm(sender)).toBe(true);
+});
+
 const NEW_CLUSTER = 'raft 1\nservers 3\nleader S1\nstart\nmove-by-move';
-const RUNS: [name: string, text: () => string][] = [];
+const RUNS: [name: string, textOrLink: () => string][] = [
+  ['the undecided write', () => UNDECIDED],
+  ['a built-in scenario', () => '#raft+1/scenario=leader-crash/view=stage/play=0'],
+];
 for (const seed of [1, 2, 3, 4]) {
   const timedStart = `${timedRun(seed, 'servers 3', 2)}\n@1500ms move-by-move`;
   RUNS.push(
@@ -284,19 +303,15 @@ for (const seed of [1, 2, 3, 4]) {
     [`run ${seed} with times, and then steps`, () => runWithSteps(seed, timedStart)],
   );
 }
-RUNS.push([
-  'a write that the crash of the leader leaves undecided',
-  () =>
-    `${FRESH_RUN}@200ms partition S3 S5 C1 | S1 S2 S4\n@201ms C1 put x=2 via S3\n@230ms crash S3\n@240ms heal`,
-]);
 
-// Each stop opens a dozen pages, so the sample has only one.
-test.each(inTurn(RUNS, 0))('%s', { timeout: 1_200_000 }, async (_, text) => {
-  let stories = 0;
-  for await (const sender of stopsOf(text(), process.env.SWEEP ? STOP_NUMBERS : [4]))
-    if (await leaveEachForm(sender)) stories += 1;
-  expect(stories).toBeGreaterThan(0);
-});
+// Each stop opens a dozen pages, so without SWEEP the stop above stands for all.
+if (process.env.SWEEP)
+  test.each(RUNS)('each stop of %s', { timeout: 1_200_000 }, async (_, textOrLink) => {
+    let stories = 0;
+    for await (const sender of stopsOf(textOrLink(), STOP_NUMBERS))
+      if (await leaveEachForm(sender)) stories += 1;
+    expect(stories).toBeGreaterThan(0);
+  });
 
 /** From the front page: *Skip*, *Crash*, *Next step* twice, and *Share* with a question. Its last caption comes 1 µs before its fork. */
 const STORY_OF_0_15 =
