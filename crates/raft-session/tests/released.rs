@@ -89,7 +89,7 @@ fn run(scenario: &Scenario) -> String {
 }
 
 /// If this fails after a correction of the protocol or of the simulation, list the change with its reason in the CHANGELOG. Readers of old links
-/// are told, and can open the release that made them.
+/// are told that the run has changed, and which release made the link.
 #[test]
 fn released_texts_run_as_recorded() {
     let mut runs = BTreeMap::new(); // most texts are in many releases
