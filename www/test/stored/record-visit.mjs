@@ -5,12 +5,11 @@ import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import { findBrowser } from '../../../scripts/lib/browser.mjs';
 import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { BLANK, callImpossible, clearStorage, HOME, load, press, storageOf } from './browser-tab.mjs';
+import { doHomework, spendEvening } from './record-course.mjs';
 
 /** @import { Page } from '@playwright/test' */
 
-const HOME = 'http://localhost/';
-/** A page with the website's origin, and no script. */
-const BLANK = `${HOME}blank.html`;
 const INVALID = '# Mine\nservers A B C\nleader A\nnot a step';
 const QUESTION = 'Who leads after S1/é crashes?';
 const PREPARED_RUN = [
@@ -28,36 +27,6 @@ leader 甲 # a comment
 put x=1 to 乙
 say "Only 乙 has it."
 `;
-
-/** @type {(page: Page, ...names: (string | RegExp)[]) => Promise<void>} */
-async function press(page, ...names) {
-  for (const name of names) await page.getByRole('button', { name, exact: true }).last().click();
-}
-
-/** @type {(page: Page, link: string) => Promise<void>} */
-async function load(page, link) {
-  await page.goto('about:blank'); // otherwise only the fragment might change
-  await page.goto(HOME + link);
-}
-
-/** @param {Page} page */
-async function clearStorage(page) {
-  await page.goto(BLANK);
-  await page.evaluate(() => {
-    localStorage.clear();
-    sessionStorage.clear();
-  });
-}
-
-/**
- * Leaves the page, and returns what it has stored.
- *
- * @param {Page} page
- */
-async function storageOf(page) {
-  await page.goto(BLANK);
-  return page.evaluate(() => ({ localStorage: { ...localStorage }, sessionStorage: { ...sessionStorage } }));
-}
 
 /** @type {(page: Page, ms: number) => Promise<void>} */
 const pauseAt = (page, ms) =>
@@ -79,7 +48,7 @@ async function visit(page) {
     await page.getByRole('textbox', { name: 'The figure’s text' }).press('ControlOrMeta+a');
     await page.keyboard.insertText(text);
   }
-  await page.waitForURL(/title\+Mine/);
+  await page.waitForURL(/caption=/);
   const editor = await page.evaluate(() => ({
     address: location.search + location.hash,
     entry: history.state,
@@ -322,15 +291,15 @@ async function puzzleId(page) {
  * Shares a puzzle as it is and as homework, answers both, and hands both in. Returns the links, and the puzzle's ID.
  *
  * @param {Page} page
- * @param {(string | RegExp)[]} answer the buttons that answer it
+ * @param {() => Promise<void>} answer
  */
 async function setAndAnswer(page, answer) {
   const [link, homework] = [await sharePuzzle(page), await sharePuzzle(page, 'Without the solution')];
-  await press(page, ...answer);
+  await answer();
   const id = await puzzleId(page);
   const answered = await sharePuzzle(page, 'With my answer');
   await load(page, homework);
-  await press(page, ...answer);
+  await answer();
   expect(await puzzleId(page)).toBe(id);
   return { link, answered, homework, handedIn: await sharePuzzle(page, 'With my answer'), id };
 }
@@ -350,18 +319,18 @@ async function solvePuzzles(page) {
   ];
   await clearStorage(page);
   await load(page, '?puzzle=lost-write');
-  const builtIn = await setAndAnswer(page, ['Hint', ...moves('S3')]);
+  const builtIn = await setAndAnswer(page, () => press(page, 'Hint', ...moves('S3')));
 
   await load(page, '?editor');
   await press(page, 'Examples', 'A puzzle for your readers', /^Play from here/);
-  const own = await setAndAnswer(page, moves('C'));
+  const own = await setAndAnswer(page, () => press(page, ...moves('C')));
   await load(page, own.link);
   await page.getByRole('region', { name: 'Puzzle' }).waitFor();
   await press(page, 'Share', 'Embed');
   const embed = await sharedText(page, /<raft-playground.*is=/s);
 
   await load(page, '?puzzle=acknowledged-write');
-  const impossible = await setAndAnswer(page, ['It cannot be done', /^A server does not vote/]);
+  const impossible = await setAndAnswer(page, () => callImpossible(page, /^A server does not vote/));
   return { builtIn, own, impossible, embed, localStorage: (await storageOf(page)).localStorage };
 }
 
@@ -486,7 +455,7 @@ async function leaveUnsavedDraft(page) {
   await page.goto(`${HOME}?editor`);
   await page.getByRole('textbox', { name: 'The figure’s text' }).press('ControlOrMeta+a');
   await page.keyboard.insertText(STORY);
-  await page.waitForURL(/title\+Mine/);
+  await page.waitForURL(/caption=/);
   return (await storageOf(page)).sessionStorage;
 }
 
@@ -516,6 +485,8 @@ export async function recordVisit(site) {
       recentRuns: await leaveRuns(page),
       puzzles: await solvePuzzles(page),
       language: await switchLanguage(page),
+      homework: await doHomework(page),
+      evening: await spendEvening(page),
       tabWithUnsavedDraft: await leaveUnsavedDraft(page),
     };
   } finally {

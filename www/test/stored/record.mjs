@@ -22,8 +22,8 @@ const visit = await recordVisit(site);
  */
 async function moduleOf(path) {
   let source = git('show', `${commit}:www/${path}`);
-  for (const shared of ['shell/storage.ts', 'shell/database.ts'])
-    if (source.includes(shared.slice('shell'.length)))
+  for (const shared of ['shell/storage.ts', 'shell/database.ts', 'scenario/hash.ts'])
+    if (source.includes(shared.slice(shared.indexOf('/'))))
       source = git('show', `${commit}:www/${shared}`) + source;
   source = source.replace(/^import [^;]*;/gm, '');
   const { code } = await transformWithOxc(source, 'storage.ts');

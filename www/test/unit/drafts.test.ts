@@ -313,6 +313,7 @@ describe.each([
   ['0.12.0', '2017820', {}],
   ['0.13.0', '77d217a', {}],
   ['0.14.0', '136a96e', {}],
+  ['0.15.0', '613de0f', {}],
 ])('release %s', (_, commit, addedByExport) => {
   const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
   const [older, newer] = visit.typed;
@@ -342,7 +343,7 @@ describe.each([
   });
 });
 
-test.each(['b6841ca', '136a96e'])(
+test.each(['b6841ca', '136a96e', '613de0f'])(
   'a draft that %s could not save opens whole, and an edit saves it',
   async (commit) => {
     const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));

@@ -164,7 +164,7 @@ test.each([
   expect(runOf(tab).undoable).toBeNull();
 });
 
-test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820', '77d217a', '136a96e'])(
+test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820', '77d217a', '136a96e', '613de0f'])(
   'Play returns to a run that release %s has kept',
   async (commit) => {
     const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));
@@ -182,7 +182,7 @@ test.each(['234d29f', '8722afa', 'b6841ca', 'aa6ae68', '2017820', '77d217a', '13
   },
 );
 
-test.each(['2017820', '77d217a', '136a96e'])(
+test.each(['2017820', '77d217a', '136a96e', '613de0f'])(
   'Play returns to the typed moves that release %s has kept',
   async (commit) => {
     const { moveByMove } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8')).visit;

@@ -23,7 +23,7 @@ const IMPOSSIBLE = EXAMPLE.replace('put x=1 to B', 'put x=1 to B D').replace(
   '#| solve: elect C by D E',
   '#| impossible: up-to-date-vote\n#| solve: elect C',
 );
-const LOOK = { width: 680, theme: 'light' } as const;
+const LOOK = { width: 680, theme: 'light', solutions: false } as const;
 
 async function embedded(text: string) {
   const url = await urlOf(figureLinkOf(text), new LinkMaker(await engine()), false);

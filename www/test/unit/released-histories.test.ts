@@ -20,7 +20,7 @@ afterEach(() => {
 
 const visitOf = (commit: string) => JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8')).visit;
 
-test.each(['77d217a', '136a96e'])(
+test.each(['77d217a', '136a96e', '613de0f'])(
   'the history of release %s keeps its question, Undo and Redo',
   async (commit) => {
     const { history } = visitOf(commit);

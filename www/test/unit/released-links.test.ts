@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// The links that releases 0.11.0 to 0.14.0 made on the stage, in *Your own case* and in puzzles. `stored/record-visit.mjs` recorded them in those releases.
+// The links that releases 0.11.0 to 0.15.0 made on the stage, in *Your own case* and in puzzles. `stored/record-visit.mjs` recorded them in those releases.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -18,6 +18,7 @@ const visit = visitOf('aa6ae68');
 const visit12 = visitOf('2017820');
 const visit13 = visitOf('77d217a');
 const visit14 = visitOf('136a96e');
+const visit15 = visitOf('613de0f');
 
 const labelsOf = (root: Element, selector: string): (string | null)[] =>
   Array.from(root.querySelectorAll(selector), (element) => element.getAttribute('aria-label'));
@@ -36,6 +37,7 @@ test.each([
   ...Object.values<{ link: string; servers: string[] }>(visit12.stage),
   ...Object.values<{ link: string; servers: string[] }>(visit13.stage),
   ...Object.values<{ link: string; servers: string[] }>(visit14.stage),
+  ...Object.values<{ link: string; servers: string[] }>(visit15.stage),
 ])('a link of split, write and heal shows the same run: %#', async ({ link, servers }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -54,6 +56,7 @@ test.each<{ link: string; panels: { picture: string }[] }>([
   ...visit13.ownCases,
   ...visit13.variations,
   ...visit14.variations,
+  ...visit15.variations,
 ])('a link with moves shows the same pictures: %#', async ({ link, panels }) => {
   await expectWholeAndSameRun(link);
   const page = await drawnPage(link);
@@ -90,6 +93,8 @@ test.each([
   ['Your own case of 0.14.0', visit14.moveByMove.link, OWN_MOVES],
   ['its story that begins with a moment', visit14.moveByMove.story, OWN_MOVES],
   ['a timed run of 0.14.0', visit14.timedRuns.forked, LATER_MOVES],
+  ['Your own case of 0.15.0', visit15.moveByMove.link, OWN_MOVES],
+  ['a timed run of 0.15.0', visit15.timedRuns.forked, LATER_MOVES],
 ])('a link that was played move by move keeps its moves: %s', async (_, link, moves) => {
   const page = await openedUnchanged(link);
   const { fork } = page.session().scenario();
@@ -191,29 +196,38 @@ const OTHER_VARIATIONS = [
   ['S3/丙 (50%)', '@70ms C1 put x=1', '@300ms C1 put x=2', '@599999us crash S3'],
 ];
 
-test.each([visit13, visit14])('a link keeps its variations, in order and named: %#', async ({ history }) => {
-  const page = await openedUnchanged(history.link);
-  expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(history.servers);
-  expect(variationsIn(page, 3)).toEqual([
-    ...OTHER_VARIATIONS,
-    ['Early_2.0', '@0ms timeout S2', '@70ms C1 put x=1', '@299999us crash S4'],
-  ]);
-});
+test.each([visit13, visit14, visit15])(
+  'a link keeps its variations, in order and named: %#',
+  async ({ history }) => {
+    const page = await openedUnchanged(history.link);
+    expect(labelsOf(page.root, 'svg.cluster .server')).toEqual(history.servers);
+    expect(variationsIn(page, 3)).toEqual([
+      ...OTHER_VARIATIONS,
+      ['Early_2.0', '@0ms timeout S2', '@70ms C1 put x=1', '@299999us crash S4'],
+    ]);
+  },
+);
 
-test.each([visit13, visit14])('a link keeps a variation with typed moves: %#', async ({ variedOwnCase }) => {
-  const page = await openedUnchanged(variedOwnCase);
-  expect(variationsIn(page, 4)).toEqual([
-    [null, 'move crash S1', 'try crash S1', 'move run 1500ms', 'wait 1500ms'],
-    [null, `move ${OWN_MOVES[0]}`, 'try put x=1 via S1 to S2', 'move run 1500ms', 'wait 1500ms'],
-  ]);
-});
+test.each([visit13, visit14, visit15])(
+  'a link keeps a variation with typed moves: %#',
+  async ({ variedOwnCase }) => {
+    const page = await openedUnchanged(variedOwnCase);
+    expect(variationsIn(page, 4)).toEqual([
+      [null, 'move crash S1', 'try crash S1', 'move run 1500ms', 'wait 1500ms'],
+      [null, `move ${OWN_MOVES[0]}`, 'try put x=1 via S1 to S2', 'move run 1500ms', 'wait 1500ms'],
+    ]);
+  },
+);
 
-test.each([visit13, visit14])('a link to Present waits, and has its variations: %#', async ({ history }) => {
-  const page = await openedUnchanged(history.presented);
-  expect(page.root.querySelector('.present-move')).not.toBeNull();
-  expect(page.scene()).toMatchObject({ isPresenting: true, playing: false, atUs: 299_000 });
-  expect(variationsIn(page, 3).slice(0, -1)).toEqual(OTHER_VARIATIONS);
-});
+test.each([visit13, visit14, visit15])(
+  'a link to Present waits, and has its variations: %#',
+  async ({ history }) => {
+    const page = await openedUnchanged(history.presented);
+    expect(page.root.querySelector('.present-move')).not.toBeNull();
+    expect(page.scene()).toMatchObject({ isPresenting: true, playing: false, atUs: 299_000 });
+    expect(variationsIn(page, 3).slice(0, -1)).toEqual(OTHER_VARIATIONS);
+  },
+);
 
 const embedded = (html: string) => opened(element(html.replace(/<\/?div>|<script.*/g, '')));
 const inBlock = (block: string) =>
@@ -228,14 +242,22 @@ interface SharedMoment {
   readonly picture?: string;
 }
 
-const { moments } = visit14;
 const OPENERS = { story: openedUnchanged, stage: openedUnchanged, embed: embedded, block: inBlock };
+
+const TIMED_MOMENT = { run: 'timed', atUs: 700_000, steps: /C1 put x=1 via S1.*@200ms +crash S1/s };
+const STEPS_MOMENT = {
+  run: 'steps',
+  atUs: 134_003,
+  steps: /put x=1 via S1 to S2.*try crash S1.*wait 1500ms/s,
+};
 
 // The page's own sentence and rule come from the run, and may be corrected.
 describe.each([
-  { run: 'timed', atUs: 700_000, steps: /C1 put x=1 via S1.*@200ms +crash S1/s },
-  { run: 'steps', atUs: 134_003, steps: /put x=1 via S1 to S2.*try crash S1.*wait 1500ms/s },
-])('a moment of release 0.14.0 ($run)', ({ run, atUs, steps }) => {
+  { release: '0.14.0', moments: visit14.moments, ...TIMED_MOMENT },
+  { release: '0.14.0', moments: visit14.moments, ...STEPS_MOMENT },
+  { release: '0.15.0', moments: visit15.moments, ...TIMED_MOMENT },
+  { release: '0.15.0', moments: visit15.moments, ...STEPS_MOMENT },
+])('a moment of release $release ($run)', ({ release, moments, run, atUs, steps }) => {
   test.each<SharedMoment>(moments[run].shared)(
     'opens as $form, with a question: $isAsked',
     async ({ form, isAsked, text, picture }) => {
@@ -252,8 +274,9 @@ describe.each([
       for (const words of [moments.question, moments.comment])
         expect(said.includes(words), words).toBe(isAsked);
       expect(page.scene().answers).toEqual(isAsked ? ['cluster'] : null);
-      if (isAsked)
-        expect(page.scene()).toMatchObject({ isPointed: true, answeredUs: form === 'story' ? null : atUs });
+      // Since 0.15.0, the stage points at a moment only if that has a rule.
+      const isPointed = form === 'story' || run === 'timed' || release === '0.14.0';
+      if (isAsked) expect(page.scene()).toMatchObject({ isPointed, answeredUs: form === 'story' ? null : atUs });
     },
   );
 });
@@ -275,8 +298,10 @@ test('a link of a Chinese page has its run, and a Chinese question its story', a
   expect(page.root.querySelector('.story-page[lang=zh] h1')?.textContent).toBe(question);
 });
 
-describe('a puzzle of release 0.14.0', () => {
-  const { puzzles } = visit14;
+describe.each([
+  ['0.14.0', visit14.puzzles, 'elect C by D E; replicate via C'],
+  ['0.15.0', visit15.puzzles, null], // the link to an author's own puzzle now leaves out the solution
+])('a puzzle of release %s', (_, puzzles, ownSolution) => {
   const cardOf = ({ root }: DrawnPage): string => root.querySelector('.task-card')?.textContent ?? '';
 
   describe.each([
@@ -292,7 +317,7 @@ describe('a puzzle of release 0.14.0', () => {
       expect(cardOf(page)).toContain(task);
       expect(cardOf(page)).not.toMatch(/Undo|Start over/);
       await page.click('Hint');
-      expect(cardOf(page).includes('Show a solution')).toBe(kind === 'link');
+      expect(cardOf(page).includes('Show a solution')).toBe(kind === 'link' && (name !== 'own' || ownSolution !== null));
     });
 
     test.each(['answered', 'handedIn'])('has its answer and its ID: %s', async (kind) => {
@@ -309,7 +334,7 @@ describe('a puzzle of release 0.14.0', () => {
   test('is whole in a post', async () => {
     const page = await embedded(puzzles.embed);
     const { task, goal, allow, clue, solve, point } = (await openedUnchanged(puzzles.own.link)).scene();
-    expect([page.refusals, solve]).toEqual([[], 'elect C by D E; replicate via C']);
+    expect([page.refusals, solve]).toEqual([[], ownSolution]);
     expect(page.scene()).toMatchObject({ task, goal, allow, clue, solve, point });
     expect(cardOf(page)).toContain(task);
   });

@@ -25,7 +25,7 @@ test.each([
   expect(shown).toEqual(panels);
 });
 
-test.each(['b6841ca', '136a96e'])(
+test.each(['b6841ca', '136a96e', '613de0f'])(
   'a link of %s to the stage keeps the names of its clients',
   async (commit) => {
     const { visit } = JSON.parse(readFileSync(`www/test/stored/${commit}.json`, 'utf8'));

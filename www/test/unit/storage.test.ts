@@ -237,6 +237,7 @@ describe('earlier releases', () => {
     '2017820',
     '77d217a',
     '136a96e',
+    '613de0f',
   ])('the programs, traces and lesson results of %s open', async (commit) => {
     const { localStorage: items, programs, traces } = storedBy(commit);
     Object.assign(localStorage, items);
