@@ -1,5 +1,6 @@
 // The text that an SVG file carries, so that the editor can open the file again, and its credit.
 
+import { NO_SOLUTION } from '../puzzles/unsolved-link.ts';
 import { withFields } from '../scene/edit-figure-text.ts';
 import { readFigureText } from '../scene/figure-text.ts';
 import { escapeXml } from './svg.ts';
@@ -17,7 +18,7 @@ export function withText(svg: string, text: string): string {
 /** A picture of a puzzle is for its readers, who could look the solution up in the file. */
 function withoutSolution(text: string): string {
   if (!readFigureText(text).fields.has('goal')) return text;
-  return withFields(text, new Map(['solve', 'impossible', 'point'].map((name) => [name, null])));
+  return withFields(text, new Map(Object.entries(NO_SOLUTION)));
 }
 
 /** `null` if the SVG has no text, or a damaged one. */

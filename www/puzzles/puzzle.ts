@@ -74,13 +74,6 @@ export function readPuzzle(stated: PuzzleFields, text: string): ReadPuzzle {
 export const readPuzzleText = (text: string): ReadPuzzle =>
   readPuzzle({ ...NO_PUZZLE, ...readScene(readFigureText(text).fields).stated }, text);
 
-/** The puzzle as a link has it by default: without whatever says how, or whether, it can be solved. */
-export const withoutSolution = (puzzle: Puzzle): Puzzle => ({
-  ...puzzle,
-  impossible: null,
-  fields: { ...puzzle.fields, solve: null, impossible: null, point: null },
-});
-
 /** Such as `The puzzle’s “allow” is wrong. There is no move “fly”. …` */
 export const puzzleErrorText = ({ field, message }: PuzzleError): string =>
   `The puzzle’s “${field}” is wrong. ${message}`;

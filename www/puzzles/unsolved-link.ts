@@ -3,11 +3,14 @@
 import { editScenario } from '../engine/engine.ts';
 import type { SceneLink } from '../scene/url.ts';
 
+/** The fields that say how, or whether, a puzzle can be solved. */
+export const NO_SOLUTION = { solve: null, impossible: null, point: null } as const;
+
 /** An author's `expect` lines can give the answer away too, and the run does not depend on them. Any other link stays as it is. */
 export function linkWithoutSolution(link: SceneLink): SceneLink {
   if (!link.scene.goal || !link.run) return link;
   return {
     run: { ...link.run, text: editScenario(link.run.text, { expects: [] }) },
-    scene: { ...link.scene, solve: null, impossible: null, point: null },
+    scene: { ...link.scene, ...NO_SOLUTION },
   };
 }

@@ -14,7 +14,8 @@ import { snippetOf } from '../../panels/share/link-snippet.ts';
 import type { Snippet } from '../../panels/share/snippets.ts';
 import { builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
 import { withNamedPuzzle } from '../../puzzles/named.ts';
-import { readPuzzleText, withoutSolution } from '../../puzzles/puzzle.ts';
+import { readPuzzleText } from '../../puzzles/puzzle.ts';
+import { linkWithoutSolution } from '../../puzzles/unsolved-link.ts';
 import { asFigureText } from '../../scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../scene/figure-link.ts';
 import { type StatedScene, withDefaults } from '../../scene/scene.ts';
@@ -75,7 +76,9 @@ export function puzzleLink(text: string, hasSolution: boolean): SceneLink | null
   const scene = figureSceneOf(text);
   const builtIn = builtInPuzzle(scene.puzzleName ?? '');
   const puzzle = builtIn ? readBuiltIn(builtIn) : readPuzzleText(text).puzzle;
-  return puzzle && puzzleOnStage(hasSolution ? puzzle : withoutSolution(puzzle), scene);
+  if (!puzzle) return null;
+  const link = puzzleOnStage(puzzle, scene);
+  return hasSolution ? link : linkWithoutSolution(link);
 }
 
 /** Whether a puzzle's link can leave something out. A built-in puzzle's link has only its name. */

@@ -5,9 +5,9 @@ import { parseScenario } from '../../engine/engine.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { fileStemOf } from '../../export/download.ts';
 import { IMAGE_WIDTHS } from '../../export/story.ts';
-import { withoutSolution } from '../../puzzles/puzzle.ts';
 import { type Standing, vouchedCode } from '../../puzzles/standing.ts';
 import { textsOf } from '../../puzzles/texts.ts';
+import { linkWithoutSolution } from '../../puzzles/unsolved-link.ts';
 import { figureTextOf } from '../../scene/figure-link.ts';
 import { type Scene, type StatedScene, writeScene } from '../../scene/scene.ts';
 import type { SceneLink } from '../../scene/url.ts';
@@ -70,7 +70,7 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
       // The text of a built-in puzzle needs its task, so that the figure can reserve its height.
       const { task, goal } = puzzle.fields;
       const stated = writeScene({ task, goal, ...fields, names: namesOf(props) });
-      const text = figureTextOf(puzzle.position, stated);
+      const text = figureTextOf(link.run?.text ?? puzzle.position, stated);
       return (await FIGURE.load()).embedSnippet(text, withFingerprint);
     },
     image(chosen) {
@@ -104,9 +104,9 @@ function namesOf({ state: { scene } }: PageProps): Scene['names'] {
 function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PageProps): SceneLink {
   const { hasAnswer, hasSolution, presents } = options;
   const { scene } = props.state;
-  // A built-in puzzle's name leads to its solution, and the point gives the idea away.
+  // A built-in puzzle's name leads to its solution, so a link without the solution has the puzzle's texts instead.
   const { task = null, clue = null } = textsOf(puzzle, builtIn);
-  const fields = hasSolution ? puzzle.fields : { ...withoutSolution(puzzle).fields, task, clue };
+  const fields = hasSolution ? puzzle.fields : { ...puzzle.fields, task, clue };
   const link = puzzleOnStage(
     { ...puzzle, fields },
     {
@@ -122,7 +122,8 @@ function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PageProp
     ...(hasAnswer && { claim: scene.claim }),
     ...(presents && { isPresenting: true }),
   };
-  return { ...link, scene: stated };
+  const whole = { ...link, scene: stated };
+  return hasSolution ? whole : linkWithoutSolution(whole);
 }
 
 async function imageOf(

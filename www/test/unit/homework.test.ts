@@ -18,8 +18,9 @@ import { puzzleOnStage } from '../../panels/puzzle/stage-link.ts';
 import { snippetText } from '../../panels/share/snippets.ts';
 import { BUILT_IN_PUZZLES, PUZZLE_GROUPS, readBuiltIn } from '../../puzzles/catalog.ts';
 import { puzzleMistakes } from '../../puzzles/mistakes.ts';
-import { type Puzzle, readPuzzleText, withoutSolution } from '../../puzzles/puzzle.ts';
+import { type Puzzle, readPuzzleText } from '../../puzzles/puzzle.ts';
 import { solutionOf } from '../../puzzles/solution.ts';
+import { NO_SOLUTION } from '../../puzzles/unsolved-link.ts';
 import { hashOf } from '../../scenario/hash.ts';
 import { compress } from '../../scenario/link-compression.ts';
 import { LinkMaker } from '../../scenario/links.ts';
@@ -125,9 +126,8 @@ describe('a pasted puzzle', () => {
   });
 
   test('is refused if the key could not mark it', async () => {
-    await expect(pastedPuzzle(ENGINE, await sharedLink(withoutSolution(own)))).rejects.toThrow(
-      'leaves out the solution',
-    );
+    const unsolved = { ...own, fields: { ...own.fields, ...NO_SOLUTION } };
+    await expect(pastedPuzzle(ENGINE, await sharedLink(unsolved))).rejects.toThrow('leaves out the solution');
     await expect(pastedPuzzle(ENGINE, TWO_LEADERS.replace(/#\| solve.*\n/, ''))).rejects.toThrow(
       'Add a line',
     );

@@ -399,6 +399,14 @@ describe('Share', () => {
     expect(await handedIn.code()).toBe(code);
   });
 
+  test('leaves out the author’s `expect` lines with the solution', async () => {
+    const page = await puzzlePage(
+      '#raft+1/servers+3/leader+S1/expect+leader+S1/move-by-move/view=stage/goal=leader+S2/allow=elect/solve=elect+S2',
+    );
+    expect(await shared(page)).toMatch(/^(?!.*(expect|solve)).*goal=/);
+    expect(await shared(page, 'Open in Present')).toMatch(/expect.*solve=/); // a talk shows the solution
+  });
+
   test('has at most eight controls, and its embed has no moves', async () => {
     const page = await puzzlePage('?puzzle=lost-write');
     await page.loseWrite();
