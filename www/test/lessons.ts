@@ -52,7 +52,7 @@ export function advanceClockOnRead(ms: number): void {
 
 /** Asks for a lesson, which may not exist. */
 export async function requestLesson(name: string) {
-  const { dispatch, state, session, frame, store } = unrenderedPage();
+  const { dispatch, state, session, frame, store, url } = unrenderedPage();
   const reduceMotion = (prefersStill: boolean) =>
     store.apply({ type: 'hostChanged', host: { prefersStill } });
   reduceMotion(true);
@@ -87,6 +87,7 @@ export async function requestLesson(name: string) {
     progress,
     session,
     frame,
+    url,
   };
 }
 

@@ -85,9 +85,12 @@ export class LessonController implements Controller {
 
   link(session: Session): ModeLink | null {
     const { isOriginalRun, isChanged, step } = this.#cursor.progress;
-    if (positionOf(this.#cursor.progress) === null) return null;
+    const position = positionOf(this.#cursor.progress);
+    if (position === null) return null;
     const isSolved = this.#cursor.ownText !== this.#cursor.scenario.canonical;
-    const needsRun = isSolved || isChanged || !isOriginalRun;
+    // Without a run, a link to the first screen names no place, so a reload would jump to the stored one.
+    const wouldJump = namesNoPlace(position) && this.#resumesLater(position.name);
+    const needsRun = isSolved || isChanged || !isOriginalRun || wouldJump;
     const history = {
       beganUs: needsRun ? (this.#cursor.starts[step]?.frame.atUs ?? 0) : null,
       solution:
@@ -96,6 +99,14 @@ export class LessonController implements Controller {
           : null,
     };
     return { needsRun, history, implied: impliedBy(this.#cursor.progress, this.#store.state.scene) };
+  }
+
+  #resumesLater(name: string): boolean {
+    const { lesson } = this.#cursor.progress;
+    const stored = this.#store.state.isEmbedded ? undefined : lessonPlaces()[name];
+    if (!stored || !lesson) return false;
+    const { step, screen } = placeToResume(stored, lesson);
+    return step > 0 || screen > 0;
   }
 
   /** Goes through the lesson up to the link's step, so that *Back* works. That earns no results. */

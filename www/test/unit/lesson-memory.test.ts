@@ -112,6 +112,16 @@ test('opening a lesson or a link into it, and reading a screen again, store noth
   expect(browser.stored).toEqual(stored);
 });
 
+test('a link to the first screen opens there, also if the reader has been further', async () => {
+  const page = await reopenLesson(NAME);
+  expect(await page.url()).toBe(`?lesson=${NAME}`);
+  goToStep(page, 2);
+  page.act({ type: 'goTo', step: 0 });
+  const reloaded = unrenderedPage();
+  await reloaded.open(await page.url());
+  expect(reloaded.state().lessonProgress).toMatchObject({ step: 0, screen: 0, isChanged: false });
+});
+
 test('after a glance at the last step, the next answer brings the place back', async () => {
   const page = await openLesson(NAME);
   page.act({ type: 'goTo', step: 7 });
