@@ -183,5 +183,6 @@ test('the story of the moment at which a client sends its write shows that clien
   const story = await visit(await sender.share());
   expect(texts(story, '.finding-sentence')).toEqual(['C1 asks S3 to write x=2.']);
   expect(story.root.querySelector('.story-deciding .client')?.textContent).toContain('C1');
-  expect(story.root.querySelector('.story-deciding [role=img]')?.ariaLabel).toMatch(/C1.*S3.*put x=2/);
+  const description = story.root.querySelector('.story-deciding [role=img]')?.getAttribute('aria-label');
+  expect(description).toContain('C1 to S3: put x=2 (in flight)');
 });
