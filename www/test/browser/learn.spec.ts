@@ -1,6 +1,7 @@
 // The page *Learn*, its summary, and what the website remembers of a visitor. evening.spec.ts walks through the chapters.
 
 import type { Page } from '@playwright/test';
+import { eveningChapters } from '../../../scripts/lib/catalog.mjs';
 import { englishTexts } from './english-texts.ts';
 import { accessibilityProblems, expect, freshTest, goToPage, hold, openIntro, server, test } from './page.ts';
 
@@ -181,4 +182,29 @@ test('each kind of content is one click from its topic, on a laptop and on a pho
       await expect(page.locator('a[href$="learn/reads.html"]').first(), url).toBeVisible();
     }
   }
+});
+
+test('the minutes that are left include skipped chapters, and Continue comes round to them', async ({
+  page,
+}) => {
+  const items = eveningChapters().flatMap(({ items }, i) =>
+    items.map((item) => ({ ...item, chapter: i + 1 })),
+  );
+  const done = items.filter(({ chapter }) => chapter === 1 || chapter === 7);
+  const names = (kind: string) => done.filter((item) => item.kind === kind).map(({ name }) => name);
+  const progress = {
+    completed: names('lesson'),
+    scores: {},
+    solvedPuzzles: Object.fromEntries(names('puzzle').map((name) => [name, 'unaided'])),
+    puzzlePlaces: { [String(done.at(-1)?.name)]: { text: '', at: 1 } },
+  };
+  await page.goto('./learn/');
+  const buffer = Buffer.from(JSON.stringify(progress));
+  await page
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+  await expect(link(page, 'Continue')).toHaveAttribute('href', '../?lesson=02-elections');
+  let minutes = 0;
+  for (const item of items) if (!done.includes(item)) minutes += item.minutes;
+  await expect(page.locator('[data-minutes-left]')).toHaveText(String(Math.round(minutes / 5) * 5));
 });
