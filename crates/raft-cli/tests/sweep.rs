@@ -159,3 +159,26 @@ fn the_table_says_in_how_many_runs_a_command_found_no_leader() {
     assert!(table.contains(&warning), "{table}");
     assert_eq!(String::from_utf8_lossy(&merged(&lines).stdout), table);
 }
+
+#[test]
+fn no_mean_or_maximum_leaves_out_unfinished_runs() {
+    let experiment =
+        "raft 1;servers 3;runs 20;measure leaderless;@0ms timeout S1;@1s crash leader;@1200ms end";
+    let table = printed(&["sweep", experiment]);
+    let row: Vec<&str> = table.lines().nth(2).expect("a row").split_whitespace().collect();
+    let [_, min, .., max, mean, unfinished, "%"] = row[..] else {
+        panic!("{table}");
+    };
+    assert!(min != "–" && unfinished != "0.0", "{table}");
+    assert_eq!((max, mean), ("–", "–"));
+
+    let mut runs = tempfile::NamedTempFile::new().expect("a file");
+    write!(runs, "{}", printed(&["sweep", "--json", experiment])).expect("room");
+    let merged = printed(&[
+        "sweep",
+        "--json",
+        "--merge",
+        runs.path().to_str().expect("a path"),
+    ]);
+    assert!(merged.contains(r#""max":null,"mean":null"#), "{merged}");
+}

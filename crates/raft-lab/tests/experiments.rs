@@ -116,7 +116,10 @@ fn only_servers_that_ask_nobody_return_old_values() {
 #[test]
 fn shorter_timeouts_are_faster_until_too_many_votes_are_split() {
     let summaries = summaries(&text("wide-area.raft"), 1_000);
-    let means: Vec<u64> = summaries.iter().filter_map(|one| one.mean).collect();
+    let means: Vec<u64> = summaries
+        .iter()
+        .map(|one| one.mean.expect("all elections end"))
+        .collect();
     assert!(means[3].abs_diff(500_000) < 50_000, "{means:?}");
     assert!(means[1..].is_sorted() && means[0] > means[1], "{means:?}");
     assert!(summaries[0].p90 > Some(700_000), "{summaries:?}");

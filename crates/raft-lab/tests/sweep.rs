@@ -144,7 +144,9 @@ fn what_did_not_end_counts_as_longest() {
         (summary.min, summary.p50, summary.p90),
         (Some(1), Some(5), Some(9))
     );
-    assert_eq!((summary.p99, summary.max, summary.mean), (None, Some(9), Some(5)));
+    assert_eq!((summary.p99, summary.max, summary.mean), (None, None, None));
+    let ended = CaseSummary::of((1..=9).map(Some).collect());
+    assert_eq!((ended.max, ended.mean), (Some(9), Some(5)));
     assert_eq!(CaseSummary::of(Vec::new()), CaseSummary::default());
 }
 

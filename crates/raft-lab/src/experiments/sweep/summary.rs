@@ -47,7 +47,7 @@ pub const fn unit_of(measure: Measure) -> Unit {
 /// The distribution of the values of one case.
 ///
 /// A percentile is the value with this rank (nearest-rank method). What did not end counts as longer than everything else, so a percentile
-/// can be `None`.
+/// can be `None`. The maximum and the mean depend on every value, so they are `None` unless all have ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CaseSummary {
     /// How many values there are, including those that did not end.
@@ -70,9 +70,9 @@ pub struct CaseSummary {
     pub p90: Option<u64>,
     /// 99 %.
     pub p99: Option<u64>,
-    /// The largest value of those that ended.
+    /// The largest value.
     pub max: Option<u64>,
-    /// The mean of those that ended, rounded.
+    /// The mean, rounded.
     pub mean: Option<u64>,
 }
 
@@ -88,7 +88,10 @@ impl CaseSummary {
             ended.get(rank - 1).copied()
         };
         let sum: u128 = ended.iter().copied().map(u128::from).sum();
-        let of = ended.len() as u128;
+        let of = count as u128;
+        let mean = (2 * sum + of)
+            .checked_div(2 * of)
+            .filter(|_| ended.len() == count);
         CaseSummary {
             count: count as u64,
             missing: (count - ended.len()) as u64,
@@ -100,8 +103,8 @@ impl CaseSummary {
             p75: percentile(75),
             p90: percentile(90),
             p99: percentile(99),
-            max: ended.last().copied(),
-            mean: (2 * sum + of).checked_div(2 * of).map(|mean| mean as u64), // not above the largest value
+            max: percentile(100),
+            mean: mean.map(|mean| mean as u64), // not above the largest value
         }
     }
 }
