@@ -90,3 +90,27 @@ fn the_longest_text_has_all_its_statements_and_a_hundred_errors() {
     );
     assert_eq!(Outline::of(&"x".repeat(limits::TEXT + 1)).errors.len(), 1);
 }
+
+#[test]
+fn a_limit_of_the_whole_text_is_reported_once() {
+    for (header, line, limit, what) in [
+        ("", "put x=#", limits::STEPS, "steps"),
+        ("leader S1\n", "expect term #", limits::EXPECTS, "expectations"),
+        ("leader S1\n", "note S1 '#'", limits::ALL_NOTES, "notes in a text"),
+        ("leader S1\n", "case '#'", limits::CASES, "cases"),
+        ("", "@#ms heal", limits::COMMANDS, "commands"),
+        ("@1s heal\n", "expect term #", limits::EXPECTS, "expectations"),
+    ] {
+        let mut text = header.to_owned();
+        for number in 1..=limit + 100 {
+            text += &format!("{}\n", line.replace('#', &number.to_string()));
+        }
+        let errors = Outline::of(&text).errors;
+        let found: Vec<_> = errors
+            .iter()
+            .map(|error| (error.line as usize, error.expected.clone()))
+            .collect();
+        let first_line = header.lines().count() + limit + 1;
+        assert_eq!(found, [(first_line, format!("at most {limit} {what}"))]);
+    }
+}

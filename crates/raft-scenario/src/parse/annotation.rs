@@ -26,7 +26,7 @@ impl Parser<'_> {
             self.annotation_count += 1;
         }
         if self.annotation_count > limits::ALL_NOTES {
-            return Err(token.unexpected(format!("at most {} notes in a text", limits::ALL_NOTES)));
+            return Err(self.over_limit(token, format!("at most {} notes in a text", limits::ALL_NOTES)));
         }
         Ok(Command::Annotate(target, text.into()))
     }

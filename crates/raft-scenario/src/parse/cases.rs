@@ -30,7 +30,7 @@ impl Parser<'_> {
         let surveyed = self.case_lines.surveyed.get(case).copied().unwrap_or_default();
         self.begin_case(surveyed.clients);
         if case >= limits::CASES {
-            return Err(word.unexpected(format!("at most {} cases", limits::CASES)));
+            return Err(self.over_limit(word, format!("at most {} cases", limits::CASES)));
         }
         if self.scenario.experiment.is_some() {
             return Err(word.unexpected("no case in an experiment, which varies a single run"));

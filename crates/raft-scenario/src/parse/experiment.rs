@@ -55,7 +55,7 @@ impl<'a> Parser<'a> {
         let target = values[0].target();
         self.only_once(token, format!("vary {target}"))?;
         if self.experiment(token).vary.len() == limits::VARY {
-            return Err(token.unexpected(format!("at most {} vary lines", limits::VARY)));
+            return Err(self.over_limit(token, format!("at most {} vary lines", limits::VARY)));
         }
         if !matches!(values[0], Varied::Setting(_)) && !self.has_seen(&target) {
             values[0].apply(&mut self.scenario);

@@ -217,7 +217,7 @@ impl<'a> Parser<'a> {
         let commands = self.commands()?;
         self.time = LAST;
         if self.scenario.script.len() + commands.len() > limits::COMMANDS {
-            return Err(time.unexpected(format!("at most {} commands", limits::COMMANDS)));
+            return Err(self.over_limit(time, format!("at most {} commands", limits::COMMANDS)));
         }
         for command in commands {
             match command {
@@ -236,7 +236,7 @@ impl<'a> Parser<'a> {
     fn expect(&mut self) -> Result<(), ParseError> {
         if self.scenario.expects.len() == limits::EXPECTS {
             let expected = format!("at most {} expectations", limits::EXPECTS);
-            return Err(self.cursor.peek().unexpected(expected));
+            return Err(self.over_limit(self.cursor.peek(), expected));
         }
         let what = self.expected()?;
         let mut at = None;

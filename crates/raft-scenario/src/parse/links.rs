@@ -99,10 +99,13 @@ impl Parser<'_> {
                 }
             }
             if self.group_links + links.len() > limits::GROUP_LINKS {
-                return Err(token.unexpected(format!(
-                    "fewer links: the servers, ranges and regions of a scenario can stand for at most {}",
-                    limits::GROUP_LINKS
-                )));
+                return Err(self.over_limit(
+                    token,
+                    format!(
+                        "fewer links: the servers, ranges and regions of a scenario can stand for at most {}",
+                        limits::GROUP_LINKS
+                    ),
+                ));
             }
         }
         if links.is_empty() {

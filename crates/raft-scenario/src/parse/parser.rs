@@ -10,6 +10,7 @@ use crate::text::values::{self, Participants, is_leader, starts_with_endpoint};
 use crate::{CaseList, ParseError, Scenario, Scope, Setting, ShownAnnotations, limits};
 use raft_core::{Duration, NodeId, Rule};
 use raft_trace::{ClientId, Protocol, WorldTime};
+use std::cell::Cell;
 use std::ops::RangeInclusive;
 
 /// Keywords, each with the function that parses what follows it.
@@ -89,6 +90,10 @@ pub(crate) struct Parser<'a> {
     /// The clients that exist because steps name them.
     pub(crate) named_clients: u32,
     pub(super) case_lines: CaseLines,
+    /// Whether the statement that is being parsed has exceeded a limit of the whole text.
+    pub(super) is_over_limit: Cell<bool>,
+    /// What the errors about such limits have expected so far.
+    pub(super) exceeded_limits: Vec<String>,
 }
 
 /// What the parser knows about the `case` lines.
@@ -170,6 +175,8 @@ impl<'a> Parser<'a> {
             cases: Cases::default(),
             annotations: ShownAnnotations::default(),
             annotation_count: 0,
+            is_over_limit: Cell::new(false),
+            exceeded_limits: Vec::new(),
             no_leader: Some(NO_COMMAND),
             time: LAST,
             added_servers: Vec::new(),

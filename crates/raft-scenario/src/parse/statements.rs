@@ -5,6 +5,7 @@ use super::line::LINES;
 use super::parser::{LAST, NO_COMMAND, Parser, VaryLine, names, plain};
 use super::survey::survey;
 use crate::steps::DEFAULTS;
+use crate::text::cursor::Token;
 use crate::{ParseError, Scenario, Setting, limits};
 use raft_core::NodeId;
 use raft_trace::WorldTime;
@@ -122,13 +123,28 @@ impl<'a> Parser<'a> {
         all
     }
 
+    /// The error for a limit of the whole text. Every further statement of the same kind exceeds the limit too, so only the first is reported.
+    pub(super) fn over_limit(&self, token: Token<'_>, expected: String) -> ParseError {
+        self.is_over_limit.set(true);
+        token.unexpected(expected)
+    }
+
     fn statement(&mut self, parse: ParseStatement<'a>) -> (ReadStatement<'a>, Option<ParseError>) {
         let (start, first) = (self.cursor.clone(), self.cursor.peek_word());
         let (steps, expect_times) = (self.scenario.steps.len(), self.expect_times.len());
-        let error = parse(self).err();
+        let mut error = parse(self).err();
         if error.is_some() {
             self.cursor = start.clone();
             self.recover();
+        }
+        if self.is_over_limit.take()
+            && let Some(ParseError { expected, .. }) = &error
+        {
+            if self.exceeded_limits.contains(expected) {
+                error = None;
+            } else {
+                self.exceeded_limits.push(expected.clone());
+            }
         }
         self.cursor.skip_separators();
         let statement = ReadStatement {

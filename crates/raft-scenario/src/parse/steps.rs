@@ -131,14 +131,14 @@ impl Parser<'_> {
     fn check_step(&self, first: Token<'_>) -> Result<(), ParseError> {
         let begins_with = |word| self.cursor.clone().name(&[word]).is_some();
         let expected = if is_time(first) || begins_with("at") {
-            "a step without a time, because a text has either steps or times. To let time pass, write \"wait 1s\"".into()
+            "a step without a time, because a text has either steps or times. To let time pass, write \"wait 1s\""
         } else if !self.plays_steps() {
-            "a time before a command, such as @100ms, because only the built-in Raft plays steps".into()
+            "a time before a command, such as @100ms, because only the built-in Raft plays steps"
         } else if begins_with("begin") {
-            "begin before the first step".into()
+            "begin before the first step"
         } else if self.scenario.steps.len() + self.case_lines.other_steps >= limits::STEPS {
             let scope = self.current_case().map_or("", |_| " in all cases together");
-            format!("at most {} steps{scope}", limits::STEPS)
+            return Err(self.over_limit(first, format!("at most {} steps{scope}", limits::STEPS)));
         } else {
             return Ok(());
         };
@@ -337,7 +337,7 @@ impl Parser<'_> {
                 next.unexpected("no time: among steps, expect applies where it stands")
             }
             StepAction::Expect(_) if count(is_expect) == limits::EXPECTS => {
-                first.unexpected(format!("at most {} expectations", limits::EXPECTS))
+                self.over_limit(first, format!("at most {} expectations", limits::EXPECTS))
             }
             StepAction::Start if starts_with_endpoint(next) => {
                 first.rather("restart before a server", "restart".into())
