@@ -47,6 +47,7 @@ export const FORMER_RESULT_LABELS: Readonly<Record<string, string>> = {
     '# cannot commit # until it has an entry of its own term',
   '# takes a snapshot to record that its removal is committed': '# takes a snapshot to remember its removal',
   '# take snapshots to record that their removal is committed': '# take snapshots to remember their removal',
+  'entry # is committed while too few disks hold it': 'too few disks hold the committed entry #',
   '# still acts as the leader and refuses': '# still acts as the leader',
   '# forgets its vote for # in term #': '# forgets its vote for #',
   '# is on # of # # and was already committed': '# is on # of # # and is committed',

@@ -82,7 +82,7 @@ pub use scope::{PerLink, PerServer, Scope, link_position};
 pub use setting::{Setting, Settings};
 pub use steering::Steering;
 pub use step_result::{
-    Absence, Account, Advice, Aside, Availability, EntryRange, EntrySpread, Headline, LeaseLack,
+    Absence, Account, Advice, Aside, Availability, DiskWait, EntryRange, EntrySpread, Headline, LeaseLack,
     MajorityCount, MessageContent, MessageSummary, Objection, Obstacle, Reason, ServerChange, Standing,
     StepLimit, StepOutcome, StepResult, Victory, VoterList, WaitTime, Withdrawal,
 };

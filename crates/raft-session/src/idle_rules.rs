@@ -5,10 +5,12 @@ use crate::steps::{StepResolver, resolve_steps};
 use raft_core::Rule;
 use raft_scenario::{Command, Outline, Scenario, Setting, Statement, StepAction, TextWarning, ToldStep};
 
-/// Each costs a replay of its cases. A story switches off one or two rules, so more are a stress test.
+/// Each costs up to two replays of its cases. A story switches off one or two rules, so more are a stress test.
 const MAX_LINES: usize = 8;
 
 const UNCHECKED: &str = "This line was not checked for its effect";
+
+const MOVE_UP: &str = " Above the first step, it would change a result.";
 
 /// A warning for each `off` line that changes no result in any case, or that could not be checked. `outline` is that of the scenario's text.
 #[must_use]
@@ -32,8 +34,17 @@ pub struct IdleRuleSearch {
 #[derive(Debug)]
 struct Replay {
     line: u32,
-    with_rule: StepResolver,
-    without_rule: Vec<ToldStep>,
+    variant: Variant,
+    resolver: StepResolver,
+    as_written: Vec<ToldStep>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Variant {
+    /// The line switches the rule on.
+    WithRule,
+    /// The rule is off from the start. Authors often switch it off after the vote or the write that it is about.
+    OffFromStart,
 }
 
 impl IdleRuleSearch {
@@ -62,15 +73,23 @@ impl IdleRuleSearch {
                     break;
                 }
                 let mut case = resolved(case);
-                let without_rule = case.steps.clone();
-                if let Some(rule) = switch_on(&mut case, statement) {
-                    message = Some(warning(rule, statement, &without_rule));
-                    let with_rule = StepResolver::new(case);
-                    search.replays.push(Replay {
-                        line,
-                        with_rule,
-                        without_rule,
-                    });
+                let mut moved_up = case.clone();
+                let Some(rule) = switch_on(&mut case, statement) else {
+                    continue;
+                };
+                let as_written = moved_up.steps.clone();
+                message = Some(warning(rule, statement, &as_written));
+                let replay = |variant, scenario| Replay {
+                    line,
+                    variant,
+                    resolver: StepResolver::new(scenario),
+                    as_written: as_written.clone(),
+                };
+                search.replays.push(replay(Variant::WithRule, case));
+                if statement.step.is_some() {
+                    moved_up.settings.push(Setting::Rule(rule, false));
+                    // The last replay is played first, and this one is needed only if the warning stays.
+                    search.replays.insert(0, replay(Variant::OffFromStart, moved_up));
                 }
             }
             if let Some(message) = message {
@@ -89,27 +108,34 @@ impl IdleRuleSearch {
         if self
             .replays
             .last_mut()
-            .is_some_and(|replay| replay.with_rule.play_next())
+            .is_some_and(|replay| replay.resolver.play_next())
         {
             return true;
         }
         let Some(replay) = self.replays.pop() else {
             return false;
         };
-        let with_rule = replay.with_rule.finish().steps;
-        if !with_rule
-            .iter()
-            .zip(&replay.without_rule)
-            .all(|(a, b)| end_alike(a, b))
-        {
-            self.warnings.retain(|warning| warning.line != replay.line);
-        } else if with_rule.iter().any(|step| step.result.is_none())
-            && let Some(warning) = self
-                .warnings
-                .iter_mut()
-                .find(|warning| warning.line == replay.line)
-        {
-            warning.message = format!("{UNCHECKED}: the run stops early, with and without the rule.");
+        let (line, steps) = (replay.line, replay.resolver.finish().steps);
+        let is_same = steps.iter().zip(&replay.as_written).all(|(a, b)| end_alike(a, b));
+        let Some(place) = self.warnings.iter().position(|warning| warning.line == line) else {
+            return true;
+        };
+        let message = &mut self.warnings[place].message;
+        match (replay.variant, is_same) {
+            (Variant::WithRule, false) => {
+                self.warnings.remove(place);
+                self.replays.retain(|other| other.line != line);
+            }
+            (Variant::WithRule, true) if steps.iter().any(|step| step.result.is_none()) => {
+                *message = format!("{UNCHECKED}: the run stops early, with and without the rule.");
+                self.replays
+                    .retain(|other| other.line != line || other.variant == Variant::WithRule);
+            }
+            (Variant::OffFromStart, false) => {
+                message.push_str(MOVE_UP);
+                self.replays.retain(|other| other.line != line);
+            }
+            (_, true) => {}
         }
         true
     }
@@ -153,7 +179,7 @@ fn warning(rule: Rule, statement: &Statement, steps: &[ToldStep]) -> String {
     let why = match statement.step {
         None => "the steps have the same results with this rule",
         Some(step) if steps[step + 1..].iter().any(acts) => {
-            "the steps below have the same results with this rule. It must be off before the vote, write or read that it is about"
+            "the steps below have the same results with this rule"
         }
         Some(_) => "no step follows it, and it does not apply to the steps above",
     };

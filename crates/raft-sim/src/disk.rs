@@ -26,6 +26,10 @@ pub(crate) struct Disk {
     syncing: Option<WriteId>,
     /// Whether the current batch only goes to the page cache.
     without_sync: bool,
+    /// When the current batch began.
+    batch_began: WorldTime,
+    /// How long the last finished batch took.
+    pub(crate) last_batch: Duration,
     /// How many batches were started, including those before restarts.
     batches: u32,
     /// By how much the current or next batch is delayed in all, and by how much the next one is.
@@ -135,6 +139,7 @@ impl Disk {
             return None;
         }
         self.syncing = Some(last);
+        self.batch_began = now;
         self.without_sync = every > Duration(0) && !overdue;
         let number = self.batches;
         self.batches += 1;
@@ -183,6 +188,7 @@ impl Disk {
     /// become true with the next honest sync. Returns the last write of the batch.
     pub(crate) fn finish_batch(&mut self, lies: bool, now: WorldTime) -> Option<(WriteId, Synced)> {
         let through = self.syncing.take()?;
+        self.last_batch = now - self.batch_began;
         self.stalled = None;
         let without_sync = mem::take(&mut self.without_sync);
         let synced = match (without_sync, lies) {
@@ -254,6 +260,7 @@ impl Disk {
         if self.claimed.is_some() && !lies {
             self.syncing.get_or_insert(self.synced); // the disk has become honest, and stores what it only claimed
         }
+        self.batch_began = now;
         let through = self.finish_batch(lies, now);
         self.synced = WriteId(0); // the next process numbers its writes from 1 again
         through

@@ -3,7 +3,7 @@
 use crate::World;
 use crate::environment::RaftStep;
 use crate::recorder::Remark;
-use raft_core::{NodeId, Raft};
+use raft_core::{Duration, NodeId, Raft};
 use raft_trace::{Packet, Seq};
 
 impl World {
@@ -30,6 +30,17 @@ impl World {
     #[must_use]
     pub fn raft(&self, server: NodeId) -> Option<&Raft> {
         self.servers[server.0 as usize - 1].raft()
+    }
+
+    /// All servers, up or not.
+    pub fn server_ids(&self) -> impl Iterator<Item = NodeId> {
+        self.servers.iter().map(|server| server.id)
+    }
+
+    /// How long a server's disk took for the batch of writes that it finished last.
+    #[must_use]
+    pub fn last_disk_batch(&self, server: NodeId) -> Duration {
+        self.servers[server.0 as usize - 1].disk.last_batch
     }
 
     /// The messages that wait for a server's disk, oldest first, each with the event that the server responded to.

@@ -308,6 +308,12 @@ impl Monitor {
             self.freshness.observe(event),
         ];
         self.commits.start_or_stop(event);
+        // One power failure stops its servers one after another, and the majority can be gone before the last of them.
+        for violation in &mut self.violations {
+            if violation.at == self.now.1 {
+                self.quorum_durability.recount(&mut violation.evidence, servers);
+            }
+        }
         found.into_iter().for_each(|found| self.report_if(found));
     }
 

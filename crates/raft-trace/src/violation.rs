@@ -222,7 +222,7 @@ pub enum Evidence {
         server: NodeId,
         /// The index of the committed entry.
         index: Index,
-        /// The number of voters whose disks still hold it.
+        /// The number of voters whose disks still hold it, after all faults of that instant.
         disks: u32,
         /// How many of those have not synced it, because they sync later.
         unsynced: u32,
@@ -479,7 +479,7 @@ impl fmt::Display for Evidence {
                 voters,
             } => write!(
                 f,
-                "{server} committed the entry at index {}, which is {}.",
+                "{server} committed the entry at index {}, which was then {}.",
                 index.0,
                 copies(*disks, *unsynced, *voters)
             ),
@@ -491,7 +491,7 @@ impl fmt::Display for Evidence {
                 voters,
             } => write!(
                 f,
-                "{server} lost the committed entry at index {}, which is now {}.",
+                "{server} lost the committed entry at index {}, which was then {}.",
                 index.0,
                 copies(*disks, *unsynced, *voters)
             ),
@@ -546,6 +546,7 @@ fn names(servers: &[NodeId]) -> String {
 /// Where a committed entry is.
 fn copies(disks: u32, unsynced: u32, voters: u32) -> String {
     match unsynced {
+        0 if disks == 0 => format!("on the disks of none of the {voters} voters"),
         0 => format!("on the disks of only {disks} of {voters} voters"),
         _ if unsynced == disks => format!("on only {disks} of {voters} voters, and not synced to any disk"),
         _ => format!(

@@ -70,8 +70,8 @@ pub enum Aside {
     WaitsForDisks {
         /// Their servers.
         servers: Vec<NodeId>,
-        /// The longest wait for one write.
-        longest: Duration,
+        /// The slowest of their writes.
+        slowest: DiskWait,
         /// Whether `until received` would end the step before that.
         can_end_early: bool,
     },
@@ -79,8 +79,11 @@ pub enum Aside {
     SlowWriteEnds(Vec<NodeId>),
     /// The step has waited so long for a message from the first to the second, and for no other one longer.
     WaitsForMessage(Endpoint, Endpoint, Duration),
-    /// So many messages are lost that an earlier step had left on their way, and this is the first.
-    LostOnTheWay(usize, MessageSummary),
+    /// These messages are lost, although the line does not say so. An earlier step had left them on their way or waiting for a disk, or
+    /// they are votes or acknowledgements.
+    LostOnTheWay(Vec<MessageSummary>),
+    /// This leader would commit this entry, if the acknowledgements of these followers were not lost.
+    CommitPrevented(NodeId, EntryRange, Vec<NodeId>),
     /// This leader has sent this entry again to these followers, which had lost it.
     Resent(NodeId, Index, Vec<NodeId>),
     /// The first server has counted the vote of the second more than once.
@@ -179,6 +182,17 @@ pub enum Aside {
     },
     /// Further asides are left out.
     More,
+}
+
+/// A slow write for which a step has waited.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct DiskWait {
+    /// How long the disk took.
+    pub whole: Duration,
+    /// The part of that time that falls into the step.
+    pub left: Duration,
+    /// Whether the write ended with a sync. With `sync-every`, most do not.
+    pub syncs: bool,
 }
 
 /// Why a candidate has become a follower.

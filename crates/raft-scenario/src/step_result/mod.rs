@@ -7,7 +7,7 @@ mod message;
 mod reason;
 mod waited;
 
-pub use aside::{Aside, LeaseLack, Withdrawal};
+pub use aside::{Aside, DiskWait, LeaseLack, Withdrawal};
 pub use change::{EntryRange, ServerChange};
 pub use headline::{Headline, MajorityCount, Objection, Obstacle, StepLimit, Victory};
 pub use message::{MessageContent, MessageSummary};

@@ -6,12 +6,12 @@ use super::harm::{harm, property};
 use super::phrase::{Phrase, Referent, say};
 use super::phrases::{
     Audience, agreeing, all_planned, any_of, content_or_index, entries, entries_at, entry_name, handled,
-    list, manner, number, operation_name, reads, rounded, taken, wins,
+    list, manner, number, operation_name, reads, rounded, shortened, taken, wins,
 };
 use super::waited;
 use raft_core::{NodeId, Role};
-use raft_scenario::{Aside, LeaseLack, MessageContent, MessageSummary, Withdrawal};
-use raft_trace::{ClientId, Outcome, WordedOperation};
+use raft_scenario::{Aside, DiskWait, LeaseLack, MessageContent, MessageSummary, Withdrawal};
+use raft_trace::{ClientId, Endpoint, Outcome, PacketKind, WordedOperation};
 use std::slice;
 
 /// One clause for each sentence.
@@ -99,12 +99,12 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             };
             say!("#, so it asks its followers", say!(lack, *id))
         }
-        Aside::WaitsForDisks { servers, longest, .. } => match servers[..] {
-            [id] => say!("it takes # for #’s disk to sync", rounded(*longest), id),
+        Aside::WaitsForDisks { servers, slowest, .. } => match servers[..] {
+            [id] => slow_disk(id, slowest),
             _ => say!(
                 "the disks of # take up to # for a write",
                 list(servers),
-                rounded(*longest)
+                rounded(slowest.whole)
             ),
         },
         Aside::SlowWriteEnds(ids) => agreeing(ids, "# finishes a slow write", "# finish slow writes"),
@@ -121,13 +121,22 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             list(ids)
         ),
         Aside::CountedTwice(candidate, voter) => say!("# counts #’s vote twice", *candidate, *voter),
-        Aside::LostOnTheWay(1, summary) => say!(
-            "the # from # to # is lost on its way",
-            summary.kind,
-            summary.from,
-            summary.to
+        Aside::LostOnTheWay(messages) => match messages[..] {
+            [MessageSummary { kind, from, to, .. }] => {
+                say!("the # from # to # is lost on its way", kind, from, to)
+            }
+            _ => say!("#: #", count_of_lost(messages), by_link(messages)),
+        },
+        Aside::CommitPrevented(leader, entry, ids) => say!(
+            number(
+                ids,
+                "#’s acknowledgement is lost, so # does not commit #",
+                "the acknowledgements from # are lost, so # does not commit #"
+            ),
+            list(ids),
+            *leader,
+            named(entry)
         ),
-        Aside::LostOnTheWay(count, _) => say!("the network loses # messages that were on their way", *count),
         Aside::AcknowledgementsLost(ids) => agreeing(
             ids,
             "the acknowledgement from # is lost while other followers catch up",
@@ -289,6 +298,50 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         },
         Aside::More => say!("more happens than is listed here"),
     }]
+}
+
+fn slow_disk(id: NodeId, wait: &DiskWait) -> Phrase {
+    let label = match wait.syncs {
+        true => "it takes # for #’s disk to sync",
+        false => "it takes # for #’s disk to finish a write",
+    };
+    let (whole, left) = (rounded(wait.whole), rounded(wait.left));
+    let takes = say!(label, whole, id);
+    match whole == left {
+        true => takes,
+        false => say!("#, of which # were left", takes, left),
+    }
+}
+
+pub(super) fn count_of_lost(messages: &[MessageSummary]) -> Phrase {
+    say!(
+        "the network loses # messages that were on their way",
+        messages.len()
+    )
+}
+
+/// `AppendEntries from S1 to S2 and S3, RequestVoteReply from S4 and S5 to S2`
+fn by_link(messages: &[MessageSummary]) -> Phrase {
+    let mut groups: Vec<(PacketKind, Vec<Endpoint>, Vec<Endpoint>)> = Vec::new();
+    for &MessageSummary { kind, from, to, .. } in messages {
+        let shares_an_end = |(known, senders, receivers): &&mut (_, Vec<_>, Vec<_>)| {
+            *known == kind && (*senders == [from] || *receivers == [to])
+        };
+        let Some((_, senders, receivers)) = groups.iter_mut().find(shares_an_end) else {
+            groups.push((kind, vec![from], vec![to]));
+            continue;
+        };
+        for (ends, end) in [(senders, from), (receivers, to)] {
+            if let Err(place) = ends.binary_search(&end) {
+                ends.insert(place, end);
+            }
+        }
+    }
+    let mut names = Vec::new();
+    for (kind, senders, receivers) in &groups {
+        names.push(say!("# from # to #", *kind, list(senders), list(receivers)));
+    }
+    shortened(names, "#, #")
 }
 
 /// `C1’s put x=1` for the author, and `C1’s write x=1` for readers.

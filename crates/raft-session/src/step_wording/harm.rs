@@ -83,9 +83,8 @@ pub(super) fn harm(violation: &Violation, payload: Option<&WordedPayload>, has_f
         }
         Evidence::CommitWentBack { server, to, .. } => say!("the commit index of # falls to #", server, to.0),
         Evidence::CommittedRemoved { server, .. } => say!("# removes a committed entry", server),
-        Evidence::NotOnDisks { index, .. } | Evidence::LostFromDisk { index, .. } => {
-            say!("too few disks hold the committed entry #", index)
-        }
+        Evidence::NotOnDisks { index, .. } => say!("entry # is committed while too few disks hold it", index),
+        Evidence::LostFromDisk { index, .. } => say!("too few disks hold the committed entry #", index),
         Evidence::MajoritiesApart { .. } => say!("the old and the new voters can decide separately"),
         Evidence::ChangedTooEarly { leader, .. } => say!("# changes the voters too early", leader),
         // Only Raft plays steps.

@@ -33,7 +33,7 @@ pub(super) fn joined(names: Vec<Phrase>) -> Phrase {
     shortened(names, "# and #")
 }
 
-fn shortened(mut names: Vec<Phrase>, before_last: &str) -> Phrase {
+pub(super) fn shortened(mut names: Vec<Phrase>, before_last: &str) -> Phrase {
     if names.len() > MAX_LISTED {
         let others = names.split_off(3).len();
         names.push(say!("# others", others));

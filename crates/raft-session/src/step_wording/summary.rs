@@ -234,6 +234,9 @@ fn wordings(aside: &Aside, result: &StepResult, has_loss: bool, precedes: bool) 
             };
             vec![asides::aside(&alone, Audience::Reader)]
         }
+        Aside::LostOnTheWay(messages) if messages.len() > 1 => {
+            vec![whole, vec![asides::count_of_lost(messages)]]
+        }
         _ => vec![whole],
     }
 }
@@ -247,9 +250,10 @@ fn is_summed_up(aside: &Aside, verdict: Availability, result: &StepResult) -> bo
     use ServerChange as C;
     let has = |is_it: &dyn Fn(&Aside) -> bool| result.asides.iter().any(is_it);
     match aside {
-        Aside::More | Aside::LostOnTheWay(..) | Aside::Changes(_, C::TermRises(_) | C::MarksCommitted(_)) => {
-            true
-        }
+        Aside::More
+        | Aside::LostOnTheWay(..)
+        | Aside::CommitPrevented(..)
+        | Aside::Changes(_, C::TermRises(_) | C::MarksCommitted(_)) => true,
         Aside::Changes(_, C::Becomes(..)) => {
             !matches!(
                 verdict,
@@ -342,6 +346,7 @@ fn weight_of(aside: &Aside) -> Weight {
         | A::Reaction(_)
         | A::LosesCopy(..)
         | A::SendsNothing(..)
+        | A::CommitPrevented(..)
         | A::Retires(_)
         | A::TakesSnapshot(_, true)
         | A::Write(..)

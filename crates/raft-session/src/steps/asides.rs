@@ -16,7 +16,8 @@ impl Player {
         }
         self.witness.pass_time(self.now);
         self.mention_overtaken_write();
-        let mut noted = self.witness.asides.take();
+        let mut noted = self.lost_messages();
+        noted.append(&mut self.witness.asides.take());
         noted.retain_mut(|(_, aside)| self.complete(aside, outcome));
         let lost = self.lost_writes(report, &mut noted);
         let (implied, after) = (self.take_implied(&report.accounts, &noted), self.summary());
@@ -56,6 +57,10 @@ impl Player {
             }
             Aside::Replaced(ids, entries) => {
                 *entries = self.former_entries(ids, entries.first, entries.last);
+                true
+            }
+            Aside::WaitsForDisks { servers, slowest, .. } => {
+                *slowest = self.witness.disks.slowest(servers).unwrap_or(*slowest);
                 true
             }
             Aside::Answered { op, .. } => Some(*op) != self.own_op,

@@ -81,9 +81,7 @@ impl Player {
             self.witness.messages.take(plan, &transit);
         }
         self.give_with_effect(&commands)?;
-        self.witness
-            .asides
-            .retract(&mut |aside| matches!(aside, Aside::LostOnTheWay(..)));
+        self.witness.losses.lost.clear(); // the accounts tell them
         self.require_standing(&commands)?;
         Ok(report)
     }

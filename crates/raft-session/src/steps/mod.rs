@@ -13,6 +13,7 @@ mod commands;
 mod election;
 mod fork;
 mod implied;
+mod lost_messages;
 mod lost_writes;
 mod luck;
 mod messages;

@@ -45,6 +45,8 @@ pub(super) struct VoteTally {
     configuration: Configuration,
     rules: Rules,
     ballots: Vec<(NodeId, Ballot)>,
+    /// The voters whose votes have reached the candidate, even if it no longer counted them.
+    received: Vec<NodeId>,
     /// The servers that are in `term` and have voted, each with its choice.
     choices: Vec<(NodeId, NodeId)>,
 }
@@ -141,6 +143,10 @@ impl Player {
             }
         }
         Ok(VoteTally {
+            received: self.witness.votes.received(
+                candidate,
+                stood_in.map_or(Role::PreCandidate, |_| Role::Candidate),
+            ),
             choices,
             candidate,
             term: stood_in,
@@ -254,15 +260,25 @@ impl VoteTally {
         Report::of(StepOutcome::Impossible, vec![account])
     }
 
+    /// Counts only the votes that have reached the candidate. The steps between `until` and `continue` can lose some.
     pub(super) fn lost_round(&self) -> Account {
+        let mut tally = self.clone();
+        for (id, ballot) in &mut tally.ballots {
+            if self.received.contains(id) {
+                *ballot = Ballot::Granted;
+            } else if *ballot == Ballot::Granted && *id != self.candidate {
+                *ballot = Ballot::SILENT;
+            }
+        }
         let is_granted = |ballot| ballot == Ballot::Granted;
         let headline = Headline::LosesRound {
             candidate: self.candidate,
             term: self.term,
-            votes: self.share(is_granted),
-            had_enough: self.short_list(is_granted).is_none(),
+            votes: tally.share(is_granted),
+            had_enough: tally.short_list(is_granted).is_none(),
         };
-        self.with_given_votes()
+        tally
+            .with_given_votes()
             .account(headline, &|_, ballot| ballot != Ballot::Absent(Absence::NotAsked))
     }
 

@@ -49,7 +49,9 @@ fn idle(text: &str) -> Vec<String> {
 const RULES: &str = "\
 leader A; put x=1 to B; try elect C; case 'Raft'; case 'None'; off up-to-date-vote ==> no step follows it
 leader A; put x=1 to B; case 'Raft'; try elect C; case 'None'; off up-to-date-vote; elect C
-elect A by B; off durable-vote; crash B; restart B; timeout C to B ==> must be off before the vote
+elect A by B; off durable-vote; crash B; restart B; timeout C to B ==> the same results with this rule. Above the first step, it would change a result.$
+leader A; isolate A; put x=1 via A to nobody; leader B by C; heal; off commit-after-check; replicate via B ==> the same results with this rule.$
+leader A; put x=1; off one-vote ==> it does not apply to the steps above.$
 off durable-vote; elect A by B; crash B; restart B; timeout C to B
 off one-vote; leader A; put x=1 ==> the steps have the same results
 off up-to-date-vote; leader A; put x=1 to B; case 'a'; elect B; case 'b'; elect C
@@ -63,7 +65,7 @@ fn a_rule_that_decides_nothing_gets_a_warning() {
         let (steps, part) = row.split_once(" ==> ").unwrap_or((row, ""));
         let found = idle(&format!("servers A B C; {steps}"));
         assert_eq!(found.len(), usize::from(!part.is_empty()), "{row}: {found:?}");
-        assert!(found.concat().contains(part), "{row}: {found:?}");
+        assert!((found.concat() + "$").contains(part), "{row}: {found:?}");
     }
 }
 

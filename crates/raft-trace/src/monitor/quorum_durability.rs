@@ -38,10 +38,7 @@ impl QuorumDurability {
     ) -> Option<Evidence> {
         self.committed = committed;
         self.configuration = configuration;
-        self.held = ServerSet::default();
-        for id in (1..).map(NodeId).take(servers.len()) {
-            self.held.set(id, self.is_on(id, servers));
-        }
+        self.check_all_disks(servers);
         let (disks, unsynced, voters) = self.minority(servers)?;
         let index = committed.0;
         Some(Evidence::NotOnDisks {
@@ -72,6 +69,8 @@ impl QuorumDurability {
         if !held || holds {
             return None;
         }
+        // A server that syncs later can have written the entry since it was committed.
+        self.check_all_disks(servers);
         let (disks, unsynced, voters) = self.minority(servers)?;
         let index = self.committed.0;
         Some(Evidence::LostFromDisk {
@@ -81,6 +80,28 @@ impl QuorumDurability {
             unsynced,
             voters,
         })
+    }
+
+    /// Counts the copies again, if this evidence is about the loss of the last committed entry.
+    pub(super) fn recount(&self, evidence: &mut Evidence, servers: &[MonitoredServer]) {
+        if let Evidence::LostFromDisk {
+            index,
+            disks,
+            unsynced,
+            voters,
+            ..
+        } = evidence
+            && *index == self.committed.0
+            && let Some(counts) = self.minority(servers)
+        {
+            (*disks, *unsynced, *voters) = counts;
+        }
+    }
+
+    fn check_all_disks(&mut self, servers: &[MonitoredServer]) {
+        for id in (1..).map(NodeId).take(servers.len()) {
+            self.held.set(id, self.is_on(id, servers));
+        }
     }
 
     fn is_on(&self, server: NodeId, servers: &[MonitoredServer]) -> bool {

@@ -336,7 +336,7 @@ fn a_committed_entry_is_on_the_disks_of_a_majority() {
             disks: 2, unsynced: 0,
             voters: 5,
         },
-        "QuorumDurability is violated: S1 committed the entry at index 2, which is on the disks of only 2 of 5 voters.",
+        "QuorumDurability is violated: S1 committed the entry at index 2, which was then on the disks of only 2 of 5 voters.",
     );
 }
 
@@ -361,7 +361,7 @@ fn a_committed_entry_stays_on_the_disks_of_a_majority() {
             disks: 1, unsynced: 0,
             voters: 3,
         },
-        "QuorumDurability is violated: S3 lost the committed entry at index 1, which is now on the disks of only 1 of 3 voters.",
+        "QuorumDurability is violated: S3 lost the committed entry at index 1, which was then on the disks of only 1 of 3 voters.",
     );
 }
 
@@ -404,7 +404,7 @@ fn a_joint_configuration_needs_both_majorities_of_disks_also_to_be_left() {
             disks: 1, unsynced: 0,
             voters: 3,
         },
-        "QuorumDurability is violated: S1 committed the entry at index 2, which is on the disks of only 1 of 3 voters.",
+        "QuorumDurability is violated: S1 committed the entry at index 2, which was then on the disks of only 1 of 3 voters.",
     );
 }
 

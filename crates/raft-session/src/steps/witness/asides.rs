@@ -46,22 +46,10 @@ impl Asides {
 fn merge(known: &mut Aside, new: &Aside) -> bool {
     use Aside::{
         AcknowledgementsLost, EndlessRetries, FalseAcknowledgement, InstallsSnapshot, LeaseRunsOut, LinkFull,
-        LostOnTheWay, NoLease, Replaced, SlowWriteEnds, TakesAll, TakesSnapshot, WaitsForDisks,
-        WaitsForMessage, Withdraws,
+        NoLease, Replaced, SlowWriteEnds, TakesAll, TakesSnapshot, WaitsForDisks, WaitsForMessage, Withdraws,
     };
     match (known, new) {
-        (LostOnTheWay(count, _), LostOnTheWay(more, _)) => *count += more,
-        (
-            WaitsForDisks { servers, longest, .. },
-            WaitsForDisks {
-                servers: more,
-                longest: other,
-                ..
-            },
-        ) => {
-            *longest = (*longest).max(*other);
-            add_servers(servers, more);
-        }
+        (WaitsForDisks { servers, .. }, WaitsForDisks { servers: more, .. }) => add_servers(servers, more),
         (WaitsForMessage(from, to, longest), WaitsForMessage(sender, receiver, time)) => {
             if *time > *longest {
                 (*from, *to, *longest) = (*sender, *receiver, *time);

@@ -1,6 +1,8 @@
 //! Writes that take long.
 
 use raft_core::{Duration, Index, NodeId, WriteId};
+use raft_scenario::DiskWait;
+use raft_sim::World;
 use raft_trace::{Event, WorldTime};
 
 /// Every step waits for disks. That matters if a write takes longer than a message, which takes this long by default.
@@ -10,36 +12,34 @@ const ROUTINE: Duration = Duration::millis(10);
 pub(crate) struct Disks {
     disks: Vec<DiskWork>,
     /// The slow writes that have ended in the current step, each with its last entry.
-    slow_entries: Vec<(NodeId, Index)>,
+    slow_writes: Vec<(NodeId, Index, DiskWait)>,
 }
 
 #[derive(Clone, Copy, Default)]
 struct DiskWork {
-    /// Since when it has been working on its current batch.
-    since: Option<WorldTime>,
+    has_writes: bool,
     last_write: WriteId,
     /// The last entry of the writes that are not synced, or 0.
     last_entry: Index,
     is_stalled: bool,
 }
 
-#[derive(Clone)]
-pub(super) struct SlowWrite {
-    pub(super) server: NodeId,
-    pub(super) since: WorldTime,
-}
-
 impl Disks {
     pub(super) fn begin_step(&mut self) {
-        self.slow_entries.clear();
+        self.slow_writes.clear();
     }
 
-    /// Returns a slow or stalled write that ends with this event.
-    pub(super) fn observe(&mut self, event: &Event, at: WorldTime) -> Option<SlowWrite> {
+    /// Returns a slow or stalled write that ends with this event, unless the step is a `wait`.
+    pub(super) fn observe(
+        &mut self,
+        event: &Event,
+        world: &World,
+        acts_since: Option<WorldTime>,
+    ) -> Option<(NodeId, DiskWait)> {
         match *event {
             Event::Written { server, ref write } => {
                 let disk = self.of(server);
-                disk.since.get_or_insert(at);
+                disk.has_writes = true;
                 disk.last_write = write.id;
                 if let Some(append) = &write.append {
                     disk.last_entry = Index(append.first.0 + append.entries.len() as u64 - 1);
@@ -56,16 +56,21 @@ impl Disks {
                 let work = std::mem::take(disk);
                 if through < work.last_write {
                     *disk = DiskWork {
-                        since: Some(at),
+                        has_writes: true,
                         is_stalled: false,
                         ..work
                     };
                 }
-                let since = work
-                    .since
-                    .filter(|since| work.is_stalled || at - *since > ROUTINE)?;
-                self.slow_entries.push((server, work.last_entry));
-                return Some(SlowWrite { server, since });
+                let (whole, step_began) = (world.last_disk_batch(server), acts_since?);
+                if whole > ROUTINE || work.is_stalled && work.has_writes {
+                    let wait = DiskWait {
+                        whole,
+                        left: whole.min(world.now() - step_began),
+                        syncs: !matches!(event, Event::SyncPostponed { .. }),
+                    };
+                    self.slow_writes.push((server, work.last_entry, wait));
+                    return Some((server, wait));
+                }
             }
             _ => {}
         }
@@ -81,15 +86,21 @@ impl Disks {
 
     /// Whether the current step has seen this server sync this entry slowly.
     pub(crate) fn was_slow(&self, server: NodeId, entry: Index) -> bool {
-        self.slow_entries
+        self.slow_writes
             .iter()
-            .any(|&(id, last)| id == server && last >= entry)
+            .any(|&(id, last, _)| id == server && last >= entry)
+    }
+
+    /// The slowest write of these servers in the current step.
+    pub(crate) fn slowest(&self, servers: &[NodeId]) -> Option<DiskWait> {
+        let own = self.slow_writes.iter().filter(|(id, ..)| servers.contains(id));
+        own.map(|(.., wait)| *wait).max_by_key(|wait| wait.whole)
     }
 
     /// Whether a stall delays a write of this server now.
     pub(crate) fn is_stalled(&self, server: NodeId) -> bool {
         self.disks
             .get(server.0 as usize - 1)
-            .is_some_and(|disk| disk.is_stalled && disk.since.is_some())
+            .is_some_and(|disk| disk.is_stalled && disk.has_writes)
     }
 }

@@ -116,9 +116,6 @@ impl Messages {
             Event::Delivered { message } => self.delivered(message, asides),
             Event::Lost { message, because } => {
                 self.forget(message);
-                if let Some((_, summary)) = moment.left_in_flight.iter().find(|(id, _)| *id == message) {
-                    asides.add(Aside::LostOnTheWay(1, *summary));
-                }
                 if because == LostBecause::LinkFull {
                     note_full_link(message, moment, asides);
                 }

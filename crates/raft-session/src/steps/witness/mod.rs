@@ -3,16 +3,19 @@
 mod asides;
 mod disks;
 mod leases;
+pub(super) mod losses;
 mod messages;
 mod moment;
 mod roles;
 pub(super) mod timeline;
+mod votes;
 
 pub(super) use moment::Moment;
 
 use asides::Asides;
 use disks::Disks;
 use leases::Leases;
+use losses::Losses;
 use messages::Messages;
 use raft_core::{Index, NodeId, Note};
 use raft_scenario::{Aside, EntryRange, ToldStep};
@@ -22,6 +25,7 @@ use raft_trace::{
 };
 use roles::Roles;
 use timeline::{START, StepTimeline};
+use votes::Votes;
 
 /// One false acknowledgement may be a late one, and two may come from different followers.
 const CIRCLES: usize = 3;
@@ -35,8 +39,10 @@ pub(super) struct Witness {
     pub(super) asides: Asides,
     pub(super) timeline: StepTimeline,
     pub(super) roles: Roles,
+    pub(super) votes: Votes,
     pub(super) disks: Disks,
     pub(super) messages: Messages,
+    pub(super) losses: Losses,
     pub(super) leases: Leases,
     /// When the current step began. `None` if it is a `wait`, in which time is meant to pass.
     acts_since: Option<WorldTime>,
@@ -73,6 +79,7 @@ impl Witness {
         self.roles.begin_step(action);
         self.disks.begin_step();
         self.messages.begin_step(step);
+        self.losses.begin_step(world);
         self.told_to_compact.clear();
         self.false_acknowledgements = 0;
         self.switches = 0;
@@ -93,7 +100,7 @@ impl Witness {
         let is_wait = self.acts_since.is_none();
         self.pass_time(moment.world.now());
         self.asides.now += 1;
-        for traced @ TraceEvent { event, at, .. } in moment.events {
+        for traced @ TraceEvent { event, .. } in moment.events {
             self.timeline.observe(self.asides.now, event, is_wait);
             match event {
                 Event::Noted {
@@ -104,10 +111,7 @@ impl Witness {
                 Event::Crashed { server } | Event::PoweredOff { server, .. } => self.roles.stop(*server),
                 _ => {}
             }
-            if let Some(write) = self.disks.observe(event, *at)
-                && let Some(since) = self.acts_since
-            {
-                let server = write.server;
+            if let Some((server, wait)) = self.disks.observe(event, moment.world, self.acts_since) {
                 let takes_part = self.roles.is_asked(server)
                     || moment
                         .world
@@ -116,7 +120,7 @@ impl Witness {
                 self.asides.add(match takes_part {
                     true => Aside::WaitsForDisks {
                         servers: vec![server],
-                        longest: *at - write.since.max(since),
+                        slowest: wait,
                         can_end_early: false,
                     },
                     false => Aside::SlowWriteEnds(vec![server]),
@@ -124,6 +128,8 @@ impl Witness {
             }
             self.leases.observe(event, moment.world, &mut self.asides);
             self.messages.observe(traced, moment, is_wait, &mut self.asides);
+            self.losses.observe(traced, moment, is_wait, self.asides.now);
+            self.votes.observe(event);
             self.observe_logs(event, moment);
             self.observe_clients(event, moment);
         }
