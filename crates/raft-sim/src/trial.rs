@@ -23,6 +23,14 @@ impl World {
         self.clear_script();
     }
 
+    /// Lets a world go on although its scenario has ended.
+    pub fn ignore_end(&mut self) {
+        if self.ended() && self.refusal().is_none() {
+            self.forget_later_commands();
+            self.find_next();
+        }
+    }
+
     /// All servers that consider themselves leader, even if they are paused.
     pub fn leaders(&self) -> impl Iterator<Item = NodeId> {
         let leads = |server: &&Server| server.raft().is_some_and(|raft| raft.role() == Role::Leader);

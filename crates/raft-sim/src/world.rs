@@ -326,7 +326,7 @@ impl World {
     }
 
     /// Finds the next step. At equal times, commands come first, then procedures, then messages, then wakeups.
-    fn find_next(&mut self) {
+    pub(crate) fn find_next(&mut self) {
         let mut next = match self.script.get(self.done as usize) {
             Some(timed) if self.seq().0 <= EVENTS => (timed.at.max(self.now()), Next::Command),
             _ => (self.now(), Next::Command),

@@ -1,6 +1,7 @@
 //! Puts together the diagnosis of a run.
 
 use super::assumptions::{ViolationCause, violation_causes};
+use super::crashes::try_crashes;
 use super::facts::StaleReads;
 use super::investigation::Investigation;
 use super::lines::{Lines, ScenarioLine};
@@ -76,7 +77,8 @@ pub fn diagnose(scenario: &Scenario, run: &Run, observer: &Observer, until: Worl
             (trouble.lasts || trouble.mechanism.is_disturbance()) && observer.still_holds(&trouble.mechanism);
     }
     let violation_causes = violation_causes(&lines, run.violations(), until, &mut not_judged);
-    let quorum = observer.able_voters(until, run.world().settings());
+    let mut quorum = observer.able_voters(until, run.world().settings());
+    try_crashes(&mut quorum, run.world());
     if quorum.is_lower_bound {
         NotJudged::add(&mut not_judged, OpenQuestion::MayFail, SearchLimit::TooMany, None);
     }

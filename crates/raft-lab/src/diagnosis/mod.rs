@@ -9,6 +9,7 @@ mod assumptions;
 mod cause;
 mod cause_search;
 mod clients;
+mod crashes;
 mod diagnose;
 mod disks;
 mod facts;

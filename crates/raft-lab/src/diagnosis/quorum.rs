@@ -29,6 +29,8 @@ pub struct Quorum {
     pub apart: Option<(NodeId, NodeId)>,
     /// How many more may fail, whichever they are. `None`: there is no majority.
     pub may_fail: Option<usize>,
+    /// The fewest voters without which a trial committed no write, if the missing voters do not explain how many may fail.
+    pub fatal_crashes: Option<Vec<NodeId>>,
     /// Whether more may fail, because there are too many voters to try every set of failures.
     pub is_lower_bound: bool,
     /// Whether a rule is off, so that the cluster may go on without a majority.
@@ -77,6 +79,7 @@ impl Quorum {
         Quorum {
             missing: absent.map(|id| absence(facts, id)).collect(),
             apart: None,
+            fatal_crashes: None,
             is_lower_bound: false,
             minority_may_decide: !MAJORITY_RULES.iter().all(|rule| rules.enforces(*rule)),
             may_fail: spare_voters(configuration, present),
@@ -129,6 +132,19 @@ impl Quorum {
         if let Some((a, b)) = self.apart {
             let and = if missing.is_empty() { "" } else { ", and " };
             missing = format!("{missing}{and}{a} and {b} cannot reach each other in time");
+        }
+        if let (Some(more), Some(crashed)) = (self.may_fail, &self.fatal_crashes) {
+            let count = match (more, missing.is_empty()) {
+                (0, true) => "none".into(),
+                (0, false) => format!("{missing}, and no other"),
+                (_, true) => more.to_string(),
+                (_, false) => format!("{missing}, and {more} more"),
+            };
+            let condition = match crashed[..] {
+                [] => String::new(),
+                _ => format!(" after {} crashed", list(crashed)),
+            };
+            return format!("{voters}; {count} may fail: in a test, no write was committed{condition}");
         }
         match (self.may_fail, missing.is_empty()) {
             (None, _) if self.minority_may_decide => format!("{voters}; {missing}, so there is no majority"),

@@ -1,4 +1,5 @@
-//! How many more voters may fail, whichever they are. Only those count that could take the place of the others.
+//! Estimates how many more voters may fail, whichever they are, and says why. Only those count that could take the place of the others.
+//! `crashes.rs` then checks the number.
 //!
 //! With broken links between followers and more than 12 voters, the number is a lower bound. A voter does not count if:
 //!

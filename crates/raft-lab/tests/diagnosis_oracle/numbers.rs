@@ -240,6 +240,10 @@ pub(super) fn check_quorum(diagnosis: &Diagnosis, record: &Record, settings: &Se
     let Some(may_fail) = quorum.may_fail else {
         return assert!(end.leader.is_none() && !end.can_elect(), "somebody can lead");
     };
+    // Counting cannot check what only a trial has shown. `sentence_oracle` does that.
+    if quorum.fatal_crashes.is_some() {
+        return;
+    }
     let all: Vec<NodeId> = end.cluster.servers.iter().map(|one| one.id).collect();
     let survives = |failed: &u32| {
         let has_failed = |id: NodeId| failed >> (id.0 - 1) & 1 == 1;

@@ -25,6 +25,7 @@ mod writes;
 pub use cluster::{ClusterCause, ClusterLine, ClusterStatus, TrialOutcome};
 pub use next_leader::{Exclusion, ExclusionReason, NextLeaderDoubt, NextLeaderLine};
 pub use reads::{ReadAnswer, ReadsLine, ReadsStatus};
+pub use spare::commits_without;
 pub use writes::{AnalysedWrite, UnlistedWrites, WriteEntry, WritesLine};
 
 pub(crate) use prospects::Prospects;

@@ -3,9 +3,10 @@
 //! Counting voters is not enough. A follower can acknowledge every write, and still be too slow to keep its leader in office once the
 //! leader depends on it. So the trial crashes the followers that acknowledge first, and leaves the slowest ones.
 
-use super::trial::{Incumbent, Trial};
+use super::trial::{Incumbent, MAX_TRIAL_EVENTS, Trial};
 use super::veto::{ClusterClaim, ClusterFinding};
 use raft_core::NodeId;
+use raft_sim::World;
 use raft_trace::server_set::{ServerSet, contains, only};
 
 /// What the reasoning says about the servers that may crash.
@@ -51,4 +52,21 @@ impl SpareClaim {
         }
         finding
     }
+}
+
+/// Whether any leader commits a write in a trial that begins with the crash of these servers. `None` if the trial is cut short.
+/// Its events are taken from the budget.
+#[must_use]
+pub fn commits_without(world: &World, crashed: &[NodeId], budget: &mut u32) -> Option<bool> {
+    let (mut world, events) = (world.clone(), MAX_TRIAL_EVENTS.min(*budget));
+    world.ignore_end();
+    let now = world.now();
+    let mut trial = Trial::new(world, now, events);
+    for &id in crashed {
+        trial.crash(id);
+    }
+    while trial.commits.is_empty() && trial.advance() {}
+    *budget -= events - trial.events_left();
+    let commits = !trial.commits.is_empty();
+    (commits || !trial.is_cut_short).then_some(commits)
 }
