@@ -14,6 +14,7 @@ mod planted;
 mod progress;
 mod real_clusters;
 mod remedies;
+mod sentence_oracle;
 mod sweep;
 mod systems;
 mod unexplained;
