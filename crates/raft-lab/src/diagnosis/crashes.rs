@@ -34,6 +34,14 @@ pub(super) fn try_crashes(quorum: &mut Quorum, world: &World) {
             most = most.min(count.saturating_sub(majority_of(voters.len())));
         }
     }
+    // While the servers disagree about the voters, the others may go on with another configuration.
+    let configuration = |id: &NodeId| world.raft(*id).map(raft_core::Raft::configuration);
+    if running
+        .windows(2)
+        .any(|pair| configuration(&pair[0]) != configuration(&pair[1]))
+    {
+        most = running.len();
+    }
     if running.len() > MAX_VOTERS || most == 0 {
         return;
     }
@@ -51,7 +59,7 @@ pub(super) fn try_crashes(quorum: &mut Quorum, world: &World) {
 }
 
 enum CrashFinding {
-    /// No write is committed without these voters.
+    /// The cluster stops committing without these voters.
     Found(Vec<NodeId>),
     /// The cluster survives every set up to this size. Larger ones were not tried, or a trial was cut short.
     NoneUpTo(usize),

@@ -29,7 +29,7 @@ pub struct Quorum {
     pub apart: Option<(NodeId, NodeId)>,
     /// How many more may fail, whichever they are. `None`: there is no majority.
     pub may_fail: Option<usize>,
-    /// The fewest voters without which a trial committed no write, if the missing voters do not explain how many may fail.
+    /// The fewest voters without which a trial stopped committing, if the missing voters do not explain how many may fail.
     pub fatal_crashes: Option<Vec<NodeId>>,
     /// Whether more may fail, because there are too many voters to try every set of failures.
     pub is_lower_bound: bool,
@@ -144,7 +144,9 @@ impl Quorum {
                 [] => String::new(),
                 _ => format!(" after {} crashed", list(crashed)),
             };
-            return format!("{voters}; {count} may fail: in a test, no write was committed{condition}");
+            return format!(
+                "{voters}; {count} may fail: in a test, the cluster stopped committing{condition}"
+            );
         }
         match (self.may_fail, missing.is_empty()) {
             (None, _) if self.minority_may_decide => format!("{voters}; {missing}, so there is no majority"),

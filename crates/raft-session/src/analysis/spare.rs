@@ -54,7 +54,7 @@ impl SpareClaim {
     }
 }
 
-/// Whether any leader commits a write in a trial that begins with the crash of these servers. `None` if the trial is cut short.
+/// Whether the cluster goes on committing in a trial that begins with the crash of these servers. `None` if the trial is cut short.
 /// Its events are taken from the budget.
 #[must_use]
 pub fn commits_without(world: &World, crashed: &[NodeId], budget: &mut u32) -> Option<bool> {
@@ -65,8 +65,9 @@ pub fn commits_without(world: &World, crashed: &[NodeId], budget: &mut u32) -> O
     for &id in crashed {
         trial.crash(id);
     }
-    while trial.commits.is_empty() && trial.advance() {}
+    // A leader that is about to step down can still commit one write.
+    while trial.commits.len() < 2 && trial.advance() {}
     *budget -= events - trial.events_left();
-    let commits = !trial.commits.is_empty();
+    let commits = trial.commits.len() >= 2;
     (commits || !trial.is_cut_short).then_some(commits)
 }
