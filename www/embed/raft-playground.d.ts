@@ -192,6 +192,12 @@ export interface RaftPlaygroundAttributes {
   claim?: string;
   /** Whether the reader has seen the hint or the solution, or made a wrong claim. */
   helped?: boolean | '';
+  /** The puzzle's title above a student's answer. The table of results writes it. */
+  heading?: string;
+  /** The name of the student whose homework that answer is. */
+  student?: string;
+  /** The mark of that answer in the table: `right`, `wrong` or `undecided`. */
+  mark?: 'right' | 'wrong' | 'undecided';
   /** Opens *Timeouts* or *Compare reads* on a stage that has the main controls, or *More…* on the full stage or beside a single view. */
   panel?: 'timeouts' | 'reads' | 'more';
   /** The client, server and key of *Compare reads*, such as `C1.S3.x`. */

@@ -78,4 +78,7 @@ export const FIELD_HELP: Readonly<Record<string, string>> = {
   'impossible': "The rule that makes the goal impossible, such as up-to-date-vote.",
   'claim': "The rule that the reader has chosen under It cannot be done.",
   'helped': "Whether the reader has seen the hint or the solution, or made a wrong claim.",
+  'heading': "The puzzle's title above a student's answer. The table of results writes it.",
+  'student': "The name of the student whose homework that answer is.",
+  'mark': "The mark of that answer in the table: right, wrong or undecided.",
 };

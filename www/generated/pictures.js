@@ -114,7 +114,7 @@ var pictures = (function(exports) {
 	}));
 	// puzzles/acknowledged-write.md?raw
 	init_engine$1();
-	var acknowledged_write_default = "---\nanswer: up-to-date-vote\ntwin: careless-voters\n---\n\n# A broken promise\n\n```raft\nraft 1\n#| task: C1 was told that x=1 is written, but S3 does not have it. Get x=1 out of every log.\n#| goal: copies x=1 0\n#| allow: elect, replicate\n#| clue: Only a leader without x=1 could overwrite it. Who would vote for that leader?\n#| impossible: up-to-date-vote\n#| point: Every majority includes a server with the committed entry, and that server refuses to vote for a log without it.\nservers 3\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
+	var acknowledged_write_default = "---\nanswer: up-to-date-vote\ntwin: careless-voters\n---\n\n# A broken promise\n\n```raft\nraft 1\n#| task: C1 was told that x=1 is written, but S3 does not have it. Get x=1 out of every log.\n#| goal: copies x=1 0\n#| allow: elect, replicate\n#| clue: Only a leader without x=1 could overwrite it. Who would vote for that leader?\n#| impossible: up-to-date-vote\n#| point: Every majority includes a server with the committed entry, and it refuses a candidate whose log is behind its own. Figure 8 adds a rule so that this also protects entries of earlier terms.\nservers 3\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/applied-and-lost.md?raw
 	var applied_and_lost_default = "---\nanswer: own-term-commit\ntwin: counted-copies\n---\n\n# Applied, then lost\n\n```raft\nraft 1\n#| task: Get S1 to apply x=1, and then get x=1 out of every log. In this cluster, a new leader does not append a no-op.\n#| goal: state x=1 on S1 then copies x=1 0\n#| allow: elect, replicate\n#| clue: S1 leads term 3, and x=1 is from term 1. When does S1 consider it committed?\n#| impossible: own-term-commit\n#| point: A leader never commits an entry of an earlier term by counting its copies, because that entry can still be overwritten.\nservers 5\nset no-op off\nleader S1\nput x=1 to S2\ncrash S1\nelect S5 by S3 S4\nput x=2 to nobody\ncrash S5\nrestart S1\nelect S1 by S2 S3\nrestart S5\nstart\nmove-by-move\n```\n";
 	// puzzles/applied-twice.md?raw
@@ -128,7 +128,7 @@ var pictures = (function(exports) {
 	// puzzles/exam-logs.md?raw
 	var exam_logs_default = "---\nanswer: terms\npar: 6\n---\n\n# The exam question\n\n```raft\nraft 1\n#| task: Produce logs whose entries have these terms: 1, 2, 3 on S1, and 1, 4 on S2 and S3.\n#| goal: log 1 2 3 on S1 and log 1 4 on S2 S3\n#| allow: elect, replicate, crash S1, restart\n#| clue: Each new leader appends one entry of its term. A leader cannot run again until it is a follower.\n#| solve: elect S1; crash S1; restart S1; elect S1; elect S2; replicate via S2 to S3\n#| point: A server can win term after term without replicating anything. Its elections still raise the terms of the others.\nservers 3\nleader S1\ncrash S1\nrestart S1\nstart\nmove-by-move\n```\n";
 	// puzzles/figure-8.md?raw
-	var figure_8_default = "---\nanswer: own-term-commit\n---\n\n# A third copy\n\n```raft\nraft 1\n#| task: x=1 is on S1 and S2. Get it onto a third server, and then out of every log.\n#| goal: copies x=1 3+ then copies x=1 0\n#| allow: elect, replicate\n#| clue: A server without x=1 needs an entry of a later term before the third copy is made.\n#| solve: elect S5; elect S1; replicate via S1 to S3; elect S5; replicate via S5\n#| point: An entry is not committed just because a majority has it, as Figure 8 of the Raft paper shows. It is safe once an entry of the leader’s own term is on a majority too.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
+	var figure_8_default = "---\nanswer: own-term-commit\n---\n\n# A third copy\n\n```raft\nraft 1\n#| task: x=1 is on S1 and S2. Get it onto a third server, and then out of every log.\n#| goal: copies x=1 3+ then copies x=1 0\n#| allow: elect, replicate\n#| clue: A server without x=1 needs an entry of a later term before the third copy is made.\n#| solve: elect S5; elect S1; replicate via S1 to S3; elect S5; replicate via S5\n#| point: An entry is not committed just because a majority has it, as Figure 8 of the Raft paper shows. It is safe once a leader that has it copies an entry of its own term to a majority.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/forgotten-vote.md?raw
 	var forgotten_vote_default = "---\nanswer: durable-vote\npar: 3\n---\n\n# Two winners, second try\n\n```raft\nraft 1\n#| task: Now servers keep their term and vote only in memory. Get a second leader for term 1, which S1 has won.\n#| goal: violation ElectionSafety\n#| allow: elect, crash, restart\n#| clue: Make a voter forget, and then ask it again.\n#| solve: crash S2; restart S2; elect S3 by S2\n#| point: A server that forgets its vote can vote twice in one term, which gives two candidates a majority.\nservers 3\noff durable-vote\nelect S1 by S2\nstart\nmove-by-move\n```\n";
 	// puzzles/fresh-leader.md?raw
@@ -138,7 +138,7 @@ var pictures = (function(exports) {
 	// puzzles/hasty-changes.md?raw
 	var hasty_changes_default = "---\nanswer: one-change-at-a-time\npar: 2\n---\n\n# Hasty changes\n\n```raft\nraft 1\n#| task: Now a leader need not wait for one membership change before it starts the next. Get C1’s write to succeed.\n#| goal: C1 ok\n#| allow: remove, replicate\n#| clue: A server uses a new configuration as soon as it is in its log.\n#| solve: remove S3; remove S4\n#| point: With two changes at once, the old and the new majority need not overlap, so both sides of a partition can commit.\nservers 5\noff one-change-at-a-time\nleader S1\nisolate S1 S2\nput x=1\nstart\nmove-by-move\n```\n";
 	// puzzles/late-message.md?raw
-	var late_message_default = "---\nanswer: leader-dies-mid-write\npar: 3\n---\n\n# A late message\n\n```raft\nraft 1\n#| task: S1 crashed before it could answer C1, and its message with x=1 to S2 is delayed. Get S2 to apply x=1.\n#| goal: state x=1 on S2\n#| allow: elect, replicate, deliver\n#| clue: A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?\n#| solve: deliver all S1->S2; elect S2; replicate via S2\n#| point: A write without an answer can still take effect, even after its leader has crashed. But a late message counts only until its receiver hears of a later term.\nservers 3\nleader S1\nhold all S1->S2\nput x=1 to S2\ncrash S1\nstart\nmove-by-move\n```\n";
+	var late_message_default = "---\nanswer: leader-dies-mid-write\npar: 3\n---\n\n# A late message\n\n```raft\nraft 1\n#| task: S1 crashed before it could answer C1, and its message with x=1 to S2 is delayed. Get S2 to apply x=1.\n#| goal: state x=1 on S2\n#| allow: elect, replicate, deliver\n#| clue: A server refuses entries from an earlier term than its own. Should the message arrive before or after the election?\n#| solve: deliver all S1->S2; elect S2; replicate via S2\n#| point: A write without an answer can still take effect, even after its leader has crashed. But a leader’s late message counts only until its receiver hears of a later term.\nservers 3\nleader S1\nhold all S1->S2\nput x=1 to S2\ncrash S1\nstart\nmove-by-move\n```\n";
 	// puzzles/longest-log.md?raw
 	var longest_log_default = "---\nanswer: term-before-index\npar: 2\n---\n\n# The longest log\n\n```raft\nraft 1\n#| task: S1 and S2 have by far the longest logs. Make them the only servers that cannot win an election.\n#| goal: can-win S3 S4 S5\n#| allow: elect, replicate\n#| clue: Voters first compare the terms of the last entries, and only then the lengths. S1 and S2 must stay behind all three others.\n#| solve: elect S3; replicate via S3 to S4 S5\n#| point: One entry of a later term beats any number of older entries.\nservers 5\nleader S1\nput x=1 to S2\nput x=2 to S2\nput x=3 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/lost-write.md?raw
@@ -170,7 +170,7 @@ var pictures = (function(exports) {
 	// puzzles/small-side.md?raw
 	var small_side_default = "---\nanswer: one-change-at-a-time\ntwin: hasty-changes\n---\n\n# The small side\n\n```raft\nraft 1\n#| task: S1 and S2 are cut off from the other three. Change the membership so that C1’s write succeeds.\n#| goal: C1 ok\n#| allow: remove, replicate\n#| clue: S1 and S2 would be a majority of three members. What does the first removal need?\n#| impossible: one-change-at-a-time\n#| point: The first removal needs three of the remaining four servers, and the second must wait for it. A minority cannot vote the others out.\nservers 5\nleader S1\nisolate S1 S2\nput x=1\nstart\nmove-by-move\n```\n";
 	// puzzles/split-vote.md?raw
-	var split_vote_default = "---\nanswer: split-vote\npar: 3\n---\n\n# A wasted term\n\n```raft\nraft 1\n#| task: Get all five servers into term 1, without any of them becoming leader.\n#| goal: term 1 and no-leader\n#| allow: elect\n#| clue: A server enters term 1 when it runs, or when it is asked for its vote. No candidate may get three votes.\n#| solve: elect S1 by S2; elect S3 by S4; elect S5 by S4\n#| point: With five voters, two candidates cannot tie. It takes three to split the vote, and the term then ends without a leader.\nservers 5\nstart\nmove-by-move\n```\n";
+	var split_vote_default = "---\nanswer: split-vote\npar: 3\n---\n\n# A wasted term\n\n```raft\nraft 1\n#| task: Get all five servers into term 1, without any of them becoming leader.\n#| goal: term 1 and no-leader\n#| allow: elect\n#| clue: A server enters term 1 when it runs, or when it is asked for its vote. No candidate may get three votes.\n#| solve: elect S1 by S2; elect S3 by S4; elect S5 by S4\n#| point: If all five servers vote, one of two candidates gets a majority. Three candidates can split the vote, and the term then ends without a leader.\nservers 5\nstart\nmove-by-move\n```\n";
 	// puzzles/there-and-back.md?raw
 	var there_and_back_default = "---\nanswer: write-reappears\npar: 4\n---\n\n# There and back\n\n```raft\nraft 1\n#| task: First get x=1 out of S2’s log. Then get S2 to apply it after all.\n#| goal: not entry x=1 on S2 then state x=1 on S2\n#| allow: elect, replicate\n#| clue: S1 must keep its copy, and it needs two voters that have no entry of a later term.\n#| solve: elect S5; replicate via S5 to S2; elect S1; replicate via S1\n#| point: An overwritten entry can come back, as long as one server that has it can still win an election.\nservers 5\nleader S1\nput x=1 to S2\nstart\nmove-by-move\n```\n";
 	// puzzles/three-copies.md?raw
@@ -1953,7 +1953,17 @@ isOn: optional("figure", FLAG) },
 				/** The rule that the reader has chosen under *It cannot be done*. */
 				claim: optional("claim", PUZZLE_TEXT),
 				/** Whether the reader has seen the hint or the solution, or made a wrong claim. */
-				isHelped: field("helped", FLAG, false)
+				isHelped: field("helped", FLAG, false),
+				/** The puzzle's title above a student's answer. The table of results writes it. */
+				heading: optional("heading", QUESTION),
+				/** The name of the student whose homework that answer is. */
+				student: optional("student", QUESTION),
+				/** The mark of that answer in the table: `right`, `wrong` or `undecided`. */
+				mark: optional("mark", oneOf([
+					"right",
+					"wrong",
+					"undecided"
+				]))
 			},
 			/** In free play, the default mode */
 			play: {
@@ -2608,6 +2618,13 @@ isOn: optional("figure", FLAG) },
 		if (serverSet([...staying, successor]) !== voters) throw new Refusal("This cluster has other voters.");
 		return frame.servers.some(({ id }) => id === successor) ? [] : startServer(frame);
 	}
+	/** The steps that come before a move's own. `frameOf` plays the run up to the move, so it is called only if they depend on that. */
+	function preparationOf(move, clients, frameOf) {
+		const [kind, ...values] = move;
+		const { preparation } = MOVES[kind];
+		const client = Number(clientOf$2(move)?.slice(1) ?? 0);
+		return [...client > clients && client > frameOf().clients.length ? [`clients ${client}`] : [], ...preparation?.(frameOf(), ...values) ?? []];
+	}
 	/** `null` if the kind is unknown, or if the values do not fit it. */
 	function readMove([word = "", ...values]) {
 		if (!Object.hasOwn(MOVES, word)) return null;
@@ -3158,6 +3175,19 @@ isOn: optional("figure", FLAG) },
 		} finally {
 			session.free();
 		}
+	}
+	/** None of these steps stops the run if it fails. `clients` is a number of clients that certainly exist. */
+	function stepsOf$1(move, frameOf, clients = 0) {
+		if (move[0] === "run" || move[0] === "runWithoutElections") return [lineOf$2(move)];
+		return [...preparationOf(move, clients, frameOf), lineOf$2(move)].map((line) => `try ${line}`);
+	}
+	/** `text` has a fork, as from `Session.forkedText`. Throws a refusal. */
+	function withTypedMoves(text, moves, base) {
+		const scenario = parseScenario(text);
+		const steps = scenario.steps.filter(({ kind }) => kind !== "end").map((step) => step.text);
+		const frameOf = () => endOf$1(editScenario(text, { steps }), base).frame;
+		for (const move of moves) steps.push(`move ${move.join(" ")}`, ...stepsOf$1(move, frameOf, scenario.clients));
+		return editScenario(text, { steps });
 	}
 	/** Enough for a split vote or two, and for the winner to repair the logs. */
 	var TIMEOUTS_TO_RUN = 5;
@@ -4382,7 +4412,213 @@ isOn: optional("figure", FLAG) },
 		if (!puzzle || errors.length > 0) throw new Error(`puzzles/${name}.md: ${errors.map(puzzleErrorText).join(" ")}`);
 		return puzzle;
 	}
+	// \0virtual:topics/rules
+	var rules_default = [
+		{
+			"slug": "log",
+			"title": "The replicated log",
+			"items": ["commit-majority"]
+		},
+		{
+			"slug": "elections",
+			"title": "Elections",
+			"items": [
+				"one-vote",
+				"election-majority",
+				"count-voters-once",
+				"votes-of-this-term",
+				"durable-vote",
+				"timer-only-when-heard",
+				"timer-on-vote"
+			]
+		},
+		{
+			"slug": "partitions",
+			"title": "Partitions",
+			"items": [
+				"pre-vote",
+				"stale-append",
+				"check-quorum",
+				"pre-vote-stickiness",
+				"pre-vote-answered",
+				"leader-stickiness"
+			]
+		},
+		{
+			"slug": "voting-rule",
+			"title": "Who may be elected",
+			"items": ["up-to-date-vote", "term-before-index"]
+		},
+		{
+			"slug": "clients",
+			"title": "Clients and retries",
+			"items": ["client-session"]
+		},
+		{
+			"slug": "reads",
+			"title": "Reads and leases",
+			"items": [
+				"lease-drift",
+				"read-round",
+				"read-majority",
+				"read-round-after",
+				"fresh-rounds",
+				"own-term-read",
+				"lease-from-sending",
+				"lease-after-restart",
+				"lease-lost-by-transfer"
+			]
+		},
+		{
+			"slug": "figure-8",
+			"title": "Figure 8",
+			"items": ["own-term-commit"]
+		},
+		{
+			"slug": "repair",
+			"title": "Log repair and snapshots",
+			"items": [
+				"log-check",
+				"truncate-on-conflict",
+				"commit-what-was-sent",
+				"commit-after-check",
+				"ack-what-was-sent",
+				"stale-ack",
+				"ask-for-all",
+				"keep-what-follows",
+				"drop-what-conflicts"
+			]
+		},
+		{
+			"slug": "disks",
+			"title": "Crashes and disks",
+			"items": [
+				"synced-vote",
+				"synced-ack",
+				"synced-own-copy",
+				"synced-as-stands"
+			]
+		},
+		{
+			"slug": "membership",
+			"title": "Membership changes",
+			"items": [
+				"both-majorities",
+				"leave-joint",
+				"one-change-at-a-time",
+				"own-term-change",
+				"effective-when-appended",
+				"roll-back-configuration",
+				"configuration-from-disk",
+				"removed-does-not-count",
+				"promote-caught-up",
+				"learners-vote",
+				"serve-strangers"
+			]
+		},
+		{
+			"slug": "operations",
+			"title": "Running a cluster",
+			"items": [
+				"transfer-caught-up",
+				"transfer-refuses-proposals",
+				"transfer-aborts"
+			]
+		}
+	];
 	// www/puzzles/claims.ts
+	init_engine$1();
+	init_scenario();
+	var CHOICES = 4;
+	var SENTENCES = {
+		"up-to-date-vote": "A server does not vote for a candidate whose log is behind its own.",
+		"count-voters-once": "A candidate counts each server’s vote only once.",
+		"timer-on-vote": "A server restarts its election timer when it votes.",
+		"pre-vote": "A server raises its term only after a majority has said that it could win.",
+		"durable-vote": "A server votes once per term, and keeps that vote on disk.",
+		"synced-ack": "A follower acknowledges an entry only after it is on disk.",
+		"log-check": "A follower refuses entries that do not continue its own log.",
+		"truncate-on-conflict": "A follower skips entries that it already has, and removes only those that conflict.",
+		"stale-append": "A server refuses entries from the leader of an earlier term.",
+		"one-change-at-a-time": "A leader starts a membership change only after the previous one is committed.",
+		"own-term-change": "A leader changes the membership only after it has committed an entry of its own term.",
+		"removed-does-not-count": "A leader that removes itself does not count toward the new majority.",
+		"own-term-commit": "A leader commits by counting copies only for entries of its own term.",
+		"own-term-read": "Before it answers a read, a leader must have committed an entry of its own term.",
+		"read-round": "Before it answers a read, a leader exchanges heartbeats with a majority.",
+		"lease-drift": "A lease is shorter than the election timeout, to allow for clock drift.",
+		"client-session": "A server skips a command that it has already applied."
+	};
+	/** The rules that come to mind with a kind of move. Those of a row sound alike, so that the wording does not reveal the right one. */
+	var TOPICS$1 = [
+		[
+			"read",
+			"read-round",
+			"own-term-read"
+		],
+		[
+			"retry",
+			"client-session",
+			"truncate-on-conflict",
+			"log-check",
+			"stale-append"
+		],
+		[
+			"remove",
+			"one-change-at-a-time",
+			"own-term-change",
+			"removed-does-not-count"
+		],
+		[
+			"add",
+			"one-change-at-a-time",
+			"own-term-change"
+		],
+		[
+			"wait",
+			"pre-vote",
+			"timer-on-vote",
+			"stale-append"
+		],
+		[
+			"restart",
+			"durable-vote",
+			"count-voters-once",
+			"up-to-date-vote",
+			"synced-ack"
+		]
+	];
+	var GENERAL = [
+		"up-to-date-vote",
+		"own-term-commit",
+		"log-check",
+		"stale-append",
+		"truncate-on-conflict"
+	];
+	/** *Raft in one evening* teaches this rule last, and none of its impossible puzzles needs it. */
+	var TAUGHT_LAST = "own-term-commit";
+	/** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
+	function ruleChoices({ allowed, position, impossible, fields }, isOnEvening = false) {
+		if (impossible === null && fields.solve === null) return allRules();
+		const off = timedSettings(parseScenario(position)).flatMap(({ setting: { name, scope, value } }) => name === "rule" && value === "off" ? scope : []);
+		const topical = TOPICS$1.flatMap(([kind, ...rules]) => allowed.some((one) => one.kind === kind) ? rules : []);
+		const chosen = [.../* @__PURE__ */ new Set([...topical, ...GENERAL])].filter((rule) => !off.includes(rule) && !(isOnEvening && rule === TAUGHT_LAST)).slice(0, CHOICES);
+		if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
+		return namedRules(chosen);
+	}
+	var namedRules = (names) => RULES$1.filter(([rule]) => names.includes(rule)).map(choiceOf);
+	var choiceOf = ([rule, , , text]) => ({
+		rule,
+		words: [SENTENCES[rule] ?? text, []]
+	});
+	function allRules() {
+		const choices = [];
+		for (const { title, items } of rules_default) for (const row of RULES$1) if (items.includes(row[0])) choices.push({
+			...choiceOf(row),
+			topic: title
+		});
+		return choices;
+	}
 	function judgeClaim({ impossible, fields }, rule) {
 		if (impossible !== null) return rule === impossible ? "right" : "otherRule";
 		return fields.solve === null ? "unknown" : "possible";
@@ -4867,7 +5103,10 @@ isOn: optional("figure", FLAG) },
 		if (claim === null || freePlay) return notRight(whyUnsolved("answer", progress, puzzle));
 		const answer = `The answer is that “${claim}” prevents the goal`;
 		if (!builtIn) return notRight(`${answer}. Only the puzzle’s author can judge that. ${id}`);
-		if (judgeClaim(puzzle, claim) !== "right") return notRight(`${answer}, which is wrong.`);
+		const verdict = judgeClaim(puzzle, claim);
+		const isUnsearched = namedRules([claim]).length > 0 && !ruleChoices(puzzle).some(({ rule }) => rule === claim);
+		if (verdict === "otherRule" && isUnsearched) return notRight(`${answer}. The puzzle names “${puzzle.impossible}”, but both may prevent it. ${id}`);
+		if (verdict !== "right") return notRight(`${answer}, which is wrong.`);
 		return {
 			isRight: true,
 			sentence: `${answer}, which is right. ${id}`
@@ -5853,24 +6092,134 @@ isOn: optional("figure", FLAG) },
 		if (offer && kind !== "wait" && (mode === void 0 || mode === offer.value)) return "";
 		return `To allow this ${offer ? "one instead" : "kind of move"}, write “${value ? `${kind} ${value}` : kind}” in “allow”.`;
 	}
+	// www/puzzles/search.ts
+	init_engine$1();
+	init_settings$1();
+	/** Times and serial numbers. Two states that differ only in these have the same future, unless a timer can run out. */
+	var INCIDENTAL = /^(?:.*Us|seq|id|op|version|branch|lost|electionTimer|heartbeatTimer|leaseLeft|evidence|text)$/;
+	function hasTimers({ allowed }, { settings }) {
+		return allowed.some(({ kind }) => [
+			"wait",
+			"pause",
+			"freeze"
+		].includes(kind)) || [
+			"pre-vote",
+			"stickiness",
+			"check-quorum"
+		].some((name) => settingValue(settings, name) === "on");
+	}
+	var withoutTimes = (value) => JSON.stringify(value, (key, part) => {
+		if (key === "heldUs") return part !== null;
+		return INCIDENTAL.test(key) && !(key === "id" && typeof part === "string") ? void 0 : part;
+	});
+	function pastAfter(past, { servers, clients }) {
+		const facts = new Set(past);
+		for (const { id, role, term, log, commitIndex } of servers) {
+			if (role === "leader") facts.add(`${id} led ${term}`);
+			for (const entry of log.slice(0, commitIndex)) facts.add(`committed ${entry.index} ${entry.term}`);
+		}
+		facts.add(withoutTimes(clients));
+		return [...facts].sort();
+	}
+	function stateOf$1({ frame, parts, offers }, past) {
+		const usedUp = offers.map(({ isUsedUp }) => isUsedUp);
+		return withoutTimes([
+			{
+				...frame,
+				settings: null
+			},
+			parts.map(({ isMet }) => isMet),
+			usedUp,
+			past
+		]);
+	}
+	/** Tries every sequence of up to `depth` moves. Of those that lead to the same state, it continues one, unless time matters. */
+	function searchPuzzle(puzzle, depth, limits = {}) {
+		const { maxTries = 1e400, isWanted = () => true } = limits;
+		const offeredAt = ({ offers }) => offers.flatMap(({ pick }) => movesOf$1(pick)).filter(isWanted);
+		const { position } = puzzle;
+		const start = new PuzzleJudge(puzzle).progress({
+			text: position,
+			scenario: parseScenario(position)
+		});
+		const merges = start.frame !== null && !hasTimers(puzzle, start.frame);
+		const seen = /* @__PURE__ */ new Set();
+		let level = [{
+			text: position,
+			moves: [],
+			offered: offeredAt(start),
+			past: []
+		}];
+		const refused = [];
+		let tries = 0;
+		for (let length = 1; length <= depth && level.length > 0; length++) {
+			const next = [];
+			for (const from of level) {
+				const ownJudge = new PuzzleJudge(puzzle);
+				const base = openSession(from.text);
+				try {
+					base.seek(base.scenario().endUs);
+					for (const move of from.offered) {
+						if (++tries > maxTries) return {
+							solution: null,
+							refused
+						};
+						const text = withTypedMoves(from.text, [move], base);
+						const progress = ownJudge.progress({
+							text,
+							scenario: parseScenario(text),
+							base
+						});
+						const moves = [...from.moves, move];
+						if (progress.freePlay || !progress.frame) {
+							refused.push(move);
+							continue;
+						}
+						if (progress.isSolved) return {
+							solution: moves,
+							refused
+						};
+						if (length + puzzle.goal.length - progress.stages > depth) continue;
+						const past = pastAfter(from.past, progress.frame);
+						const state = merges ? stateOf$1(progress, past) : text;
+						if (!seen.has(state)) next.push({
+							text,
+							moves,
+							offered: offeredAt(progress),
+							past
+						});
+						seen.add(state);
+					}
+				} finally {
+					base.free();
+				}
+			}
+			level = next;
+		}
+		return {
+			solution: null,
+			refused
+		};
+	}
 	// www/puzzles/mistakes.ts
 	init_engine$1();
 	init_kinds();
 	/** Each is on the line of its field, or on that of the goal if the field is missing. `text` must be a valid scenario. */
 	function puzzleMistakes(text) {
 		const entries = fieldEntries(text.split("\n"));
-		const lineOf = (name) => entries.findLast((entry) => entry.name === name)?.line;
+		const fieldLine = (name) => entries.findLast((entry) => entry.name === name)?.line;
 		const name = readFigureText(text).fields.get("puzzle");
 		if (name) return builtInPuzzle(name) ? [] : [{
-			line: lineOf("puzzle") ?? 1,
+			line: fieldLine("puzzle") ?? 1,
 			message: `There is no puzzle “${name}”.`
 		}];
 		const { puzzle, errors } = readPuzzleText(text);
 		return (puzzle && errors.length === 0 ? errorsInPlay(puzzle, text) : errors).map(({ field, message }) => ({
-			line: lineOf(field) ?? lineOf("goal") ?? 1,
-			message: lineOf(field) ? message : `The field “${field}” is missing. ${message}`
+			line: fieldLine(field) ?? fieldLine("goal") ?? 1,
+			message: fieldLine(field) ? message : `The field “${field}” is missing. ${message}`
 		}));
 	}
+	/** The mistakes of a puzzle that could be read. `text` is its scenario. */
 	function errorsInPlay(puzzle, text) {
 		const { position } = puzzle;
 		if (parseScenario(text).fork?.moves.length) return [{
@@ -5901,23 +6250,50 @@ isOn: optional("figure", FLAG) },
 			field: "allow",
 			message: "None of these moves is possible in the position."
 		}];
-		const { impossible, fields } = puzzle;
-		if (fields.solve === null) return [];
-		const fault = faultOfSolution(puzzle);
-		if (impossible === null) return fault === null ? [] : [{
+		if (puzzle.impossible !== null) return errorsOfImpossible(puzzle);
+		const fault = puzzle.fields.solve === null ? null : faultOfSolution(puzzle);
+		return fault === null ? [] : [{
 			field: "solve",
 			message: fault
 		}];
-		if (fault === null) return [{
+	}
+	function errorsOfImpossible(puzzle) {
+		const hasSolution = puzzle.fields.solve !== null;
+		const counterexample = hasSolution && faultOfSolution(puzzle) === null ? "the solution" : simpleSolution(puzzle);
+		if (counterexample !== null) return [{
 			field: "impossible",
-			message: `The puzzle is possible: the solution reaches the goal even with “${impossible}”.`
+			message: `The puzzle is possible: ${counterexample} reaches the goal even with “${puzzle.impossible}”.`
 		}];
+		if (!hasSolution) return [];
 		const twin = twinOf(puzzle);
 		const message = twin ? faultOfSolution(twin) : "A step of the position fails without the rule.";
 		return message === null ? [] : [{
 			field: "solve",
 			message
 		}];
+	}
+	/** The editor checks a puzzle after each edit, and a try takes a few milliseconds. */
+	var MAX_TRIES = 60;
+	/** An edit of the task, the hint or the solution keeps the puzzle's code, and needs no new search. */
+	var lastSearch;
+	/**
+	* Looks for a solution among the first things that a reader would try: a few moves in which all servers take part. Returns its steps in
+	* quotes. `null` does not prove that there is no solution.
+	*/
+	function simpleSolution(puzzle) {
+		if (lastSearch?.code !== puzzle.code) {
+			const isWanted = (move) => !/ (by|to) /.test(lineOf$2(move));
+			lastSearch = {
+				code: puzzle.code,
+				...searchPuzzle(puzzle, 1e400, {
+					maxTries: MAX_TRIES,
+					isWanted
+				})
+			};
+		}
+		const { solution } = lastSearch;
+		if (!solution) return null;
+		return `“${solution.map((move) => inAuthorsWords(printed$1(lineOf$2(move)), puzzle)).join("; ")}”`;
 	}
 	/** A link with such a condition still opens, as it did when it was made. */
 	function faultOfCondition({ condition, isWorded }, puzzle) {
@@ -5973,7 +6349,7 @@ isOn: optional("figure", FLAG) },
 	}
 	function uncheckedPart(text) {
 		const { puzzle } = readPuzzleText(text);
-		if (puzzle?.impossible) return "that the puzzle is impossible is its author’s claim, and is not checked";
+		if (puzzle?.impossible) return "a short search has found no solution, which does not prove that the puzzle is impossible";
 		return puzzle?.fields.solve === null ? "the puzzle has no solution to check: add one with “solve”" : null;
 	}
 	// www/explain/caption.ts
@@ -6088,14 +6464,14 @@ isOn: optional("figure", FLAG) },
 		const o = a(i) ? void 0 : i._$litDirective$;
 		return h?.constructor !== o && (h?._$AO?.(!1), void 0 === o ? h = void 0 : (h = new o(t), h._$AT(t, s, e)), void 0 !== e ? (s._$Co ??= [])[e] = h : s._$Cl = h), void 0 !== h && (i = M$1(t, h._$AS(t, i.values), h, e)), i;
 	}
-	var t$2, i$4, s$2, e$2, h$2, o$1, n$1, r$2, l$1, c$2, a, u$2, d, f$1, v$1, _, m$1, p$1, g, $, y, x, T, b, E$1, A$1, C$1, P, N, S, k, R, H, I, L, z, W, Z, B$1;
+	var t$2, i$4, s$2, e$2, h$2, o$1, n$1, r$2, l$1, c$2, a, u$2, d, f$2, v$1, _, m$1, p$1, g, $, y, x, T, b, E$1, A$1, C$1, P, N, S, k, R, H, I, L, z, W, Z, B$1;
 	var init_lit_html = __esmMin((() => {
 		/**
 		* @license
 		* Copyright 2017 Google LLC
 		* SPDX-License-Identifier: BSD-3-Clause
 		*/
-		t$2 = globalThis, i$4 = (t) => t, s$2 = t$2.trustedTypes, e$2 = s$2 ? s$2.createPolicy("lit-html", { createHTML: (t) => t }) : void 0, h$2 = "$lit$", o$1 = `lit$${Math.random().toFixed(9).slice(2)}$`, n$1 = "?" + o$1, r$2 = `<${n$1}>`, l$1 = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document, c$2 = () => l$1.createComment(""), a = (t) => null === t || "object" != typeof t && "function" != typeof t, u$2 = Array.isArray, d = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator], f$1 = "[ 	\n\f\r]", v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g, _ = /-->/g, m$1 = />/g, p$1 = RegExp(`>|${f$1}(?:([^\\s"'>=/]+)(${f$1}*=${f$1}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g"), g = /'/g, $ = /"/g, y = /^(?:script|style|textarea|title)$/i, x = (t) => (i, ...s) => ({
+		t$2 = globalThis, i$4 = (t) => t, s$2 = t$2.trustedTypes, e$2 = s$2 ? s$2.createPolicy("lit-html", { createHTML: (t) => t }) : void 0, h$2 = "$lit$", o$1 = `lit$${Math.random().toFixed(9).slice(2)}$`, n$1 = "?" + o$1, r$2 = `<${n$1}>`, l$1 = void 0 === t$2.document ? { createTreeWalker: () => ({}) } : document, c$2 = () => l$1.createComment(""), a = (t) => null === t || "object" != typeof t && "function" != typeof t, u$2 = Array.isArray, d = (t) => u$2(t) || "function" == typeof t?.[Symbol.iterator], f$2 = "[ 	\n\f\r]", v$1 = /<(?:(!--|\/[^a-zA-Z])|(\/?[a-zA-Z][^>\s]*)|(\/?$))/g, _ = /-->/g, m$1 = />/g, p$1 = RegExp(`>|${f$2}(?:([^\\s"'>=/]+)(${f$2}*=${f$2}*(?:[^ \t\n\f\r"'\`<>=]|("|')|))|$)`, "g"), g = /'/g, $ = /"/g, y = /^(?:script|style|textarea|title)$/i, x = (t) => (i, ...s) => ({
 			_$litType$: t,
 			strings: i,
 			values: s
@@ -7818,15 +8194,45 @@ isOn: optional("figure", FLAG) },
 			}
 		});
 	}));
+	// www/explain/two-phase-names.ts
+	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
+	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
+		if (coordinates) {
+			const ballot = ballots[0];
+			if (ballot === void 0) return [say("coordinator")];
+			return ballot.committed ? [say("coordinator"), `${say("commit")}: ${say("# of #", ballot.acknowledged.length, servers.length)}`] : [say("coordinator"), say("# of # votes", ballot.votes.length, servers.length)];
+		}
+		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
+		if (undecided === void 0) return [say("participant")];
+		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
+		return [undecided.blocked ? say("blocked") + waited : say("prepared"), say("# locked", undecided.key)];
+	}
+	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
+	function recordText({ record, operation, text }) {
+		if (record === "prepared") return operation ? `${operation.words ?? operationLabel(operation)}?` : text;
+		return record ? RECORD_LABELS[record] : text;
+	}
+	var changeText$1, RECORD_LABELS;
+	var init_two_phase_names = __esmMin((() => {
+		init_phrase();
+		init_operation();
+		/** What a transaction changes: `x=1` or `del x`. */
+		changeText$1 = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
+		RECORD_LABELS = {
+			committed: "commit",
+			aborted: "abort",
+			ended: "end"
+		};
+	}));
 	// node_modules/lit-html/node/directive-helpers.js
-	var t, i$1, l, r$1, s$1, v, u$1, m, p, M, h$1;
+	var t, i$1, l, f$1, r$1, s$1, v, u$1, m, p, M, h$1;
 	var init_directive_helpers = __esmMin((() => {
 		init_lit_html();
 		/**
 		* @license
 		* Copyright 2020 Google LLC
 		* SPDX-License-Identifier: BSD-3-Clause
-		*/ ({I: t} = Z), i$1 = (o) => o, l = (o, t) => void 0 === t ? void 0 !== o?._$litType$ : o?._$litType$ === t, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
+		*/ ({I: t} = Z), i$1 = (o) => o, l = (o, t) => void 0 === t ? void 0 !== o?._$litType$ : o?._$litType$ === t, f$1 = (o) => o?._$litDirective$, r$1 = (o) => void 0 === o.strings, s$1 = () => document.createComment(""), v = (o, n, e) => {
 			const l = o._$AA.parentNode, d = void 0 === n ? o._$AB : n._$AA;
 			if (void 0 === e) {
 				const i = l.insertBefore(s$1(), d), n = l.insertBefore(s$1(), d);
@@ -7852,7 +8258,7 @@ isOn: optional("figure", FLAG) },
 	}));
 	// node_modules/lit-html/node/directives/repeat.js
 	var u, c$1;
-	var init_repeat = __esmMin((() => {
+	var init_repeat$1 = __esmMin((() => {
 		init_lit_html();
 		init_directive();
 		init_directive_helpers();
@@ -7915,35 +8321,23 @@ isOn: optional("figure", FLAG) },
 			}
 		});
 	}));
-	// www/explain/two-phase-names.ts
-	/** The state of a server that runs two-phase commit, in short labels. The most important label comes first. */
-	function twoPhaseState({ coordinates, prepared, ballots }, { atUs, servers }, say = filledIn) {
-		if (coordinates) {
-			const ballot = ballots[0];
-			if (ballot === void 0) return [say("coordinator")];
-			return ballot.committed ? [say("coordinator"), `${say("commit")}: ${say("# of #", ballot.acknowledged.length, servers.length)}`] : [say("coordinator"), say("# of # votes", ballot.votes.length, servers.length)];
-		}
-		const undecided = prepared.find(({ blocked }) => blocked) ?? prepared.find(({ decision }) => decision === null);
-		if (undecided === void 0) return [say("participant")];
-		const waited = undecided.sinceUs === null ? "" : ` ${(Math.max(0, atUs - undecided.sinceUs) / 1e6).toFixed(1)} s`;
-		return [undecided.blocked ? say("blocked") + waited : say("prepared"), say("# locked", undecided.key)];
-	}
-	/** A log record, short enough for a cell. A prepared write is `x=1?`. */
-	function recordText({ record, operation, text }) {
-		if (record === "prepared") return operation ? `${operation.words ?? operationLabel(operation)}?` : text;
-		return record ? RECORD_LABELS[record] : text;
-	}
-	var changeText$1, RECORD_LABELS;
-	var init_two_phase_names = __esmMin((() => {
-		init_phrase();
-		init_operation();
-		/** What a transaction changes: `x=1` or `del x`. */
-		changeText$1 = ({ key, value }) => value === null ? `del ${key}` : `${key}=${value}`;
-		RECORD_LABELS = {
-			committed: "commit",
-			aborted: "abort",
-			ended: "end"
+	// www/diagrams/repeat.ts
+	var LeakingRepeat, Repeat, repeat;
+	var init_repeat = __esmMin((() => {
+		init_directive();
+		init_directive_helpers();
+		init_repeat$1();
+		LeakingRepeat = f$1(c$1([], String));
+		Repeat = class extends LeakingRepeat {
+			update(part, values) {
+				const committed = M(part);
+				const items = Array.isArray(committed) ? [...committed] : [];
+				const result = super.update(part, values);
+				for (const { startNode, endNode } of items) if (!startNode?.parentNode) endNode?.parentNode?.removeChild(endNode);
+				return result;
+			}
 		};
+		repeat = e$1(Repeat);
 	}));
 	// www/diagrams/logs/legend.ts
 	/** Places the items in at most this many lines. If they need more, they get shorter texts, and the last ones are left out. */
@@ -8129,13 +8523,13 @@ isOn: optional("figure", FLAG) },
 	var init_entries = __esmMin((() => {
 		init_lit_html();
 		init_guard();
-		init_repeat();
 		init_operation();
 		init_two_phase_names();
 		init_engine();
 		init_t();
 		init_appearance();
 		init_geometry();
+		init_repeat();
 		init_selectable();
 		init_spotlight$1();
 		init_types();
@@ -8146,7 +8540,7 @@ isOn: optional("figure", FLAG) },
 			draw(s, view) {
 				const { grid } = view;
 				const shown = s.log.filter(({ index }) => isInView(index, grid));
-				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${c$1(shown, ({ index }) => index % (grid.count + 1), (cell) => b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, s, view)}</g>`)}`;
+				return b`${grid.scrolls ? b`<path class="empty" d=${emptyPlaces(s, shown, grid)} />` : A$1}${snapshotBlock(s, view)}${repeat(shown, ({ index }) => index % (grid.count + 1), (cell) => b`<g transform=${translate(cellAt(cell.index, grid))}>${entry$1(cell, s, view)}</g>`)}`;
 			},
 			legend: ({ protocol }) => [{
 				mark: sample("committed"),
@@ -11570,11 +11964,11 @@ isOn: optional("figure", FLAG) },
 	// www/diagrams/cluster/cluster.ts
 	init_lit_html();
 	init_guard();
-	init_repeat();
 	init_t();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
+	init_repeat();
 	init_selectable();
 	init_client();
 	init_islands();
@@ -11685,9 +12079,9 @@ isOn: optional("figure", FLAG) },
 	}
 	function drawTraffic(scene, { messages, texts }, atUs) {
 		const { frame, layout, ui, dispatch } = scene;
-		return b`${c$1(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
+		return b`${repeat(frame.lost.filter((m) => atUs - m.lostUs < 3e4 && !(ui.appearance && isCut(m, frame))), (m) => m.id, (m) => mapIfPresent(pathOf(layout, m), (path) => lostMessage(m, path, texts, scene, atUs)))}
     ${violationMarks(frame, layout, ui, messages)}
-    ${c$1(messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
+    ${repeat(messages, (placed) => placed.message.id, (placed) => message(placed, ui, dispatch))}`;
 	}
 	function aboveMessages(scene) {
 		const { frame, layout, ui, dispatch } = scene;
@@ -13005,9 +13399,17 @@ isOn: optional("figure", FLAG) },
 		});
 	}
 	var ofScenarios = memo();
-	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario))), 
+	var stageAnnotator = (scenario) => ofScenarios(scenario, [], () => annotatorOf(annotatedPeriods(scenario)));
 	// www/diagrams/message-rows.ts
-	END_COLUMN, LOST_FATES, REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, APPEND_REPLY, EMPTY_APPEND, isRoutine$4, arrowAt, arrowCount, areArrowsVisible;
+	/** When the last message up to `untilUs` was sent that is not routine, or else 0. */
+	function lastSentBy(rows, untilUs) {
+		for (let row = arrowCount(rows) - 1; row >= 0; row--) {
+			const arrow = arrowAt(rows, row);
+			if (arrow.sentUs <= untilUs && !isRoutine$4(arrow)) return arrow.sentUs;
+		}
+		return 0;
+	}
+	var END_COLUMN, LOST_FATES, REFUSED, COPY, HEARTBEAT, MIN_ARROW_WIDTH, APPEND_REPLY, EMPTY_APPEND, isRoutine$4, arrowAt, arrowCount, areArrowsVisible;
 	var init_message_rows = __esmMin((() => {
 		init_settings$1();
 		init_engine();
@@ -14245,7 +14647,7 @@ isOn: optional("figure", FLAG) },
 		if (isHidden(author, "heartbeats") && isOfHeartbeat && reply?.purpose !== "entries") return false;
 		return !isHidden(author, message.from) && !isHidden(author, message.to);
 	}
-	var isClient, unwrapped, isReply, bodyOf, hasType, isVote, termOf$1, arrivalOf, hasJustLeft, isRoutine$3, isEmpty$1, isLost$1, VARYING_FIELDS;
+	var isClient, unwrapped, isReply, bodyOf, hasType, isVote$1, termOf$1, arrivalOf, hasJustLeft, isRoutine$3, isEmpty$1, isLost$1, VARYING_FIELDS;
 	var init_transmission = __esmMin((() => {
 		init_appearance();
 		isClient = (name) => name.startsWith("C");
@@ -14255,7 +14657,7 @@ isOn: optional("figure", FLAG) },
 		bodyOf = ({ packet }) => packet.type === "Raft" ? packet.message.body : null;
 		hasType = (message, ...types) => types.some((type) => bodyOf(message)?.type === type);
 		/** Whether it is the reply to a request for a vote or a pre-vote. */
-		isVote = (message) => "granted" in (bodyOf(message) ?? {});
+		isVote$1 = (message) => "granted" in (bodyOf(message) ?? {});
 		termOf$1 = ({ packet }) => packet.type === "Raft" ? packet.message.term : null;
 		/** The number of the event that delivered a message; infinite if none did. */
 		arrivalOf = ({ end }) => end?.event.type === "Delivered" ? end.seq : 1e400;
@@ -17164,12 +17566,17 @@ isOn: optional("figure", FLAG) },
 			}
 		});
 	}
+	/** Whether a step, or a caption of the timed run before the steps, is about this. */
+	function speaksOf(topic, { steps, script, fork }) {
+		for (const { command } of script.slice(0, fork?.pastCommands ?? 0)) if (command.type === "say" && isAbout(topic, command)) return true;
+		return steps.some((step) => mentions(topic, step));
+	}
 	/** Whether any server has an entry after any step. A new leader's lone no-op counts only if the story speaks of logs. */
 	function* hasEntries(sessions) {
 		for (const session of sessions) {
-			const { steps } = session.scenario();
-			const isAboutLogs = steps.some((step) => mentions("logs", step));
-			for (const { result } of steps.toReversed()) {
+			const scenario = session.scenario();
+			const isAboutLogs = speaksOf("logs", scenario);
+			for (const { result } of scenario.steps.toReversed()) {
 				if (!result) continue;
 				const { servers } = yield* frameAt$1(session, result.toUs, null);
 				const count = servers.reduce((sum, { lastIndex }) => sum + lastIndex, 0);
@@ -17182,7 +17589,7 @@ isOn: optional("figure", FLAG) },
 	/** Every write has a client, but steps need not mention it. Only a client shows the answer to a read. */
 	function isAboutClients({ names, buttons, isPlayable, caption, goal }, scenario) {
 		if (!hasSteps(scenario) || scenario.clients > 1 || buttons?.length || isPlayable || goal) return true;
-		return scenario.steps.some((step) => mentions("clients", step)) || [...Object.keys(names ?? {}), caption ?? ""].some((text) => isAbout("clients", { text })) || hasCommand(scenario, (command) => "operation" in command && isRead(command.operation)) || hasCommand(scenario, (command) => command.type === "note" && namesOf$2(command.target).some((id) => id.startsWith("C")));
+		return speaksOf("clients", scenario) || [...Object.keys(names ?? {}), caption ?? ""].some((text) => isAbout("clients", { text })) || hasCommand(scenario, (command) => "operation" in command && isRead(command.operation)) || hasCommand(scenario, (command) => command.type === "note" && namesOf$2(command.target).some((id) => id.startsWith("C")));
 	}
 	// www/state/figure/divergence.ts
 	init_show();
@@ -19359,6 +19766,17 @@ ${[...lines, ...below].join("\n")}
 			current: newestValue$1(stale, servers)
 		}, hasStopped);
 	}
+	/**
+	* A violation of Progress that comes from the timeouts, with that cause. `null` for any other violation. The engine's evidence only counts
+	* the leaders, and would replace the sentence that has told the cause until then.
+	*/
+	function timingViolation({ names, text }, frame) {
+		const timing = names[0] === "Progress" && frame.servers.length > 1 ? badTiming(frame.settings) : null;
+		if (timing === null || text.includes("is their leader")) return null;
+		if (timing.doLeadersLast && leaderOf(frame)) return null;
+		const effect = phraseOf(timing.doLeadersLast ? "one election after another fails" : "there is no stable leader");
+		return narrated(phraseOf("# is violated: #", phraseOf("Progress"), effect), timing.cause);
+	}
 	/** Later writes may have replaced the value that the read missed. “x is already 3” then names the one that the picture shows. */
 	function newestValue$1({ key, value, current, cause }, servers) {
 		const [newest] = servers.filter(({ up }) => up).sort((a, b) => b.lastApplied - a.lastApplied);
@@ -19369,7 +19787,9 @@ ${[...lines, ...below].join("\n")}
 		init_caption();
 		init_harm();
 		init_phrases();
+		init_quorum();
 		init_stale_sentence();
+		init_timing();
 		init_wording();
 	}));
 	// www/scenario/shown-caption.ts
@@ -20306,6 +20726,7 @@ ${[...lines, ...below].join("\n")}
 		shownNarration: () => shownNarration,
 		staleAnswerIn: () => staleAnswerIn,
 		stepCaptionAt: () => stepCaptionAt,
+		timingViolation: () => timingViolation,
 		violationSentence: () => violationSentence
 	});
 	var init_view_details = __esmMin((() => {
@@ -20387,6 +20808,12 @@ ${[...lines, ...below].join("\n")}
 		}
 		const isCaption = step?.kind === "caption";
 		if (violation !== null && !step?.isSteered && (narration === null || isLatest(violation.seq, narration))) {
+			const ofTiming = isCaption ? null : VIEW_DETAILS.value?.timingViolation(violation, frame);
+			if (ofTiming) return {
+				...ofTiming,
+				kind: "stalemate",
+				isBad: true
+			};
 			const said = VIEW_DETAILS.value?.violationSentence(violation, frame.servers, !!ui.translations) ?? { text: violation.text };
 			const below = isCaption && {
 				aside: step.text,
@@ -21016,6 +21443,52 @@ ${[...lines, ...below].join("\n")}
 		if (deciding === null) return void 0;
 		return [...new Set(panels)].sort((a, b) => (a.caseIndex ?? -1) - (b.caseIndex ?? -1))[deciding - 1];
 	}
+	// www/puzzles/unsolved-link.ts
+	/** The fields that say how, or whether, a puzzle can be solved. */
+	var NO_SOLUTION = {
+		solve: null,
+		impossible: null,
+		point: null
+	};
+	// www/scene/edit-figure-text.ts
+	init_formats();
+	init_scene();
+	/** Sets fields in place, or adds them after the other fields. `null` removes a field. */
+	function withFields(text, changes) {
+		const { fields } = readFigureText(text);
+		const lineEnd = text.includes("\r\n") ? "\r\n" : "\n";
+		const lines = text.split(/\r?\n/);
+		for (const [name, value] of changes) {
+			if (value === fields.get(name)) continue;
+			let place = null;
+			for (const entry of fieldEntries(lines).reverse()) {
+				if (entry.name !== name) continue;
+				place = entry.line - 1;
+				lines.splice(place, 1 + entry.below.length);
+			}
+			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$2(name, value));
+		}
+		return lines.join(lineEnd);
+	}
+	/** A text that is this figure. It states `figure` only if it has no other field. */
+	function asFigureText(text, fields) {
+		const changes = new Map(fields);
+		changes.delete("figure");
+		const changed = withFields(text, changes);
+		return readFigureText(changed).isFigure ? changed : withFields(changed, /* @__PURE__ */ new Map([["figure", ""]]));
+	}
+	function placeOfNewField(lines) {
+		const last = fieldEntries(lines).findLast(({ field }) => field);
+		return last ? last.line + last.below.length : 1 + lines.findIndex((line) => /^\s*raft\s*\d/i.test(line));
+	}
+	function linesOf$2(name, value) {
+		const format = ALL_FIELDS.find((one) => one.name === name)?.format ?? TEXT;
+		if (format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
+		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
+			const read = yamlValue(format, item);
+			return `#| ${name}: ${/^\s|\s$|[\p{Cc}\p{Zl}\p{Zp}]/u.test(item) || read !== void 0 && read !== item ? JSON.stringify(item) : item}`.trimEnd();
+		});
+	}
 	// www/export/svg-text.ts
 	/**
 	* The text is an attribute, so a page that inlines the SVG cannot show or find it. Percent-encoding keeps the control characters and line
@@ -21023,8 +21496,13 @@ ${[...lines, ...below].join("\n")}
 	*/
 	function withText(svg, text) {
 		const end = svg.lastIndexOf("</svg>");
-		const encoded = encodeURIComponent(text.toWellFormed());
+		const encoded = encodeURIComponent(withoutSolution(text).toWellFormed());
 		return `${svg.slice(0, end)} <metadata data-raft-text="${encoded}"/>\n${svg.slice(end)}`;
+	}
+	/** A picture of a puzzle is for its readers, who could look the solution up in the file. */
+	function withoutSolution(text) {
+		if (!readFigureText(text).fields.has("goal")) return text;
+		return withFields(text, new Map(Object.entries(NO_SOLUTION)));
 	}
 	/** The last line of a story's picture. */
 	var CREDIT = "Made with Raft Playground";
@@ -21185,13 +21663,13 @@ ${[...lines, ...below].join("\n")}
 		shortLink: 64
 	};
 	var BUTTON_FONT_SIZE = 13;
-	function arrangeControls({ toUs, hasStopButtons }, scene, room) {
+	function arrangeControls({ toUs, hasStopButtons }, scene, room, hasUndo = false) {
 		const hasTime = hasPlayButton(scene) && !hasStopButtons && toUs !== null && scene.controls !== "none";
 		const plays = hasStopButtons ? movesByItself(scene) : hasPlayButton(scene);
 		const player = (hasStopButtons ? WIDTHS.stops : 0) + (plays ? WIDTHS.icon : 0) + (hasTime ? WIDTHS.time : 0);
 		const inputs = (scene.buttons ?? []).map(({ label }) => textWidth(label, BUTTON_FONT_SIZE) + WIDTHS.buttonPadding);
 		if (scene.slider) inputs.unshift(WIDTHS.slider);
-		const reset = hasInputs(scene) ? WIDTHS.icon : 0;
+		const reset = hasInputs(scene) ? WIDTHS.icon * (hasUndo ? 2 : 1) : 0;
 		const together = inputs.reduce((sum, width) => sum + width, player + reset);
 		if (together === 0) return {
 			rows: 0,
@@ -21991,11 +22469,11 @@ ${[...lines, ...below].join("\n")}
 	};
 	// www/diagrams/space-time/client-lanes.ts
 	init_lit_html();
-	init_repeat();
 	init_operation();
 	init_operation_result();
 	init_appearance();
 	init_geometry();
+	init_repeat();
 	init_selectable();
 	init_text_size();
 	/** Narrower bars are too small to click. They share one path per outcome, except those involved in a violation. */
@@ -22011,7 +22489,7 @@ ${[...lines, ...below].join("\n")}
 		}
 		const wide = bars.filter((bar) => !isNarrow(bar));
 		return b`${sortedByLook(narrow).map(([outcome, d]) => b`<g class="op ${outcome} inert"><path class="body" d=${d} /></g>`)}
-    ${c$1(wide, ({ op }) => op.op, (bar) => drawBar(bar, ui, dispatch))}`;
+    ${repeat(wide, ({ op }) => op.op, (bar) => drawBar(bar, ui, dispatch))}`;
 	};
 	var isNarrow = ({ inViolation, from, to }) => to - from < MIN_BAR_WIDTH && !inViolation;
 	/** `rings` are the places of the circles around the events of a violation. */
@@ -22547,7 +23025,14 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The ways to write a label, the fullest first. */
 	function textsOf$2({ mark, x }, { layout, solids }) {
-		if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, mark.text.split(/[ ,，]/)[0] ?? ""];
+		const [firstWord = ""] = mark.text.split(/[ ,，]/);
+		const [first, ...others] = mark.kind === "setting" ? mark.text.split(", ") : [];
+		if (others.length > 0) return [
+			mark.text,
+			`${first}, …`,
+			`${firstWord}, …`
+		];
+		if (NAMED_BY_FIRST_WORD.includes(mark.kind)) return [mark.text, firstWord];
 		if (mark.kind !== "said") return [mark.text];
 		const later = solids.filter((one) => one.x > x && one.y < layout.notesY && one.y + one.height > layout.notesY);
 		const room = Math.min(layout.scale.right, ...later.map((one) => one.x)) - x - 8 - 6;
@@ -22585,10 +23070,10 @@ ${[...lines, ...below].join("\n")}
 	var MOST_NAMED$4 = 40;
 	var kindOf$2 = ({ kind }) => KINDS[kind];
 	var isGrantedVote = (arrow) => !arrow.refused && /^(RequestVoteReply|PreVoteReply|Vote)$/.test(kindOf$2(arrow));
-	/** `null` if there are too many to label. */
-	function namedArrows(arrows, data, ui) {
-		const { wordsOf, frame } = data;
-		if (!wordsOf) return [];
+	/** A pause of this many pixels between messages ends a burst. */
+	var BURST_GAP = 24;
+	/** The arrows that would share a label, in the order in which they were sent. */
+	function groupsOf(arrows) {
 		const groups = /* @__PURE__ */ new Map();
 		/** Two-phase commit has no terms, so each transaction's votes are told apart by the request before them. */
 		const preparedUs = /* @__PURE__ */ new Map();
@@ -22601,9 +23086,46 @@ ${[...lines, ...below].join("\n")}
 			else if (MESSAGES[kindOf$2(drawn.arrow)].isReply) continue;
 			if (!copy) groups.set(key, [...groups.get(key) ?? [], drawn]);
 		}
-		if (groups.size > MOST_NAMED$4) return arrows.every(({ isCalm }) => isCalm) ? [] : null;
+		return [...groups.values()];
+	}
+	/** The last burst of messages that begins by `untilUs`, such as one election. Heartbeats do not count. */
+	function latestBurst(arrows, untilUs) {
+		let burst = [];
+		let right = -1e400;
+		for (const drawn of arrows) {
+			if (drawn.isCalm) continue;
+			const [x1, , x2] = drawn.ends;
+			if (x1 > right + BURST_GAP) {
+				if (burst.length > 0 && drawn.arrow.sentUs > untilUs) break;
+				burst = [];
+			}
+			burst.push(drawn);
+			right = Math.max(right, x2);
+		}
+		return burst;
+	}
+	/** All groups, or if they are too many, those of the latest burst. In a large election, only its requests fit. */
+	function groupsToName(arrows, untilUs) {
+		const all = groupsOf(arrows);
+		if (all.length <= MOST_NAMED$4) return {
+			groups: all,
+			isPartial: false
+		};
+		const latest = groupsOf(latestBurst(arrows, untilUs));
+		return {
+			groups: [latest, latest.filter(([first]) => !first?.arrow.refused)].find(({ length }) => length <= MOST_NAMED$4) ?? [],
+			isPartial: arrows.some(({ isCalm }) => !isCalm)
+		};
+	}
+	/** `isPartial` says that the window has too many messages to label them all. */
+	function namedArrows(arrows, { wordsOf, frame }, ui, untilUs) {
+		if (!wordsOf) return {
+			named: [],
+			isPartial: false
+		};
+		const { groups, isPartial } = groupsToName(arrows, untilUs);
 		const named = [];
-		for (const group of groups.values()) {
+		for (const group of groups) {
 			const { arrow } = group[0];
 			const texts = wordsOf(arrow.seq);
 			const same = named.findLast(({ arrows: [first], texts: [text] }) => text === texts[0] && first?.arrow.from === arrow.from && arrow.sentUs <= first.arrow.endUs);
@@ -22614,10 +23136,13 @@ ${[...lines, ...below].join("\n")}
 			});
 		}
 		const nameOfLane = (lane) => nameOf$1(ui, [...frame.servers, ...frame.clients][lane]?.id ?? "");
-		return named.map((group) => ({
-			...group,
-			texts: withEnds(group, nameOfLane, ui)
-		}));
+		return {
+			named: named.map((group) => ({
+				...group,
+				texts: withEnds(group, nameOfLane, ui)
+			})),
+			isPartial
+		};
 	}
 	/** Among other arrows, a label must say whose it is: who has voted, or which single server is asked. */
 	function withEnds({ arrows, texts }, nameOfLane, ui) {
@@ -22648,7 +23173,23 @@ ${[...lines, ...below].join("\n")}
 		wrapped: 2,
 		shorter: 24
 	};
-	/** The labels of requests are placed first, because a refusal and a loss stand out without one. Votes come last. */
+	var isVote = ({ arrows: [first] }) => first !== void 0 && isGrantedVote(first.arrow);
+	var isRequest = (group) => !isVote(group) && !group.arrows[0]?.arrow.refused;
+	/** The lost messages that share the label “lost”: those of one request, and those whose crosses are close together. */
+	function lossesOf(named) {
+		const losses = [];
+		for (const { arrows } of named) {
+			const lost = arrows.filter(({ arrow }) => isLost(arrow));
+			const [first] = lost;
+			if (!first || lost.length === arrows.length) continue;
+			const isClose = ({ arrow, ends }) => arrow.to === first.arrow.to && Math.abs(ends[2] - first.ends[2]) < BURST_GAP;
+			const close = losses.find((others) => others.some(isClose));
+			if (close) close.push(...lost);
+			else losses.push(lost);
+		}
+		return losses;
+	}
+	/** Requests get their labels first, then losses. Refusals are many, and would leave no room for these. Votes come last. */
 	function placeMessageLabels(named, around, bands, ui) {
 		const solids = [...around.solids];
 		const room = {
@@ -22691,7 +23232,8 @@ ${[...lines, ...below].join("\n")}
 				x - width - 6,
 				x + 24
 			].map((left) => textBox(left, room.layout.lanes[lane] ?? 0, width));
-			const fits = (box) => box.x >= band.box.x && box.x + width <= Math.min(band.box.x + band.box.width, room.layout.scale.right) && !solids.some((solid) => !bands.some((one) => one.box === solid) && solid.height >= 12 && overlap$2(grown(box, 2), solid));
+			const margin = look === "lost" ? 0 : 2;
+			const fits = (box) => box.x >= band.box.x && box.x + width <= Math.min(band.box.x + band.box.width, room.layout.scale.right) && !solids.some((solid) => !bands.some((one) => one.box === solid) && solid.height >= 12 && overlap$2(grown(box, margin), solid));
 			const box = boxes.find(fits);
 			if (box) add({
 				text,
@@ -22700,25 +23242,25 @@ ${[...lines, ...below].join("\n")}
 			});
 			return box !== void 0;
 		}
-		const rank = ({ arrows: [first] }) => first && isGrantedVote(first.arrow) ? 2 : Number(first?.arrow.refused);
-		for (const group of named.toSorted((a, b) => rank(a) - rank(b))) {
+		function placeGroup(group) {
 			const first = group.arrows[0];
 			const { arrow } = first;
 			const look = arrow.refused ? "refused" : messageColour({
 				kind: kindOf$2(arrow),
 				term: arrow.term
 			});
-			if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) continue;
+			if (place(group.texts, look, (width) => alongArrows(group.arrows, width, room))) return;
 			const [lane, x] = isGrantedVote(arrow) ? [arrow.to, first.ends[2]] : [arrow.from, first.ends[0]];
 			group.texts.some((text) => placeInBand(text, look, lane, x));
 		}
-		for (const { arrows } of named) {
-			const lost = arrows.filter(({ arrow }) => isLost(arrow));
-			const [first] = lost;
-			if (!first || lost.length === arrows.length) continue;
+		for (const group of named.filter(isRequest)) placeGroup(group);
+		for (const lost of lossesOf(named)) {
+			const last = lost.reduce((a, b) => b.ends[2] > a.ends[2] ? b : a);
 			const text = labelOf$1(ui, "lost");
-			if (!place([text], "lost", (width) => [besideCrosses(lost, width)])) placeInBand(text, "lost", first.arrow.to, first.ends[2]);
+			if (!place([text], "lost", (width) => [besideCrosses(lost, width)])) placeInBand(text, "lost", last.arrow.to, last.ends[2]);
 		}
+		const replies = named.filter((group) => !isRequest(group));
+		for (const group of replies.toSorted((a, b) => Number(isVote(a)) - Number(isVote(b)))) placeGroup(group);
 		return labels;
 	}
 	/** The height of a line of text, and the distance of two lanes that have room for three. */
@@ -23172,14 +23714,13 @@ ${[...lines, ...below].join("\n")}
 		width: 16,
 		height: 16
 	};
-	/** Only the events up to `toldUs` get texts. */
-	function planOf(data, plain, ui, toldUs) {
+	/** Only the events up to `toldUs` get texts. If not all messages can have labels, those around `lastSentUs` get them. */
+	function planOf(data, plain, ui, toldUs, lastSentUs) {
 		const bands = bandsOf(data, plain);
 		const layout = withBands(plain, bands);
 		const { arrows: plainArrows, hint: arrowsHint } = drawnArrows(data, layout);
-		const allNamed = namedArrows(plainArrows, data, ui);
-		const named = allNamed ?? [];
-		const hintText = allNamed === null ? LABELS_HINT : arrowsHint;
+		const { named, isPartial } = namedArrows(plainArrows, data, ui, lastSentUs);
+		const hintText = isPartial ? LABELS_HINT : arrowsHint;
 		const arrows = data.wordsOf ? withNamedInFront(plainArrows, named) : plainArrows;
 		const signs = placeSigns(data, layout, ui);
 		const rings = violationPlaces(data.frame, layout, ui.highlight);
@@ -23208,7 +23749,7 @@ ${[...lines, ...below].join("\n")}
 		}, bands, ui);
 		fixed.push(...ofMessages.map(({ box }) => box));
 		solids.push(...ofMessages.map(({ box }) => grown(box, 2)));
-		const labels = placeLabels$1(needingLabels(told, inBands), {
+		const labels = placeLabels$1(needingLabels(withJoinedSettings(told), inBands), {
 			layout,
 			arrows,
 			solids
@@ -23233,6 +23774,23 @@ ${[...lines, ...below].join("\n")}
 			texts,
 			allTexts: [...texts, ...ofBars.map(({ box }) => box)]
 		};
+	}
+	/** The signs of one move's settings stand side by side, so only the last one has room for a label. That label names them all. */
+	function withJoinedSettings(signs) {
+		const isSetting = ({ mark, lane }) => mark.kind === "setting" && lane < 0;
+		const byTime = Map.groupBy(signs.filter(isSetting), ({ mark }) => mark.atUs);
+		return signs.flatMap((sign) => {
+			const together = isSetting(sign) ? byTime.get(sign.mark.atUs) : void 0;
+			if (!together) return sign;
+			if (sign !== together.reduce((a, b) => b.x > a.x ? b : a)) return [];
+			return {
+				...sign,
+				mark: {
+					...sign.mark,
+					text: together.map(({ mark }) => mark.text).join(", ")
+				}
+			};
+		});
 	}
 	function needingLabels(signs, inBands) {
 		const configurations = /* @__PURE__ */ new Set();
@@ -23259,9 +23817,9 @@ ${[...lines, ...below].join("\n")}
 	}
 	// www/diagrams/space-time/server-lanes.ts
 	init_lit_html();
-	init_repeat();
 	init_appearance();
 	init_geometry();
+	init_repeat();
 	init_selectable();
 	init_types();
 	/** Draws a line in the colour of its term for a follower, and a band for any other state. */
@@ -23328,7 +23886,7 @@ ${[...lines, ...below].join("\n")}
       <title>${mark.text}</title>
     </g>`;
 		};
-		return b`${c$1(plan.signs, ({ mark }) => mark.seq, draw)}`;
+		return b`${repeat(plan.signs, ({ mark }) => mark.seq, draw)}`;
 	};
 	// www/diagrams/space-time/styled.ts
 	init_operation();
@@ -23470,12 +24028,13 @@ ${[...lines, ...below].join("\n")}
 	// www/diagrams/space-time/space-time.ts
 	init_lit_html();
 	init_guard();
-	init_repeat();
 	init_format();
 	init_t();
 	init_appearance();
 	init_geometry();
 	init_large_clusters();
+	init_message_rows();
+	init_repeat();
 	init_selectable();
 	init_text_size();
 	var plans = memo();
@@ -23489,6 +24048,7 @@ ${[...lines, ...below].join("\n")}
 		const { fromUs, toUs } = ui.window;
 		const past = data.lanes.marks.findLastIndex((mark) => mark.atUs <= atUs);
 		const toldUs = ui.isOnStage ? Math.max(frame.atUs, data.lanes.marks[past]?.atUs ?? 0) : 1e400;
+		const lastSentUs = data.wordsOf ? lastSentBy(data.arrows, atUs) : 0;
 		const inputs = [
 			summary.arrows,
 			ui.appearance,
@@ -23499,7 +24059,8 @@ ${[...lines, ...below].join("\n")}
 			height,
 			frame.endUs,
 			frame.clients.length,
-			toldUs
+			toldUs,
+			lastSentUs
 		];
 		const plan = plans(summary.lanes, inputs, () => {
 			const nameWidth = Math.max(...[...frame.servers, ...frame.clients].map(({ id }) => ownNameWidth(id, ui)));
@@ -23508,7 +24069,7 @@ ${[...lines, ...below].join("\n")}
 				height
 			}, fromUs, toUs, nameWidth);
 			return {
-				...planOf(data, rows, ui, toldUs),
+				...planOf(data, rows, ui, toldUs, lastSentUs),
 				times: timesOf(rows, ui, data)
 			};
 		});
@@ -23588,7 +24149,7 @@ ${[...lines, ...below].join("\n")}
 			const isMoved = from + to > 2 * x + 1;
 			return b`<text class="tick" x=${round$1((isMoved ? (from + to) / 2 : xOf(scale, us)) - origin)} y="14">${shown}</text>`;
 		};
-		return b`<g transform="translate(${round$1(origin)} 0)">${c$1(times.filter(({ text }) => text !== ""), ({ us }) => us, label)}</g>`;
+		return b`<g transform="translate(${round$1(origin)} 0)">${repeat(times.filter(({ text }) => text !== ""), ({ us }) => us, label)}</g>`;
 	}
 	function messages({ arrows, texts, ofMessages }, { wordsOf }) {
 		const drawn = drawArrows(arrows, texts);
@@ -25147,45 +25708,6 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** The part of the run that a comparison covers so far. */
 	var comparedRange = ({ table, running }) => running && table !== null ? `the run so far, to ${time(table.atUs)}` : "the whole run";
-	// www/scene/edit-figure-text.ts
-	init_formats();
-	init_scene();
-	/** Sets fields in place, or adds them after the other fields. `null` removes a field. */
-	function withFields(text, changes) {
-		const { fields } = readFigureText(text);
-		const lineEnd = text.includes("\r\n") ? "\r\n" : "\n";
-		const lines = text.split(/\r?\n/);
-		for (const [name, value] of changes) {
-			if (value === fields.get(name)) continue;
-			let place = null;
-			for (const entry of fieldEntries(lines).reverse()) {
-				if (entry.name !== name) continue;
-				place = entry.line - 1;
-				lines.splice(place, 1 + entry.below.length);
-			}
-			if (value !== null) lines.splice(place ?? placeOfNewField(lines), 0, ...linesOf$2(name, value));
-		}
-		return lines.join(lineEnd);
-	}
-	/** A text that is this figure. It states `figure` only if it has no other field. */
-	function asFigureText(text, fields) {
-		const changes = new Map(fields);
-		changes.delete("figure");
-		const changed = withFields(text, changes);
-		return readFigureText(changed).isFigure ? changed : withFields(changed, /* @__PURE__ */ new Map([["figure", ""]]));
-	}
-	function placeOfNewField(lines) {
-		const last = fieldEntries(lines).findLast(({ field }) => field);
-		return last ? last.line + last.below.length : 1 + lines.findIndex((line) => /^\s*raft\s*\d/i.test(line));
-	}
-	function linesOf$2(name, value) {
-		const format = ALL_FIELDS.find((one) => one.name === name)?.format ?? TEXT;
-		if (format === FLAG) return [`#| ${name}: ${FLAG.read(value) ?? value}`];
-		return (LIST_FIELDS.includes(name) ? value.match(/\S(.*\S)?/g) ?? [""] : [value]).map((item) => {
-			const read = yamlValue(format, item);
-			return `#| ${name}: ${/^\s|\s$|[\p{Cc}\p{Zl}\p{Zp}]/u.test(item) || read !== void 0 && read !== item ? JSON.stringify(item) : item}`.trimEnd();
-		});
-	}
 	// www/scene/figure-link.ts
 	init_server_names();
 	init_fields();
@@ -28260,9 +28782,9 @@ ${[...lines, ...below].join("\n")}
 	}
 	/** A step is about its result: only a candidate's last attempt counts, a vote implies its request, and a crashed server explains its silence. */
 	function withoutSettledRequests(messages, down) {
-		const votes = messages.filter((one) => isVote(one) && !asksAgain(one.to, one, messages));
+		const votes = messages.filter((one) => isVote$1(one) && !asksAgain(one.to, one, messages));
 		return messages.filter((one) => {
-			if (isVote(one)) return votes.includes(one);
+			if (isVote$1(one)) return votes.includes(one);
 			if (!asksForVote(one)) return true;
 			return !votes.some(({ from, to }) => to === one.from && (from === one.to || down.includes(one.to))) && !asksAgain(one.from, one, messages);
 		});
@@ -28330,7 +28852,7 @@ ${[...lines, ...below].join("\n")}
 	function kindOf$1(message) {
 		if (hasType(message, "InstallSnapshot")) return "snapshot";
 		if (isRefusal(message)) return "refused";
-		if (isVote(message)) return "granted";
+		if (isVote$1(message)) return "granted";
 		return isReply(message.packet) ? "reply" : "request";
 	}
 	function wordsOf$1(message, ui) {
@@ -28363,6 +28885,7 @@ ${[...lines, ...below].join("\n")}
 	init_appearance();
 	init_words();
 	init_transmission();
+	init_say_lines();
 	init_results();
 	init_choice();
 	init_excerpt();
@@ -28393,11 +28916,17 @@ ${[...lines, ...below].join("\n")}
 			const { atUs } = frame;
 			const isRunning = ({ result }) => result && result.fromUs <= atUs && atUs < result.toUs;
 			if (atUs > scenario.endUs || scenario.steps.some(isRunning)) return null;
-			const steps = stepsOfStop(scenario, atUs, options);
-			const rounds = known.get(atUs) ?? roundsOf(messagesAt(session, scenario, frame, steps, noted, ui), ui, wordsOf, session);
+			const told = () => isTimedCaption(scenario, atUs) ? requestsInFlight(session, frame, ui) : messagesAt(session, scenario, frame, stepsOfStop(scenario, atUs, options), noted, ui);
+			const rounds = known.get(atUs) ?? roundsOf(told(), ui, wordsOf, session);
 			known.set(atUs, rounds);
 			return rounds;
 		};
+	}
+	var isTimedCaption = (scenario, atUs) => Boolean(scenario.fork?.isTimed && atUs <= scenario.fork.atUs && sayLineAt(scenario, atUs)?.atUs === atUs);
+	/** A caption in a timed past has no step. But it can tell a request that has only just left, which the picture would otherwise leave out. */
+	function requestsInFlight(session, { seq, atUs }, ui) {
+		const requests = traceBefore(session, seq, atUs, ui).filter((one) => one.packet.type === "Request" && one.end === null);
+		return requests.filter((one) => one === requests.findLast((other) => goesAlong(one, other)));
 	}
 	/** The latest first. A result is about its own step, and a `say` line about all steps since the one before. */
 	function stepsOfStop({ steps }, atUs, { startUs, stopsAtAll }) {
@@ -28486,9 +29015,9 @@ ${[...lines, ...below].join("\n")}
 		return kept.filter((one) => {
 			const back = kept.find((other) => isReverse(one, other));
 			if (!back || isNoted(one) || !hasArrived(one) || isOfClient(one)) return true;
-			if (asksForVote(one)) return !isVote(back);
+			if (asksForVote(one)) return !isVote$1(back);
 			if (isEmpty$1(one) && isRefusal(back)) return false;
-			return !isReply(one.packet) || isVote(one) || isRefusal(one);
+			return !isReply(one.packet) || isVote$1(one) || isRefusal(one);
 		});
 	}
 	/** Where there is little room, and on the further arrows of a broadcast, an append says only what it carries. */
@@ -35385,11 +35914,11 @@ ${[...lines, ...below].join("\n")}
 	var travel = e$1(Travel);
 	// www/diagrams/roles/roles.ts
 	init_lit_html();
-	init_repeat();
 	init_format();
 	init_appearance();
 	init_geometry();
 	init_keep_clear();
+	init_repeat();
 	init_selectable();
 	init_text_size();
 	init_types();
@@ -35431,7 +35960,7 @@ ${[...lines, ...below].join("\n")}
 			svg: b`<svg class="picture roles" width=${width} height=${height} viewBox="0 0 ${width} ${height}">
       ${layout.states.map((state) => drawState(state, layout))}${groups.map(drawGroup)}
       ${arrows.map((arrow) => drawArrow(arrow, labels, layout))}
-      ${c$1(inOrder, ({ servers }) => servers[0].id, (token) => b`<g transform="translate(${round$1(token.at.x)} ${round$1(token.at.y)})" .journey=${travel(ui.glides ? journeyOf(token) : null)}>
+      ${repeat(inOrder, ({ servers }) => servers[0].id, (token) => b`<g transform="translate(${round$1(token.at.x)} ${round$1(token.at.y)})" .journey=${travel(ui.glides ? journeyOf(token) : null)}>
           ${drawToken(token, layout, ui)}</g>`)}
     </svg>`,
 			servers: inOrder.filter(({ servers }) => servers.length === 1).map(({ servers: [{ id }], at }) => ({
@@ -35880,7 +36409,7 @@ ${[...lines, ...below].join("\n")}
 	/** A vote that is only just too late stands between the victory and the new leader's first messages. */
 	function electionWonDuring({ arrow, leaves, arrives }, all, notes) {
 		const { from, to, message, isOvertaken } = arrow;
-		if (!isVote(message) || message.isHeld || isOvertaken || arrives === 1e400) return null;
+		if (!isVote$1(message) || message.isHeld || isOvertaken || arrives === 1e400) return null;
 		const isBetween = (seq) => seq > leaves && seq < arrives;
 		const [won, other] = notes.filter((note) => isBetween(note.seq) && (concerns(note, from, arrow) || note.on === to));
 		const hearsFirst = all.some((one) => one.arrow.to === from && isBetween(one.arrives));
@@ -35895,14 +36424,14 @@ ${[...lines, ...below].join("\n")}
 	function flatten(ends, all, notes) {
 		const { from, to, message, isOvertaken } = ends.arrow;
 		if (message.isHeld || isOvertaken) return null;
-		const matters = (arrow) => !arrow.isSurplus || isVote(arrow.message);
+		const matters = (arrow) => !arrow.isSurplus || isVote$1(arrow.message);
 		const others = matters(ends.arrow) ? all.filter(({ arrow }) => matters(arrow)) : [];
 		const isBetween = (seq) => seq > ends.leaves && seq < ends.arrives;
 		const hasNote = (id) => notes.some((note) => concerns(note, id, ends.arrow) && isBetween(note.seq));
 		const receivedBy = (id) => others.filter(({ arrow, arrives }) => arrow.to === id && isBetween(arrives));
 		const sends = (id) => others.some(({ arrow, leaves }) => arrow.from === id && isBetween(leaves));
 		const canArriveEarly = !hasNote(to) && receivedBy(to).length === 0 && !sends(to);
-		const isHarmless = ({ arrow: { message: other } }) => termOf$1(other) === termOf$1(message) && !(isVote(message) && bodyOf(other)?.type === "AppendEntries");
+		const isHarmless = ({ arrow: { message: other } }) => termOf$1(other) === termOf$1(message) && !(isVote$1(message) && bodyOf(other)?.type === "AppendEntries");
 		if (!hasNote(from) && receivedBy(from).every(isHarmless) && (isReply(message.packet) || !canArriveEarly)) {
 			ends.leaves = ends.arrives;
 			return "arrival";
@@ -39001,7 +39530,7 @@ ${[...lines, ...below].join("\n")}
 	// www/style/run-timeline.css?inline
 	var run_timeline_default = "svg.run-timeline {\n  cursor: pointer;\n  touch-action: none;\n  outline-offset: -2px;\n  -webkit-user-select: none;\n  user-select: none;\n}\n\nsvg.run-timeline:focus:not(:focus-visible) {\n  outline: none;\n}\n\nsvg.run-timeline .band text, svg.run-timeline .words.bold {\n  font-weight: 500;\n}\n\nsvg.run-timeline .track {\n  fill: var(--quiet);\n}\n\nsvg.run-timeline .ahead {\n  fill: var(--card);\n  opacity: .55;\n}\n\nsvg.run-timeline .detailed {\n  fill: var(--ink);\n}\n\nsvg.run-timeline .commands {\n  stroke: var(--ink-faint);\n  stroke-width: 1.5px;\n}\n\nsvg.run-timeline .violations {\n  stroke: var(--bad);\n  stroke-width: 2px;\n}\n\nsvg.run-timeline .now {\n  fill: var(--ink);\n  cursor: ew-resize;\n}\n\nsvg.run-timeline .now path {\n  stroke: var(--ink);\n  stroke-width: 1.5px;\n}\n\n.timeline-tip {\n  border-radius: var(--radius-small);\n  background: var(--ink);\n  max-width: calc(100vw - 8px);\n  color: var(--card);\n  white-space: pre-line;\n  pointer-events: none;\n  border: 0;\n  margin: 0;\n  padding: 3px 9px;\n  font-size: 14px;\n  inset: 0 auto auto 0;\n}\n";
 	// www/style/stage-picture.css?inline
-	var stage_picture_default = ".stage-picture {\n  flex: 1;\n  align-self: stretch;\n  gap: 4px 1.5%;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
+	var stage_picture_default = ".stage-picture {\n  gap: calc(4px + var(--added-gap, 0px)) calc(1.5% + var(--added-gap, 0px));\n  flex: 1;\n  align-self: stretch;\n  min-height: 0;\n  padding: 4px 1.5%;\n  display: flex;\n  position: relative;\n}\n\n.stage-picture.stacked {\n  flex-direction: column;\n  padding-inline: 8px;\n}\n\n.stage-cluster {\n  flex: 1;\n  min-width: 0;\n  min-height: 0;\n  position: relative;\n}\n\n.stage-logs, .stage-aside {\n  flex: none;\n  width: max(32.5%, 160px);\n  position: relative;\n}\n\n@container (width > 560px) {\n  .stage:not(.low) .stage-picture {\n    --logs: 42%;\n  }\n}\n\n@container (width >= 840px) {\n  .stage.low .stage-picture {\n    --logs: 38%;\n  }\n}\n\n.stage-logs {\n  width: var(--logs, max(32.5%, 160px));\n}\n\n.stacked > .stage-logs {\n  width: auto;\n  height: max(35%, min(152px, 44%), 106px);\n}\n\n.stacked > .stage-logs.many {\n  height: max(38%, min(152px, 44%));\n}\n\n.stage-aside {\n  flex-direction: column;\n  justify-content: safe center;\n  min-width: 280px;\n  display: flex;\n  overflow: auto;\n}\n\n.stage-aside.broad {\n  width: 66%;\n}\n\n.stacked > .stage-aside {\n  width: auto;\n  max-height: 62%;\n}\n\n.stage .stage-picture .drawing {\n  margin: 0;\n  position: absolute;\n  inset: 0;\n}\n\n.stage-picture .drawing > svg {\n  width: 100%;\n  height: 100%;\n}\n\n@container (width >= 960px) {\n  .stage:not(.low) .stage-main > .stage-picture {\n    grid-template: \"cluster . logs aside\" minmax(0, 1fr)\n    / 39.6% 1% minmax(0, 1fr) auto;\n    gap: 0;\n    padding-inline: 1%;\n    display: grid;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture.stacked {\n    grid-template: \"cluster cluster\" 55%\n                   \"logs aside\" minmax(0, 1fr)\n                   / minmax(0, 1fr) auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > * {\n    grid-area: aside;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-menu {\n    grid-area: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-cluster {\n    grid-area: cluster;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-logs {\n    grid-area: logs;\n    width: auto;\n    height: auto;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside {\n    width: 26em;\n    height: auto;\n    max-height: none;\n  }\n\n  .stage:not(.low) .stage-main > .stage-picture > .stage-aside.broad {\n    grid-column: logs / aside;\n    width: auto;\n  }\n}\n\n@container (width >= 1200px) {\n  .stage.opening:not(.low) .stage-main > .stage-picture:not(.stacked) {\n    grid-template-columns: 50% 1% minmax(0, 1fr) auto;\n  }\n}\n\n.stage-picture:not(.stacked) > :is(.stage-logs, .stage-aside) ~ .stage-menu.site {\n  left: auto;\n  right: 6px;\n}\n\n.stage svg.cluster {\n  --island: var(--card);\n}\n\n.stage .link {\n  --line: var(--line-strong);\n}\n\n@media (hover: hover) {\n  .stage-cluster .cluster:hover .link.idle:not(:hover, :focus-visible, .selected) .wire {\n    stroke: var(--line);\n    opacity: .7;\n  }\n}\n\n.stage .cluster .ground {\n  transform-origin: center;\n  transform: scale(4);\n}\n\n.stage svg.enlarged {\n  touch-action: pinch-zoom;\n}\n\n.stage svg.enlarged .server.compact :is(.role, .term-number) {\n  font-size: 11px;\n}\n\n.stage .cluster .disk:not(.lies, .full, .blocks, .stalls, .slow, .torn) {\n  display: none;\n}\n\n.message .content {\n  text-anchor: middle;\n  fill: var(--term-text);\n  font-size: 11px;\n  font-weight: 600;\n}\n\n.message .content.on-solid {\n  fill: var(--on-term);\n}\n\n.message .content.no {\n  fill: var(--bad);\n}\n";
 	// www/style/terms.css?inline
 	var terms_default = ".term-none {\n  --term: light-dark(#85837b, #8d8b84);\n  --on-term: #141412;\n  --term-text: var(--ink-soft);\n}\n\n.term-0 {\n  --term: light-dark(#2a6fd6, #5b97fa);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#1b61c7, #70a6ff);\n}\n\n.term-1 {\n  --term: light-dark(#106861, #4fdcc8);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#106861, #4fdcc8);\n}\n\n.term-2 {\n  --term: light-dark(#733ca8, #906dc7);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#733ca8, #b28eec);\n}\n\n.term-3 {\n  --term: light-dark(#607f00, #bae33b);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#516f00, #bae33b);\n}\n\n.term-4 {\n  --term: light-dark(#131c96, #5e7ffd);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#131c96, #799dff);\n}\n\n.term-5 {\n  --term: light-dark(#01a1c2, #35c2e6);\n  --on-term: #141412;\n  --term-text: light-dark(#007191, #35c2e6);\n}\n\n.term-6 {\n  --term: light-dark(#664a00, #d0b405);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#664a00, #d0b405);\n}\n\n.term-7 {\n  --term: light-dark(#5e0169, #b483b6);\n  --on-term: light-dark(#fff, #141412);\n  --term-text: light-dark(#5e0169, #c795c9);\n}\n\n[class*=\"term-\"] {\n  --term-line: var(--term);\n  --term-soft: light-dark(color-mix(in srgb, var(--term) 16%, var(--paper)), color-mix(in srgb, var(--term) 22%, var(--paper)));\n}\n\n.term-5 {\n  --term-line: light-dark(#0090ae, #35c2e6);\n}\n";
 	// www/style/tokens.css?inline
@@ -43842,6 +44371,7 @@ ${[...lines, ...below].join("\n")}
 		"# can commit # only together with a new entry of its own term": "# cannot commit # until it has an entry of its own term",
 		"# takes a snapshot to record that its removal is committed": "# takes a snapshot to remember its removal",
 		"# take snapshots to record that their removal is committed": "# take snapshots to remember their removal",
+		"entry # is committed while too few disks hold it": "too few disks hold the committed entry #",
 		"# still acts as the leader and refuses": "# still acts as the leader",
 		"# forgets its vote for # in term #": "# forgets its vote for #",
 		"# is on # of # # and was already committed": "# is on # of # # and is committed",
@@ -45598,12 +46128,16 @@ ${[...lines, ...below].join("\n")}
 			"# no longer has a valid lease": "# 的租约已失效",
 			"# gave up its lease when it sent TimeoutNow": "# 发送 TimeoutNow 时已放弃租约",
 			"it takes # for #’s disk to sync": "#2 落盘用了 #1",
+			"it takes # for #’s disk to finish a write": "#2 写盘用了 #1",
+			"#, of which # were left": "#，其中 # 在这一步内",
 			"the disks of # take up to # for a write": "# 的磁盘单次写入最长用了 #",
 			"# finishes a slow write": "# 完成了缓慢的写盘",
 			"# finish slow writes": "# 完成了缓慢的写盘",
 			"# stops, because its disk is full": "# 因磁盘已满而停止",
 			"it takes # for a message from # to reach #": "#2 发给 #3 的消息用了 #1 才到达",
 			"the # from # to # is lost on its way": "#2 发给 #3 的 #1 在途中丢失",
+			"#’s acknowledgement is lost, so # does not commit #": "# 的确认丢失，因此 # 没有提交#",
+			"the acknowledgements from # are lost, so # does not commit #": "# 的确认丢失，因此 # 没有提交#",
 			"heartbeats still arrive": "心跳仍能送达",
 			"the network loses # messages that were on their way": "# 条在途消息丢失",
 			"# are #": "# 被#",
@@ -45645,6 +46179,7 @@ ${[...lines, ...below].join("\n")}
 			"# loses its log, including its copy of #": "# 丢失了日志，包括 # 的副本",
 			"# lose their logs, including their copies of #": "# 丢失了日志，包括 # 的副本",
 			"# removes a committed entry": "# 删除了已提交的条目",
+			"entry # is committed while too few disks hold it": "提交条目 # 时，保存它的磁盘太少",
 			"too few disks hold the committed entry #": "保存已提交条目 # 的磁盘太少",
 			"the old and the new voters can decide separately": "新旧投票者可以各自作出决定",
 			"# changes the voters too early": "# 过早地变更了投票者",
@@ -48799,7 +49334,7 @@ ${[...lines, ...below].join("\n")}
 		const rows = withFaults(props, rowsOf(props));
 		return T`<div class="events" tabindex="0" role="region" aria-label="${capital(replay.unit)}s around the playhead">
     ${rows.length === 0 ? T`<p class="soft pad">No ${replay.unit} changes a server.</p>` : A$1}
-    <ol>${c$1(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
+    <ol>${repeat(rows, Number, (at) => at < 0 ? faultRow(props, at) : row(props, at, evidence.includes(at)))}</ol></div>`;
 	}
 	function rowsOf({ replay: { changes, run }, state, at }) {
 		const place = countWhile(changes, (change) => change < at);
