@@ -276,7 +276,8 @@ describe.each([
       expect(page.scene().answers).toEqual(isAsked ? ['cluster'] : null);
       // Since 0.15.0, the stage points at a moment only if that has a rule.
       const isPointed = form === 'story' || run === 'timed' || release === '0.14.0';
-      if (isAsked) expect(page.scene()).toMatchObject({ isPointed, answeredUs: form === 'story' ? null : atUs });
+      if (isAsked)
+        expect(page.scene()).toMatchObject({ isPointed, answeredUs: form === 'story' ? null : atUs });
     },
   );
 });
@@ -317,7 +318,9 @@ describe.each([
       expect(cardOf(page)).toContain(task);
       expect(cardOf(page)).not.toMatch(/Undo|Start over/);
       await page.click('Hint');
-      expect(cardOf(page).includes('Show a solution')).toBe(kind === 'link' && (name !== 'own' || ownSolution !== null));
+      expect(cardOf(page).includes('Show a solution')).toBe(
+        kind === 'link' && (name !== 'own' || ownSolution !== null),
+      );
     });
 
     test.each(['answered', 'handedIn'])('has its answer and its ID: %s', async (kind) => {

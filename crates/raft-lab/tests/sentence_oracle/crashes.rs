@@ -21,7 +21,7 @@ const PACES: [Duration; 3] = [Duration::millis(300), Duration::millis(100), Dura
 pub(super) fn diagnosed_voters(scenario: &Scenario) -> String {
     let (mut run, mut observer) = (Run::unchecked(scenario), Observer::default());
     run.observe_with_settings(scenario.ends_at(), |event, settings| {
-        observer.observe(event, settings)
+        observer.observe(event, settings);
     });
     // Without lines to blame, the diagnosis is much quicker.
     let no_lines = crate::diagnosis::parse("servers 1");

@@ -91,7 +91,7 @@ fn mistakes(text: &str, edit: &dyn Fn(String) -> String, counts: &mut Counts) ->
 
 #[test]
 fn the_sentences_of_random_stories_agree_with_the_trace() {
-    let stories = 150 * std::env::var("SWEEP").map_or(1, |factor| factor.parse().expect("a number"));
+    let stories = 150 * option_env!("SWEEP").map_or(1, |factor| factor.parse().expect("a number"));
     let (mut counts, mut wrong) = (Counts::new(), Vec::new());
     for seed in 0..stories {
         let text = story(seed);

@@ -142,11 +142,9 @@ impl Player {
                 choices.push((server.id, choice));
             }
         }
+        let role = stood_in.map_or(Role::PreCandidate, |_| Role::Candidate);
         Ok(VoteTally {
-            received: self.witness.votes.received(
-                candidate,
-                stood_in.map_or(Role::PreCandidate, |_| Role::Candidate),
-            ),
+            received: self.witness.votes.received(candidate, role),
             choices,
             candidate,
             term: stood_in,
