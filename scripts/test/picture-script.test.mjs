@@ -22,6 +22,7 @@ test('the command line answers each function of the engine', () => {
     /(?<=^ +")\w+(?=" =>)/gm,
   );
   const { connect, isRefusal, openSession, resolveInSlices, ...language } = headless;
-  const asked = [...Object.keys(connect(() => 'null')), ...Object.keys(language), 'open', 'reads'];
+  const { reopen, ...session } = connect(() => 'null'); // `reopen` asks `open`
+  const asked = [...Object.keys(session), ...Object.keys(language), 'open', 'reads'];
   expect(answered.toSorted()).toEqual(asked.toSorted());
 });

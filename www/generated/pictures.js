@@ -52,6 +52,7 @@ var pictures = (function(exports) {
 		const ask = (question, ...args) => JSON.parse(native(id, question, ...args));
 		return {
 			copy: () => sessionWith(ask("copy")),
+			reopen: openSession,
 			free: () => ask("free"),
 			tryRead: (commands) => ask("tryRead", JSON.stringify(commands)),
 			branchWith: (commands) => ask("branchWith", JSON.stringify(commands)),

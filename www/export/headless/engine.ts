@@ -19,13 +19,15 @@ export function connect(ask: Ask): SessionView {
 }
 
 /** A session that the script has opened also takes commands, and judges conditions. */
-type OwnSession = SessionView & Pick<Session, 'command' | 'holds' | 'wholeLog'>;
+type OwnSession = SessionView &
+  Pick<Session, 'command' | 'holds' | 'wholeLog'> & { reopen(text: string): OwnSession };
 
 function sessionWith(id: number): OwnSession {
   const ask = (question: keyof OwnSession, ...args: (number | string)[]) =>
     JSON.parse(native(id, question, ...args));
   return {
     copy: () => sessionWith(ask('copy')),
+    reopen: openSession, // the native engine is quick enough to simulate the past again
     free: () => ask('free'),
     tryRead: (commands) => ask('tryRead', JSON.stringify(commands)),
     branchWith: (commands) => ask('branchWith', JSON.stringify(commands)),
