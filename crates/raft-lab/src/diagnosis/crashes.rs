@@ -34,6 +34,10 @@ pub(super) fn try_crashes(quorum: &mut Quorum, world: &World) {
             most = most.min(count.saturating_sub(majority_of(voters.len())));
         }
     }
+    // Only the built-in Raft is tried. A recording has no answers beyond its run, and a program may run in another process.
+    if running.iter().any(|id| world.raft(*id).is_none()) {
+        return;
+    }
     // While the servers disagree about the voters, the others may go on with another configuration.
     let configuration = |id: &NodeId| world.raft(*id).map(raft_core::Raft::configuration);
     if running
