@@ -161,10 +161,7 @@ fn name_all_replaced(all: &[Aside], besides: &mut [Vec<Phrase>], budget: &mut Bu
 }
 
 /// The longest first. `precedes`: whether the aside is told before the headline.
-#[expect(
-    clippy::too_many_lines,
-    reason = "one arm for each aside that has a shorter wording"
-)]
+#[expect(clippy::too_many_lines, reason = "one arm for each aside")]
 fn wordings(aside: &Aside, result: &StepResult, has_loss: bool, precedes: bool) -> Vec<Vec<Phrase>> {
     let whole = asides::aside(aside, Audience::Reader);
     let has = |is_it: &dyn Fn(&Aside) -> bool| result.asides.iter().any(is_it);
