@@ -20,7 +20,7 @@ const RECORDS = [LESSON_RESULTS, LESSON_PLACES, SOLVED_PUZZLES, PUZZLE_HELP, PUZ
 /** All progress takes some 20 kB. */
 const LARGEST_FILE = 2_000_000;
 
-/** The same progress gives the same file, in whatever order it was made or merged. */
+/** The file is sorted, so that equal progress gives equal files in whatever order it was made or merged. */
 export function progressFile(): string {
   const { completed, scores } = syncResults();
   const places = { lessonPlaces: lessonPlaces(), puzzlePlaces: puzzlePlaces() };

@@ -18,7 +18,7 @@ pub(super) struct Record {
     pub(super) commits: BTreeSet<(Index, Term)>,
     /// The votes that have reached a candidate: the candidate, its term and the voter.
     pub(super) votes: BTreeSet<(NodeId, Term, NodeId)>,
-    /// The same for each server's latest round of pre-votes.
+    /// The pre-votes that have reached a server in its latest round: that server and the voter.
     pub(super) pre_votes: BTreeSet<(NodeId, NodeId)>,
     pub(super) wins: BTreeMap<(NodeId, Term), WorldTime>,
     /// The lists of voters that any server has used. A joint configuration also has one of all its voters.

@@ -55,7 +55,7 @@ impl SpareClaim {
 }
 
 /// Whether the cluster goes on committing in a trial that begins with the crash of these servers. `None` if the trial is cut short.
-/// Its events are taken from the budget.
+/// The events of the trial are subtracted from `budget`.
 #[must_use]
 pub fn commits_without(world: &World, crashed: &[NodeId], budget: &mut u32) -> Option<bool> {
     let (mut world, events) = (world.clone(), MAX_TRIAL_EVENTS.min(*budget));
