@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from './scripts/lib/browser.mjs';
+import { findBrowser } from './scripts/tasks/browser.mjs';
 
 // Chromium's sandbox does not work as root, nor where the system forbids user namespaces to unknown programs.
 const restriction = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
@@ -21,7 +21,7 @@ export default defineConfig({
     },
     // The website as it is published.
     { name: 'website', testDir: 'www/test/website' },
-    // Share's snippets in real site generators, which scripts/lib/generators.mjs installs.
+    // Share's snippets in real site generators, which scripts/tasks/generators.mjs installs.
     { name: 'generators', testDir: 'www/test/generators' },
     // No test: `npm run gallery` takes screenshots.
     { name: 'gallery', testDir: 'www/test/gallery', testMatch: 'screens.ts' },

@@ -7,11 +7,11 @@ import {
   listStageChunks,
   pageChunks,
   referToElement,
-} from './scripts/lib/chunks.ts';
-import { firstPicture } from './scripts/lib/first-picture.ts';
-import { thirdPartyNotices } from './scripts/lib/notices.mjs';
-import { projectAddress } from './scripts/lib/project-address.mjs';
-import { topicLists } from './scripts/lib/topic-lists.mjs';
+} from './scripts/site/chunks.ts';
+import { firstPicture } from './scripts/site/first-picture.ts';
+import { thirdPartyNotices } from './scripts/site/notices.mjs';
+import { projectAddress } from './scripts/site/project-address.mjs';
+import { topicLists } from './scripts/site/topic-lists.mjs';
 import {
   barePresets,
   compressedEngine,
@@ -28,7 +28,7 @@ import {
   withoutCharts,
   withoutPrograms,
   withoutRetelling,
-} from './scripts/lib/vite-plugins.ts';
+} from './scripts/site/vite-plugins.ts';
 
 const common: UserConfig = {
   base: './', // the page works in any folder of any host
@@ -42,13 +42,13 @@ const target: UserConfig['build'] = {
 
 const checks = {
   bundlerTimings: false, // drawing the first picture or compressing the engine is a large part of a short build
-  ineffectiveDynamicImport: false, // scripts/lib/chunks.ts puts some into their importer's chunk on purpose
+  ineffectiveDynamicImport: false, // scripts/site/chunks.ts puts some into their importer's chunk on purpose
 };
 
 /** Features of CSS by their numbers in Lightning CSS. */
 const [NESTED_RULES, LIGHT_DARK] = [1, 1 << 20];
 
-/** The form in which www/export/headless/styles.ts reads style sheets. */
+/** The form in which www/embed/headless/styles.ts reads style sheets. */
 const headlessCss: UserConfig['css'] = {
   transformer: 'lightningcss',
   lightningcss: { include: NESTED_RULES, exclude: LIGHT_DARK },
@@ -108,7 +108,7 @@ const embed: UserConfig = {
   build: {
     ...target,
     rolldownOptions: {
-      input: { main: 'www/embed/main.ts', first: 'www/embed/preload.ts', xz: 'www/engine/xz.ts' },
+      input: { main: 'www/embed/main.ts', first: 'www/embed/preload.ts', xz: 'www/base/engine/xz.ts' },
       checks,
       preserveEntrySignatures: 'allow-extension',
       output: {
@@ -171,8 +171,8 @@ const pictures: UserConfig = {
   resolve: {
     conditions: ['node'], // this version of lit-html needs no browser
     alias: [
-      { find: /\/engine\/engine\.ts$/, replacement: '/export/headless/engine.ts' },
-      { find: /\/engine\/lazy\.ts$/, replacement: '/export/headless/lazy.ts' },
+      { find: /\/engine\/engine\.ts$/, replacement: '/../embed/headless/engine.ts' },
+      { find: /\/engine\/lazy\.ts$/, replacement: '/../embed/headless/lazy.ts' },
     ],
   },
   css: headlessCss,
@@ -241,7 +241,7 @@ function withNotices(config: UserConfig): UserConfig {
   return { ...config, plugins: [config.plugins, notices], worker: { plugins: () => [notices] } };
 }
 
-/** The builds by Vite's `--mode`. scripts/lib/build.mjs says where each is written. */
+/** The builds by Vite's `--mode`. scripts/tasks/build.mjs says where each is written. */
 const BUILDS: Readonly<Record<string, UserConfig>> = {
   draft,
   production: withNotices(page),

@@ -9,8 +9,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { cargoTarget } from './lib/cargo-target.mjs';
-import { mutantsOf } from './lib/mutate.mjs';
+import { cargoTarget } from './tasks/cargo-target.mjs';
+import { mutantsOf } from './tasks/mutate.mjs';
 
 const { values: options } = parseArgs({
   options: { raft: { type: 'string' }, only: { type: 'string', default: '' } },

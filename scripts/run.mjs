@@ -1,20 +1,20 @@
 // The entry point of all npm commands. It imports only built-in modules, because it runs before `node_modules` exists.
 
-import { buildAll, buildAsDependency, isComplete, usingBuild } from './lib/build.mjs';
-import { DRAFT, PUBLISHED } from './lib/builds.mjs';
-import { check } from './lib/check.mjs';
-import { DEPLOY_FOLDER, prepareDeploy } from './lib/deploy.mjs';
-import { determinism } from './lib/determinism.mjs';
-import { dev } from './lib/dev.mjs';
-import { fuzz } from './lib/fuzz.mjs';
-import { generate } from './lib/generate.mjs';
-import { requireNode, requireUnix } from './lib/machine.mjs';
-import { release } from './lib/release.mjs';
-import { run, Stop } from './lib/shell.mjs';
-import { sizeTable } from './lib/size.mjs';
-import { slowTests } from './lib/slow-tests.mjs';
-import { start } from './lib/start.mjs';
-import { test } from './lib/test.mjs';
+import { buildAll, buildAsDependency, isComplete, usingBuild } from './tasks/build.mjs';
+import { DRAFT, PUBLISHED } from './tasks/builds.mjs';
+import { check } from './tasks/check.mjs';
+import { DEPLOY_FOLDER, prepareDeploy } from './tasks/deploy.mjs';
+import { determinism } from './tasks/determinism.mjs';
+import { dev } from './tasks/dev.mjs';
+import { fuzz } from './tasks/fuzz.mjs';
+import { generate } from './tasks/generate.mjs';
+import { requireNode, requireUnix } from './tasks/machine.mjs';
+import { release } from './tasks/release.mjs';
+import { run, Stop } from './tasks/shell.mjs';
+import { sizeTable } from './tasks/size.mjs';
+import { slowTests } from './tasks/slow-tests.mjs';
+import { start } from './tasks/start.mjs';
+import { test } from './tasks/test.mjs';
 
 const commands = {
   /** Builds a draft of the page, serves it and opens it in the browser. */

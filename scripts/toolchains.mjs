@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
-import { requireBrowser } from './lib/browser.mjs';
-import { serve } from './lib/server.mjs';
-import { run, Stop, say } from './lib/shell.mjs';
+import { requireBrowser } from './tasks/browser.mjs';
+import { serve } from './tasks/server.mjs';
+import { run, Stop, say } from './tasks/shell.mjs';
 
 const NEXT_PORT = '4173';
 const VITE_PORT = '4174';

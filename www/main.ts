@@ -2,39 +2,39 @@
 //
 // `?scenario=leader-crash` opens a scenario, `?lesson=02-elections` a lesson, `?logs=112/11/13` a question about logs, and `?edit` the
 // stage with its text. `?embed` is for frames.
-// shell/address.ts has the parameters of the other pages.
+// stage/shell/address.ts has the parameters of the other pages.
 
-import { modules } from './engine/compiled.ts';
-import { Lazy } from './engine/lazy.ts';
-import { PlayPage } from './pages/play/play-page.ts';
-import { helpers } from './pages/run/helpers.ts';
-import { LEARN_URL } from './scenario/topics.ts';
-import { isTrace } from './scenario/trace-or-scenario.ts';
-import { connectSearchField } from './search/field.ts';
-import { addressedPage, asksForLessons, isFrame, type PageName, query } from './shell/address.ts';
-import { placeBar } from './shell/bar.ts';
-import { showBarIn } from './shell/bar-language.ts';
-import { PageHistory, restoreFragment } from './shell/history.ts';
-import { visitorLanguage } from './shell/language.ts';
-import { loadFailure } from './shell/load-failure.ts';
-import { reloadAfterFailedImport } from './shell/new-release.ts';
-import { problem } from './state/actions.ts';
-import { setLanguage } from './state/language.ts';
+import { PlayPage } from './app/play-page.ts';
+import { modules } from './base/engine/compiled.ts';
+import { Lazy } from './base/engine/lazy.ts';
+import { LEARN_URL } from './run/scenario/topics.ts';
+import { isTrace } from './run/scenario/trace-or-scenario.ts';
+import { reloadAfterFailedImport } from './site/offline/new-release.ts';
+import { connectSearchField } from './site/search/field.ts';
+import { helpers } from './stage/controller/helpers.ts';
+import { addressedPage, asksForLessons, isFrame, type PageName, query } from './stage/shell/address.ts';
+import { placeBar } from './stage/shell/bar.ts';
+import { showBarIn } from './stage/shell/bar-language.ts';
+import { PageHistory, restoreFragment } from './stage/shell/history.ts';
+import { visitorLanguage } from './stage/shell/language.ts';
+import { loadFailure } from './stage/shell/load-failure.ts';
+import { problem } from './stage/state/actions.ts';
+import { setLanguage } from './stage/state/language.ts';
 
 const playground = document.querySelector('body > raft-playground') as HTMLElement;
 
 /** The other pages. The playground is there already, and keeps its run while one of them is shown. */
 const PAGES = {
-  editor: new Lazy(() => import('./pages/editor/editor-page.ts')),
-  puzzles: new Lazy(() => import('./pages/puzzles/puzzles-page.ts')),
-  homework: new Lazy(() => import('./pages/homework/homework-page.ts')),
-  break: new Lazy(() => import('./pages/break/break-page.ts')),
-  experiments: new Lazy(() => import('./pages/experiments/experiments-page.ts')),
-  write: new Lazy(() => import('./pages/write/write-page.ts')),
-  judge: new Lazy(() => import('./pages/judge/judge-page.ts')),
+  editor: new Lazy(() => import('./tools/editor/editor-page.ts')),
+  puzzles: new Lazy(() => import('./features/puzzles/page/puzzles-page.ts')),
+  homework: new Lazy(() => import('./features/homework/page/homework-page.ts')),
+  break: new Lazy(() => import('./tools/break/break-page.ts')),
+  experiments: new Lazy(() => import('./tools/experiments/experiments-page.ts')),
+  write: new Lazy(() => import('./tools/write/write-page.ts')),
+  judge: new Lazy(() => import('./tools/judge/judge-page.ts')),
 };
 const FRAME = new Lazy(() => import('./embed/frame.ts'));
-const DIAGNOSIS = new Lazy(() => import('./pages/play/diagnosis.ts'));
+const DIAGNOSIS = new Lazy(() => import('./stage/controller/diagnosis.ts'));
 
 let shown: { readonly name: PageName | null; readonly element: HTMLElement } = {
   name: null,
@@ -80,11 +80,11 @@ helpers.openEditor = async (props, leave) => {
 };
 
 if (import.meta.env.MODE === 'draft')
-  modules.fetch = async (address) => (await import('./shell/draft.ts')).fetchWhenBuilt(address);
+  modules.fetch = async (address) => (await import('./stage/shell/draft.ts')).fetchWhenBuilt(address);
 
 restoreFragment();
 if (playground === null) {
-  // An answer has loaded this script for its element (questions/load-element.ts), and reports a failure itself.
+  // An answer has loaded this script for its element (site/questions/load-element.ts), and reports a failure itself.
   FRAME.load().then(
     ({ defineEmbedded }) => defineEmbedded(),
     () => {},
@@ -119,7 +119,7 @@ if (import.meta.env.PROD && playground !== null && !isFrame()) {
   });
   // The first picture needs the network more than the service worker does.
   window.addEventListener('load', async () => {
-    const offline = await import('./shell/offline.ts').catch(() => null); // the network is gone already
+    const offline = await import('./site/offline/offline.ts').catch(() => null); // the network is gone already
     await offline?.keepForOffline(stageShown);
   });
 }

@@ -1,9 +1,9 @@
 // Entry point for the static pages of the website.
 
-import { connectSearchField } from './search/field.ts';
-import { showBarIn } from './shell/bar-language.ts';
-import { visitorLanguage } from './shell/language.ts';
-import { keepPage } from './shell/offline-client.ts';
+import { keepPage } from './site/offline/client.ts';
+import { connectSearchField } from './site/search/field.ts';
+import { showBarIn } from './stage/shell/bar-language.ts';
+import { visitorLanguage } from './stage/shell/language.ts';
 
 const { lang } = document.documentElement;
 void showBarIn(visitorLanguage(lang === 'en' ? undefined : lang));

@@ -41,7 +41,7 @@ fn scenarios_in(folder: &Path) -> Vec<PathBuf> {
         .collect()
 }
 
-/// The website of the project, for a clone from GitHub (like `scripts/lib/project-address.mjs`).
+/// The website of the project, for a clone from GitHub (like `scripts/site/project-address.mjs`).
 fn homepage(repository: &Path) -> Option<String> {
     let config = repository.join("config");
     if !config.exists() {

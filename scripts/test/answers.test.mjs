@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
-import { RULES_WITHOUT_CHALLENGE } from '../../www/pages/break/solution.ts';
-import { linksOfAnswers } from '../lib/answer-links.mjs';
-import { notesHtml } from '../lib/answer-prose.mjs';
-import { parseAnswer, readAnswers } from '../lib/answers.mjs';
-import { indexHtml } from '../lib/question-index.mjs';
+import { RULES_WITHOUT_CHALLENGE } from '../../www/tools/break/solution.ts';
+import { linksOfAnswers } from '../site/answer-links.mjs';
+import { notesHtml } from '../site/answer-prose.mjs';
+import { parseAnswer, readAnswers } from '../site/answers.mjs';
+import { indexHtml } from '../site/question-index.mjs';
 
 const answers = readAnswers();
 const MODEL = readFileSync('questions/up-to-date-vote.md', 'utf8');

@@ -4,8 +4,8 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { PICTURES } from '../../www/pictures/table.ts';
-import { cargoTarget } from '../lib/cargo-target.mjs';
+import { PICTURES } from '../../www/features/figures/pictures/table.ts';
+import { cargoTarget } from '../tasks/cargo-target.mjs';
 
 const RAFT = cargoTarget('debug/raft');
 const { SWEEP, EACH_SCENARIO } = process.env;

@@ -3,12 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RULES } from '../../www/generated/rules.ts';
-import { SiteSearch } from '../../www/search/site-search.ts';
-import { readAnswers } from '../lib/answers.mjs';
-import { itemsOf, missingLines, readTable, readTopics, ruleGroups, TABLE } from '../lib/catalog.mjs';
-import { editionsOf } from '../lib/learn-editions.mjs';
-import { answerEntries, topicEntries } from '../lib/search-index.mjs';
-import { shelvesOf, topicHtml } from '../lib/topic-page.mjs';
+import { SiteSearch } from '../../www/site/search/site-search.ts';
+import { readAnswers } from '../site/answers.mjs';
+import { itemsOf, missingLines, readTable, readTopics, ruleGroups, TABLE } from '../site/catalog.mjs';
+import { editionsOf } from '../site/learn-editions.mjs';
+import { answerEntries, topicEntries } from '../site/search-index.mjs';
+import { shelvesOf, topicHtml } from '../site/topic-page.mjs';
 
 const TEXT = readFileSync(TABLE, 'utf8');
 const topics = readTopics();

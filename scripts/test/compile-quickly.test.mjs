@@ -10,6 +10,6 @@ test.each([
   ['dev without optimisation', '-C embed-bitcode=no', true],
 ])('tests keep the debug assertions of the profile %s', (_, flags, expected) => {
   const command = ['rustc', '--print', 'cfg', '--test', ...flags.split(' ')];
-  const cfg = execFileSync('scripts/lib/compile-quickly.sh', command, { encoding: 'utf8' });
+  const cfg = execFileSync('scripts/tasks/compile-quickly.sh', command, { encoding: 'utf8' });
   expect(cfg.split('\n').includes('debug_assertions')).toBe(expected);
 });

@@ -5,9 +5,9 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { KEPT_BUILDS, prepareDeploy } from '../lib/deploy.mjs';
-import { projectAddress } from '../lib/project-address.mjs';
-import { serve } from '../lib/server.mjs';
+import { projectAddress } from '../site/project-address.mjs';
+import { KEPT_BUILDS, prepareDeploy } from '../tasks/deploy.mjs';
+import { serve } from '../tasks/server.mjs';
 
 let root;
 const at = (path) => join(root, path);

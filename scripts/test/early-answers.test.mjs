@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { earlyAnswers } from '../lib/early-answers.mjs';
+import { earlyAnswers } from '../site/early-answers.mjs';
 
 test('only the requested answer is drawn, and all that its page loads is there', async () => {
   const site = mkdtempSync(join(tmpdir(), 'early-'));

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { checkGenerated } from '../lib/generated.mjs';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 test('an outdated file fails its test until it is updated on purpose', () => {
   const folder = mkdtempSync(join(tmpdir(), 'generated-'));

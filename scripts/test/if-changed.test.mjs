@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { digest, ifChanged } from '../lib/if-changed.mjs';
+import { digest, ifChanged } from '../tasks/if-changed.mjs';
 
 let source;
 let output;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { requireNode, requireUnix } from '../lib/machine.mjs';
+import { requireNode, requireUnix } from '../tasks/machine.mjs';
 
 test.each(['26.0.0', '26.15.1', '27.0.0'])('Node %s works', (version) => {
   expect(() => requireNode(version)).not.toThrow();

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { PUBLISHED, SITE } from '../lib/builds.mjs';
-import { bundleNotices, NOTICES_FILE, noticesText, programNotices } from '../lib/notices.mjs';
+import { bundleNotices, NOTICES_FILE, noticesText, programNotices } from '../site/notices.mjs';
+import { PUBLISHED, SITE } from '../tasks/builds.mjs';
 
 const read = (file) => readFileSync(file, 'utf8');
 const namesIn = (text) => Array.from(text.matchAll(/^={100}\n(.+?)( [\d(].*)?$/gm), ([, name]) => name);

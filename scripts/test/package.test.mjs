@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { SITE } from '../lib/builds.mjs';
+import { SITE } from '../tasks/builds.mjs';
 
 test('the package contains both forms of the element, its types and the files that it loads later, and nothing else', () => {
   const output = execFileSync('npm', ['pack', '--dry-run', '--json', resolve(SITE, 'embed')], {

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { build } from 'vite';
 import { expect, test } from 'vitest';
-import * as headless from '../../www/export/headless/engine.ts';
-import { checkGenerated } from '../lib/generated.mjs';
+import * as headless from '../../www/embed/headless/engine.ts';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 const FILE = 'www/generated/pictures.js';
 

@@ -1,8 +1,8 @@
 // `npm run generate` writes the table of pictures into the page's keywords.
 
 import { expect, test } from 'vitest';
-import { PICTURES } from '../../www/pictures/table.ts';
-import { checkGenerated } from '../lib/generated.mjs';
+import { PICTURES } from '../../www/features/figures/pictures/table.ts';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 const ALL = Object.entries(PICTURES).map(([name, picture]) => ({
   ...picture,
@@ -17,7 +17,7 @@ function keywords() {
     ({ name, words, traits }) => `  "${name}": ${JSON.stringify({ layers: words, ...traits })},\n`,
   );
   const items = DIAGRAMS.map(({ name }) => name);
-  return `// Generated from www/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
+  return `// Generated from www/features/figures/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
 
 export const PICTURE_WORDS = {\n${rows.join('')}} as const;
 
@@ -33,7 +33,7 @@ test('the keywords follow the table of pictures', () => {
 
 test('the page loads each picture by its word', async () => {
   // With outdated keywords this import can throw, which must not prevent their update.
-  const { LOADERS } = await import('../../www/pictures/load.ts');
+  const { LOADERS } = await import('../../www/features/figures/pictures/load.ts');
   for (const { name } of ALL) expect(await LOADERS[name]?.load(), name).toBe(PICTURES[name]);
 });
 

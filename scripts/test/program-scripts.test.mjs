@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { build } from 'vite';
 import { test } from 'vitest';
-import { checkGenerated } from '../lib/generated.mjs';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 const { version } = JSON.parse(readFileSync('node_modules/acorn/package.json', 'utf8'));
 const NOTICES = {

@@ -4,14 +4,14 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withSpaces } from '../../www/explain/violations.ts';
 import { RULES } from '../../www/generated/rules.ts';
-import { SHORTCUTS } from '../../www/panels/help.ts';
-import { RULE_GROUPS } from '../../www/scenario/rules.ts';
-import { cargoTarget } from '../lib/cargo-target.mjs';
-import { CONTENTS } from '../lib/docs-contents.mjs';
-import { checkGenerated } from '../lib/generated.mjs';
-import { JSON_OUTPUTS } from '../lib/json-fields.mjs';
+import { withSpaces } from '../../www/run/explain/violations.ts';
+import { RULE_GROUPS } from '../../www/run/scenario/rules.ts';
+import { SHORTCUTS } from '../../www/stage/panels/help.ts';
+import { CONTENTS } from '../site/docs-contents.mjs';
+import { JSON_OUTPUTS } from '../site/json-fields.mjs';
+import { cargoTarget } from '../tasks/cargo-target.mjs';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 const RAFT = cargoTarget('debug/raft');
 

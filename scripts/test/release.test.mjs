@@ -12,8 +12,8 @@ import { machine, tmpdir, type } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { gitHubAddress } from '../lib/project-address.mjs';
-import { checkGlibc, notesOf, withAddress } from '../lib/release.mjs';
+import { gitHubAddress } from '../site/project-address.mjs';
+import { checkGlibc, notesOf, withAddress } from '../tasks/release.mjs';
 
 test('the notes of a release are its section of the changelog, once it is released', () => {
   const changelog =

@@ -3,18 +3,18 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PICTURES } from '../../www/pictures/table.ts';
-import { FIELDS } from '../../www/scene/fields.ts';
-import { FLAG } from '../../www/scene/formats.ts';
-import { CONTENTS } from '../lib/docs-contents.mjs';
-import { checkGenerated } from '../lib/generated.mjs';
+import { PICTURES } from '../../www/features/figures/pictures/table.ts';
+import { FIELDS } from '../../www/stage/scene/fields.ts';
+import { FLAG } from '../../www/stage/scene/formats.ts';
+import { CONTENTS } from '../site/docs-contents.mjs';
+import { checkGenerated } from '../tasks/generated.mjs';
 
-const source = readFileSync('www/scene/fields.ts', 'utf8');
+const source = readFileSync('www/stage/scene/fields.ts', 'utf8');
 
 /** The comment above a key of the table. */
 function commentOf(key, indent) {
   const comment = new RegExp(`^${indent}/\\*\\* (.*) \\*/\\n${indent}${key}:`, 'm').exec(source)?.[1];
-  if (!comment) throw new Error(`“${key}” in www/scene/fields.ts needs a comment of one line.`);
+  if (!comment) throw new Error(`“${key}” in www/stage/scene/fields.ts needs a comment of one line.`);
   return comment;
 }
 

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { statusOf } from '../../www/search/results.ts';
-import { SiteSearch } from '../../www/search/site-search.ts';
-import { readAnswers } from '../lib/answers.mjs';
-import { answerEntries } from '../lib/search-index.mjs';
+import { statusOf } from '../../www/site/search/results.ts';
+import { SiteSearch } from '../../www/site/search/site-search.ts';
+import { readAnswers } from '../site/answers.mjs';
+import { answerEntries } from '../site/search-index.mjs';
 
 const answers = new SiteSearch();
 for (const entry of answerEntries()) answers.add('answers', entry);

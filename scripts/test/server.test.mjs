@@ -3,7 +3,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { serve } from '../lib/server.mjs';
+import { serve } from '../tasks/server.mjs';
 
 let folder;
 let server;

@@ -30,7 +30,13 @@ const begun = (step, times = 1) => until(() => expect(count(step)).toBe(times));
 
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'side by side '));
-  for (const path of ['scripts/run.mjs', 'scripts/lib', 'www/scenario/escape-html.ts', 'Cargo.toml'])
+  for (const path of [
+    'scripts/run.mjs',
+    'scripts/site',
+    'scripts/tasks',
+    'www/run/scenario/escape-html.ts',
+    'Cargo.toml',
+  ])
     cpSync(path, join(clone, path), { recursive: true });
   for (const tool of ['npm', 'cargo', 'rustc', 'cc'])
     cpSync('scripts/test/fake-tool.sh', join(clone, 'bin', tool));
@@ -41,17 +47,17 @@ beforeEach(() => {
   symlinkSync(resolve('node_modules/send'), join(clone, 'scripts/node_modules/send'));
   // These import npm packages.
   write(
-    'scripts/lib/question-pages.mjs',
+    'scripts/site/question-pages.mjs',
     `import { mkdirSync } from 'node:fs';
     export function loadDrawer() {}
     export const writeQuestions = (site) => mkdirSync(site + '/questions', { recursive: true });`,
   );
   write(
-    'scripts/lib/early-answers.mjs',
+    'scripts/site/early-answers.mjs',
     `export const earlyAnswers = () => (path) => (path === '/questions/' ? 'early' : undefined);`,
   );
-  write('scripts/lib/site.mjs', 'export function writeSite() {}');
-  write('scripts/lib/service-worker.mjs', 'export function writeServiceWorker() {}');
+  write('scripts/site/site.mjs', 'export function writeSite() {}');
+  write('scripts/site/service-worker.mjs', 'export function writeServiceWorker() {}');
 });
 
 afterEach(() => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { firstVisit, sizeTable } from '../lib/size.mjs';
+import { firstVisit, sizeTable } from '../tasks/size.mjs';
 
 let folder;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { run, runAndRead } from '../lib/shell.mjs';
-import { currentStage, stage, stageTable } from '../lib/stages.mjs';
+import { run, runAndRead } from '../tasks/shell.mjs';
+import { currentStage, stage, stageTable } from '../tasks/stages.mjs';
 
 const timesOf = (name, program, ...args) =>
   stage(name, async () => {

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { ENGINE, startEngine } from '../../www/test/engine.ts';
-import { cargoTarget } from '../lib/cargo-target.mjs';
+import { cargoTarget } from '../tasks/cargo-target.mjs';
 
 beforeAll(startEngine);
 

@@ -1,8 +1,8 @@
 // The grammar for VS Code.
 
 import { expect, test } from 'vitest';
-import { checkGenerated } from '../lib/generated.mjs';
-import { textMateGrammar } from '../lib/textmate-grammar.ts';
+import { textMateGrammar } from '../site/textmate-grammar.ts';
+import { checkGenerated } from '../tasks/generated.mjs';
 
 const FILE = 'editors/vscode/syntaxes/raft.tmLanguage.json';
 

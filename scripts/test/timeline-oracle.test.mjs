@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { beforeAll, expect, test } from 'vitest';
 import { ENGINE, startEngine } from '../../www/test/engine.ts';
 import { brokenScenarioTexts, scenarioTexts } from '../../www/test/scenarios.ts';
-import { cargoTarget } from '../lib/cargo-target.mjs';
+import { cargoTarget } from '../tasks/cargo-target.mjs';
 
 beforeAll(startEngine);
 

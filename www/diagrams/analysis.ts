@@ -1,7 +1,7 @@
 // Draws the lines of the analysis as SVG, for figures and files.
 
 import { svg, type TemplateResult } from 'lit-html';
-import type { AnalysisLine } from '../explain/analysis/line.ts';
+import type { AnalysisLine } from '../run/explain/analysis/line.ts';
 import { type ColouredRange, colouredLines } from './coloured-text.ts';
 import { fitted, textWidth, wrapped } from './text-size.ts';
 

@@ -1,10 +1,7 @@
 // Reads what the author of a figure has chosen for its pictures. The folder appearance/ builds that value, and loads only with a figure.
 
 import { nothing } from 'lit-html';
-import { type Caption, withAside } from '../explain/caption.ts';
-import { isRead, operationLabel, writtenValue } from '../explain/operation.ts';
-import type { Frame, ServerFrame, WordedOperation } from '../generated/engine.ts';
-import type { Label } from '../translations/labels.ts';
+import type { Label } from '../base/translations/labels.ts';
 import {
   filledIn,
   type Phrase,
@@ -13,7 +10,10 @@ import {
   type TextRun,
   type Vocabulary,
   withIdsReplaced,
-} from '../translations/phrase.ts';
+} from '../base/translations/phrase.ts';
+import type { Frame, ServerFrame, WordedOperation } from '../generated/engine.ts';
+import { type Caption, withAside } from '../run/explain/caption.ts';
+import { isRead, operationLabel, writtenValue } from '../run/explain/operation.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
 import type { Zone } from './cluster/zones.ts';
 import type { Box, Size } from './geometry.ts';

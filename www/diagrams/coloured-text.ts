@@ -6,7 +6,7 @@ import { withoutDirectionMark } from './text-direction.ts';
 export interface ColouredRange {
   readonly from: number;
   readonly to: number;
-  /** A class of style/terms.css. */
+  /** A class of diagrams/style/terms.css. */
   readonly colour: string;
   /** Whether the words are a name or a command, which a browser must not translate. */
   readonly isLiteral?: boolean;

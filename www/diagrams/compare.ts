@@ -1,10 +1,10 @@
 // The rows of Compare reads as one still picture, for figures.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { answerText, isProven, type ReadRow, verdictOf } from '../explain/five-reads.ts';
-import { type ReadQuestion, reasonText } from '../explain/read-reasons.ts';
-import { WAYS_TO_READ } from '../explain/ways-to-read.ts';
-import { withLabels } from '../translations/t.ts';
+import { withLabels } from '../base/translations/t.ts';
+import { answerText, isProven, type ReadRow, verdictOf } from '../run/explain/five-reads.ts';
+import { type ReadQuestion, reasonText } from '../run/explain/read-reasons.ts';
+import { WAYS_TO_READ } from '../run/explain/ways-to-read.ts';
 import { editableName, labelOf, nameOf, type Styled, translated, withNames } from './appearance.ts';
 import { type Box, round } from './geometry.ts';
 import { axisUs, courseInBox } from './read-course.ts';

@@ -1,8 +1,8 @@
 // Summarises clusters with more than nine servers. The diagrams draw the servers that matter one by one. All others of
 // the same state are drawn as one, and the messages of that one stand for those of all.
 
+import { t } from '../base/translations/t.ts';
 import { type Frame, ONE_BY_ONE, type ServerFrame } from '../generated/engine.ts';
-import { t } from '../translations/t.ts';
 import { nameOf, type Styled } from './appearance.ts';
 import { sitesOf } from './cluster/sites.ts';
 import type { Spotlight } from './spotlight.ts';

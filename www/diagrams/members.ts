@@ -1,7 +1,7 @@
 // Changes of the configuration, and their words.
 
-import { serverName } from '../explain/format.ts';
 import type { Configuration } from '../generated/engine.ts';
+import { serverName } from '../run/explain/format.ts';
 import { labelOf, nameOf, type Styled } from './appearance.ts';
 
 export interface MemberChange {

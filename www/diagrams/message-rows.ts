@@ -1,6 +1,6 @@
 // Decodes the rows of numbers in which the engine lists messages.
 
-import { type Settings, settingValue } from '../engine/settings.ts';
+import { type Settings, settingValue } from '../base/engine/settings.ts';
 import { KINDS } from '../generated/engine.ts';
 
 /** A message, decoded from one row of `Session.arrows`. */

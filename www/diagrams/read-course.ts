@@ -1,10 +1,10 @@
 // The messages of one read over time, on three lanes: the client below, the asked server in the middle, all other servers above.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { type ReadRow, tookUs, verdictOf } from '../explain/five-reads.ts';
-import { answerOf, type ReadQuestion } from '../explain/read-reasons.ts';
+import { t } from '../base/translations/t.ts';
 import type { ReadMessage, TriedRead } from '../generated/engine.ts';
-import { t } from '../translations/t.ts';
+import { type ReadRow, tookUs, verdictOf } from '../run/explain/five-reads.ts';
+import { answerOf, type ReadQuestion } from '../run/explain/read-reasons.ts';
 import { type Box, type Point, round } from './geometry.ts';
 import type { Size } from './types.ts';
 

@@ -1,9 +1,9 @@
 // Draws the read latencies of each read mode on one logarithmic axis, and the whole comparison as one picture.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { duration, time } from '../explain/format.ts';
-import { wayName } from '../explain/ways-to-read.ts';
 import type { ReadTable, WayRow } from '../generated/engine.ts';
+import { duration, time } from '../run/explain/format.ts';
+import { wayName } from '../run/explain/ways-to-read.ts';
 import { clamp, round } from './geometry.ts';
 
 /** The columns of the comparison: heading, explanation and formatted value. */

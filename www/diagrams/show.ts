@@ -1,4 +1,4 @@
-// The words of `show`, with which a lesson or a scene chooses pictures and layers. They are generated from pictures/table.ts,
+// The words of `show`, with which a lesson or a scene chooses pictures and layers. They are generated from features/figures/pictures/table.ts,
 // so that reading a link loads no picture.
 
 import { PICTURE_WORDS } from '../generated/picture-words.ts';

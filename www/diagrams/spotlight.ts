@@ -1,8 +1,8 @@
 // What a picture must show, so that the sentence beside it can be seen. A step of a story, a screen of a lesson and a panel each have one.
 
-import type { Thing } from '../explain/claims.ts';
+import { t } from '../base/translations/t.ts';
 import type { LogCell, MessageFrame } from '../generated/engine.ts';
-import { t } from '../translations/t.ts';
+import type { Thing } from '../run/explain/claims.ts';
 import type { Box } from './geometry.ts';
 import type { Link, LostWrite, Quorums, Round, RoundLink } from './past.ts';
 

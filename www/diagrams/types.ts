@@ -3,13 +3,12 @@
 // document.
 //
 // A diagram is drawn in CSS pixels, exactly as large as `ui.size` says, so that text keeps its size on every screen.
-// Colours come from classes and the custom properties of style/tokens.css, never from style attributes, which a page's
+// Colours come from classes and the custom properties of base/style/tokens.css, never from style attributes, which a page's
 // security policy may forbid. `termClass(n)` names the class that sets `--term` (fill), `--term-line`, `--on-term` (text on the fill),
 // `--term-soft` (a tint) and `--term-text` (coloured text on the page). The styles of each diagram are in the file of
 // its name in style/.
 
 import type { TemplateResult } from 'lit-html';
-import type { Highlight } from '../explain/violations.ts';
 import {
   type Command,
   type Frame,
@@ -18,6 +17,7 @@ import {
   type MessageFrame,
   type ServerFrame,
 } from '../generated/engine.ts';
+import type { Highlight } from '../run/explain/violations.ts';
 import type { LogAnnotations } from './annotations/types.ts';
 import type { Appearance, ClusterLayer, NotedLinks } from './appearance.ts';
 import type { ClusterLayout } from './cluster/layout.ts';
@@ -154,7 +154,7 @@ export interface Labels {
   spaceTime(data: SpaceTimeData, layout: SpaceTimeLayout, texts: readonly Box[]): TemplateResult;
 }
 
-/** The actions that diagrams dispatch. The page has more actions (see state/actions.ts). */
+/** The actions that diagrams dispatch. The page has more actions (see stage/state/actions.ts). */
 export type DiagramAction =
   | { readonly type: 'serverSelected'; readonly id: Name }
   /** `operationSeq` is the event that started the operation which the client shows. */

@@ -1,9 +1,9 @@
 // Entry point of the page as a single file, which works without a server. It has no service worker.
 
-import { create, enterFrom } from '../pages/editor/editor-page.ts';
-import { RaftPlayground } from '../pages/play/element.ts';
-import { helpers } from '../pages/run/helpers.ts';
-import { addressedPage } from '../shell/address.ts';
+import { RaftPlayground } from '../app/element.ts';
+import { helpers } from '../stage/controller/helpers.ts';
+import { addressedPage } from '../stage/shell/address.ts';
+import { create, enterFrom } from '../tools/editor/editor-page.ts';
 
 const playground = document.querySelector('raft-playground') as HTMLElement;
 let editor: HTMLElement | null = null;

@@ -1,15 +1,15 @@
 // The page inside an `iframe`: reads the parameters of its address and reports its preferred height.
 
-import { engine } from '../engine/engine.ts';
-import { openingOf } from '../pages/play/opening.ts';
-import type { LinkReader } from '../panels/what-if/answer-page.ts';
-import { openLink } from '../scenario/links.ts';
-import { frameAttributes } from '../scene/frame-attributes.ts';
-import { expectedScene } from '../scene/request.ts';
-import type { View } from '../scene/scene.ts';
-import { isFigure } from '../scene/scene.ts';
-import { isDefaultFigure, isInArticle, screenOf } from '../scene/screen.ts';
-import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../state/layout.ts';
+import { openingOf } from '../app/opening.ts';
+import { engine } from '../base/engine/engine.ts';
+import type { LinkReader } from '../features/what-if/view/answer-page.ts';
+import { openLink } from '../run/scenario/links.ts';
+import { frameAttributes } from '../stage/scene/frame-attributes.ts';
+import { expectedScene } from '../stage/scene/request.ts';
+import type { View } from '../stage/scene/scene.ts';
+import { isFigure } from '../stage/scene/scene.ts';
+import { isDefaultFigure, isInArticle, screenOf } from '../stage/scene/screen.ts';
+import { ARTICLE_HEIGHT, QUESTION_HEIGHT } from '../stage/state/layout.ts';
 import { EmbeddedPlayground } from './element.ts';
 
 /** The type of the message that asks for the height, and of the answer. */

@@ -2,10 +2,10 @@
 //
 // Like a code block, the link may belong to React or Vue, so it is hidden and never removed. Only the fragment of its URL is used.
 
-import { engine, parseScenario } from '../engine/engine.ts';
-import { openLink } from '../scenario/links.ts';
-import { readScene } from '../scene/scene.ts';
-import { fieldsIn } from '../scene/url.ts';
+import { engine, parseScenario } from '../base/engine/engine.ts';
+import { openLink } from '../run/scenario/links.ts';
+import { readScene } from '../stage/scene/scene.ts';
+import { fieldsIn } from '../stage/scene/url.ts';
 import { FIGURE_WANTED, LEAST_SCALE, LIVE_LINK } from './live-links.ts';
 import { ancestorsOf } from './page-colours.ts';
 import type { RaftPlaygroundElement } from './raft-playground.d.ts';

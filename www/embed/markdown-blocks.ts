@@ -1,6 +1,6 @@
 // Finds the `raft` code blocks in the HTML that site generators make of Markdown.
 
-import { codeIn, codeText, hasOwnText } from '../pages/play/code-text.ts';
+import { codeIn, codeText, hasOwnText } from '../app/code-text.ts';
 
 /** Marp replaces `pre` with its own element. */
 export const PRE = 'pre, marp-pre';
@@ -44,7 +44,7 @@ const EDITOR = '[contenteditable]:not([contenteditable="false" i])';
 /** The first line of a scenario, after any comments. */
 const SCENARIO = /^(?:[ \t]*(?:#.*)?\n)*[ \t]*raft \d+[ \t]*(?:[#\n]|$)/;
 
-/** As scene/figure-text.ts reads it, which is too large for this script. */
+/** As stage/scene/figure-text.ts reads it, which is too large for this script. */
 const NO_FIGURE =
   /^[ \t]*#[|｜][ \t]*figure[ \t]*[:：][ \t]*(["']?)(?:false|0|no?|off)\1(?:[ \t]+#.*|[ \t]*)$/im;
 

@@ -74,7 +74,7 @@ async function loadElement(): Promise<void> {
   } catch {
     // The page's policy may forbid the download. The element's script contains the engine too.
   }
-  import('../engine/wasm-url.ts').catch(() => {});
+  import('../base/engine/wasm-url.ts').catch(() => {});
   await import('./main.ts').catch(loadByOwnUrl);
 }
 
@@ -84,7 +84,7 @@ async function downloadEngine(): Promise<WebAssembly.Module | null> {
   if (!ownUrl || !ENGINE_FILE || hasElementScript) return null;
   const [{ ok, body }, { fromXz }] = await Promise.all([
     fetch(new URL(ENGINE_FILE, ownUrl)),
-    import('../engine/xz.ts'),
+    import('../base/engine/xz.ts'),
   ]);
   return ok && body ? WebAssembly.compileStreaming(fromXz(body)) : null;
 }

@@ -2,7 +2,7 @@
 
 type Rgb = readonly [red: number, green: number, blue: number];
 
-/** On backgrounds of at least and at most this luminance, all text has a contrast of 4.5:1 (test/unit/terms.test.ts). */
+/** On backgrounds of at least and at most this luminance, all text has a contrast of 4.5:1 (test/unit/diagrams/terms.test.ts). */
 export const LEGIBLE_GROUNDS = { light: 0.8, dark: 0.035 };
 
 let pixel: CanvasRenderingContext2D | null = null;

@@ -1,7 +1,7 @@
 // Gives elements the colours and the type of the page around them. Many dark pages declare no `color-scheme`, so their colours decide.
 
-import type { Surroundings } from '../state/figure/surroundings.ts';
-import { sheetOf } from '../style/sheets.ts';
+import type { Surroundings } from '../features/figures/state/surroundings.ts';
+import { sheetOf } from '../stage/style/sheets.ts';
 import {
   ancestorsOf,
   groundOf,

@@ -1,16 +1,16 @@
 // What markdown.js loads while the engine is still downloading. Unlike main.ts, it neither contains the engine nor defines the element.
 
-import { NARRATOR } from '../explain/narrator.ts';
-import { preloadFigureParts } from '../pages/play/figure/parts.ts';
-import { openingOf } from '../pages/play/opening.ts';
-import { loadForOpening } from '../pages/play/screen-code.ts';
-import { STORY } from '../panels/figure/story-code.ts';
-import { likelyNames } from '../scenario/server-names.ts';
-import { textFields } from '../scene/figure-text.ts';
-import { readScene, withDefaults } from '../scene/scene.ts';
-import { hasOtherRuns, looksScripted } from '../state/figure/scripted.ts';
+import { openingOf } from '../app/opening.ts';
+import { loadForOpening } from '../app/screen-code.ts';
+import { preloadFigureParts } from '../features/figures/controller/parts.ts';
+import { STORY } from '../features/figures/view/story-code.ts';
+import { NARRATOR } from '../run/explain/narrator.ts';
+import { likelyNames } from '../run/scenario/server-names.ts';
+import { textFields } from '../stage/scene/figure-text.ts';
+import { readScene, withDefaults } from '../stage/scene/scene.ts';
+import { hasOtherRuns, looksScripted } from '../stage/state/scripted.ts';
 
-export { startEngine } from '../engine/engine.ts';
+export { startEngine } from '../base/engine/engine.ts';
 export { defineElement } from './define.ts';
 
 /** Of the page's own elements only the first counts, because the parts of a whole article would delay the engine. */

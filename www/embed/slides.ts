@@ -1,7 +1,7 @@
 // Finds out whether it is a figure's turn in a deck of slides. reveal.js and Marp say in their markup which slide they show. In Slidev, a
 // figure has its turn while it has the focus.
 
-import { STOP_KEYS } from '../pages/play/keys.ts';
+import { STOP_KEYS } from '../app/keys.ts';
 
 const SLIDE = [
   '.reveal:not(.overview, .paused) .slides section.present:not(.stack)',

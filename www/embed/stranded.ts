@@ -1,8 +1,8 @@
 // Markdown can close the element early, and leave its scenario outside. The element then says so, instead of playing another run.
 
 import { html, render } from 'lit-html';
-import { ownText } from '../pages/play/element-content.ts';
-import { sheetOf } from '../style/sheets.ts';
+import { ownText } from '../app/element-content.ts';
+import { sheetOf } from '../stage/style/sheets.ts';
 
 /** How a scenario begins. Python-Markdown turns a `#|` line into a heading, which leaves the `|`. */
 const BEGINNING = /^\s*(raft \d+(\s|$)|#?\| *[a-z-]+:)/;

@@ -1,9 +1,9 @@
 // Writes the warnings about an embed's text to the console, where they do not disturb its readers.
 
-import { whenIdle } from '../engine/lazy.ts';
-import { finishInSlices } from '../export/time-slices.ts';
-import type { SceneText } from '../scene/scene.ts';
-import { warningsOf } from '../state/figure/warnings.ts';
+import { finishInSlices } from '../base/browser/time-slices.ts';
+import { whenIdle } from '../base/engine/lazy.ts';
+import { warningsOf } from '../features/figures/state/warnings.ts';
+import type { SceneText } from '../stage/scene/scene.ts';
 
 /** One mistake can repeat on thousands of lines. */
 const MAX_WARNINGS = 20;

@@ -1,4 +1,4 @@
-// Generated from www/scene/fields.ts by scripts/test/scene-reference.test.mjs. Do not edit.
+// Generated from www/stage/scene/fields.ts by scripts/test/scene-reference.test.mjs. Do not edit.
 
 export const FIELD_HELP: Readonly<Record<string, string>> = {
   'view': "Shows the stage, or one part of it. workbench is the stage at a fixed speed, with its drawer open. The default is stage for a figure, a lesson or logs, otherwise workbench.",

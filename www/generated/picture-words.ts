@@ -1,4 +1,4 @@
-// Generated from www/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
+// Generated from www/features/figures/pictures/table.ts by scripts/test/picture-table.test.mjs. Do not edit.
 
 export const PICTURE_WORDS = {
   "cluster": {"layers":["leases","values","regions","voters","quorums","links","disks","arrows"],"time":"moment","isClickable":true},

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cargoTarget } from '../../scripts/lib/cargo-target.mjs';
+import { cargoTarget } from '../../scripts/tasks/cargo-target.mjs';
 
 export const SELECTORS = {
   button: 'button:not([role=tab]), [role=button]',

@@ -1,9 +1,9 @@
 // A figure in happy-dom, opened from its markup.
 
-import { openingOf } from '../pages/play/opening.ts';
-import { casesOf, type StillsForm } from '../state/figure/forms.ts';
-import type { FigurePlan } from '../state/figure/plan.ts';
-import { advance } from '../state/pace.ts';
+import { openingOf } from '../app/opening.ts';
+import { casesOf, type StillsForm } from '../features/figures/state/forms.ts';
+import type { FigurePlan } from '../features/figures/state/plan.ts';
+import { advance } from '../stage/state/pace.ts';
 import { drawnPage } from './drawn-page.ts';
 
 export function element(markup: string, selector = 'raft-playground'): Element {

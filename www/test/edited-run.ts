@@ -1,20 +1,20 @@
 // A stage on which a test makes moves and edits the run, and a check of a replay's roles that reads only the two traces.
 
 import { vi } from 'vitest';
-import type { Engine } from '../engine/engine.ts';
-import { finish, simulate } from '../engine/sliced.ts';
+import type { Engine } from '../base/engine/engine.ts';
+import { finish, simulate } from '../base/engine/sliced.ts';
 import type { ServerFrame } from '../generated/engine.ts';
-import type { RunEdit } from '../moves/edits.ts';
-import { movesOf } from '../moves/run-moves.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../run/scenario/fresh-run.ts';
+import type { RunEdit } from '../stage/moves/edits.ts';
+import { movesOf } from '../stage/moves/run-moves.ts';
 import {
   actionOf,
   type Item,
   type MainAction,
   mainActions,
   serverActions,
-} from '../panels/selection-actions.ts';
-import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
-import { moveNotesOf } from '../state/state.ts';
+} from '../stage/panels/selection-actions.ts';
+import { moveNotesOf } from '../stage/state/state.ts';
 import { ENGINE, given, linesOf } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 

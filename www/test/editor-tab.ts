@@ -2,10 +2,10 @@
 
 import { EditorView } from '@codemirror/view';
 import { onTestFinished, vi } from 'vitest';
-import { arrival } from '../pages/editor/arrival.ts';
-import { DraftKeeper } from '../pages/editor/draft-keeper.ts';
-import { type EditorEntry, editorHistory } from '../pages/editor/drafts.ts';
-import { TextPane } from '../pages/editor/text-pane.ts';
+import { arrival } from '../tools/editor/arrival.ts';
+import { DraftKeeper } from '../tools/editor/draft-keeper.ts';
+import { type EditorEntry, editorHistory } from '../tools/editor/drafts.ts';
+import { TextPane } from '../tools/editor/text-pane.ts';
 import { FakeStorage } from './fake-storage.ts';
 
 class FakeHistory {

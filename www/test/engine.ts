@@ -1,12 +1,12 @@
 // The compiled engine, for unit tests in Node.
 
 import { readFileSync } from 'node:fs';
-import type { Engine } from '../engine/engine.ts';
-import type { Settings } from '../engine/settings.ts';
+import type { Engine } from '../base/engine/engine.ts';
+import type { Settings } from '../base/engine/settings.ts';
 import type { Command } from '../generated/engine.ts';
 import * as wasm from '../pkg/raft_wasm.js';
-import type { PresetContext } from '../scenario/preset-effects.ts';
-import type { Action } from '../state/actions.ts';
+import type { PresetContext } from '../run/scenario/preset-effects.ts';
+import type { Action } from '../stage/state/actions.ts';
 
 /** Each test file imports this one anew. They share the compiled module, so that V8 optimises its functions only once. */
 const shared = globalThis as { compiledEngine?: WebAssembly.Module };

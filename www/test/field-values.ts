@@ -1,7 +1,7 @@
 // Large valid values for every field of the scene. A field gets each candidate that its format accepts, so a new field is covered at once.
 
-import { FIELDS, type Field } from '../scene/fields.ts';
-import { ALL_FIELDS } from '../scene/scene.ts';
+import { FIELDS, type Field } from '../stage/scene/fields.ts';
+import { ALL_FIELDS } from '../stage/scene/scene.ts';
 
 const list = (length: number, item: (n: number) => string, separator: string): string =>
   Array.from({ length }, (_, i) => item(i + 1)).join(separator);

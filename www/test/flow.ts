@@ -1,9 +1,9 @@
 // Reads the message flow of a scenario, for tests.
 
+import type { Session } from '../base/engine/engine.ts';
 import type { FlowLine, FlowRow } from '../diagrams/flow/types.ts';
 import { lineText } from '../diagrams/flow/words.ts';
-import type { Session } from '../engine/engine.ts';
-import { FlowReader } from '../trace-queries/flow/reader.ts';
+import { FlowReader } from '../diagrams/trace-queries/flow/reader.ts';
 import { ENGINE } from './engine.ts';
 
 /** Reads up to the playhead. */

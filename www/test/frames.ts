@@ -2,8 +2,6 @@
 
 import { COPY, REFUSED } from '../diagrams/message-rows.ts';
 import type { Ui } from '../diagrams/types.ts';
-import { leaderOf } from '../explain/quorum.ts';
-import { NO_HIGHLIGHT } from '../explain/violations.ts';
 import {
   type ClientFrame,
   type ConfigurationFrame,
@@ -17,6 +15,8 @@ import {
   type ReadMode,
   type ServerFrame,
 } from '../generated/engine.ts';
+import { leaderOf } from '../run/explain/quorum.ts';
+import { NO_HIGHLIGHT } from '../run/explain/violations.ts';
 
 /** A server's configuration with all rules on. */
 export function aConfiguration(voters: string[], outgoing: string[] = []): Required<ConfigurationFrame> {

@@ -1,20 +1,20 @@
 // A tab of the playground's own page, in which a test makes moves and uses the history. It needs fake timers, as `Tab` does.
 
 import { vi } from 'vitest';
+import { plainText, rendered } from '../base/translations/phrase.ts';
 import { moveText } from '../diagrams/moves/heading.ts';
-import type { RunEdit } from '../moves/edits.ts';
-import { MoveList } from '../moves/list/move-list.ts';
-import { momentAfter, momentBefore } from '../moves/moments.ts';
-import { nameOfStart } from '../moves/move-name.ts';
-import { movesOf } from '../moves/run-moves.ts';
-import { actionOf, type MainAction, mainActions } from '../panels/selection-actions.ts';
-import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
-import type { Action } from '../state/actions.ts';
-import { alternativesOf } from '../state/history/alternatives.ts';
-import { moveNotesOf } from '../state/state.ts';
-import { ViewModelBuilder } from '../state/view-model.ts';
-import { wholeFlow } from '../trace-queries/flow/live.ts';
-import { plainText, rendered } from '../translations/phrase.ts';
+import { wholeFlow } from '../diagrams/trace-queries/flow/live.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../run/scenario/fresh-run.ts';
+import type { RunEdit } from '../stage/moves/edits.ts';
+import { MoveList } from '../stage/moves/list/move-list.ts';
+import { momentAfter, momentBefore } from '../stage/moves/moments.ts';
+import { nameOfStart } from '../stage/moves/move-name.ts';
+import { movesOf } from '../stage/moves/run-moves.ts';
+import { actionOf, type MainAction, mainActions } from '../stage/panels/selection-actions.ts';
+import type { Action } from '../stage/state/actions.ts';
+import { alternativesOf } from '../stage/state/history/alternatives.ts';
+import { moveNotesOf } from '../stage/state/state.ts';
+import { ViewModelBuilder } from '../stage/state/view-model.ts';
 import { ENGINE, given } from './engine.ts';
 import { Tab } from './site-tab.ts';
 

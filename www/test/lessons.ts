@@ -1,9 +1,9 @@
 // A page with the lessons open, for unit tests. Time stands still except when a test moves it.
 
 import { expect, vi } from 'vitest';
-import type { LessonCommand } from '../lessons/progress.ts';
-import { LESSON_PLACES } from '../shell/lesson-places.ts';
-import { isTimeHeld, lessonPhase } from '../state/lesson.ts';
+import { isTimeHeld, lessonPhase } from '../features/lessons/phase.ts';
+import type { LessonCommand } from '../features/lessons/progress.ts';
+import { LESSON_PLACES } from '../features/lessons/storage/places.ts';
 import { startEngine } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 

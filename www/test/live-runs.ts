@@ -1,10 +1,15 @@
 // Seeded runs such as a visitor makes by clicking on the stage, each stopped at an arbitrary moment.
 
-import { editScenario, type Session } from '../engine/engine.ts';
-import { settingValue } from '../engine/settings.ts';
+import { editScenario, type Session } from '../base/engine/engine.ts';
+import { settingValue } from '../base/engine/settings.ts';
 import type { Command, Frame } from '../generated/engine.ts';
-import { RULE_OPTIONS, settingsOf } from '../moves/rule-sets.ts';
-import { linkItems, messageItems } from '../panels/network-actions.ts';
+import { addServer } from '../run/scenario/add-server.ts';
+import { loadSettings } from '../run/scenario/direct-write.ts';
+import { FRESH_RUN, FRESH_RUN_US } from '../run/scenario/fresh-run.ts';
+import { runLike, systemPresets } from '../run/scenario/system-presets.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../run/scenario/timeout-choices.ts';
+import { RULE_OPTIONS, settingsOf } from '../stage/moves/rule-sets.ts';
+import { linkItems, messageItems } from '../stage/panels/network-actions.ts';
 import {
   clientItems,
   type Item,
@@ -13,12 +18,7 @@ import {
   moveItems,
   operationItems,
   serverActions,
-} from '../panels/selection-actions.ts';
-import { addServer } from '../scenario/add-server.ts';
-import { loadSettings } from '../scenario/direct-write.ts';
-import { FRESH_RUN, FRESH_RUN_US } from '../scenario/fresh-run.ts';
-import { runLike, systemPresets } from '../scenario/system-presets.ts';
-import { choiceCommands, TIMEOUT_CHOICES } from '../scenario/timeout-choices.ts';
+} from '../stage/panels/selection-actions.ts';
 import { ENGINE } from './engine.ts';
 import { type Pick, picker } from './sample.ts';
 

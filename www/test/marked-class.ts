@@ -8,7 +8,7 @@ import {
   readFragment,
   type StudentAnswer,
   writeFragment,
-} from '../homework/links.ts';
+} from '../features/homework/links.ts';
 import { startEngine } from './engine.ts';
 import released from './released-homework.json' with { type: 'json' };
 

@@ -2,7 +2,7 @@
 
 import type { Styled } from '../diagrams/appearance.ts';
 import { moveText } from '../diagrams/moves/heading.ts';
-import { type ListNotes, MoveList } from '../moves/list/move-list.ts';
+import { type ListNotes, MoveList } from '../stage/moves/list/move-list.ts';
 import { ENGINE } from './engine.ts';
 import { readFlow } from './flow.ts';
 

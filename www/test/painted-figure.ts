@@ -2,11 +2,11 @@
 
 import { expect } from 'vitest';
 import { markupOf } from '../embed/ahead/markup.ts';
-import { allPainters, toldMoment } from '../export/headless/figure.ts';
-import { drawFigure } from '../figure/draw.ts';
-import { readFigureText } from '../scene/figure-text.ts';
-import { readScene, withDefaults } from '../scene/scene.ts';
-import { planFigure } from '../state/figure/plan.ts';
+import { allPainters, toldMoment } from '../embed/headless/figure.ts';
+import { drawFigure } from '../features/figures/layout/draw.ts';
+import { planFigure } from '../features/figures/state/plan.ts';
+import { readFigureText } from '../stage/scene/figure-text.ts';
+import { readScene, withDefaults } from '../stage/scene/scene.ts';
 import { ENGINE } from './engine.ts';
 import { aUi } from './frames.ts';
 

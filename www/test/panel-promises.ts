@@ -1,24 +1,24 @@
 // What each action of *More…* and of *Timeouts* promises. This file is long because it is a table with a row for each.
 
 import { expect } from 'vitest';
+import { parseValue } from '../base/engine/engine.ts';
+import { isMoveByMove } from '../base/engine/scenario.ts';
+import { exceptions, isOn, isSameValue, type SettingName, settingValue } from '../base/engine/settings.ts';
 import { isBlocked } from '../diagrams/cluster/partition-sides.ts';
-import { parseValue } from '../engine/engine.ts';
-import { isMoveByMove } from '../engine/scenario.ts';
-import { exceptions, isOn, isSameValue, type SettingName, settingValue } from '../engine/settings.ts';
-import { leaderOf, reachedBy } from '../explain/quorum.ts';
 import type { Event, Frame, ServerFrame, TimeRange, Value } from '../generated/engine.ts';
 import { DEFAULTS } from '../generated/settings.ts';
-import { RULE_OPTIONS, rulesOf } from '../moves/rule-sets.ts';
-import { TABS } from '../panels/drawer/tabs.ts';
-import { MOVE_ITEMS } from '../panels/more/moves.ts';
-import { SETTING_ITEMS } from '../panels/more/settings.ts';
-import { RULE_TEXTS, SIZES } from '../panels/stage/tools.ts';
-import { SETTINGS, type SettingWord } from '../scenario/language.ts';
-import { RULE_GROUPS } from '../scenario/rules.ts';
-import { sliderSteps, VALUE_FIELDS } from '../scenario/slider-steps.ts';
-import { hasAll, systemPresets } from '../scenario/system-presets.ts';
-import { PANES } from '../scene/fields.ts';
-import { VIEW_NAMES } from '../state/layout.ts';
+import { leaderOf, reachedBy } from '../run/explain/quorum.ts';
+import { SETTINGS, type SettingWord } from '../run/scenario/language.ts';
+import { RULE_GROUPS } from '../run/scenario/rules.ts';
+import { sliderSteps, VALUE_FIELDS } from '../run/scenario/slider-steps.ts';
+import { hasAll, systemPresets } from '../run/scenario/system-presets.ts';
+import { RULE_OPTIONS, rulesOf } from '../stage/moves/rule-sets.ts';
+import { TABS } from '../stage/panels/drawer/tabs.ts';
+import { MOVE_ITEMS } from '../stage/panels/more/moves.ts';
+import { SETTING_ITEMS } from '../stage/panels/more/settings.ts';
+import { RULE_TEXTS, SIZES } from '../stage/panels/stage/tools.ts';
+import { PANES } from '../stage/scene/fields.ts';
+import { VIEW_NAMES } from '../stage/state/layout.ts';
 import type { usedPage } from './used-page.ts';
 
 type Name = string | RegExp;

@@ -1,12 +1,12 @@
 // A tab with a puzzle on its stage, for unit tests of what is stored. It is not drawn, and dispatches the actions of the puzzle's buttons.
 
 import { vi } from 'vitest';
-import type { Move } from '../moves/typed/kinds.ts';
-import { movesOf } from '../puzzles/offers.ts';
-import { type Standing, standingOf } from '../puzzles/standing.ts';
-import type { Action } from '../state/actions.ts';
-import { keptOthers } from '../state/history/history.ts';
-import { scenarioOf } from '../state/history/scenarios.ts';
+import { movesOf } from '../features/puzzles/offers.ts';
+import { type Standing, standingOf } from '../features/puzzles/standing.ts';
+import type { Move } from '../stage/moves/typed/kinds.ts';
+import type { Action } from '../stage/state/actions.ts';
+import { keptOthers } from '../stage/state/history/history.ts';
+import { scenarioOf } from '../stage/state/history/scenarios.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 
 export async function puzzleTab(link: string, isEmbedded = false) {

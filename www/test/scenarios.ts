@@ -1,7 +1,7 @@
 // The built-in scenarios with their texts, for unit tests.
 
 import { readFileSync } from 'node:fs';
-import { type CatalogEntry, SCENARIOS } from '../scenario/catalog-titles.ts';
+import { type CatalogEntry, SCENARIOS } from '../run/scenario/catalog-titles.ts';
 
 type ScenarioText = CatalogEntry & { readonly text: string };
 

@@ -1,15 +1,15 @@
 // Runs before each file of unit tests.
 
 import { afterAll, afterEach, vi } from 'vitest';
-import { NARRATOR } from '../explain/narrator.ts';
-import { EVENT_ACTIONS } from '../pages/play/event-actions-code.ts';
-import { FIGURE_TEXT } from '../pages/play/figure-text-code.ts';
-import { HISTORY } from '../pages/play/history-code.ts';
-import { setLanguage } from '../state/language.ts';
-import { VIEW_DETAILS } from '../state/view-details-code.ts';
+import { FIGURE_TEXT } from '../app/figure-text-code.ts';
+import { NARRATOR } from '../run/explain/narrator.ts';
+import { EVENT_ACTIONS } from '../stage/controller/event-actions-code.ts';
+import { HISTORY } from '../stage/controller/history-code.ts';
+import { setLanguage } from '../stage/state/language.ts';
+import { VIEW_DETAILS } from '../stage/state/view-details-code.ts';
 
 // The text editor needs a real browser.
-vi.mock('../editor/editor.ts', () => ({}));
+vi.mock('../stage/editor/editor.ts', () => ({}));
 // Node has no style sheets, and these tests draw nothing.
 globalThis.CSSStyleSheet ??= class {
   replaceSync(): void {}

@@ -1,9 +1,9 @@
 // Seeded runs, and a sender who shares their stops.
 
 import { expect, vi } from 'vitest';
-import { withTypedMoves } from '../moves/typed/append.ts';
-import { type Move, readMove } from '../moves/typed/kinds.ts';
-import { LinkMaker } from '../scenario/links.ts';
+import { LinkMaker } from '../run/scenario/links.ts';
+import { withTypedMoves } from '../stage/moves/typed/append.ts';
+import { type Move, readMove } from '../stage/moves/typed/kinds.ts';
 import { type DrawnPage, drawnPage } from './drawn-page.ts';
 import { ENGINE } from './engine.ts';
 import { picker } from './sample.ts';

@@ -1,10 +1,10 @@
 // A browser tab that goes between the pages of the website, in happy-dom. It needs fake timers.
 
 import { vi } from 'vitest';
-import { openingOf } from '../pages/play/opening.ts';
-import { Places } from '../pages/play/places.ts';
-import { actionOf, isPossible, mainActions } from '../panels/selection-actions.ts';
-import { addressedPage } from '../shell/address.ts';
+import { openingOf } from '../app/opening.ts';
+import { Places } from '../app/places.ts';
+import { actionOf, isPossible, mainActions } from '../stage/panels/selection-actions.ts';
+import { addressedPage } from '../stage/shell/address.ts';
 import type { Pick } from './sample.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 

@@ -1,8 +1,8 @@
 // A drawing as SVG text that is easy to compare: one element per line, with the drawing's own classes. A browser can show it.
 
 import type { TemplateResult } from 'lit-html';
-import { drawElement, type HeadlessElement } from '../export/headless/elements.ts';
-import { escapeXml } from '../export/svg.ts';
+import { drawElement, type HeadlessElement } from '../embed/headless/elements.ts';
+import { escapeXml } from '../features/figures/export/svg.ts';
 
 /** Elements that only serve the pointer and the keyboard. */
 const INVISIBLE = /(^| )(hit|ground|focus|timer-hit|timer-grip|axis-hit)( |$)/;

@@ -1,10 +1,10 @@
 // The stage without a screen, for unit tests: its controls, what it says, and what it draws.
 
 import { expect } from 'vitest';
-import { actionOf, isPossible, type MainAction, mainActions } from '../panels/selection-actions.ts';
-import { advance } from '../state/pace.ts';
-import { sentenceOf } from '../state/sentence.ts';
-import { ViewModelBuilder } from '../state/view-model.ts';
+import { actionOf, isPossible, type MainAction, mainActions } from '../stage/panels/selection-actions.ts';
+import { advance } from '../stage/state/pace.ts';
+import { sentenceOf } from '../stage/state/sentence.ts';
+import { ViewModelBuilder } from '../stage/state/view-model.ts';
 import { given } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
 

@@ -1,7 +1,7 @@
 // The narration of a scenario, made from the real engine without moving the playhead.
 
-import type { Session } from '../engine/engine.ts';
-import { type NarrationStep, Narrator } from '../explain/steps.ts';
+import type { Session } from '../base/engine/engine.ts';
+import { type NarrationStep, Narrator } from '../run/explain/steps.ts';
 import { ENGINE } from './engine.ts';
 
 /** Looks ahead to the end of the scenario and tells the whole run. */

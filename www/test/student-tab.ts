@@ -1,10 +1,10 @@
 // A student's browser tab in happy-dom. As in a browser, each link loads a new page, and only storage and the window's name outlast it.
 
 import { vi } from 'vitest';
-import { type HandIn, readFragment } from '../homework/links.ts';
-import { create } from '../pages/homework/homework-page.ts';
-import { addressedPage } from '../shell/address.ts';
-import { restoreFragment } from '../shell/history.ts';
+import { type HandIn, readFragment } from '../features/homework/links.ts';
+import { create } from '../features/homework/page/homework-page.ts';
+import { addressedPage } from '../stage/shell/address.ts';
+import { restoreFragment } from '../stage/shell/history.ts';
 import type { Pick } from './sample.ts';
 import { usedPage } from './used-page.ts';
 

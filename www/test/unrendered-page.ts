@@ -1,13 +1,13 @@
 // The page's state and the effects of its actions, without rendering. For unit tests.
 
-import type { Engine, Session } from '../engine/engine.ts';
-import { Effects } from '../pages/play/effects.ts';
-import { Store } from '../pages/run/store.ts';
-import { LinkMaker } from '../scenario/links.ts';
-import type { Scene } from '../scene/scene.ts';
-import { joinUrl, splitUrl, urlOf } from '../scene/url.ts';
-import { noticeOf } from '../state/problems.ts';
-import { INITIAL_STATE, type State } from '../state/state.ts';
+import { Effects } from '../app/effects.ts';
+import type { Engine, Session } from '../base/engine/engine.ts';
+import { LinkMaker } from '../run/scenario/links.ts';
+import { Store } from '../stage/controller/store.ts';
+import type { Scene } from '../stage/scene/scene.ts';
+import { joinUrl, splitUrl, urlOf } from '../stage/scene/url.ts';
+import { noticeOf } from '../stage/state/problems.ts';
+import { INITIAL_STATE, type State } from '../stage/state/state.ts';
 import { ENGINE } from './engine.ts';
 
 export const withScene = (scene: Partial<Scene>, state = INITIAL_STATE): State => ({

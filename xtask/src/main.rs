@@ -37,7 +37,7 @@ fn bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
         .input_path(module)
         .web(true)?
         .typescript(true)
-        // `www/engine/engine.ts` imports the module's address, so that the bundler handles the file only once.
+        // `www/base/engine/engine.ts` imports the module's address, so that the bundler handles the file only once.
         .omit_default_module_path(true)
         // `strip = true` in the Cargo profile would also remove the target features, which the generator reads.
         .remove_name_section(true)

@@ -2,7 +2,7 @@
 //!
 //! A browser cannot interrupt WebAssembly from outside, and many built-in functions of QuickJS never ask whether to go on. So the module gets
 //! fuel. Each turn of a loop uses one unit, and copying or filling memory uses more. Without fuel, the module calls the import `env.refuel`,
-//! which returns new fuel or throws. `www/engine/quickjs.ts` looks at the clock there.
+//! which returns new fuel or throws. `www/base/engine/quickjs.ts` looks at the clock there.
 
 use std::error::Error;
 use std::mem;

@@ -242,7 +242,7 @@ impl Source {
     }
 }
 
-/// Whether the page shows a reader's variation instead of the link's scenario. `www/what-if/attempts.ts` defines the format.
+/// Whether the page shows a reader's variation instead of the link's scenario. `www/features/what-if/attempts.ts` defines the format.
 fn has_moves(link: &Permalink) -> bool {
     let variations = link.note("variations").unwrap_or_default().replace('+', " ");
     let words: Vec<&str> = variations.split_whitespace().collect();

@@ -1,4 +1,4 @@
-//! Links to the playground, as the page makes them (`www/scenario/link-format.ts`).
+//! Links to the playground, as the page makes them (`www/run/scenario/link-format.ts`).
 
 use crate::packed;
 use crate::picture::SceneText;

@@ -1,4 +1,4 @@
-//! Packed links: long scenarios travel in a link as deflated text. `www/scenario/link-compression.ts` packs them.
+//! Packed links: long scenarios travel in a link as deflated text. `www/run/scenario/link-compression.ts` packs them.
 
 use data_encoding::{Encoding, Specification};
 use miniz_oxide::deflate::compress_to_vec;

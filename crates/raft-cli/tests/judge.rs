@@ -348,7 +348,7 @@ fn the_examples_print_traces() {
             text.starts_with("standard input: 355 lines of traces, no broken rule"),
             "{program}: {text}"
         );
-        let on_page = include_bytes!("../../../www/pages/judge/example.ndjson");
+        let on_page = include_bytes!("../../../www/tools/judge/example.ndjson");
         assert!(
             program != "python3" || broken.stdout.starts_with(on_page),
             "the page's example is what raft.py prints"

@@ -1,4 +1,4 @@
-//! The JavaScript interface of the answers about logs. The page loads it with the first question, through `www/engine/outlook.ts`.
+//! The JavaScript interface of the answers about logs. The page loads it with the first question, through `www/base/engine/outlook.ts`.
 //!
 //! Each function throws an `Error` if an argument does not have its type.
 

@@ -1,4 +1,4 @@
-//! The fingerprints of all scenarios that come with the playground. They change if any event of a run changes. `www/test/unit/wasm.test.ts`
+//! The fingerprints of all scenarios that come with the playground. They change if any event of a run changes. `www/test/unit/base/wasm.test.ts`
 //! compares the WebAssembly build with the same file.
 
 use raft_session::Run;

@@ -1,4 +1,4 @@
-//! The JavaScript interface of the engine. The page calls it through `www/engine/engine.ts`.
+//! The JavaScript interface of the engine. The page calls it through `www/base/engine/engine.ts`.
 //!
 //! Times are whole microseconds of the simulated world, as numbers. `raft_session::view::frame` describes the objects that functions return;
 //! `www/generated/engine.ts` has the same types for TypeScript.

@@ -1,7 +1,7 @@
 // Adds the notes of one run to the cluster and the logs, and remembers their places.
 
 import type { Frame, Scenario } from '../../generated/engine.ts';
-import { annotationsAt } from '../../scenario/annotations.ts';
+import { annotationsAt } from '../../run/scenario/annotations.ts';
 import type { ClusterLayout } from '../cluster/layout.ts';
 import { minStageLogsHeight } from '../logs/stage-logs.ts';
 import { memo } from '../memo.ts';

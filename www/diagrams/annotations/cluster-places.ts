@@ -1,6 +1,6 @@
 // Places notes around the cluster. They avoid everything that a layout can have at any moment, so they stand still while the run plays.
 
-import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import type { Annotation, AnnotationTarget } from '../../run/scenario/annotations.ts';
 import { clearPart, shores } from '../appearance/arrow-paths.ts';
 import { labelRoom } from '../appearance/label-room.ts';
 import { hasArrowLayer, roomFor } from '../appearance/rows.ts';

@@ -2,7 +2,7 @@
 
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
-import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
+import { type Annotation, annotationsAt } from '../../run/scenario/annotations.ts';
 import { type BoxOnArrow, clearPart, marksAbove, withoutServers } from '../appearance/arrow-paths.ts';
 import type { LayerView, PlacedLayer } from '../appearance.ts';
 import { layoutOf } from '../cluster/cluster.ts';

@@ -1,6 +1,6 @@
 // The key below a picture. It has the notes that have no room beside their targets, and those without a target.
 
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { type Styled, withNames } from '../appearance.ts';
 import { overlap, type Point } from '../geometry.ts';
 import { type AnnotationLabel, annotationLabel } from './label.ts';

@@ -1,6 +1,6 @@
 // The author's notes in pictures that have a lane for each server and client: timelines and sequences.
 
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { labelOf, type Styled, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import { targetText } from './spoken.ts';

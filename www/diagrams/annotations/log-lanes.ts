@@ -1,6 +1,6 @@
 // Gives each note in the logs a lane above or below its entries. The columns change as the logs grow, so this depends only on the width.
 
-import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
+import { type Annotation, annotationsAt } from '../../run/scenario/annotations.ts';
 import { type Styled, withNames } from '../appearance.ts';
 import {
   freeNumber,

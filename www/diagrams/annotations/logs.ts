@@ -2,7 +2,7 @@
 
 import { svg } from 'lit-html';
 import type { Frame } from '../../generated/engine.ts';
-import { type Annotation, annotationsAt } from '../../scenario/annotations.ts';
+import { type Annotation, annotationsAt } from '../../run/scenario/annotations.ts';
 import { clamp, round } from '../geometry.ts';
 import { columnAt, type LogGrid } from '../logs/grid.ts';
 import { lastIndexOf, STAGE_COLUMNS } from '../logs/layout.ts';

@@ -1,8 +1,8 @@
 // Divides a run's notes at its partitions. Each partition moves the servers, so the notes get new places.
 
 import type { Frame, Scenario } from '../../generated/engine.ts';
-import { type Annotation, annotationsOf } from '../../scenario/annotations.ts';
-import { withIsolationsAsPartitions } from '../../scenario/partition.ts';
+import { type Annotation, annotationsOf } from '../../run/scenario/annotations.ts';
+import { withIsolationsAsPartitions } from '../../run/scenario/partition.ts';
 import type { Window } from '../geometry.ts';
 
 export interface AnnotatedPeriod {

@@ -1,6 +1,6 @@
 // The author's notes for screen readers.
 
-import type { Annotation, AnnotationTarget } from '../../scenario/annotations.ts';
+import type { Annotation, AnnotationTarget } from '../../run/scenario/annotations.ts';
 import { labelOf, nameOf, type Styled, withNames } from '../appearance.ts';
 
 /** Empty for a note without a target. */

@@ -6,7 +6,7 @@ import {
   type AnnotationTarget,
   annotationsAt,
   annotationsOf,
-} from '../../scenario/annotations.ts';
+} from '../../run/scenario/annotations.ts';
 import { isHidden, type Styled } from '../appearance.ts';
 import type { Link } from '../past.ts';
 

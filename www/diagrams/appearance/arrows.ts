@@ -69,7 +69,7 @@ export const ARROWS: ClusterLayer = {
   },
 };
 
-/** The arrows of a step (trace-queries/step-arrows.ts). There is at most one each way, so they need no key. */
+/** The arrows of a step (diagrams/trace-queries/step-arrows.ts). There is at most one each way, so they need no key. */
 export const STEP_ARROWS: ClusterLayer = {
   // From five servers on, some stand below a neighbour, whose labels would leave little of their arrows.
   ringHeight: (servers) => (servers < 5 ? 0 : 210),

@@ -1,7 +1,7 @@
 // Lays out the cluster of a figure, and finds the height that it needs.
 
 import type { Frame } from '../../generated/engine.ts';
-import { leftToRight } from '../../scenario/partition.ts';
+import { leftToRight } from '../../run/scenario/partition.ts';
 import { type ClusterUi, isHidden, type Styled } from '../appearance.ts';
 import {
   arrangementOf,

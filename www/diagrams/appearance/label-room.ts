@@ -1,6 +1,6 @@
 // Fits the labels below a server into the room that its neighbours leave. An author's label can have any length.
 
-import { currentConfiguration } from '../../explain/quorum.ts';
+import { currentConfiguration } from '../../run/explain/quorum.ts';
 import type { LabelledServer } from '../appearance.ts';
 import { type ClusterLayout, centreOf, groundOf } from '../cluster/layout.ts';
 import { cellOf } from '../cluster/server-room.ts';

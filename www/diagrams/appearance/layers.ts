@@ -1,6 +1,6 @@
 // The layers of the cluster, by their words in `show`. Later ones are drawn on top.
 
-import { Lazy } from '../../engine/lazy.ts';
+import { Lazy } from '../../base/engine/lazy.ts';
 import type { Frame, Scenario } from '../../generated/engine.ts';
 import type { ClusterLayer } from '../appearance.ts';
 import type { LayerDefinition } from '../show.ts';

@@ -1,7 +1,7 @@
 // In a still, a heartbeat that happens to be in flight is a dot without a meaning.
 
-import { isRead } from '../../explain/operation.ts';
 import type { Frame, LostFrame, MessageFrame } from '../../generated/engine.ts';
+import { isRead } from '../../run/explain/operation.ts';
 
 /** Whether a picture is about the heartbeats on a link. */
 export type IsSubject = (link: { readonly from: string; readonly to: string }) => boolean;

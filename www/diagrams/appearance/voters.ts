@@ -1,14 +1,7 @@
 // The layer `voters`: an outline around each set of voters that must agree, and a count of how many of them do.
 
 import { svg } from 'lit-html';
-import {
-  currentConfiguration,
-  isMajority,
-  leaderOf,
-  leadersOf,
-  majorities,
-  reachedBy,
-} from '../../explain/quorum.ts';
+import type { Label } from '../../base/translations/labels.ts';
 import {
   type Frame,
   type LogCell,
@@ -16,7 +9,14 @@ import {
   ONE_BY_ONE,
   type ServerFrame,
 } from '../../generated/engine.ts';
-import type { Label } from '../../translations/labels.ts';
+import {
+  currentConfiguration,
+  isMajority,
+  leaderOf,
+  leadersOf,
+  majorities,
+  reachedBy,
+} from '../../run/explain/quorum.ts';
 import { type ClusterLayer, type LayerView, labelOf, nameOf } from '../appearance.ts';
 import { committedIn, entryAt, isSameEntry } from '../changes/compare.ts';
 import { isLand } from '../cluster/zones.ts';

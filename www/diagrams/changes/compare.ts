@@ -1,8 +1,8 @@
 // Compares two frames: a stop with the one before it, or with the same stop of another case.
 
-import { isInitialEntry, isRead } from '../../explain/operation.ts';
-import { membership } from '../../explain/quorum.ts';
 import type { Frame, LogCell, OpFrame, ServerFrame } from '../../generated/engine.ts';
+import { isInitialEntry, isRead } from '../../run/explain/operation.ts';
+import { membership } from '../../run/explain/quorum.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { shownOp } from '../cluster/client.ts';
 import { asKnownTo } from '../cluster/islands.ts';

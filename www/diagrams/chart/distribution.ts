@@ -1,8 +1,8 @@
 // What the sorted values of one case say.
 
-import { NEVER, type Samples } from '../../engine/samples.ts';
+import { NEVER, type Samples } from '../../base/engine/samples.ts';
 
-export { NEVER } from '../../engine/samples.ts';
+export { NEVER } from '../../base/engine/samples.ts';
 
 /** The values of one case, in ascending order. */
 export type Distribution = Samples;

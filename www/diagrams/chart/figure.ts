@@ -1,8 +1,8 @@
 // The chart of an experiment as a still picture with its title, for figures.
 
 import { svg, type TemplateResult } from 'lit-html';
-import type { Plan } from '../../engine/experiment-task.ts';
-import { EMPTY } from '../../engine/samples.ts';
+import type { Plan } from '../../base/engine/experiment-task.ts';
+import { EMPTY } from '../../base/engine/samples.ts';
 import { round } from '../geometry.ts';
 import { wrapped } from '../text-size.ts';
 import { chart } from './chart.ts';

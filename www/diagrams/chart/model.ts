@@ -1,6 +1,6 @@
 // Turns the results of an experiment into charts and into rows of a table.
 
-import type { Plan } from '../../engine/experiment-task.ts';
+import type { Plan } from '../../base/engine/experiment-task.ts';
 import type { Distribution } from './distribution.ts';
 import { measureOf } from './measures.ts';
 import { numberOf, shownValue } from './quantities.ts';

@@ -1,7 +1,7 @@
 // Numbers of an experiment, as text for the reader, and the varied values of a scenario as numbers.
 
-import { parseValue } from '../../engine/engine.ts';
-import { wayName } from '../../explain/ways-to-read.ts';
+import { parseValue } from '../../base/engine/engine.ts';
+import { wayName } from '../../run/explain/ways-to-read.ts';
 
 /** What a measured value counts. Times are in µs, shares in percent. */
 export type Unit = 'us' | 'count' | 'bytes' | 'per-second' | 'share';

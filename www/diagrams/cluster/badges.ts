@@ -2,15 +2,15 @@
 // process or lost power.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
+import type { Frame, ServerFrame } from '../../generated/engine.ts';
 import {
   clockError,
   DISK_FAULT_TEXTS,
   type DiskFault,
   diskFault,
   driftOf,
-} from '../../explain/server-health.ts';
-import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
+} from '../../run/explain/server-health.ts';
 import { nameOf } from '../appearance.ts';
 import { classes } from '../selectable.ts';
 import type { Ui } from '../types.ts';

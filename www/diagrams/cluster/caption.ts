@@ -1,9 +1,9 @@
 // The line below the cluster: what the current gesture will do, or else the legend.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { settingValue } from '../../engine/settings.ts';
-import { isPartitioned } from '../../explain/quorum.ts';
+import { settingValue } from '../../base/engine/settings.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { isPartitioned } from '../../run/explain/quorum.ts';
 import { translated } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';

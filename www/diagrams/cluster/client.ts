@@ -1,11 +1,11 @@
 // Draws a client and its current or last operation, in words if there is room and else with a sign.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { isRead, staleWord, writtenValue } from '../../explain/operation.ts';
-import { operationResult } from '../../explain/operation-result.ts';
+import type { Label } from '../../base/translations/labels.ts';
+import { t } from '../../base/translations/t.ts';
 import type { ClientFrame, OpFrame } from '../../generated/engine.ts';
-import type { Label } from '../../translations/labels.ts';
-import { t } from '../../translations/t.ts';
+import { isRead, staleWord, writtenValue } from '../../run/explain/operation.ts';
+import { operationResult } from '../../run/explain/operation-result.ts';
 import { editableName, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { classes, dispatching, isSelected } from '../selectable.ts';

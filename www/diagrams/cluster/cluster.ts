@@ -2,8 +2,8 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
+import { t } from '../../base/translations/t.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { withoutHeartbeats } from '../appearance/heartbeats.ts';
 import { isHidden, withNames } from '../appearance.ts';
 import { type Box, type Point, within } from '../geometry.ts';

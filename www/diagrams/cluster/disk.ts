@@ -1,8 +1,8 @@
 // Draws the sign of a server's disk: whether all data is on disk or some is only in the page cache.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import type { ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { round } from '../geometry.ts';
 import { classes } from '../selectable.ts';
 import { signsAt, strokesOf } from './message-shapes.ts';

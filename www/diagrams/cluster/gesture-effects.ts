@@ -1,10 +1,10 @@
 // What a drag in the cluster diagram does, and the line that shows it. A first visit loads this later.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
-import { partition } from '../../scenario/commands.ts';
-import { type Destination, moveCommand } from '../../scenario/partition.ts';
-import { t } from '../../translations/t.ts';
+import { partition } from '../../run/scenario/commands.ts';
+import { type Destination, moveCommand } from '../../run/scenario/partition.ts';
 import { type Box, interpolate, isInBox, isWithin, type Point, round } from '../geometry.ts';
 import { alikeOf, namesOrCount } from '../large-clusters.ts';
 import { classes } from '../selectable.ts';

@@ -3,7 +3,7 @@
 // direction of their link, or mends it. A loop around servers opens the menu of that group. A drag of a few pixels is a click. For the
 // keyboard there are the T key and the menus.
 
-import { Lazy } from '../../engine/lazy.ts';
+import { Lazy } from '../../base/engine/lazy.ts';
 import { isInBox, type Point } from '../geometry.ts';
 import type { Gesture, Name } from '../types.ts';
 import { nearestServer } from './gesture-reach.ts';

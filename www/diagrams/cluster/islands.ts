@@ -2,9 +2,9 @@
 // from each other are islands too, but messages cross the water between them.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { isMajority, majorities } from '../../explain/quorum.ts';
+import { t } from '../../base/translations/t.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
+import { isMajority, majorities } from '../../run/explain/quorum.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';

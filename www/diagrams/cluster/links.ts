@@ -1,8 +1,8 @@
 // Draws the links between servers.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { t, translatable } from '../../base/translations/t.ts';
 import type { ServerFrame } from '../../generated/engine.ts';
-import { t, translatable } from '../../translations/t.ts';
 import { nameOf, type Styled } from '../appearance.ts';
 import { type Box, type Path, pathAround, pointOnPath, shorten } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';

@@ -1,10 +1,10 @@
 // Draws the marks on the cluster: cut links, and the button that heals the network.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { isPartitioned } from '../../explain/quorum.ts';
+import { t } from '../../base/translations/t.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { HEAL } from '../../scenario/commands.ts';
-import { t } from '../../translations/t.ts';
+import { isPartitioned } from '../../run/explain/quorum.ts';
+import { HEAL } from '../../run/scenario/commands.ts';
 import { type Box, overlap, type Path, pointOnPath, round, shorten } from '../geometry.ts';
 import { boxAround, freePlace, lineWithGaps } from '../keep-clear.ts';
 import type { Link } from '../past.ts';

@@ -1,7 +1,7 @@
 // Decides where each message stands and what it says, so that it covers no text and no other message covers its own.
 
-import { isInitialEntry, isRead, writtenValue } from '../../explain/operation.ts';
 import type { Frame, MessageFrame } from '../../generated/engine.ts';
+import { isInitialEntry, isRead, writtenValue } from '../../run/explain/operation.ts';
 import { labelOf, operationText, translated } from '../appearance.ts';
 import { type Box, clamp, type Path, pointOnPath } from '../geometry.ts';
 import { boxAround, freeLength, freePlace, type Place } from '../keep-clear.ts';

@@ -2,8 +2,8 @@
 // direction.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import { type LostFrame, MESSAGES, type MessageFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { nameOf, withNames } from '../appearance.ts';
 import { type Box, clamp, pointOnPath, round } from '../geometry.ts';
 import { freeLength, freePlace, lineWithGaps } from '../keep-clear.ts';

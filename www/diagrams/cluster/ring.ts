@@ -1,6 +1,6 @@
 // Places servers in a box: on a ring, clockwise from the top, or else in rows.
 
-import { ringDirection } from '../../scenario/partition.ts';
+import { ringDirection } from '../../run/scenario/partition.ts';
 import { type Box, memoize, type Point } from '../geometry.ts';
 import { cellOf, hasEnoughSpace, isSpacious, type ServerLayout } from './server-room.ts';
 

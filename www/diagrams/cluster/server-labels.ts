@@ -1,13 +1,13 @@
 // The lines below a server's circle: its role, the most important detail, and what the spotlight asks for.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { isInitialEntry } from '../../explain/operation.ts';
-import { isDeposed, majorities, membership } from '../../explain/quorum.ts';
-import { downReason } from '../../explain/server-down.ts';
-import { clockError, worstFault } from '../../explain/server-health.ts';
-import { twoPhaseState } from '../../explain/two-phase-names.ts';
+import { t } from '../../base/translations/t.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
+import { isInitialEntry } from '../../run/explain/operation.ts';
+import { isDeposed, majorities, membership } from '../../run/explain/quorum.ts';
+import { downReason } from '../../run/explain/server-down.ts';
+import { clockError, worstFault } from '../../run/explain/server-health.ts';
+import { twoPhaseState } from '../../run/explain/two-phase-names.ts';
 import { isHidden, labelOf, nameOf, type Styled, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { alikeOf } from '../large-clusters.ts';

@@ -4,11 +4,11 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { settingValue } from '../../engine/settings.ts';
-import { membership } from '../../explain/quorum.ts';
-import { allFaults } from '../../explain/server-health.ts';
+import { settingValue } from '../../base/engine/settings.ts';
+import { t } from '../../base/translations/t.ts';
 import type { TwoPhaseFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
+import { membership } from '../../run/explain/quorum.ts';
+import { allFaults } from '../../run/explain/server-health.ts';
 import { editableName, isHidden, labelOf, type Styled } from '../appearance.ts';
 import { arc, clamp, type Point, round } from '../geometry.ts';
 import { alikeOf, shownName, spokenName } from '../large-clusters.ts';

@@ -1,8 +1,8 @@
 // Finds servers that stand at different sites: messages between the sites take longer than elsewhere.
 
-import { exceptions, isLink, type Link, settingValue } from '../../engine/settings.ts';
-import { duration } from '../../explain/format.ts';
+import { exceptions, isLink, type Link, settingValue } from '../../base/engine/settings.ts';
 import type { Frame, TimeRange } from '../../generated/engine.ts';
+import { duration } from '../../run/explain/format.ts';
 
 export interface Sites {
   readonly groups: readonly (readonly string[])[];

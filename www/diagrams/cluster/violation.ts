@@ -1,8 +1,8 @@
 // Outlines the servers, clients and messages involved in a violation, and marks them with an exclamation mark.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { nameOf } from '../appearance.ts';
 import { type Box, type Point, round } from '../geometry.ts';
 import { EXCLAMATION_MARK } from '../signs.ts';

@@ -1,7 +1,7 @@
 // Places the columns of the message flow, and the marks of a round. No height depends on what becomes of a round, so rows never move.
 
-import { serverName, serverNumber } from '../../explain/format.ts';
 import { ONE_BY_ONE } from '../../generated/engine.ts';
+import { serverName, serverNumber } from '../../run/explain/format.ts';
 import { isHidden, nameOf, type Styled } from '../appearance.ts';
 import { clamp, round } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';

@@ -1,7 +1,7 @@
 // Places the author's notes in the picture `flow`. Each gets a row of its own, so it covers nothing.
 
 import type { TemplateResult } from 'lit-html';
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { annotationLabel, drawAnnotation } from '../annotations/label.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { namesOf } from '../annotations/targets.ts';

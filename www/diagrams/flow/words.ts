@@ -1,9 +1,7 @@
 // The texts of the message flow, with the figure's names and in its language.
 
-import { serverName, serverNumber } from '../../explain/format.ts';
-import { isRead } from '../../explain/operation.ts';
-import { shortened } from '../../explain/operation-result.ts';
-import { settingChanges, settingNote } from '../../explain/setting-text.ts';
+import type { Label } from '../../base/translations/labels.ts';
+import { plainText, rendered } from '../../base/translations/phrase.ts';
 import {
   type Event,
   type Frame,
@@ -11,8 +9,10 @@ import {
   type ProgressState,
   type WordedOperation,
 } from '../../generated/engine.ts';
-import type { Label } from '../../translations/labels.ts';
-import { plainText, rendered } from '../../translations/phrase.ts';
+import { serverName, serverNumber } from '../../run/explain/format.ts';
+import { isRead } from '../../run/explain/operation.ts';
+import { shortened } from '../../run/explain/operation-result.ts';
+import { settingChanges, settingNote } from '../../run/explain/setting-text.ts';
 import {
   isHidden,
   labelOf,

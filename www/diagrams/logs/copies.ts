@@ -1,9 +1,9 @@
 // A leader's row shows how many copies of an entry are confirmed. The engine says which copies the leader counts.
 
 import { nothing, svg } from 'lit-html';
-import { isMajority, leadersOf, majorities } from '../../explain/quorum.ts';
+import { t } from '../../base/translations/t.ts';
 import type { Frame, LogCell, Majority, ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
+import { isMajority, leadersOf, majorities } from '../../run/explain/quorum.ts';
 import { labelOf, nameOf } from '../appearance.ts';
 import { fitted } from '../text-size.ts';
 import { termClass, type Ui } from '../types.ts';

@@ -2,15 +2,15 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { isInitialEntry } from '../../explain/operation.ts';
-import { recordText } from '../../explain/two-phase-names.ts';
+import { t, translatable } from '../../base/translations/t.ts';
 import {
   type ConfigurationFrame,
   type LogCell,
   ONE_BY_ONE,
   type ServerFrame,
 } from '../../generated/engine.ts';
-import { t, translatable } from '../../translations/t.ts';
+import { isInitialEntry } from '../../run/explain/operation.ts';
+import { recordText } from '../../run/explain/two-phase-names.ts';
 import {
   isHidden,
   labelOf,

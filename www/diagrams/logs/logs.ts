@@ -2,9 +2,9 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { leaderOf } from '../../explain/quorum.ts';
-import { downReason } from '../../explain/server-down.ts';
 import type { Frame, ProgressFrame, ServerFrame } from '../../generated/engine.ts';
+import { leaderOf } from '../../run/explain/quorum.ts';
+import { downReason } from '../../run/explain/server-down.ts';
 import { nameOf } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName, spokenName, summarize } from '../large-clusters.ts';

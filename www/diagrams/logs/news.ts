@@ -1,8 +1,8 @@
 // Decides what stands out in the logs of the stage: the latest entries, those that were overwritten, and a repair.
 
 import { nothing, svg } from 'lit-html';
-import { leaderOf } from '../../explain/quorum.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
+import { leaderOf } from '../../run/explain/quorum.ts';
 import { round } from '../geometry.ts';
 import { selectedLeader } from '../selectable.ts';
 import type { RemovedEntry } from '../spotlight.ts';

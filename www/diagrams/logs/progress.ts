@@ -1,8 +1,8 @@
 // The layer for what a leader knows about its followers: nextIndex above a log, and matchIndex below it.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { labelOf, nameOf, withNames } from '../appearance.ts';
 import { isBlocked } from '../cluster/partition-sides.ts';
 import { clamp } from '../geometry.ts';

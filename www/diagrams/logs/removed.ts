@@ -1,8 +1,8 @@
 // Draws the entries that a server has removed, struck out: in their empty places, or else below or beside the entries that replaced them.
 
 import { svg, type TemplateResult } from 'lit-html';
+import { t } from '../../base/translations/t.ts';
 import type { ServerFrame } from '../../generated/engine.ts';
-import { t } from '../../translations/t.ts';
 import { nameOf, translated, withNames } from '../appearance.ts';
 import type { Point } from '../geometry.ts';
 import type { RemovedEntry } from '../spotlight.ts';

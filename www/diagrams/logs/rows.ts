@@ -1,9 +1,9 @@
 // Puts the servers of a frame on the grid. A view chooses the geometry and the layers.
 
 import { svg, type TemplateResult } from 'lit-html';
-import { downReason } from '../../explain/server-down.ts';
+import type { Label } from '../../base/translations/labels.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import type { Label } from '../../translations/labels.ts';
+import { downReason } from '../../run/explain/server-down.ts';
 import { isHidden, labelOf, translated } from '../appearance.ts';
 import { round } from '../geometry.ts';
 import { shownName } from '../large-clusters.ts';

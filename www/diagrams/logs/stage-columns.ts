@@ -1,7 +1,7 @@
 // Chooses the columns of the logs on a stage: the end of the logs, unless the spotlight is on earlier entries.
 
-import { isInitialEntry } from '../../explain/operation.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { isInitialEntry } from '../../run/explain/operation.ts';
 import { clamp } from '../geometry.ts';
 import { summarizeBySide } from '../large-clusters.ts';
 import { textWidth } from '../text-size.ts';

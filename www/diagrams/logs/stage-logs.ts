@@ -2,10 +2,10 @@
 // spotlight or those that the user has scrolled to, and how many entries are left out.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { leaderOf } from '../../explain/quorum.ts';
+import { t } from '../../base/translations/t.ts';
 import type { Frame, ServerFrame } from '../../generated/engine.ts';
-import { leftToRight } from '../../scenario/partition.ts';
-import { t } from '../../translations/t.ts';
+import { leaderOf } from '../../run/explain/quorum.ts';
+import { leftToRight } from '../../run/scenario/partition.ts';
 import type { LogAnnotations } from '../annotations/types.ts';
 import { isHidden, labelOf } from '../appearance.ts';
 import { arrangementOf } from '../cluster/layout.ts';

@@ -1,7 +1,7 @@
 // Lets the user scroll the logs of a stage, by whole columns: with the counters of the entries that are left out, and as in the drawer.
 
 import { nothing, svg } from 'lit-html';
-import { t } from '../../translations/t.ts';
+import { t } from '../../base/translations/t.ts';
 import { clamp, round } from '../geometry.ts';
 import type { Dispatch, Ui } from '../types.ts';
 import { columnAt, type LogGrid } from './grid.ts';

@@ -1,7 +1,7 @@
 // Lays out and draws the heading of a move with its outcome, from y = 0. The stage's column and the picture `moves` share it.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { type Phrase, plainText, rendered } from '../../translations/phrase.ts';
+import { type Phrase, plainText, rendered } from '../../base/translations/phrase.ts';
 import { type Styled, vocabularyOf } from '../appearance.ts';
 import { text } from '../flow/round.ts';
 import { classes } from '../selectable.ts';

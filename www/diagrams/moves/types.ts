@@ -1,6 +1,6 @@
 // What the list of moves shows. `moves/list/` makes it from a run.
 
-import type { Phrase } from '../../translations/phrase.ts';
+import type { Phrase } from '../../base/translations/phrase.ts';
 
 export interface ListSentence {
   readonly clause: Phrase;

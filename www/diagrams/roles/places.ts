@@ -1,7 +1,7 @@
 // Says where each server stands in Figure 4: in its role, or in the row below if it is down or has no vote.
 
-import { membership } from '../../explain/quorum.ts';
 import { type Frame, ONE_BY_ONE, type ServerFrame } from '../../generated/engine.ts';
+import { membership } from '../../run/explain/quorum.ts';
 import { labelOf, type Styled } from '../appearance.ts';
 import { asKnownTo } from '../cluster/islands.ts';
 import type { Box, Point } from '../geometry.ts';

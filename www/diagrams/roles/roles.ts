@@ -1,8 +1,8 @@
 // Draws the paper's Figure 4, with each server in its role. The arrows that brought them there stand out.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { serverNumber } from '../../explain/format.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { serverNumber } from '../../run/explain/format.ts';
 import { editableName, isHidden, labelOf, nameOf } from '../appearance.ts';
 import { type Box, clamp, type Point, round } from '../geometry.ts';
 import { lineWithGaps } from '../keep-clear.ts';

@@ -1,7 +1,7 @@
 // The states and arrows of the paper's Figure 4, and those that PreVote and leadership transfer add.
 
+import type { Label } from '../../base/translations/labels.ts';
 import type { Role } from '../../generated/engine.ts';
-import type { Label } from '../../translations/labels.ts';
 
 export interface Transition {
   readonly from: Role;

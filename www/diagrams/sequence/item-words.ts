@@ -1,8 +1,8 @@
 // The texts of a sequence diagram's lifelines, arrows and notes, with the figure's names and in its language.
 
-import { duration } from '../../explain/format.ts';
-import { shortened } from '../../explain/operation-result.ts';
 import type { WordedOperation } from '../../generated/engine.ts';
+import { duration } from '../../run/explain/format.ts';
+import { shortened } from '../../run/explain/operation-result.ts';
 import { annotationText } from '../annotations/lanes.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { captionText, isHidden, labelOf, nameOf, operationText, type Styled } from '../appearance.ts';

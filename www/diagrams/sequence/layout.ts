@@ -1,6 +1,6 @@
 // Places the lifelines, arrows and notes of a sequence diagram in a given width. The height follows from them.
 
-import { duration } from '../../explain/format.ts';
+import { duration } from '../../run/explain/format.ts';
 import { annotationLabel } from '../annotations/label.ts';
 import { hasHiddenTarget } from '../annotations/targets.ts';
 import { isHidden, type Styled, withNames } from '../appearance.ts';

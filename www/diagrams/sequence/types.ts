@@ -1,6 +1,5 @@
 // What a sequence diagram shows. `trace-queries/sequence/` reads it from a run.
 
-import type { Caption } from '../../explain/caption.ts';
 import type {
   ChangeRefusal,
   LogCell,
@@ -8,7 +7,8 @@ import type {
   TransferRefusal,
   WordedOperation,
 } from '../../generated/engine.ts';
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Caption } from '../../run/explain/caption.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import type { MemberChange, MemberStatus } from '../members.ts';
 import type { Transmission } from '../transmission.ts';
 import type { Name } from '../types.ts';

@@ -1,10 +1,5 @@
 // The texts of messages, in a sequence diagram and on the cluster's arrows, with the figure's names and in its language.
 
-import { undescribed } from '../../explain/explanation.ts';
-import { serverName } from '../../explain/format.ts';
-import { plainCommand } from '../../explain/operation.ts';
-import { shortened } from '../../explain/operation-result.ts';
-import { changeText } from '../../explain/two-phase-names.ts';
 import type {
   Entry,
   Majority,
@@ -15,6 +10,11 @@ import type {
   TwoPhaseBody,
   TwoPhaseRefusal,
 } from '../../generated/engine.ts';
+import { undescribed } from '../../run/explain/explanation.ts';
+import { serverName } from '../../run/explain/format.ts';
+import { plainCommand } from '../../run/explain/operation.ts';
+import { shortened } from '../../run/explain/operation-result.ts';
+import { changeText } from '../../run/explain/two-phase-names.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import { configurationTexts } from '../members.ts';
 import { type Transmission, unwrapped } from '../transmission.ts';

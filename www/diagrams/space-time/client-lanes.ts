@@ -1,9 +1,9 @@
 // Draws the client lanes of the space-time diagram: each operation is a bar from invocation to return.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { staleWord } from '../../explain/operation.ts';
-import { operationResult } from '../../explain/operation-result.ts';
 import type { OpFrame } from '../../generated/engine.ts';
+import { staleWord } from '../../run/explain/operation.ts';
+import { operationResult } from '../../run/explain/operation-result.ts';
 import { labelOf, nameOf } from '../appearance.ts';
 import { type Box, overlap, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { rowsOf } from '../operation-rows.ts';

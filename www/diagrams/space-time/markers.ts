@@ -1,7 +1,7 @@
 // The signs of the space-time diagram. Each has its own shape, and the legend explains those in sight.
 
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { settingValue } from '../../engine/settings.ts';
+import { settingValue } from '../../base/engine/settings.ts';
 import type { Frame, LaneMark, LaneSpan, Outage } from '../../generated/engine.ts';
 import { FATE_COLUMN, HELD_FATE, LOST_FATES, ROW_LENGTH } from '../message-rows.ts';
 import { classes } from '../selectable.ts';

@@ -1,7 +1,7 @@
 // Draws the partitions of the network under the arrows of the space-time diagram.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { isPartitioned } from '../../explain/quorum.ts';
+import { isPartitioned } from '../../run/explain/quorum.ts';
 import { type Box, round, type SpaceTimeLayout } from '../geometry.ts';
 import type { SpaceTimeData } from '../types.ts';
 import { lineAround, serversBottom, xWithinWindow } from './layout.ts';

@@ -1,7 +1,7 @@
 // Decides where everything in the space-time diagram goes. The texts come first, because all lines leave gaps for them.
 
+import { translatable } from '../../base/translations/t.ts';
 import type { LaneMark } from '../../generated/engine.ts';
-import { translatable } from '../../translations/t.ts';
 import { translated } from '../appearance.ts';
 import { type Box, overlap, type SpaceTimeLayout } from '../geometry.ts';
 import { boxAround } from '../keep-clear.ts';

@@ -2,8 +2,8 @@
 // in a violation.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import type { Highlight } from '../../explain/violations.ts';
 import type { Frame } from '../../generated/engine.ts';
+import type { Highlight } from '../../run/explain/violations.ts';
 import { nameOf } from '../appearance.ts';
 import { type Box, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import { type Arrow, arrowAt, arrowCount, ROW_LENGTH } from '../message-rows.ts';

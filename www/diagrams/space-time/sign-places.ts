@@ -1,7 +1,7 @@
 // Places the signs of the events and commits in the space-time diagram.
 
-import { withSpaces } from '../../explain/violations.ts';
 import type { LaneMark, Lanes } from '../../generated/engine.ts';
+import { withSpaces } from '../../run/explain/violations.ts';
 import { captionText, labelOf } from '../appearance.ts';
 import { type Box, type Point, round, type SpaceTimeLayout, xOf } from '../geometry.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';

@@ -3,9 +3,9 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
-import { time } from '../../explain/format.ts';
+import { translatable } from '../../base/translations/t.ts';
 import type { Frame } from '../../generated/engine.ts';
-import { translatable } from '../../translations/t.ts';
+import { time } from '../../run/explain/format.ts';
 import { editableName, nameOf, translated } from '../appearance.ts';
 import { type Box, clamp, pixelsPerUs, round, type SpaceTimeLayout, xOf, zoomWindow } from '../geometry.ts';
 import { shownName, spokenName } from '../large-clusters.ts';

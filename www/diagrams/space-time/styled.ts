@@ -1,7 +1,7 @@
 // Applies the names, labels and hidden parts of a figure to the data of the space-time diagram.
 
-import { writtenValue } from '../../explain/operation.ts';
 import type { LaneMark, Lanes, OpFrame } from '../../generated/engine.ts';
+import { writtenValue } from '../../run/explain/operation.ts';
 import { isHidden, labelOf, operationText, withNames } from '../appearance.ts';
 import { arrowAt, arrowCount, ROW_LENGTH } from '../message-rows.ts';
 import type { SpaceTimeData, Ui } from '../types.ts';

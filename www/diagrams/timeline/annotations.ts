@@ -1,6 +1,6 @@
 // The author's notes in a timeline. They have rows of their own: above the lane of their target, or else below all lanes.
 
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { type AnnotationLabel, annotationLabel } from '../annotations/label.ts';
 import { annotationText } from '../annotations/lanes.ts';
 import type { Styled } from '../appearance.ts';

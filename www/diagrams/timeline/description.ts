@@ -1,7 +1,7 @@
 // The facts of a timeline in words, for screen readers.
 
 import type { TimelineLanes } from '../../generated/engine.ts';
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';

@@ -1,10 +1,10 @@
 // What happens to the cluster besides crashes and pauses: partitions, cut links, transfers, snapshots, and changes of members, settings, clocks and disks.
 
-import { phraseOf } from '../../explain/phrases.ts';
-import { settingChanges, settingNote, subjectOf } from '../../explain/setting-text.ts';
+import { filledIn, type Phrase, plainText, rendered } from '../../base/translations/phrase.ts';
 import type { LaneMark, MarkWords, TimelineLanes, WallSpan } from '../../generated/engine.ts';
 import { DEFAULTS } from '../../generated/settings.ts';
-import { filledIn, type Phrase, plainText, rendered } from '../../translations/phrase.ts';
+import { phraseOf } from '../../run/explain/phrases.ts';
+import { settingChanges, settingNote, subjectOf } from '../../run/explain/setting-text.ts';
 import { labelOf, nameOf, type Styled, translated, vocabularyOf, withNames } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import type { Row, Sheet } from './sheet.ts';

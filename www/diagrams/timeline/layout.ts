@@ -1,8 +1,8 @@
 // Arranges the rows of a timeline. Their heights follow from the choice alone, so that nothing moves when the run changes.
 
-import { serverName } from '../../explain/format.ts';
 import { ONE_BY_ONE, type TimelineLanes } from '../../generated/engine.ts';
-import type { Annotation } from '../../scenario/annotations.ts';
+import { serverName } from '../../run/explain/format.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { namesOf } from '../annotations/targets.ts';
 import { isHidden, nameOf, type Styled } from '../appearance.ts';
 import type { TimeScale, Window } from '../geometry.ts';

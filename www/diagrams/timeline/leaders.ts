@@ -1,8 +1,8 @@
 // The layers `leaders` and `outages`: who leads the cluster, and for how long nobody does.
 
 import { svg } from 'lit-html';
+import { filledIn } from '../../base/translations/phrase.ts';
 import type { LaneSpan, OutageSpan, TermSpan, TimelineLanes } from '../../generated/engine.ts';
-import { filledIn } from '../../translations/phrase.ts';
 import { labelOf, translated } from '../appearance.ts';
 import { type Box, clamp, round, type Window } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';

@@ -1,7 +1,7 @@
 // The layer `leases`: each lease, and the margin or the overlap between it and the next leader.
 
-import { lengthText } from '../../explain/format.ts';
 import type { LeaseSpan, TimelineLanes } from '../../generated/engine.ts';
+import { lengthText } from '../../run/explain/format.ts';
 import { labelOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import type { Row, Sheet } from './sheet.ts';

@@ -1,8 +1,8 @@
 // The layer `members`: each server's own configuration over time, as in Figure 10 of the paper.
 
 import { svg } from 'lit-html';
-import { serverNumber } from '../../explain/format.ts';
 import type { Configuration, TimelineLanes } from '../../generated/engine.ts';
+import { serverNumber } from '../../run/explain/format.ts';
 import { labelOf, type Styled } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import { configurationKey, configurationTexts, type MemberHistory, statusIn } from '../members.ts';

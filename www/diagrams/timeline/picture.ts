@@ -3,7 +3,7 @@
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import type { TimelineLanes } from '../../generated/engine.ts';
-import type { Annotation } from '../../scenario/annotations.ts';
+import type { Annotation } from '../../run/scenario/annotations.ts';
 import { drawAnnotation } from '../annotations/label.ts';
 import { spokenAnnotation } from '../annotations/spoken.ts';
 import { labelOf, nameOf, type Styled } from '../appearance.ts';

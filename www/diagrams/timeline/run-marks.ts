@@ -1,9 +1,9 @@
 // Says in words what the timeline below the stage shows at a time.
 
-import { lengthText } from '../../explain/format.ts';
+import { filledIn } from '../../base/translations/phrase.ts';
+import { translatable } from '../../base/translations/t.ts';
 import type { TimelineLanes } from '../../generated/engine.ts';
-import { filledIn } from '../../translations/phrase.ts';
-import { translatable } from '../../translations/t.ts';
+import { lengthText } from '../../run/explain/format.ts';
 import { labelOf, nameOf, type Styled, translated } from '../appearance.ts';
 import type { Window } from '../geometry.ts';
 import { hasIdleLeader, lackOfTerm, staleLeaders } from './leaders.ts';

@@ -1,8 +1,8 @@
 // Draws the timeline below the stage: who led, who timed out, and for how long nobody led.
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
-import { lengthText } from '../../explain/format.ts';
 import type { Scenario, TimelineLanes } from '../../generated/engine.ts';
+import { lengthText } from '../../run/explain/format.ts';
 import { nameOf, type Styled, translated } from '../appearance.ts';
 import { round, type TimeScale, type Window } from '../geometry.ts';
 import { textWidth } from '../text-size.ts';

@@ -1,9 +1,9 @@
 // The texts of a timeline. A list of texts begins with the fullest one, and a picture takes the first that fits.
 
-import { lengthText } from '../../explain/format.ts';
-import { isRead, staleWord, writtenValue } from '../../explain/operation.ts';
+import { filledIn } from '../../base/translations/phrase.ts';
 import type { LaneSpan, OpFrame, OutageSpan, TermSpan } from '../../generated/engine.ts';
-import { filledIn } from '../../translations/phrase.ts';
+import { lengthText } from '../../run/explain/format.ts';
+import { isRead, staleWord, writtenValue } from '../../run/explain/operation.ts';
 import { isHidden, labelOf, nameOf, type Styled, translated } from '../appearance.ts';
 import { fitted } from '../text-size.ts';
 

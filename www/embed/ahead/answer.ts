@@ -1,37 +1,37 @@
 // Draws the story of an answer while the website is built: as HTML for its page, and as files. A topic and a puzzle get a single panel.
 
 import { html, type TemplateResult } from 'lit-html';
+import { engine } from '../../base/engine/engine.ts';
 import { balanced } from '../../diagrams/text-size.ts';
-import { engine } from '../../engine/engine.ts';
-import { figureSvg } from '../../export/figure.ts';
-import { HeadlessCanvas } from '../../export/headless/canvas.ts';
-import { allPainters, plannedFigure } from '../../export/headless/figure.ts';
-import { PictureRenderer } from '../../export/renderer.ts';
-import { IMAGE_WIDTHS } from '../../export/story.ts';
-import { svgLines } from '../../export/svg.ts';
-import { withText } from '../../export/svg-text.ts';
-import { type FigurePanel, panelsOf } from '../../figure/panels.ts';
-import { storyHeader } from '../../figure/story.ts';
-import { storyHeight } from '../../figure/story-height.ts';
-import { type StoryPicture, svgOf } from '../../figure/story-pictures.ts';
-import { storyAlt } from '../../figure/story-text.ts';
-import { builtInPuzzle, readBuiltIn } from '../../puzzles/catalog.ts';
-import { type AnswerFile, storyTextOf, type TopicFile } from '../../scenario/answer-file.mjs';
-import type { Topic } from '../../scenario/topics.ts';
-import { withFields } from '../../scene/edit-figure-text.ts';
-import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
-import { LABELS } from '../../state/chinese.ts';
-import type { FigurePlan } from '../../state/figure/plan.ts';
-import { momentOf } from '../../state/moment.ts';
+import { figureSvg } from '../../features/figures/export/figure.ts';
+import { PictureRenderer } from '../../features/figures/export/renderer.ts';
+import { IMAGE_WIDTHS } from '../../features/figures/export/story.ts';
+import { svgLines } from '../../features/figures/export/svg.ts';
+import { withText } from '../../features/figures/export/svg-text.ts';
+import { type FigurePanel, panelsOf } from '../../features/figures/layout/panels.ts';
+import { storyHeader } from '../../features/figures/layout/story.ts';
+import { storyHeight } from '../../features/figures/layout/story-height.ts';
+import { type StoryPicture, svgOf } from '../../features/figures/layout/story-pictures.ts';
+import { storyAlt } from '../../features/figures/layout/story-text.ts';
+import type { FigurePlan } from '../../features/figures/state/plan.ts';
+import { builtInPuzzle, readBuiltIn } from '../../features/puzzles/catalog.ts';
+import { type AnswerFile, storyTextOf, type TopicFile } from '../../run/scenario/answer-file.mjs';
+import type { Topic } from '../../run/scenario/topics.ts';
+import { withFields } from '../../stage/scene/edit-figure-text.ts';
+import { lineErrorsText, readFigureText, textFields } from '../../stage/scene/figure-text.ts';
+import { LABELS } from '../../stage/state/chinese.ts';
+import { momentOf } from '../../stage/state/moment.ts';
+import { HeadlessCanvas } from '../headless/canvas.ts';
+import { allPainters, plannedFigure } from '../headless/figure.ts';
 import { markupOf } from './markup.ts';
 import { prerenderedPanels } from './panels.ts';
 
-export { hashedName } from '../../export/scope.ts';
+export { hashedName } from '../../features/figures/export/scope.ts';
 export { RULES } from '../../generated/rules.ts';
 export { mistakesIn } from './mistakes.ts';
 export { balanced };
 
-const LESSON_TABLES = import.meta.glob<Record<string, string>>('../../translations/zh/lessons/*.ts', {
+const LESSON_TABLES = import.meta.glob<Record<string, string>>('../../features/lessons/zh/*.ts', {
   import: 'LABELS',
   eager: true,
 });
@@ -68,7 +68,7 @@ const fileCanvas = new HeadlessCanvas();
 /** The classes of all stories that have been drawn. Paper is white, so the dark colours are only for screens. */
 export const styleSheet = (): string => forPages.styleSheet().replace('@media ', '@media screen and ');
 
-/** `origin` and `paragraph` are HTML. questions/answer.ts adds the buttons' listeners. */
+/** `origin` and `paragraph` are HTML. site/questions/answer.ts adds the buttons' listeners. */
 export const headerHtml = (title: string, origin: string, paragraph: string, edit: string): string =>
   withRawHtml((raw) =>
     storyHeader({

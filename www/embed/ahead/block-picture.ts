@@ -1,25 +1,25 @@
 // Checks a code block and draws its live picture, for the remark plugin.
 
-import { engine, parseScenario } from '../../engine/engine.ts';
-import { hasSteps } from '../../engine/scenario.ts';
-import { CaptionRenderer } from '../../export/caption.ts';
-import { figurePicture } from '../../export/figure.ts';
-import { HeadlessCanvas } from '../../export/headless/canvas.ts';
-import { livePictureSvg } from '../../export/live-picture.ts';
-import { panelsOf } from '../../figure/panels.ts';
-import { storyAlt, UNTITLED } from '../../figure/story-text.ts';
-import { withNamedPuzzle } from '../../puzzles/named.ts';
-import { linkWithoutSolution } from '../../puzzles/unsolved-link.ts';
-import { LinkMaker } from '../../scenario/links.ts';
-import { fieldEntries } from '../../scene/field-entries.ts';
-import { figureLinkOf } from '../../scene/figure-link.ts';
-import { readFigureText } from '../../scene/figure-text.ts';
-import { AT_END } from '../../scene/formats.ts';
-import { type StatedScene, withDefaults } from '../../scene/scene.ts';
-import { layoutOf } from '../../scene/screen.ts';
-import { urlOf } from '../../scene/url.ts';
-import { USUAL_WIDTHS } from '../../state/figure/surroundings.ts';
-import { invalidField } from '../../state/problems.ts';
+import { engine, parseScenario } from '../../base/engine/engine.ts';
+import { hasSteps } from '../../base/engine/scenario.ts';
+import { CaptionRenderer } from '../../features/figures/export/caption.ts';
+import { figurePicture } from '../../features/figures/export/figure.ts';
+import { livePictureSvg } from '../../features/figures/export/live-picture.ts';
+import { linkWithoutSolution } from '../../features/figures/export/unsolved-link.ts';
+import { panelsOf } from '../../features/figures/layout/panels.ts';
+import { storyAlt, UNTITLED } from '../../features/figures/layout/story-text.ts';
+import { USUAL_WIDTHS } from '../../features/figures/state/surroundings.ts';
+import { withNamedPuzzle } from '../../features/puzzles/named.ts';
+import { LinkMaker } from '../../run/scenario/links.ts';
+import { fieldEntries } from '../../stage/scene/field-entries.ts';
+import { figureLinkOf } from '../../stage/scene/figure-link.ts';
+import { readFigureText } from '../../stage/scene/figure-text.ts';
+import { AT_END } from '../../stage/scene/formats.ts';
+import { type StatedScene, withDefaults } from '../../stage/scene/scene.ts';
+import { layoutOf } from '../../stage/scene/screen.ts';
+import { urlOf } from '../../stage/scene/url.ts';
+import { invalidField } from '../../stage/state/problems.ts';
+import { HeadlessCanvas } from '../headless/canvas.ts';
 import { checkRun, type LineProblems, startingAt, syntaxErrors } from './mistakes.ts';
 import { type OpenedFigure, withOpenedFigure } from './opened-figure.ts';
 

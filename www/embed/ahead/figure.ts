@@ -1,22 +1,22 @@
 // Prerenders a figure, once for a wide column and once for a narrow one. A style sheet shows the one that fits.
 
 import { html, type TemplateResult } from 'lit-html';
-import { finish } from '../../engine/sliced.ts';
-import { USUAL_WIDTHS } from '../../figure/height.ts';
-import { panelsOf } from '../../figure/panels.ts';
-import { storyHeader } from '../../figure/story.ts';
-import { svgOf } from '../../figure/story-pictures.ts';
-import { figureCard } from '../../panels/figure/figure.ts';
-import { playableCard } from '../../panels/figure/playable.ts';
-import { PICTURE_STYLES } from '../../pictures/styles.ts';
-import { hasPuzzle, type StatedScene } from '../../scene/scene.ts';
-import { hasControls, NARROW } from '../../state/figure/outline.ts';
-import { INITIAL_STATE } from '../../state/state.ts';
-import figure from '../../style/figure.css?inline';
-import lettering from '../../style/figure-lettering.css?inline';
-import playable from '../../style/playable.css?inline';
-import story from '../../style/story.css?inline';
-import timeSlider from '../../style/time-slider.css?inline';
+import { finish } from '../../base/engine/sliced.ts';
+import lettering from '../../diagrams/style/figure-lettering.css?inline';
+import { USUAL_WIDTHS } from '../../features/figures/layout/height.ts';
+import { panelsOf } from '../../features/figures/layout/panels.ts';
+import { storyHeader } from '../../features/figures/layout/story.ts';
+import { svgOf } from '../../features/figures/layout/story-pictures.ts';
+import { PICTURE_STYLES } from '../../features/figures/pictures/styles.ts';
+import { hasControls, NARROW } from '../../features/figures/state/outline.ts';
+import figure from '../../features/figures/view/figure.css?inline';
+import { figureCard } from '../../features/figures/view/figure.ts';
+import playable from '../../features/figures/view/playable.css?inline';
+import { playableCard } from '../../features/figures/view/playable.ts';
+import story from '../../features/figures/view/story.css?inline';
+import timeSlider from '../../features/figures/view/time-slider.css?inline';
+import { hasPuzzle, type StatedScene } from '../../stage/scene/scene.ts';
+import { INITIAL_STATE } from '../../stage/state/state.ts';
 import { withOpenedFigure } from './opened-figure.ts';
 import { prerenderedPanels } from './panels.ts';
 

@@ -1,19 +1,19 @@
 // Entry point of `raft-playground/first-picture`: draws a figure while its page is built.
 
 import { html, nothing } from 'lit-html';
-import { engine } from '../../engine/engine.ts';
-import { outlineOf } from '../../engine/outline.ts';
-import { escapeXml } from '../../export/svg.ts';
-import { withNamedPuzzle } from '../../puzzles/named.ts';
-import { DEFAULT_SCENARIO, scenarioText } from '../../scenario/catalog.ts';
-import { FIELDS } from '../../scene/fields.ts';
-import { serverNamesIn } from '../../scene/figure-link.ts';
-import { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
-import { hasPuzzle, isFigure, PUZZLE_FIGURE, readScene, withDefaults } from '../../scene/scene.ts';
-import { asFigureOfCases } from '../../scene/screen.ts';
-import { PLAIN_PAGE } from '../../state/figure/surroundings.ts';
-import { ARTICLE_HEIGHT } from '../../state/layout.ts';
-import { invalidField } from '../../state/problems.ts';
+import { engine } from '../../base/engine/engine.ts';
+import { outlineOf } from '../../base/engine/outline.ts';
+import { escapeXml } from '../../features/figures/export/svg.ts';
+import { PLAIN_PAGE } from '../../features/figures/state/surroundings.ts';
+import { withNamedPuzzle } from '../../features/puzzles/named.ts';
+import { DEFAULT_SCENARIO, scenarioText } from '../../run/scenario/catalog.ts';
+import { FIELDS } from '../../stage/scene/fields.ts';
+import { serverNamesIn } from '../../stage/scene/figure-link.ts';
+import { lineErrorsText, readFigureText, textFields } from '../../stage/scene/figure-text.ts';
+import { hasPuzzle, isFigure, PUZZLE_FIGURE, readScene, withDefaults } from '../../stage/scene/scene.ts';
+import { asFigureOfCases } from '../../stage/scene/screen.ts';
+import { ARTICLE_HEIGHT } from '../../stage/state/layout.ts';
+import { invalidField } from '../../stage/state/problems.ts';
 import embed from '../embed.css?inline';
 import inArticle from '../in-article.css?inline';
 import type { FirstPictureOptions } from '../types/first-picture.d.ts';

@@ -1,8 +1,8 @@
 // Writes a template as HTML, without a browser and without what only pointers, keys and screen readers need in a diagram.
 
 import type { TemplateResult } from 'lit-html';
-import { drawElement, type HeadlessElement } from '../../export/headless/elements.ts';
-import { escapeXml } from '../../export/svg.ts';
+import { escapeXml } from '../../features/figures/export/svg.ts';
+import { drawElement, type HeadlessElement } from '../headless/elements.ts';
 
 /** The stage does not show a healthy disk either. */
 const INTERACTIVE_PART = /^(hit|focus|ground|timer-hit|timer-grip|disk)$/;

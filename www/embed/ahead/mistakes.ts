@@ -1,14 +1,14 @@
 // Finds what is wrong with a figure in a Markdown file: the story of an answer, or a block of a post.
 
-import { scenariosOf } from '../../engine/cases.ts';
-import { engine } from '../../engine/engine.ts';
-import { outlineOf, partOf, playedStatements } from '../../engine/outline.ts';
-import { finish } from '../../engine/sliced.ts';
+import { scenariosOf } from '../../base/engine/cases.ts';
+import { engine } from '../../base/engine/engine.ts';
+import { outlineOf, partOf, playedStatements } from '../../base/engine/outline.ts';
+import { finish } from '../../base/engine/sliced.ts';
+import { warningsOf } from '../../features/figures/state/warnings.ts';
+import { puzzleMistakes } from '../../features/puzzles/mistakes.ts';
 import type { LineWarning, Statement } from '../../generated/engine.ts';
-import { puzzleMistakes } from '../../puzzles/mistakes.ts';
-import type { AnswerFile } from '../../scenario/answer-file.mjs';
-import { readFigureText } from '../../scene/figure-text.ts';
-import { warningsOf } from '../../state/figure/warnings.ts';
+import type { AnswerFile } from '../../run/scenario/answer-file.mjs';
+import { readFigureText } from '../../stage/scene/figure-text.ts';
 
 export interface LineProblems {
   readonly errors: readonly LineWarning[];

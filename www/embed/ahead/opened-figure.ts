@@ -1,12 +1,12 @@
 // Opens a figure as the element would, without a browser.
 
-import { engine, isRefusal, type Session } from '../../engine/engine.ts';
-import { finish } from '../../engine/sliced.ts';
-import { type FigureParts, loadFigureParts } from '../../pages/play/figure/parts.ts';
-import { type Scene, type StatedScene, withDefaults, withEndOf } from '../../scene/scene.ts';
-import { withinClip } from '../../state/figure/plan.ts';
-import { momentOf } from '../../state/moment.ts';
-import type { ViewModel } from '../../state/view-model.ts';
+import { engine, isRefusal, type Session } from '../../base/engine/engine.ts';
+import { finish } from '../../base/engine/sliced.ts';
+import { type FigureParts, loadFigureParts } from '../../features/figures/controller/parts.ts';
+import { withinClip } from '../../features/figures/state/plan.ts';
+import { type Scene, type StatedScene, withDefaults, withEndOf } from '../../stage/scene/scene.ts';
+import { momentOf } from '../../stage/state/moment.ts';
+import type { ViewModel } from '../../stage/state/view-model.ts';
 
 export interface OpenedFigure extends FigureParts {
   readonly session: Session;

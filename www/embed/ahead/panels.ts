@@ -1,14 +1,19 @@
 // Prerenders the panels of a story, each for a wide column and for a narrow one. A style sheet shows the one that fits.
 
 import type { TemplateResult } from 'lit-html';
-import { finish } from '../../engine/sliced.ts';
-import type { PlannedFigure } from '../../export/figure.ts';
-import type { FigurePanel } from '../../figure/panels.ts';
-import { decidingFigure, type StoryBody, storyBody } from '../../figure/story.ts';
-import { drawPanels, PANEL_WIDTHS, partsOf, type StoryPicture } from '../../figure/story-pictures.ts';
-import { decidingPanel, footnotesOf } from '../../figure/story-text.ts';
-import { whatIfButton } from '../../figure/what-if-button.ts';
-import { offersWhatIf } from '../../state/figure/outline.ts';
+import { finish } from '../../base/engine/sliced.ts';
+import type { PlannedFigure } from '../../features/figures/export/figure.ts';
+import type { FigurePanel } from '../../features/figures/layout/panels.ts';
+import { decidingFigure, type StoryBody, storyBody } from '../../features/figures/layout/story.ts';
+import {
+  drawPanels,
+  PANEL_WIDTHS,
+  partsOf,
+  type StoryPicture,
+} from '../../features/figures/layout/story-pictures.ts';
+import { decidingPanel, footnotesOf } from '../../features/figures/layout/story-text.ts';
+import { whatIfButton } from '../../features/figures/layout/what-if-button.ts';
+import { offersWhatIf } from '../../features/figures/state/outline.ts';
 
 export function prerenderedPanels(
   { plan, scene }: PlannedFigure,

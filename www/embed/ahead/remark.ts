@@ -2,10 +2,10 @@
 
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
+import { USUAL_WIDTHS } from '../../features/figures/state/surroundings.ts';
 import type { LineWarning } from '../../generated/engine.ts';
-import { fieldEntries } from '../../scene/field-entries.ts';
-import { readFigureText } from '../../scene/figure-text.ts';
-import { USUAL_WIDTHS } from '../../state/figure/surroundings.ts';
+import { fieldEntries } from '../../stage/scene/field-entries.ts';
+import { readFigureText } from '../../stage/scene/figure-text.ts';
 import { LEAST_SCALE, withFolderSlash } from '../live-links.ts';
 import type { MarkdownFile, MarkdownNode, RemarkRaftOptions } from '../types/remark.d.ts';
 import { type BlockLook, type BlockPicture, drawBlock, type SizedSvg } from './block-picture.ts';

@@ -1,13 +1,13 @@
 // A script of a few hundred bytes that runs long before the page's own. It shows the bar, and the first picture if the story opens.
 
+import { FIRST_PICTURE } from '../../app/element-content.ts';
 import type { Size } from '../../diagrams/types.ts';
-import { FIRST_PICTURE } from '../../pages/play/element-content.ts';
-import { isPastOpening, keptRun } from '../../pages/play/memory.ts';
-import { placeBar } from '../../shell/bar.ts';
-import { visitorLanguage } from '../../shell/language.ts';
-import { loadFailure } from '../../shell/load-failure.ts';
-import { layoutFor } from '../../state/layout.ts';
-import { isLow, isStacked } from '../../state/page-shape.ts';
+import { isPastOpening, keptRun } from '../../stage/controller/memory.ts';
+import { placeBar } from '../../stage/shell/bar.ts';
+import { visitorLanguage } from '../../stage/shell/language.ts';
+import { loadFailure } from '../../stage/shell/load-failure.ts';
+import { layoutFor } from '../../stage/state/layout.ts';
+import { isLow, isStacked } from '../../stage/state/page-shape.ts';
 
 /** Other websites add these parameters to their links. Any other one may choose what the page shows. */
 const TRACKING = /^(utm_\w+|ref|\w+clid)$/;

@@ -1,14 +1,14 @@
 // The styles that every prerendered picture needs.
 
-import arrangement from '../../style/arrangement.css?inline';
-import cluster from '../../style/cluster.css?inline';
-import controls from '../../style/controls.css?inline';
-import logs from '../../style/logs.css?inline';
-import picture from '../../style/picture.css?inline';
-import stage from '../../style/stage.css?inline';
-import stagePicture from '../../style/stage-picture.css?inline';
-import terms from '../../style/terms.css?inline';
-import tokens from '../../style/tokens.css?inline';
+import arrangement from '../../base/style/arrangement.css?inline';
+import controls from '../../base/style/controls.css?inline';
+import tokens from '../../base/style/tokens.css?inline';
+import cluster from '../../diagrams/style/cluster.css?inline';
+import logs from '../../diagrams/style/logs.css?inline';
+import picture from '../../diagrams/style/picture.css?inline';
+import terms from '../../diagrams/style/terms.css?inline';
+import stage from '../../stage/style/stage.css?inline';
+import stagePicture from '../../stage/style/stage-picture.css?inline';
 
 export const STAGE_STYLES = [
   arrangement,

@@ -2,7 +2,7 @@
 // `npm run test:slow` checks each at all sizes in both themes, and so does fit.spec.ts with the whole page. lessons.spec.ts checks the lessons.
 
 import type { Page } from '@playwright/test';
-import { GROUPS } from '../../scenario/control-groups.ts';
+import { GROUPS } from '../../run/scenario/control-groups.ts';
 import {
   accessibilityProblems,
   chooseControls,

@@ -1,4 +1,4 @@
-// A visitor with a Chinese browser meets no English on the stage. www/test/unit/translations.test.ts checks the tables.
+// A visitor with a Chinese browser meets no English on the stage. www/test/unit/base/translations.test.ts checks the tables.
 
 import type { Page } from '@playwright/test';
 import { englishTexts } from './english-texts.ts';

@@ -1,7 +1,7 @@
 // No text is covered, crossed or cut off: on the stage, in the lessons and in embeds.
 
 import type { Page } from '@playwright/test';
-import { itemsOf, lessonGroups } from '../../../scripts/lib/catalog.mjs';
+import { itemsOf, lessonGroups } from '../../../scripts/site/catalog.mjs';
 import { REFUSED_VOTE } from '../refused-vote.ts';
 import { collisions } from './collisions.ts';
 import { goThroughLesson, largeButton } from './lesson-moves.ts';

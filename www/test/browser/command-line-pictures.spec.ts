@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
 import { expect, openShareOptions, sample, scenarioTitle, test } from './page.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { expect, test } from './page.ts';
 
 const TEXT = 'raft 1\n#| at: end\nservers A B C\nleader A\nput x=1';

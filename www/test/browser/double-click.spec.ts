@@ -1,7 +1,7 @@
 // A double click is one press, unless the button does the same again.
 
 import type { Page } from '@playwright/test';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { expect, rendered, test } from './page.ts';
 
 const TIMED = '#raft+1/0ms+timeout+S1/view=stage/at=200ms';

@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Page } from '@playwright/test';
-import { PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
-import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/lib/size.mjs';
+import { PUBLISHED, SITE } from '../../../scripts/tasks/builds.mjs';
+import { BUDGETS, firstVisit, total, weigh } from '../../../scripts/tasks/size.mjs';
 import { expect, fileTest, hold, sample, freshTest as test } from './page.ts';
 
 const ENGINE = /\/assets\/(engine-|raft_wasm_bg)/;

@@ -1,9 +1,9 @@
 // `npm start` serves the page while its other parts are being built.
 
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { lateModules } from '../../../scripts/lib/late-modules.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { lateModules } from '../../../scripts/tasks/late-modules.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { expect, freshTest, goToPage } from './page.ts';
 
 freshTest('a part that is not built yet says so, and begins by itself @main', async ({ page, context }) => {

@@ -1,7 +1,7 @@
 // The page *Editor*: typing, clicking, the playhead, and that nothing is lost.
 
 import { pathToFileURL } from 'node:url';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { picker, sample } from '../sample.ts';
 import {
   answer,

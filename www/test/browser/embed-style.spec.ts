@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
-import { scriptTag } from '../../panels/share/snippets.ts';
+import { scriptTag } from '../../features/share/snippets.ts';
 import { hosts } from './hosts.ts';
 import { expect, test } from './page.ts';
 

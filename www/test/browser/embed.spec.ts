@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { hosts } from './hosts.ts';
 import { expect, freshTest, openShareOptions, scenarioTitle, test } from './page.ts';
 

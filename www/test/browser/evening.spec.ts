@@ -1,7 +1,7 @@
 // Walks through *Raft in one evening* with the main button and the moves. It finds controls by their place, so it works in both languages.
 
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { eveningChapters } from '../../../scripts/lib/catalog.mjs';
+import { eveningChapters } from '../../../scripts/site/catalog.mjs';
 import { englishTexts } from './english-texts.ts';
 import { expect, freshTest, rendered, test } from './page.ts';
 

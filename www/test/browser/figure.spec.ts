@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { hosts } from './hosts.ts';
 import { accessibilityProblems, expect, fileTest, hold, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';

@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { expect, hold, rendered, sample, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';
 

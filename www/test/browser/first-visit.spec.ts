@@ -1,7 +1,7 @@
 // The files that a first visit loads.
 
 import { readdirSync } from 'node:fs';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { expect, open, freshTest as test, timeMs } from './page.ts';
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } }); // playback starts automatically

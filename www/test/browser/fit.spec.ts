@@ -1,9 +1,9 @@
 // Checks that nothing overlaps, leaves the page or is cut off, from a phone to a large screen.
 
 import type { Page } from '@playwright/test';
-import { GROUPS } from '../../scenario/control-groups.ts';
-import { PANES } from '../../scene/fields.ts';
-import { VIEW_NAMES } from '../../state/layout.ts';
+import { GROUPS } from '../../run/scenario/control-groups.ts';
+import { PANES } from '../../stage/scene/fields.ts';
+import { VIEW_NAMES } from '../../stage/state/layout.ts';
 import {
   accessibilityProblems,
   chooseControls,

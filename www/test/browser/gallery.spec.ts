@@ -2,7 +2,7 @@
 
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import {
   accessibilityProblems,
   expect,

@@ -1,7 +1,7 @@
 // Invalid content, attributes and messages: the embedded element shows a run or an error message. It runs no script and never hangs.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { ALL_FIELDS } from '../../scene/scene.ts';
+import { ALL_FIELDS } from '../../stage/scene/scene.ts';
 import { LARGE_SCENES, summaryOf } from '../field-values.ts';
 import { sample } from '../sample.ts';
 import { dice, HANG_MS, MARKUP, watchForHangs } from './hostile.ts';

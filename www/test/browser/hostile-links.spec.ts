@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { ALL_FIELDS } from '../../scene/scene.ts';
+import { ALL_FIELDS } from '../../stage/scene/scene.ts';
 import { LARGE_SCENES, summaryOf } from '../field-values.ts';
 import { sample } from '../sample.ts';
 import { cpuClock, dice, HANG_MS, MARKUP, watchForHangs } from './hostile.ts';

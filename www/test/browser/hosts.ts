@@ -3,8 +3,8 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { kept } from './caching.mjs';
 
 const EXAMPLES = 'www/test/embeds';

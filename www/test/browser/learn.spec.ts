@@ -1,7 +1,7 @@
 // The page *Learn*, its summary, and what the website remembers of a visitor. evening.spec.ts walks through the chapters.
 
 import type { Page } from '@playwright/test';
-import { eveningChapters } from '../../../scripts/lib/catalog.mjs';
+import { eveningChapters } from '../../../scripts/site/catalog.mjs';
 import { englishTexts } from './english-texts.ts';
 import { accessibilityProblems, expect, freshTest, goToPage, hold, openIntro, server, test } from './page.ts';
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { itemsOf, lessonGroups } from '../../../scripts/lib/catalog.mjs';
+import { itemsOf, lessonGroups } from '../../../scripts/site/catalog.mjs';
 import { goThroughLesson, hintedMove, largeButton, options } from './lesson-moves.ts';
 import {
   accessibilityProblems,

@@ -1,7 +1,7 @@
 // The page that `raft run --program … --html` writes for a library in the simulated world.
 
 import { spawnSync } from 'node:child_process';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
 import { accessibilityProblems, expect, server, test } from './page.ts';
 
 /** After the crash, S2 and S3 ask for votes in vain. */

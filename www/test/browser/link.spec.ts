@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import {
   chooseScenario,
   expect,

@@ -1,7 +1,7 @@
-// The key's page with a keyboard. www/test/unit/lecturer-pages.test.ts and submissions.test.ts have the rest.
+// The key's page with a keyboard. www/test/unit/features/homework/lecturer-pages.test.ts and submissions.test.ts have the rest.
 
 import { deflateRawSync } from 'node:zlib';
-import { hashOf } from '../../scenario/hash.ts';
+import { hashOf } from '../../run/scenario/hash.ts';
 import released from '../released-homework.json' with { type: 'json' };
 import { accessibilityProblems, expect, test } from './page.ts';
 

@@ -2,9 +2,9 @@
 
 import { createServer } from 'node:http';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
-import { total, weigh } from '../../../scripts/lib/size.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
+import { total, weigh } from '../../../scripts/tasks/size.mjs';
 import { finishStoring } from '../cross-browser.mjs';
 import { accessibilityProblems, expect, expectProblems, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
-import { STAGE_CHUNKS } from '../../../scripts/lib/service-worker.mjs';
+import { STAGE_CHUNKS } from '../../../scripts/site/service-worker.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { finishStoring } from '../cross-browser.mjs';
 import { expect, expectProblems, inTurn, freshTest as test } from './page.ts';
 import { strict } from './policy.mjs';

@@ -1,4 +1,4 @@
-// The parts of the page that load on demand (panels/on-demand.ts): the first action of the reader loads them.
+// The parts of the page that load on demand (stage/panels/on-demand.ts): the first action of the reader loads them.
 
 import type { Page } from '@playwright/test';
 import { chooseControls, expect, expectProblems, hold, open, freshTest as test } from './page.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { RELEASED_CASE_URL } from '../released-case.mjs';
 import { choosePreset, chooseSize, moveSwitch, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';

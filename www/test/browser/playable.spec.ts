@@ -1,7 +1,7 @@
 // A reader plays in the default embed, in a post on another origin.
 
 import type { Page } from '@playwright/test';
-import { scriptTag } from '../../panels/share/snippets.ts';
+import { scriptTag } from '../../features/share/snippets.ts';
 import { hosts } from './hosts.ts';
 import { accessibilityProblems, expect, freshTest, openShareOptions } from './page.ts';
 import { smallPlayableTexts } from './small-text.ts';

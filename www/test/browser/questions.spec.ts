@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import sharp from 'sharp';
-import { readAnswers } from '../../../scripts/lib/answers.mjs';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { readAnswers } from '../../../scripts/site/answers.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import { button, expectText } from './editor-page.ts';
 import { accessibilityProblems, expect, expectProblems, fileTest, freshTest, sample, test } from './page.ts';
 import { inReaderMode } from './reader-mode.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
 import {
   accessibilityProblems,
   expect,
@@ -16,7 +16,7 @@ import {
   write,
 } from './page.ts';
 
-const EXAMPLE = readFileSync('www/pages/judge/example.ndjson', 'utf8');
+const EXAMPLE = readFileSync('www/tools/judge/example.ndjson', 'utf8');
 const VERDICT = 'Leader Completeness is violated in line 79';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();

@@ -1,7 +1,7 @@
 // Preset scenarios, the reader's own ones, and a failing engine.
 
 import { readFileSync } from 'node:fs';
-import { itemsOf, scenarioGroups } from '../../../scripts/lib/catalog.mjs';
+import { itemsOf, scenarioGroups } from '../../../scripts/site/catalog.mjs';
 import {
   chooseControls,
   chooseMore,

@@ -3,7 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
 import type { RaftPlaygroundElement } from '../../embed/raft-playground.d.ts';
 import { expect, freshTest, server, test, timeMs } from './page.ts';
 

@@ -1,8 +1,8 @@
 // The search in the bar. scripts/test/search.test.mjs tests its ranking.
 
 import type { Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { total, weigh } from '../../../scripts/lib/size.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { total, weigh } from '../../../scripts/tasks/size.mjs';
 import { accessibilityProblems, expect, expectProblems, freshTest, hold, open, test } from './page.ts';
 
 const field = (page: Page) => page.getByRole('combobox', { name: 'Search' });

@@ -1,7 +1,7 @@
 // The first screen of a shared link answers the question that its sender has typed.
 
 import type { Page } from '@playwright/test';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { chooseSize, pressMoves } from './case-page.ts';
 import { button } from './editor-page.ts';
 import { accessibilityProblems, expect, freshTest, inTurn, playUntil, test } from './page.ts';

@@ -1,7 +1,7 @@
 // Serves the built page to the browser tests.
 
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { kept } from './caching.mjs';
 import { strict } from './policy.mjs';
 

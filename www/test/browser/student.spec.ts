@@ -1,4 +1,4 @@
-// What only a real browser shows of a student's homework. www/test/unit/homework-student.test.ts has the rest.
+// What only a real browser shows of a student's homework. www/test/unit/features/homework/homework-student.test.ts has the rest.
 
 import type { Page } from '@playwright/test';
 import released from '../released-homework.json' with { type: 'json' };

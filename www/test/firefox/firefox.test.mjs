@@ -8,11 +8,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { initSync, linkOf } from '../../pkg/raft_wasm.js';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { strict } from '../browser/policy.mjs';
 import {
   finishStoring,
@@ -34,7 +34,7 @@ describe('Firefox', { skip: FIREFOX.skip }, () => {
     'a trace is read in a worker, kept and continued, and the file of raft judge opens',
     async (app) => {
       const page = await app.visit(`${running.server.address}?run`);
-      const trace = join(process.cwd(), 'www/pages/judge/example.ndjson');
+      const trace = join(process.cwd(), 'www/tools/judge/example.ndjson');
       const inPage = (selector, text) =>
         [...document.querySelector('raft-run, [data-runs]').shadowRoot.querySelectorAll(selector)].find(
           (one) => one.textContent.includes(text),

@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import puppeteer from 'puppeteer-core';
-import { findBrowser, findFirefox } from '../../../scripts/lib/browser.mjs';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { findBrowser, findFirefox } from '../../../scripts/tasks/browser.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { strict } from '../browser/policy.mjs';
 import { findByName, SELECTORS, singleClick } from '../cross-browser.mjs';
 

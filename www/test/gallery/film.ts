@@ -2,8 +2,8 @@
 
 import type { Page } from '@playwright/test';
 import sharp from 'sharp';
-import { importBundled } from '../../../scripts/lib/bundle-script.mjs';
-import type { GifWriter } from '../../export/gif.ts';
+import { importBundled } from '../../../scripts/site/bundle-script.mjs';
+import type { GifWriter } from '../../features/figures/export/gif.ts';
 
 const FRAME_MS = 150;
 /** The film plays this much faster than the page. */
@@ -21,7 +21,7 @@ export class Film {
   /** The page's clock must have been installed before it was opened. */
   static async start(page: Page): Promise<Film> {
     await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
-    const { GifWriter } = await importBundled('www/export/gif.ts');
+    const { GifWriter } = await importBundled('www/features/figures/export/gif.ts');
     return new Film(page, new GifWriter());
   }
 

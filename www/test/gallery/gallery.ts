@@ -1,13 +1,13 @@
 // Shows one diagram in several states of a cluster, for work on its appearance. Run `npx vite` and open
 // /www/test/gallery/index.html?diagram=cluster&width=500&height=400&theme=dark&states=steady,nine. It is not part of the built page.
 
-import '../../style/later-sheets.ts';
+import '../../stage/style/later-sheets.ts';
 import { html, render, type TemplateResult } from 'lit-html';
 import { clusterDiagram } from '../../diagrams/cluster/cluster.ts';
 import { logColumns } from '../../diagrams/logs/layout.ts';
 import { logsDiagram } from '../../diagrams/logs/logs.ts';
 import { spaceTimeDiagram } from '../../diagrams/space-time/space-time.ts';
-import { sheets } from '../../style/sheets.ts';
+import { sheets } from '../../stage/style/sheets.ts';
 import { aClient, aUi } from '../frames.ts';
 import { handmadeRun } from './run.ts';
 import { type DrawnMoment, states } from './states.ts';

@@ -4,7 +4,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { type Page, test } from '@playwright/test';
-import { editorUrl, runUrl } from '../../../scripts/lib/live-figures.mjs';
+import { editorUrl, runUrl } from '../../../scripts/site/live-figures.mjs';
 import { expectText, line, openEditor, press, saved, sentence } from '../browser/editor-page.ts';
 import { chooseScenario, open } from '../browser/page.ts';
 import { Film } from './film.ts';

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { test as base, expect, type Page } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { checkGenerated } from '../../../scripts/lib/generated.mjs';
-import { EXAMPLES } from '../../../scripts/lib/generators.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { checkGenerated } from '../../../scripts/tasks/generated.mjs';
+import { EXAMPLES } from '../../../scripts/tasks/generators.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { LABELS, POST, recordOf } from './blocks.ts';
 import { buildSite, FORMS, type Form, GENERATORS, type Generator, siteOf } from './sites.ts';
 

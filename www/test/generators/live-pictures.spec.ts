@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { press, sentence, write } from '../browser/editor-page.ts';
 import { runIn, siteOf } from './sites.ts';
 

@@ -3,11 +3,11 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { readAnswers } from '../../../scripts/lib/answers.mjs';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { EXAMPLES, INSTALLED } from '../../../scripts/lib/generators.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
-import { storyTextOf } from '../../scenario/answer-file.mjs';
+import { readAnswers } from '../../../scripts/site/answers.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { EXAMPLES, INSTALLED } from '../../../scripts/tasks/generators.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
+import { storyTextOf } from '../../run/scenario/answer-file.mjs';
 import { runIn, siteOf } from './sites.ts';
 
 const ANSWERS = readAnswers();

@@ -4,9 +4,9 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import sharp from 'sharp';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { EXAMPLES } from '../../../scripts/lib/generators.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { EXAMPLES } from '../../../scripts/tasks/generators.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { GENERATORS, type Generator, runIn, siteOf } from './sites.ts';
 
 interface RemarkSite extends Pick<Generator, 'example' | 'command'> {

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { EXAMPLES, INSTALLED } from '../../../scripts/lib/generators.mjs';
+import { EXAMPLES, INSTALLED } from '../../../scripts/tasks/generators.mjs';
 
 /** What Share offers, as its buttons call it. */
 export const FORMS = ['Markdown', 'HTML', 'iframe'] as const;

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
-import { findBrowser } from '../../../scripts/lib/browser.mjs';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { findBrowser } from '../../../scripts/tasks/browser.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { BLANK, callImpossible, clearStorage, HOME, load, press, storageOf } from './browser-tab.mjs';
 import { doHomework, spendEvening } from './record-course.mjs';
 

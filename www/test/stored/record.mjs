@@ -22,8 +22,8 @@ const visit = await recordVisit(site);
  */
 async function moduleOf(path) {
   let source = git('show', `${commit}:www/${path}`);
-  for (const shared of ['shell/storage.ts', 'shell/database.ts', 'scenario/hash.ts'])
-    if (source.includes(shared.slice(shared.indexOf('/'))))
+  for (const shared of ['base/browser/storage.ts', 'base/browser/database.ts', 'run/scenario/hash.ts'])
+    if (source.includes(shared.slice(shared.lastIndexOf('/'))))
       source = git('show', `${commit}:www/${shared}`) + source;
   source = source.replace(/^import [^;]*;/gm, '');
   const { code } = await transformWithOxc(source, 'storage.ts');
@@ -40,7 +40,7 @@ Object.assign(globalThis, { openDB }); // the modules lose their imports
 
 /** Returns the records in IndexedDB. */
 async function storePrograms() {
-  const { ProgramRecords, contentId } = await moduleOf('pages/write/program-records.ts');
+  const { ProgramRecords, contentId } = await moduleOf('tools/write/program-records.ts');
   const records = new ProgramRecords(() => {});
   for (const version of VERSIONS)
     records.put({ ...version, id: contentId(version.text), worked: 0, isDraft: false });
@@ -66,10 +66,7 @@ function emptyStorage(name) {
 const items = emptyStorage('localStorage');
 emptyStorage('sessionStorage');
 
-// The module has moved since the first releases.
-const { syncResults } = await moduleOf('shell/lesson-results.ts').catch(() =>
-  moduleOf('pages/lessons/completed.ts'),
-);
+const { syncResults } = await moduleOf('features/lessons/storage/results.ts');
 syncResults({
   completed: ['01-consensus', '06-figure-8'],
   scores: { '02-elections': { unaided: 1, questions: 2 } },
@@ -77,7 +74,7 @@ syncResults({
 
 const programs = await storePrograms();
 
-const { keptTraces } = await moduleOf('pages/judge/kept.ts');
+const { keptTraces } = await moduleOf('tools/judge/kept.ts');
 await keptTraces.add({ name: TRACE.name, since: START, content: TRACE, more: [], answers: [] });
 const traces = await keptTraces.all();
 for (const trace of traces) trace.content = await trace.content.text();

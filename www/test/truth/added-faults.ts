@@ -1,11 +1,11 @@
 // Finds in a trace the faults that a reader's move has added, and that its label does not imply.
 
-import type { Session } from '../../engine/engine.ts';
-import { settingValue } from '../../engine/settings.ts';
-import { serverName } from '../../explain/format.ts';
-import { isMajority, leaderOf, majorities } from '../../explain/quorum.ts';
+import type { Session } from '../../base/engine/engine.ts';
+import { settingValue } from '../../base/engine/settings.ts';
 import type { Event, Frame, Packet, TraceEvent } from '../../generated/engine.ts';
-import type { Move, MoveKind } from '../../moves/typed/kinds.ts';
+import { serverName } from '../../run/explain/format.ts';
+import { isMajority, leaderOf, majorities } from '../../run/explain/quorum.ts';
+import type { Move, MoveKind } from '../../stage/moves/typed/kinds.ts';
 
 /** The events of faults, and the suggested move whose label names each. */
 const NAMED_BY: Partial<Record<Event['type'], MoveKind | null>> = {

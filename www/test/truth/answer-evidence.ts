@@ -1,6 +1,6 @@
 // What the oracle of the brief answer knows: the trace up to a position, and the traces of runs that go on from there.
 
-import { editScenario, type Session } from '../../engine/engine.ts';
+import { editScenario, type Session } from '../../base/engine/engine.ts';
 import type {
   Configuration,
   Event,

@@ -1,6 +1,6 @@
 // The sentences that say what happened in an event, and the reasons that name a server, an entry or a client.
 
-import { packetOf } from '../../engine/causes.ts';
+import { packetOf } from '../../base/engine/causes.ts';
 import type { Event, Message, ServerFrame, TraceEvent } from '../../generated/engine.ts';
 import {
   always,

@@ -1,6 +1,7 @@
 // Checks a message flow against the raw trace and the engine's frames. It shares no code with the flow's reader.
 
 import assert from 'node:assert/strict';
+import type { Session } from '../../base/engine/engine.ts';
 import {
   type FlowLine,
   type FlowMark,
@@ -9,7 +10,6 @@ import {
   tallyAt,
 } from '../../diagrams/flow/types.ts';
 import { lineText } from '../../diagrams/flow/words.ts';
-import type { Session } from '../../engine/engine.ts';
 import type { Packet, TraceEvent } from '../../generated/engine.ts';
 import { unfolded } from '../flow.ts';
 

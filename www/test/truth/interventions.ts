@@ -1,10 +1,10 @@
 // Random commands of a reader: the controls and menus of the stage, faults, network changes, writes, reads and switched rules. The same seed gives the same commands.
 
-import { commandText, isRefusal, parseScenario, type Session } from '../../engine/engine.ts';
+import { commandText, isRefusal, parseScenario, type Session } from '../../base/engine/engine.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { RULES } from '../../generated/rules.ts';
-import { isPossible, mainActions, moveItems, operationItems } from '../../panels/selection-actions.ts';
-import { choiceCommands, TIMEOUT_CHOICES } from '../../scenario/timeout-choices.ts';
+import { choiceCommands, TIMEOUT_CHOICES } from '../../run/scenario/timeout-choices.ts';
+import { isPossible, mainActions, moveItems, operationItems } from '../../stage/panels/selection-actions.ts';
 
 /** A generator of random numbers below a limit (mulberry32). */
 export function randomOf(seed: number): (below: number) => number {

@@ -1,11 +1,11 @@
 // Checks a suggested move against its label. The evidence is the trace and the frames, never the result that its step reports.
 
-import type { Session } from '../../engine/engine.ts';
-import { settingValue } from '../../engine/settings.ts';
-import { clientName, serverName } from '../../explain/format.ts';
-import { operationLabel } from '../../explain/operation.ts';
+import type { Session } from '../../base/engine/engine.ts';
+import { settingValue } from '../../base/engine/settings.ts';
 import type { Event, Frame, ServerFrame } from '../../generated/engine.ts';
-import type { Move, MoveKind } from '../../moves/typed/kinds.ts';
+import { clientName, serverName } from '../../run/explain/format.ts';
+import { operationLabel } from '../../run/explain/operation.ts';
+import type { Move, MoveKind } from '../../stage/moves/typed/kinds.ts';
 import { frameOf } from '../live-runs.ts';
 import { addedFaults } from './added-faults.ts';
 

@@ -1,14 +1,14 @@
 // Checks the outcomes of moves against the raw events of the trace, and against the logs in the engine's frames. It shares no code with
 // the journal, and works out the working leader and stale reads by itself.
 
-import type { Session } from '../../engine/engine.ts';
-import { timedSettings } from '../../engine/scenario.ts';
-import { settingValue } from '../../engine/settings.ts';
-import { finish } from '../../engine/sliced.ts';
+import type { Session } from '../../base/engine/engine.ts';
+import { timedSettings } from '../../base/engine/scenario.ts';
+import { settingValue } from '../../base/engine/settings.ts';
+import { finish } from '../../base/engine/sliced.ts';
 import type { Event, Frame, TraceEvent } from '../../generated/engine.ts';
-import type { MoveOutcome, OperationFact, OutcomeFact } from '../../moves/list/outcome.ts';
-import { readOutcomes } from '../../moves/list/read-outcomes.ts';
-import type { RunMove } from '../../moves/run-moves.ts';
+import type { MoveOutcome, OperationFact, OutcomeFact } from '../../stage/moves/list/outcome.ts';
+import { readOutcomes } from '../../stage/moves/list/read-outcomes.ts';
+import type { RunMove } from '../../stage/moves/run-moves.ts';
 import { TracedCluster, type TracedEntry } from './traced-cluster.ts';
 
 /** Each disagreement as a sentence. The playhead returns to its time. */

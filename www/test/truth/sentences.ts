@@ -1,8 +1,8 @@
 // Checks sentences against the state of the cluster. Each kind of sentence has a form and a predicate. The predicates know nothing of the
 // code that makes the sentences: they parse the sentence and compare it with the frame and the trace.
 
-import { settingValue } from '../../engine/settings.ts';
-import type { TraceReader } from '../../engine/trace-reader.ts';
+import { settingValue } from '../../base/engine/settings.ts';
+import type { TraceReader } from '../../base/engine/trace-reader.ts';
 import type { ClientFrame, Frame, ServerFrame, TraceEvent } from '../../generated/engine.ts';
 
 /** What a sentence is compared with. */

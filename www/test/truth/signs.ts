@@ -1,6 +1,6 @@
 // The sign that each claim has in the picture. This reads only the drawing, so it knows no more than a reader who looks at it.
 
-import { type Claim, type Statement, subjectsOf } from '../../explain/claims.ts';
+import { type Claim, type Statement, subjectsOf } from '../../run/explain/claims.ts';
 
 const all = (within: Element | undefined, selector: string) => [
   ...(within?.querySelectorAll(selector) ?? []),

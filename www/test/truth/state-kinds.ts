@@ -1,7 +1,7 @@
 // The sentences about the state of the cluster: the summary, and the answers to "why not?".
 
 import { isDeepStrictEqual } from 'node:util';
-import { settingValue } from '../../engine/settings.ts';
+import { settingValue } from '../../base/engine/settings.ts';
 import type { ConfigurationFrame, Frame, ServerFrame } from '../../generated/engine.ts';
 import {
   areOn,

@@ -1,8 +1,8 @@
 // Counts votes without the engine, to check what the stage says about majorities.
 
-import { type Decision, isMajority, majorities } from '../../explain/quorum.ts';
-import { rulesOffIn } from '../../explain/rules-off.ts';
 import type { Frame } from '../../generated/engine.ts';
+import { type Decision, isMajority, majorities } from '../../run/explain/quorum.ts';
+import { rulesOffIn } from '../../run/explain/rules-off.ts';
 
 /** Whether one of these servers would get enough votes from the others. */
 export function canDecide(frame: Frame, ids: readonly string[], decision: Decision): boolean {

@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { after, before, describe, test } from 'node:test';
-import { findWebKit } from '../../../scripts/lib/browser.mjs';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { cargoTarget } from '../../../scripts/lib/cargo-target.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
-import { OWN_CASE_URL } from '../../scenario/own-case-url.mjs';
+import { findWebKit } from '../../../scripts/tasks/browser.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { cargoTarget } from '../../../scripts/tasks/cargo-target.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
+import { OWN_CASE_URL } from '../../run/scenario/own-case-url.mjs';
 import { strict } from '../browser/policy.mjs';
 import { loseWriteMoveByMove, STAGE_WITH_LEADER, useFiveControls } from '../cross-browser.mjs';
 import { WebKit } from './driver.mjs';

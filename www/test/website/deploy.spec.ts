@@ -14,11 +14,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { build, type Plugin } from 'vite';
-import { DRAFT, PUBLISHED, SITE } from '../../../scripts/lib/builds.mjs';
-import { prepareDeploy } from '../../../scripts/lib/deploy.mjs';
-import { copyLateModules } from '../../../scripts/lib/late-modules.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
-import { writeServiceWorker } from '../../../scripts/lib/service-worker.mjs';
+import { writeServiceWorker } from '../../../scripts/site/service-worker.mjs';
+import { DRAFT, PUBLISHED, SITE } from '../../../scripts/tasks/builds.mjs';
+import { prepareDeploy } from '../../../scripts/tasks/deploy.mjs';
+import { copyLateModules } from '../../../scripts/tasks/late-modules.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { storeSite } from '../browser/stored-site.ts';
 
 test.describe.configure({ mode: 'default' }); // one worker, so the second build is bundled once

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 import { hold } from '../browser/page.ts';
 
 test.skip(

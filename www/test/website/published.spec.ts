@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { SITE } from '../../../scripts/lib/builds.mjs';
-import { serve } from '../../../scripts/lib/server.mjs';
+import { SITE } from '../../../scripts/tasks/builds.mjs';
+import { serve } from '../../../scripts/tasks/server.mjs';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -185,7 +185,7 @@ fn split_name(name: &str) -> Option<(&str, usize)> {
     Some((stem, number.parse().ok()?))
 }
 
-/// The pictures of all releases begin with these lines (`www/export/renderer.ts`). A drawing program that saves one changes them.
+/// The pictures of all releases begin with these lines (`www/features/figures/export/renderer.ts`). A drawing program that saves one changes them.
 fn is_drawn_by_raft(svg: &str) -> bool {
     let mut lines = svg.lines();
     [

@@ -3,7 +3,7 @@
 use crate::picture::Figure;
 use raft_scenario::{Scenario, StepAction};
 
-/// The fields that say how, or whether, a puzzle can be solved. `www/puzzles/unsolved-link.ts` has the same list.
+/// The fields that say how, or whether, a puzzle can be solved. `www/features/figures/export/unsolved-link.ts` has the same list.
 const SOLUTION_FIELDS: [&str; 3] = ["solve", "impossible", "point"];
 
 /// A block as readers get it.

@@ -1,4 +1,4 @@
-//! The fields of a figure as flags. They stay text, because the page's table of scene fields parses them (`www/scene/fields.ts`).
+//! The fields of a figure as flags. They stay text, because the page's table of scene fields parses them (`www/stage/scene/fields.ts`).
 
 use crate::input::time;
 use raft_trace::WorldTime;

@@ -1,4 +1,4 @@
-//! The `#|` lines of a scenario, or the fields of a link to a figure. The page's own parser reads them (`www/export/headless/read-figure.ts`), so
+//! The `#|` lines of a scenario, or the fields of a link to a figure. The page's own parser reads them (`www/embed/headless/read-figure.ts`), so
 //! a new field needs no code here.
 
 use super::{SceneText, Theme, View, script};

@@ -1,4 +1,4 @@
-//! Runs the script that draws diagrams. It consists of the functions with which the page draws (`www/export/headless/main.ts`).
+//! Runs the script that draws diagrams. It consists of the functions with which the page draws (`www/embed/headless/main.ts`).
 
 use raft_core::{Index, NodeId, Term};
 use raft_lab::experiments::ReadTable;
@@ -49,7 +49,7 @@ pub(super) fn draw(
     Ok((svg, at.expect("the script frees only its own sessions")))
 }
 
-/// What `www/export/headless/check-puzzle.ts` finds.
+/// What `www/embed/headless/check-puzzle.ts` finds.
 #[derive(Deserialize)]
 pub(crate) struct PuzzleCheck {
     /// Each mistake in a puzzle's text begins with its line.

@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The loaded module: `www/engine/quickjs.ts`.
+    /// The loaded module: `www/base/engine/quickjs.ts`.
     pub type Machines;
 
     #[wasm_bindgen(method)]

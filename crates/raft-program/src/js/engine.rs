@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// The scripts that Vite makes of the folders `reader/` and `host/`.
 const READER: &str = script!("program-reader.js");
 const HOST: &str = script!("program-host.js");
-/// Stands for the reader among the programs. `www/engine/quickjs.ts` gives it more time.
+/// Stands for the reader among the programs. `www/base/engine/quickjs.ts` gives it more time.
 const READER_KEY: &str = "reader";
 /// What QuickJS calls the program in the stack of an error. `common/bridge.js` finds the line there.
 const FILE: &str = "own-raft.js";

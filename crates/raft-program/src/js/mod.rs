@@ -4,7 +4,7 @@
 //! The script in `reader/` parses a program and rewrites it. The script in `host/` runs beside the result. Both run in QuickJS too, so they are the
 //! same everywhere.
 //!
-//! A call that takes too long is refused. Natively `watchdog.rs` ends the process. In browsers `www/engine/quickjs.ts` ends that QuickJS.
+//! A call that takes too long is refused. Natively `watchdog.rs` ends the process. In browsers `www/base/engine/quickjs.ts` ends that QuickJS.
 
 mod engine;
 mod error;

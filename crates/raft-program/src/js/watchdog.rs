@@ -11,7 +11,7 @@ use std::panic::RefUnwindSafe;
 use std::sync::{Arc, Mutex, MutexGuard, Once, PoisonError, Weak};
 use std::time::Duration;
 
-/// How long a call may usually take. `www/engine/quickjs.ts` has the same time.
+/// How long a call may usually take. `www/base/engine/quickjs.ts` has the same time.
 pub const DEADLINE: Duration = Duration::from_secs(3);
 
 /// The same program in JavaScript, with a deadline for each call and for loading it.

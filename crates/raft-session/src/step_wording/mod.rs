@@ -2,7 +2,7 @@
 //! English, with the scenario's names for the servers.
 //!
 //! The other modules return clauses, which lack a full stop and may begin in lower case. A clause is made of labels, which
-//! `www/translations/results.ts` translates.
+//! `www/base/translations/results.ts` translates.
 
 mod accounts;
 mod actions;

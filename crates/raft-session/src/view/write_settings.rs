@@ -1,4 +1,4 @@
-//! The settings that the stage's *Write* adds to the scenario (`www/scenario/direct-write.ts`). The user has not chosen them, so pictures
+//! The settings that the stage's *Write* adds to the scenario (`www/run/scenario/direct-write.ts`). The user has not chosen them, so pictures
 //! do not mark them.
 
 use super::frame::MarkKind;

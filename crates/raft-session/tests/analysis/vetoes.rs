@@ -1,4 +1,4 @@
-//! Positions at which reasoning from the state goes wrong, and what the trial must not do. `www/test/unit/analysis-trial.test.ts` has the words.
+//! Positions at which reasoning from the state goes wrong, and what the trial must not do. `www/test/unit/stage/analysis-trial.test.ts` has the words.
 
 use super::{analysis_at, oracle};
 use crate::live_fates::positions::Position;

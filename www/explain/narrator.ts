@@ -1,5 +1,0 @@
-// Loads the automatic narration. The opening has its own sentences, so a first visit does not wait for it.
-
-import { Lazy } from '../engine/lazy.ts';
-
-export const NARRATOR = new Lazy(async () => (await import('./steps.ts')).Narrator);

@@ -1,0 +1,30 @@
+// What the parts of a lesson's page know about the lesson.
+
+import { eveningStop } from '../../../run/scenario/evening.ts';
+import type { PageProps } from '../../../stage/panels/card.ts';
+import { LESSONS, type Lesson, type LessonSummary } from '../lesson.ts';
+import type { LessonCommand, LessonProgress } from '../progress.ts';
+import { type ShownScreen, shownScreen } from '../shown-screen.ts';
+
+export interface LessonView extends PageProps, ShownScreen {
+  readonly lesson: Lesson;
+  /** The lesson's place in the course, from 1. */
+  readonly number: number;
+  /** The URL of the puzzle that follows a lesson of the evening. Only the website has that. */
+  readonly puzzleUrl: string | undefined;
+  readonly nextLesson: LessonSummary | undefined;
+  readonly progress: LessonProgress;
+  readonly act: (command: LessonCommand) => void;
+}
+
+/** `null` while the lesson loads. */
+export function lessonView(props: PageProps): LessonView | null {
+  const { state, dispatch } = props;
+  const [progress, shown] = [state.lessonProgress, shownScreen(state)];
+  if (!progress?.lesson || shown === null) return null;
+  const number = LESSONS.findIndex(({ name }) => name === progress.name) + 1;
+  const act = (command: LessonCommand) => dispatch({ type: 'lessonCommanded', command });
+  const puzzleUrl = state.home === '' ? undefined : eveningStop('lesson', progress.name)?.nextUrl;
+  const nextLesson = LESSONS[number];
+  return { ...props, ...shown, lesson: progress.lesson, number, puzzleUrl, nextLesson, progress, act };
+}

@@ -1,6 +1,0 @@
-// Adds the Chinese of homework to the stage's labels. Other visitors do not download it.
-
-import { LABELS } from '../state/chinese.ts';
-import { HOMEWORK_LABELS } from '../translations/zh/homework.ts';
-
-for (const [label, chinese] of Object.entries(HOMEWORK_LABELS)) LABELS.set(label, chinese);

@@ -1,6 +1,0 @@
-// The worker that searches for runs that do harm.
-
-import { serve } from '../../shell/worker.ts';
-import { searchTask } from './search-task.ts';
-
-serve(searchTask);

@@ -1,6 +1,0 @@
-// The worker that reads and judges a trace.
-
-import { serve } from '../../shell/worker.ts';
-import { judgeTask } from './judge-task.ts';
-
-serve(judgeTask);

@@ -1,5 +1,0 @@
-// Loads figure-text.ts. The page waits for it before it opens anything but the opening, and an embed has it from the start.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const FIGURE_TEXT = new Lazy(() => import('./figure-text.ts'));

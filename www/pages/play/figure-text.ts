@@ -1,5 +1,0 @@
-// What the element needs to read and write the `#|` lines of a text. The opening has none.
-
-export { figureLinkOf, figureTextOf, serverNamesIn } from '../../scene/figure-link.ts';
-export { lineErrorsText, readFigureText, textFields } from '../../scene/figure-text.ts';
-export { changeField, isLiveField } from './live-fields.ts';

@@ -1,5 +1,0 @@
-// Most figures are no puzzles, so that code loads on demand.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const PUZZLE = new Lazy(() => import('../puzzle/figure.ts'));

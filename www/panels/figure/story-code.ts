@@ -1,5 +1,0 @@
-// Most figures are no stories, so that code loads on demand.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const STORY = new Lazy(() => import('./story.ts'));

@@ -1,5 +1,0 @@
-// Loads present.ts, which only a lecturer needs.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const PRESENT = new Lazy(() => import('./present.ts'));

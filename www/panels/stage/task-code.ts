@@ -1,5 +1,0 @@
-// Loads the page of a puzzle or a challenge.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const TASK_PAGE = new Lazy(() => import('./task-page.ts'));

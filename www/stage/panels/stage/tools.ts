@@ -1,0 +1,261 @@
+// The stage's tools: the size, *Rules*, *Move by move*, *Share* and *Options*. They stand in the board's column, or else in a row.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { guard } from 'lit-html/directives/guard.js';
+import { Lazy } from '../../../base/engine/lazy.ts';
+import { isMoveByMove } from '../../../base/engine/scenario.ts';
+import { t, translatable } from '../../../base/translations/t.ts';
+import type { StageLabel } from '../../../base/translations/zh/stage.ts';
+import { disabledRules } from '../../../run/explain/disabled-rules.ts';
+import { addServer } from '../../../run/scenario/add-server.ts';
+import { OPENING } from '../../../run/scenario/catalog.ts';
+import { topicOf } from '../../../run/scenario/topics.ts';
+import { departureFromPaper } from '../../moves/paper.ts';
+import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
+import { canReplay, movesOf } from '../../moves/run-moves.ts';
+import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
+import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
+import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
+import { fitsStartOver } from '../../state/page-shape.ts';
+import { startOverHint } from '../../state/start-over.ts';
+import {
+  canChangeMembers,
+  canSwitch,
+  hasTask,
+  isSolving,
+  playsAnswer,
+  type State,
+} from '../../state/state.ts';
+import type { ViewModel } from '../../state/view-model.ts';
+import type { PageProps } from '../card.ts';
+import { EDIT_RUN } from '../edit-run.ts';
+import { shareButton } from '../share-button.ts';
+import { menuChoices, menuItem, toolsMenu } from '../tools-menu.ts';
+import { topicLink } from '../topic-link.ts';
+import { moveByMoveViews } from './load-move-bar.ts';
+
+type Content = TemplateResult | typeof nothing;
+
+/** On a narrower page the size goes under *Options*, so that the title stays readable. */
+const SIZE_IN_ROW_FROM = 700;
+/** On a narrower page *Rules* counts the options that are on, and only its menu names them. */
+const RULE_NAMES_FROM = 1100;
+const RULE_COUNT_FROM = 360;
+
+/** What follows the title in the row above a stage. `openers` are the buttons that a task adds. */
+export function rowTools(props: PageProps, openers: Content = nothing): TemplateResult {
+  const isSizeInRow = props.state.page.width >= SIZE_IN_ROW_FROM;
+  return html`${isSizeInRow ? sizeMenu(props) : nothing}${rulesButton(props)}
+    <span class="spring"></span>${replayProgress(props)}${openers}
+    ${hasSwitchInMenu(props.state) ? nothing : moveSwitch(props)}${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, isSizeInRow ? nothing : sizeItems(props))}`;
+}
+
+/** The head of the board's column. The website shows *Present* and *Options* in its bar, so they come first for the Tab key. */
+export function columnTools(
+  props: PageProps,
+  title: TemplateResult,
+  scenarios: TemplateResult,
+): TemplateResult {
+  return html`<div class="stage-setup" role="region" aria-label=${t('Tools')}>
+    <div class="page-tools">${hasPresentButton(props) ? presentButton(props) : nothing}${shareButton(props)}${optionsMenu(props, nothing)}</div>
+    <div class="run-row">${title}${moveSwitch(props)}</div>
+    <div class="setup-menus">${scenarios}${sizeMenu(props)}${rulesButton(props)}${runTopic(props)}</div>
+  </div>`;
+}
+
+const TITLES = new Lazy(() => import('../../../run/scenario/catalog-titles.ts'));
+
+/** A link to the topic of a built-in scenario. The opening comes before all topics. */
+export function runTopic({ state }: PageProps): unknown {
+  if (state.home === '' || state.preset === null || state.preset === OPENING) return nothing;
+  const topic = topicOf(TITLES.request()?.SCENARIO_GROUPS ?? [], state.preset);
+  return topic ? topicLink(state, topic, translatable('Topic')) : nothing;
+}
+
+/** An answer about logs and a puzzle have their own cluster and rules. */
+const isRunFixed = (state: State): boolean => playsAnswer(state) || isSolving(state);
+
+const hasPresentButton = ({ state }: PageProps): boolean =>
+  !state.isEmbedded && state.page.width >= RULE_NAMES_FROM && !hasTask(state);
+
+function presentButton({ state, dispatch }: PageProps): TemplateResult {
+  return html`<button type="button" class="button presents" aria-keyshortcuts="Shift+P" title="${t('Fill the screen, for a talk')} (Shift P)"
+    @click=${() => dispatch(togglePresent(state))}>${t('Present')}</button>`;
+}
+
+/** The row of a challenge has two more buttons, and so no room for the switch on a small page. */
+const hasSwitchInMenu = (state: State): boolean =>
+  state.challengeCard !== undefined && state.page.width < SIZE_IN_ROW_FROM;
+
+function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
+  if (!canSwitch(state, viewModel.scenario) || isSolving(state)) return nothing;
+  return html`<button type="button" class="button move-switch" role="switch" aria-checked=${isMoveByMove(viewModel.scenario)} aria-keyshortcuts="J"
+    title="${t('Time waits for your next move')} (J)" @click=${() => dispatch({ type: 'moveByMoveToggled' })}>${t('Move by move')}</button>`;
+}
+
+/** *More…* also offers larger clusters. */
+export const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+export const sizeOf = ({ frame }: ViewModel): number =>
+  frame.servers.filter(({ removed }) => !removed).length;
+
+const sizeLabel = (size: number): string => t(size === 1 ? '# server' : '# servers', size);
+
+/** Another size starts a new cluster, in which the rule of a challenge would be on again. */
+const isSizeFixed = (state: State): boolean => isRunFixed(state) || state.challengeCard !== undefined;
+
+function sizeMenu(props: PageProps): Content {
+  if (isSizeFixed(props.state)) return nothing;
+  const label = sizeLabel(sizeOf(props.viewModel));
+  return toolsMenu({ id: 'size', label }, html`${sizeItems(props)}`);
+}
+
+function sizeItems({ viewModel, state, dispatch }: PageProps): Content {
+  if (isSizeFixed(state)) return nothing;
+  const replays = isMoveByMove(viewModel.scenario);
+  const count = sizeOf(viewModel);
+  const add = menuItem({
+    id: 'add-server',
+    label: t('Add a server'),
+    detail: t('Now, in this run'),
+    press: () =>
+      dispatch({
+        type: 'commandGiven',
+        commands: addServer(viewModel.frame, viewModel.procedures()),
+        plays: true,
+      }),
+  });
+  const choice = (servers: number) => ({
+    label: String(servers),
+    name: sizeLabel(servers),
+    isCurrent: servers === count,
+    press: () =>
+      dispatch(
+        replays
+          ? { type: 'runEdited', edit: { type: 'size', servers } }
+          : { type: 'clusterStarted', servers },
+      ),
+  });
+  const heading = t(
+    replays ? 'Replay the same moves with this many servers' : 'Start over with this many servers',
+  );
+  return html`${canChangeMembers(state, viewModel.scenario) ? add : nothing}
+    ${guard([heading, count], () => menuChoices(heading, SIZES.map(choice)))}`;
+}
+
+export const RULE_TEXTS: Readonly<Record<RuleOption, { label: StageLabel; detail: StageLabel }>> = {
+  'pre-vote': {
+    label: 'PreVote',
+    detail: 'A server asks whether it could win before it starts an election.',
+  },
+  'check-quorum': {
+    label: 'CheckQuorum',
+    detail: 'A leader steps down when it stops hearing from a majority.',
+  },
+  leases: {
+    label: 'Leases',
+    detail: 'A leader answers reads alone, while its followers promise not to vote.',
+  },
+};
+
+export function rulesButton(props: PageProps): unknown {
+  const { viewModel, state } = props;
+  if (!canReplay(viewModel.scenario) || isRunFixed(state)) return nothing;
+  const system = moveByMoveViews(props)?.systemOf(props);
+  return guard([viewModel.scenario, state.page.width, system], () => rulesMenu(props, system));
+}
+
+function rulesMenu(props: PageProps, system: string | null | undefined): TemplateResult {
+  const { state, dispatch } = props;
+  const { scenario } = props.viewModel;
+  const rules = rulesOf(scenario);
+  const item = (rule: RuleOption) => {
+    const isOn = rules.includes(rule);
+    const press = () =>
+      dispatch({ type: 'runEdited', edit: { type: 'rules', rules: withRule(rules, rule, !isOn) } });
+    const { label, detail } = RULE_TEXTS[rule];
+    return menuItem({ id: rule, label: t(label), detail: t(detail), isOn, press });
+  };
+  const names = system ? [system] : rules.map((rule) => t(RULE_TEXTS[rule].label));
+  if (disabledRules(scenario).length > 0) names.push(t('modified'));
+  let label = names.length > 0 ? t('Rules: #', names.join(', ')) : t('Rules');
+  if (state.page.width < RULE_NAMES_FROM)
+    label = t(rules.length > 0 && state.page.width >= RULE_COUNT_FROM ? 'Rules (#)' : 'Rules', rules.length);
+  const effect =
+    movesOf(scenario).moves.length > 0 ? 'A change replays the same moves.' : 'A change replays this run.';
+  return toolsMenu(
+    { id: 'rules', label },
+    html`<p>${names.length > 0 || departureFromPaper(scenario) ? nothing : `${t('The rules are as in the paper.')} `}${t(effect)}</p>${RULE_OPTIONS.map(item)}${moveByMoveViews(props)?.systemList(props)}`,
+  );
+}
+
+function optionsMenu(props: PageProps, size: Content): TemplateResult {
+  const { viewModel, state, dispatch } = props;
+  // The label of an item determines its action.
+  const item = (
+    id: string,
+    label: StageLabel,
+    action: Action,
+    more: { key?: string; detail?: StageLabel } = {},
+  ) =>
+    guard([label], () =>
+      menuItem({
+        id,
+        ...more,
+        label: t(label),
+        detail: more.detail ? t(more.detail) : '',
+        press: () => dispatch(action),
+      }),
+    );
+  const [hasAnalysis, hasMoves] = [showsAnalysis(viewModel, state), isFlowOpen(viewModel, state)];
+  const edit = item(
+    'edit',
+    EDIT_RUN,
+    { type: 'editorRequested' },
+    { detail: 'Open it in the editor, as steps' },
+  );
+  const ask = item('ask', 'Ask the logs', ASK_THE_LOGS, {
+    key: 'Q',
+    detail: 'Who can win, and what is safe?',
+  });
+  const analysis = item('analysis', hasAnalysis ? 'Hide the analysis' : 'Show the analysis', {
+    type: 'analysisChosen',
+    extent: hasAnalysis ? 'none' : 'auto',
+  });
+  const moves = item('moves', hasMoves ? 'Hide the moves' : 'Show the moves', {
+    type: 'flowToggled',
+    isOpen: !hasMoves,
+  });
+  const startOver = item(
+    'start-over',
+    'Start over',
+    { type: 'runEdited', edit: { type: 'startOver' } },
+    { detail: startOverHint(state) },
+  );
+  const moveByMove = () =>
+    menuItem({
+      id: 'move-by-move',
+      label: t('Move by move'),
+      isOn: isMoveByMove(viewModel.scenario),
+      press: () => dispatch({ type: 'moveByMoveToggled' }),
+    });
+  const hasStartOver = !isRunFixed(state) && !fitsStartOver(state.page);
+  // A dialog can have *Options* too, so this one needs a longer accessible name.
+  return toolsMenu(
+    { id: 'tools', label: t('Options'), name: t('Stage options') },
+    html`${hasStartOver ? startOver : nothing}${hasSwitchInMenu(state) ? moveByMove() : nothing}${size}${size === nothing ? nothing : html`<hr />`}${isRunFixed(state) || state.isEmbedded ? nothing : edit}${isSolving(state) ? nothing : ask}
+      ${hasPresentButton(props) || state.isEmbedded ? nothing : item('present', 'Present', togglePresent(state))}
+      ${state.home === '' ? item('lessons', 'Lessons', SHOW_LESSONS, { key: 'L' }) : nothing}
+      <hr />
+      ${offersAnalysis(viewModel, state) ? analysis : nothing}
+      ${offersFlow(viewModel, state) && hasRoomForFlow(state) && !hasTask(state) ? moves : nothing}
+      ${item('help', 'Keys and colours', { type: 'overlayToggled', overlay: 'help' }, { key: '?' })}`,
+  );
+}
+
+/** The list of moves shows the progress of a long replay. The toolbar does so while that list is hidden. */
+function replayProgress({ viewModel, state, dispatch }: PageProps): Content {
+  if (state.replayProgress === null || isFlowOpen(viewModel, state)) return nothing;
+  return html`<div class="replay-notice" role="status"><label>${t('Replaying')} <progress value=${state.replayProgress}></progress></label>
+    <button type="button" class="button" @click=${() => dispatch({ type: 'replayCancelled' })}>${t('Cancel')}</button></div>`;
+}

@@ -1,5 +1,0 @@
-// English needs no table of labels, so the others load on demand.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const WORDING = new Lazy(() => import('./wording.ts'));

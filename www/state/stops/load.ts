@@ -1,5 +1,0 @@
-// Loads the stops of a run, and the sentence of a paused moment.
-
-import { Lazy } from '../../engine/lazy.ts';
-
-export const STOPS = new Lazy(() => import('./moment.ts'));

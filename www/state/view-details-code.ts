@@ -1,5 +1,0 @@
-// Loads view-details.ts. Only the opening is drawn before it has arrived.
-
-import { Lazy } from '../engine/lazy.ts';
-
-export const VIEW_DETAILS = new Lazy(() => import('./view-details.ts'));

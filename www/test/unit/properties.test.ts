@@ -1,8 +1,0 @@
-import { expect, test } from 'vitest';
-import { propertiesOf } from '../../explain/properties.ts';
-import { PROPERTY_COUNTS } from '../../panels/violations.ts';
-
-test('the count of properties matches the list', () => {
-  for (const protocol of ['raft', 'twoPhaseCommit'] as const)
-    expect(propertiesOf(protocol), protocol).toHaveLength(PROPERTY_COUNTS[protocol]);
-});

@@ -1,0 +1,233 @@
+// @vitest-environment happy-dom
+// The stage's toolbar, *Start over*, and the lease experiments of Compare reads, by clicks.
+
+import { beforeAll, expect, test } from 'vitest';
+import { REPLAYS } from '../../../app/effects.ts';
+import { OPENING } from '../../../run/scenario/catalog.ts';
+import { MOVE_BY_MOVE } from '../../../stage/controller/move-guard.ts';
+import { PRESETS } from '../../../stage/state/presets.ts';
+import { drawnPage, loadPage } from '../../drawn-page.ts';
+import { sample } from '../../sample.ts';
+import { usedPage } from '../../used-page.ts';
+
+beforeAll(() => Promise.all([loadPage(), REPLAYS.load(), MOVE_BY_MOVE.load(), PRESETS.load()]));
+
+const BOARD_TOOLS = '.stage-setup > * > button';
+const TOOL_ROW = '.scenario-title > button, .title-row > button';
+const AS_IN_PAPER = 'The rules are as in the paper.';
+const LEASE_ANSWERS = /still answers a lease read, while ReadIndex waits.*paused at the moment/;
+
+async function newCluster() {
+  const page = await usedPage(`?scenario=${OPENING}&view=stage`);
+  await page.click('Skip');
+  return page;
+}
+
+test('the board has seven tools, and names the rules that are on', async () => {
+  const page = await newCluster();
+  expect(page.texts(BOARD_TOOLS)).toEqual([
+    'Present',
+    'Share',
+    'Options',
+    'Move by move',
+    'Scenarios',
+    '5 servers',
+    'Rules',
+  ]);
+  expect(page.texts(TOOL_ROW)).toEqual([]);
+  expect(page.texts('#rules-menu > p').join()).toContain(AS_IN_PAPER);
+  for (const rule of ['Leases', 'PreVote', 'CheckQuorum', 'Leases']) await page.click(rule);
+  expect(page.names(/^Rules/)).toEqual(['Rules: PreVote, CheckQuorum']);
+  expect(page.texts('[role=switch][aria-checked=true] b')).toEqual(['PreVote', 'CheckQuorum']);
+  expect(page.texts('#rules-menu > p').join()).not.toContain(AS_IN_PAPER);
+});
+
+test('without the board’s column, the same tools stand in a row', async () => {
+  const page = await usedPage('#raft+1/view=stage/at=1s/flow=0');
+  expect(page.texts(TOOL_ROW)).toEqual([
+    'Scenarios',
+    '5 servers',
+    'Rules',
+    'Move by move',
+    'Present',
+    'Share',
+    'Options',
+  ]);
+  expect(page.texts(BOARD_TOOLS)).toEqual([]);
+});
+
+test.each([
+  ['#raft+1/protocol+two-phase-commit/view=stage', []],
+  ['?scenario=broken/one-vote&view=stage', ['Rules: modified']],
+  ['#raft+1/set+no-op+off/view=stage', ['Rules']],
+  ['#raft+1/0ms+timeout+S1/100ms+remove+S2/view=stage', ['Rules']],
+])('%s does not claim the rules of the paper', async (link, names) => {
+  const page = await usedPage(link);
+  expect(page.names(/^Rules/)).toEqual(names);
+  expect(page.drawn.root.textContent).not.toContain(AS_IN_PAPER);
+});
+
+test('move by move, another size and a preset keep the moves', async () => {
+  const page = await newCluster();
+  expect(page.names('etcd')).toEqual([]);
+  for (const name of ['Move by move', 'Crash S3']) await page.click(name);
+  await page.click('7 servers');
+  await page.click('etcd');
+  expect(page.scenario()).toMatch(/servers 7.*move-by-move.*move crash/s);
+  expect(page.names(/^Rules/)).toEqual(['Rules: etcd']);
+  await page.click('none');
+  expect(page.names(/^Rules/)).toEqual(['Rules']);
+});
+
+test('the card of an undecided entry shows how it survives, and turns the switch on', async () => {
+  const page = await newCluster();
+  for (const name of ['Move by move', /x=2 reaches only/, 'Crash S3', 'Move by move']) await page.click(name);
+  expect(page.scenario()).not.toContain('move-by-move');
+  await page.click(/x=2/, '.entry');
+  await page.click('Show how it survives', '.inspect-card button');
+  await expect.poll(page.scenario).toContain('move-by-move');
+  await page.press('y');
+  expect(page.texts('[data-line=writes]').join()).toMatch(/x=2 (is|are) (safe|committed)/);
+  expect(page.names(/^Show how/)).toEqual([]);
+});
+
+test('a card freezes its server, and Start over takes that back', async () => {
+  const page = await newCluster();
+  const start = page.scenario();
+  for (const name of [/^S3, /, 'Freeze']) await page.click(name);
+  expect(page.scenario()).toContain('freeze S3');
+  await page.click('Start over');
+  expect(page.scenario()).toBe(start);
+});
+
+test.each(
+  sample(
+    [
+      [37, 2000],
+      [0, 10],
+      [1013, 400],
+      [5049, 9000],
+    ],
+    2,
+  ),
+)(
+  'after a split at +%i ms and %i ms more, a lease answers and is broken, with one Undo each',
+  async (beforeMs, afterMs) => {
+    const page = await newCluster();
+    await page.wait(beforeMs);
+    await page.click('Split');
+    await page.wait(afterMs);
+    await page.click('Compare reads');
+    const withoutLeases = page.scenario();
+    await page.click('Replay with leases');
+    expect(page.texts('.stage-text').join()).toMatch(LEASE_ANSWERS);
+    const withLeases = page.scenario();
+    await page.click('Break the lease');
+    expect(page.texts('.read-row.stale .way-name')).toContain('Lease');
+    for (const earlier of [withLeases, withoutLeases]) {
+      await page.click(/^Undo/);
+      expect(page.scenario()).toBe(earlier);
+    }
+  },
+);
+
+/** Compare reads in the scenario of a stale read, while C1 waits for the answer that will be stale. */
+const DURING_STALE_READ = '?scenario=leader-local-read&view=stage&at=1600ms&panel=reads';
+
+test('Compare reads names a new client only once it is in the picture', async () => {
+  const page = await drawnPage(DURING_STALE_READ);
+  const panelText = () => page.root.querySelector('.five-reads')?.textContent;
+  expect(page.state().stagePanels.fiveReads?.question.client).toBe('C3');
+  expect(page.root.textContent).not.toContain('C3');
+  expect(panelText()).toMatch(/A .*new client asks/);
+  await page.click('ReadIndex');
+  expect(page.root.querySelector('svg.cluster')?.textContent).toContain('C3');
+  expect(panelText()).toMatch(/Client .*C3 asks/);
+  expect(page.root.querySelector('.lane-names')?.textContent).toContain('C3');
+});
+
+test('the reasons of Compare reads describe a new client', async () => {
+  const page = await drawnPage('#raft+1/clients+0/1s+crash+S1..S5/view=stage/at=2000ms/panel=reads');
+  expect(page.root.querySelector('.read-row .reason')?.textContent).toBe(
+    'the new client reaches no running server',
+  );
+  expect(page.root.textContent).not.toContain('C1');
+});
+
+test.each([
+  ['ReadIndex', /^Another read used the mode “Leader alone”: S1 answers 1, but x is already 2/],
+  ['Through the log', /^Another read used the mode “Leader alone”: S1 answers 1/],
+  ['Leader alone', /^S1 answers 1, but x is already 2/],
+])('below the played row %s, a stale answer of another mode names that mode', async (row, sentence) => {
+  const page = await drawnPage(DURING_STALE_READ);
+  await page.click(row);
+  page.dispatch({ type: 'scrubbed', atUs: 1_621_200 });
+  await page.settle();
+  expect(page.root.querySelector('.stage-text.bad')?.textContent).toMatch(sentence);
+});
+
+test('below a played row, a correct answer of another mode names that mode too', async () => {
+  const script = '0ms+timeout+S1/100ms+C1+put+x=1+via+S1/400ms+C1+get+x+stale+via+S2';
+  const page = await drawnPage(`#raft+1/${script}/view=stage/at=410ms/panel=reads`);
+  await page.click('ReadIndex');
+  const said = [];
+  for (let step = 0; step < 6; step++) {
+    await page.press('PageDown');
+    said.push(page.root.querySelector('.stage-text')?.textContent);
+  }
+  expect(said.join()).toContain('Another read used the mode “Any server”: C1 reads x and gets 1.');
+  expect(said.filter((text) => text?.startsWith('Another read'))).toHaveLength(1);
+  expect(said).toContainEqual(expect.stringMatching(/^C2 reads x and gets 1/));
+});
+
+test('if leases were on before the split, Compare reads rewinds to it, past later writes', async () => {
+  const page = await newCluster();
+  for (const name of ['Leases', 'CheckQuorum', 'Split', /^Write/]) {
+    await page.click(name);
+    await page.wait(1000);
+  }
+  const text = page.scenario();
+  await page.click('Compare reads');
+  await page.click('Rewind to the lease');
+  expect(page.texts('.stage-text').join()).toMatch(LEASE_ANSWERS);
+  expect(page.scenario()).toBe(text);
+});
+
+test('a lease that cannot be broken leaves the run as it was, and the stage says why', async () => {
+  const page = await usedPage(
+    '#raft+1/servers+2/set+stickiness+on/500ms+C1+put+x=1/view=stage/at=1s/panel=reads',
+  );
+  const text = page.scenario();
+  await page.click('Break the lease');
+  expect(page.texts('[role=alert]').join()).toContain('do not elect a new one');
+  expect(page.scenario()).toBe(text);
+});
+
+test('a leader that waits for its followers is not said to ask nobody', async () => {
+  const script =
+    'set+client-retry+never/0ms+timeout+S1/100ms+C1+put+x=1+via+S1/300ms+isolate+S1/310ms+C1+put+x=2+via+S1';
+  const page = await usedPage(`#raft+1/${script}/view=stage/at=900ms/panel=reads`);
+  page.drawn.dispatch({ type: 'readWished', wish: { client: 'C2', server: 'S1', key: 'x' } });
+  await page.drawn.settle();
+  expect(page.texts('.read-row .reason').at(-1)).toBe('S1 reaches nobody');
+  expect(page.texts('.course')).toEqual(['S1 asks nobody', 'S1 asks nobody', '', '', '']);
+});
+
+test('a link that opens in Present keeps the name of the current variation', async () => {
+  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=300ms');
+  await page.click('Crash S1');
+  page.dispatch({ type: 'scrubbed', atUs: 250_000 });
+  await page.click('Split');
+  page.dispatch({ type: 'branchNamed', id: page.state().history.present.current.id, name: 'plan' });
+  const link = await page.share('Open in Present');
+  for (const field of ['present=1', 'branch=plan']) expect(link).toContain(field);
+});
+
+test('Share leads to the pictures and data', async () => {
+  const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=300ms');
+  await page.click('Share');
+  await page.settle(); // the form loads when it is first drawn
+  await page.click('Options', '.share');
+  await page.click('Pictures and data');
+  expect(page.root.querySelector('[aria-label="Trace: JSON Lines"]')).not.toBeNull();
+});
