@@ -4,7 +4,9 @@
 // stage with its text. `?embed` is for frames.
 // stage/shell/address.ts has the parameters of the other pages.
 
+import { FEATURE_PAGES } from './app/pages.ts';
 import { PlayPage } from './app/play-page.ts';
+import type { AppProps } from './app/state.ts';
 import { modules } from './base/engine/compiled.ts';
 import { Lazy } from './base/engine/lazy.ts';
 import { LEARN_URL } from './run/scenario/topics.ts';
@@ -26,8 +28,7 @@ const playground = document.querySelector('body > raft-playground') as HTMLEleme
 /** The other pages. The playground is there already, and keeps its run while one of them is shown. */
 const PAGES = {
   editor: new Lazy(() => import('./tools/editor/editor-page.ts')),
-  puzzles: new Lazy(() => import('./features/puzzles/page/puzzles-page.ts')),
-  homework: new Lazy(() => import('./features/homework/page/homework-page.ts')),
+  ...FEATURE_PAGES,
   break: new Lazy(() => import('./tools/break/break-page.ts')),
   experiments: new Lazy(() => import('./tools/experiments/experiments-page.ts')),
   write: new Lazy(() => import('./tools/write/write-page.ts')),
@@ -55,7 +56,8 @@ async function followAddress(): Promise<void> {
     if (!customElements.get('raft-playground')) customElements.define('raft-playground', PlayPage);
     return;
   }
-  const page = await PAGES[name].load().catch(() => null);
+  const pages: Partial<Record<PageName, Lazy<{ create(): HTMLElement }>>> = PAGES;
+  const page = await pages[name]?.load().catch(() => null);
   if (name === addressedPage()) show(name, page?.create() ?? loadFailure());
 }
 
@@ -72,7 +74,7 @@ async function openTrace(given: File | string, leave: () => Promise<void>): Prom
 }
 
 helpers.diagnose = async (text, atUs) => (await DIAGNOSIS.load()).diagnose(text, atUs);
-helpers.openEditor = async (props, leave) => {
+helpers.openEditor = async (props: AppProps, leave) => {
   const page = await PAGES.editor.load().catch(() => null);
   if (page === null) return props.dispatch(problem({ type: 'partNotLoaded' }));
   await page.enterFrom(props, leave);

@@ -25,7 +25,7 @@ const AFTER_OPENING = [
 /** No figure needs these, whereas many need the narrator. */
 const HISTORY_AND_STOPS = ['stage/controller/history-parts.ts', 'stage/state/stops/moment.ts'];
 /** What every figure needs. */
-const PLAIN_FIGURE = ['features/figures/view/live.ts', 'features/figures/controller/controller.ts'];
+const PLAIN_FIGURE = ['app/figure.ts'];
 const LAYERS = 'diagrams/appearance/extra-layers.ts';
 /** The pictures that `show` chooses most often. */
 const PICTURES = [
@@ -59,7 +59,8 @@ const FIRST_CLICK = [
   'stage/style/later-sheets.ts',
 ];
 const PANELS = [
-  'app/play-controller.ts',
+  'features/reads/controller.ts',
+  'stage/controller/timeouts.ts',
   'features/reads/panel.ts',
   'stage/panels/stage/timeouts.ts',
   'stage/panels/drawer/drawer.ts',
@@ -143,7 +144,7 @@ const OFFLINE_STAGE = [
   'stage/panels/change-name.ts',
   CATALOG,
   'stage/panels/stage/',
-  'features/reads/panel.ts',
+  'features/figures/pictures/on-stage.ts',
   'app/overlays.ts',
   'features/share/case.ts',
   'stage/controller/damaged-moves.ts',

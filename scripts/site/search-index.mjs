@@ -20,7 +20,8 @@ export async function writeSearch(site, manual) {
     const [opening, ...sections] = sectionsOf(readFileSync(`${site}/${path}index.html`, 'utf8'), path);
     return [{ ...opening, keywords: ['introduction'] }, ...sections];
   });
-  const { lessons, scenarios } = await importBundled('www/stage/panels/gallery/playground-entries.ts');
+  const { lessons } = await importBundled('www/features/lessons/search-entries.ts');
+  const { scenarios } = await importBundled('www/stage/panels/gallery/search-entries.ts');
   const { puzzles } = await importBundled('www/features/puzzles/search-entries.ts');
   const kinds = {
     answers: answerEntries(),

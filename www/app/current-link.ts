@@ -8,7 +8,6 @@ import { hasWindow } from '../diagrams/show.ts';
 import type { Controller, ModeLink } from '../stage/controller/controller.ts';
 import { HISTORY } from '../stage/controller/history-code.ts';
 import type { Run } from '../stage/controller/run.ts';
-import type { Store } from '../stage/controller/store.ts';
 import { PARTS } from '../stage/panels/on-demand.ts';
 import { impliedDrawer } from '../stage/scene/drawer.ts';
 import {
@@ -29,14 +28,15 @@ import {
 import type { SceneLink } from '../stage/scene/url.ts';
 import { keptOthers } from '../stage/state/history/history.ts';
 import { talkField } from '../stage/state/history/talk.ts';
-import type { State } from '../stage/state/state.ts';
 import { followsMove, recentWindow } from '../stage/state/time-window.ts';
+import type { AppState } from './state.ts';
+import type { AppStore } from './store.ts';
 
 /** Captures the present moment. The rest of the work waits in the returned function, so that it does not delay the answer to a command. */
 export function currentLink(
-  store: Store,
+  store: AppStore,
   run: Run,
-  controllers: readonly Controller[],
+  controllers: readonly Pick<Controller, 'link'>[],
 ): (() => SceneLink) | null {
   const { session, text } = run;
   if (session === null) return null;
@@ -111,7 +111,7 @@ export function currentLink(
 }
 
 /** States the drawer's tab unless the other fields imply it. */
-function withStatedDrawer({ drawer: _, ...stated }: StatedScene, state: State): StatedScene {
+function withStatedDrawer({ drawer: _, ...stated }: StatedScene, state: AppState): StatedScene {
   if (!hasDrawer(state)) return stated;
   const { drawer, level } = state.scene;
   const fields = { ...stated, ...(drawer === 'events' && level !== INITIAL_SCENE.level && { level }) };

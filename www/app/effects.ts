@@ -14,8 +14,10 @@ import { prepare } from '../base/engine/prepare.ts';
 import { Refusal } from '../base/engine/refusal.ts';
 import { isMoveByMove, NO_SCENARIO, startUsOf } from '../base/engine/scenario.ts';
 import { t } from '../base/translations/t.ts';
-import type { ReadComparison } from '../features/reads/comparison.ts';
-import { isSameRun, textWithoutCaptions, withoutCaptions } from '../run/scenario/captions.ts';
+import { linkedFigure, readersChanges } from '../features/figures/state/state.ts';
+import { LatencyRuns } from '../features/reads/latency-runs.ts';
+import { exportRun } from '../features/share/export/save.ts';
+import { textWithoutCaptions, withoutCaptions } from '../run/scenario/captions.ts';
 import { DEFAULT_SCENARIO, loadedText, scenarioText } from '../run/scenario/catalog.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../run/scenario/fresh-run.ts';
 import { hasFork, playsToEnd } from '../run/scenario/links.ts';
@@ -26,31 +28,29 @@ import { HISTORY } from '../stage/controller/history-code.ts';
 import { MOVE_BY_MOVE, MoveGuard } from '../stage/controller/move-guard.ts';
 import { endOf, navigate } from '../stage/controller/navigation.ts';
 import type { Replays } from '../stage/controller/replays.ts';
-import { type OpenOptions, Run } from '../stage/controller/run.ts';
-import type { Store } from '../stage/controller/store.ts';
+import { Run, SAME_AUTHOR } from '../stage/controller/run.ts';
 import { rulesOf, settingsOf } from '../stage/moves/rule-sets.ts';
 import { PARTS } from '../stage/panels/on-demand.ts';
 import { isGuided } from '../stage/scene/scene.ts';
 import { isDefaultFigure, isReadersRun, screenOf, showsKnownFuture } from '../stage/scene/screen.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
-import { type Action, problem } from '../stage/state/actions.ts';
+import { problem } from '../stage/state/actions.ts';
 import { withoutTalk } from '../stage/state/history/talk.ts';
 import { endsOpening } from '../stage/state/opening.ts';
 import { runsOn } from '../stage/state/running.ts';
-import { canSwitch, linkedFigure, readersChanges } from '../stage/state/state.ts';
+import { forStage } from '../stage/state/slots.ts';
+import { canSwitch } from '../stage/state/state.ts';
 import { currentLink } from './current-link.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
-import { exportRun } from './files.ts';
 import { LinkOpener } from './link-opener.ts';
 import { Modes } from './modes.ts';
+import type { AppAction } from './state.ts';
+import type { AppStore } from './store.ts';
 
 /** An edited scenario runs after a pause in typing of this length. */
 const TYPING_PAUSE_MS = 300;
 
-/** The same scenario with another header or read mode. The author's text stays on the page. */
-const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
-
-const HISTORY_ACTIONS: readonly Action['type'][] = [
+const HISTORY_ACTIONS: readonly AppAction['type'][] = [
   'undoRequested',
   'redoRequested',
   'branchChosen',
@@ -61,31 +61,31 @@ const HISTORY_ACTIONS: readonly Action['type'][] = [
 
 const NO_URL = { query: '', fragment: '' };
 
-export const READ_COMPARISON = new Lazy(() => import('../features/reads/comparison.ts'));
 export const REPLAYS = new Lazy(() => import('../stage/controller/replays.ts'));
 
 export class Effects {
   readonly run: Run;
   readonly opener: LinkOpener;
-  readonly #store: Store;
+  readonly latencies: LatencyRuns;
+  readonly #store: AppStore;
   readonly #modes: Modes;
   readonly #guard: MoveGuard;
   /** The choice of a scenario that waits for a download. */
-  #waiting: Action | null = null;
+  #waiting: AppAction | null = null;
   /** The latest changed text that waits for its repair. */
   #unrepaired = '';
   #typing: ReturnType<typeof setTimeout> | undefined;
   #isSettling = false;
-  #reads: ReadComparison | undefined;
   #replays: Replays | undefined;
 
-  constructor(engine: Engine, store: Store) {
+  constructor(engine: Engine, store: AppStore) {
     this.#store = store;
     this.run = new Run(engine, store);
     this.#modes = new Modes(store, this.run);
     this.opener = new LinkOpener(store, this.run, this.#modes);
+    this.latencies = new LatencyRuns(store, this.run);
     this.#guard = new MoveGuard(store, this.run);
-    store.guard = (action) => this.#guard.check(this.#modes.guarded(action));
+    store.guard = (action) => this.#guard.check(forStage(this.#modes.guarded(action)));
     store.perform = (action) => this.#perform(action);
     store.subscribe(({ type }) => {
       if (type === 'scenarioOpened') this.#waiting = null;
@@ -96,18 +96,6 @@ export class Effects {
       this.#isSettling = true;
     });
     store.apply({ type: 'engineLoaded' });
-  }
-
-  /** Compares the read modes of this scenario. `null` stops that. */
-  compareReads(text: string | null): void {
-    const code = text === null ? null : READ_COMPARISON.request();
-    if (code)
-      this.#reads ??= new code.ReadComparison({
-        open: (compared) => this.run.engine.compareReads(compared),
-        tell: (table, running) => this.#store.apply({ type: 'readsCompared', table, running }),
-        broke: this.run.broke,
-      });
-    this.#reads?.follow(text);
   }
 
   /** Captures the run and its scene, or the figure; the function that it returns makes their link. `null` while they load. */
@@ -145,7 +133,7 @@ export class Effects {
     for (const controller of this.#modes.controllers) await controller.wake?.();
   }
 
-  #perform(action: Action): void {
+  #perform(action: AppAction): void {
     if (this.run.work) {
       if (action.type !== 'ticked') void this.run.work.then(() => this.#perform(action));
       return;
@@ -153,7 +141,7 @@ export class Effects {
     const { revision } = this.#store.state;
     try {
       this.#modes.follow();
-      if (endsOpening(action, this.#store.state, this.run)) {
+      if (endsOpening(forStage(action), this.#store.state, this.run)) {
         this.run.open(FRESH_RUN, { isSequel: true });
         this.run.seek(FRESH_RUN_US);
         return;
@@ -174,7 +162,7 @@ export class Effects {
     }
   }
 
-  async #handleWhenLoaded(action: Action): Promise<void> {
+  async #handleWhenLoaded(action: AppAction): Promise<void> {
     for (const controller of await this.#modes.load()) controller.handle?.(action);
     this.#settle();
   }
@@ -196,7 +184,7 @@ export class Effects {
     this.#isSettling = false;
   }
 
-  #play({ atUs, restUs }: Action & { type: 'ticked' }): void {
+  #play({ atUs, restUs }: AppAction & { type: 'ticked' }): void {
     const { scene, recap, figure } = this.#store.state;
     if (!scene.playing) return; // this frame was requested before the pause
     if (this.#store.state.replayProgress !== null) return; // time waits for the edited run
@@ -207,7 +195,7 @@ export class Effects {
     if (recap && !this.#store.state.scene.playing) void this.opener.show(recap);
   }
 
-  #carryOut(action: Action): void {
+  #carryOut(action: AppAction): void {
     const { state } = this.#store;
     const { run } = this;
     if (HISTORY_ACTIONS.includes(action.type)) {
@@ -260,7 +248,7 @@ export class Effects {
         this.#useEvents(action);
         break;
       case 'readModeChosen':
-        this.#openReadMode(action);
+        this.latencies.open(action);
         break;
       case 'sceneChanged':
         // A link can bring the marks of another talk.
@@ -270,7 +258,7 @@ export class Effects {
         run.forgetViolations();
         break;
       default:
-        if (run.session && navigate(run.session, action, state)) run.moved();
+        if (run.session && navigate(run.session, forStage(action), state)) run.moved();
     }
   }
 
@@ -280,20 +268,20 @@ export class Effects {
     else code.carryOut(action, this.#store, this.run);
   }
 
-  #performAfter(code: Lazy<unknown>, action: Action): void {
+  #performAfter(code: Lazy<unknown>, action: AppAction): void {
     code.load().then(
       () => this.#perform(action),
       () => this.#store.apply(problem({ type: 'partNotLoaded' })),
     );
   }
 
-  #useHistory(action: Action): void {
+  #useHistory(action: AppAction): void {
     const { run } = this;
     if (HISTORY.value === null) {
       this.#performAfter(HISTORY, action);
       return;
     }
-    new HISTORY.value.HistoryActions(this.#store, run).carryOut(action);
+    new HISTORY.value.HistoryActions(this.#store, run).carryOut(forStage(action));
     run.pending?.then(() => this.#modes.moved()).catch(run.failed);
   }
 
@@ -309,7 +297,7 @@ export class Effects {
     this.run.seek(Math.min(sinceUs ?? 0, atUs));
   }
 
-  async #edit(action: Action & { type: 'runEdited' }): Promise<void> {
+  async #edit(action: AppAction & { type: 'runEdited' }): Promise<void> {
     const { run } = this;
     if (REPLAYS.value === null) {
       const { text } = run;
@@ -324,7 +312,7 @@ export class Effects {
   }
 
   /** Rewinds, and gives commands in place of all later ones. */
-  async #changePast({ atUs, future, returnUs }: Action & { type: 'pastChanged' }): Promise<void> {
+  async #changePast({ atUs, future, returnUs }: AppAction & { type: 'pastChanged' }): Promise<void> {
     const { run } = this;
     if ((await run.goTo(atUs, { isPastEnd: true })) !== 'arrived' || run.session === null) return;
     if (typeof future === 'string') {
@@ -354,7 +342,7 @@ export class Effects {
   }
 
   /** Opens the scenario that an action chooses, edits or changes. Returns false for all other actions. */
-  #openScenario(action: Action): boolean {
+  #openScenario(action: AppAction): boolean {
     const { run } = this;
     const splitsCases = isReadersRun(this.#store.state);
     switch (action.type) {
@@ -415,7 +403,7 @@ export class Effects {
   }
 
   /** Chooses a scenario again after its download, unless the reader has chosen another one meanwhile. */
-  async #repeatAfter(download: Promise<unknown>, choice: Action): Promise<void> {
+  async #repeatAfter(download: Promise<unknown>, choice: AppAction): Promise<void> {
     this.#waiting = choice;
     try {
       const exists = (await download) !== null;
@@ -464,27 +452,6 @@ export class Effects {
     const scenario = parseScenario(text);
     const forkUs = scenario.steps[(scenario.cases?.sharedSteps ?? 0) - 1]?.result?.toUs ?? 0;
     void run.goTo(Math.max(startUsOf(scenario), Math.min(state.scene.atUs, forkUs)));
-  }
-
-  /** Runs this scenario with another read mode, and moves to the same time or to the chosen stale read. */
-  #openReadMode({ mode, stale }: Action & { type: 'readModeChosen' }): void {
-    const { state, apply } = this.#store;
-    const { run } = this;
-    const text = this.#reads?.text(mode) ?? null;
-    if (text === null) return;
-    // The numbers of events are those of the run without captions.
-    const isShown =
-      stale === null ? isSameRun(parseScenario(text), parseScenario(run.text)) : text === run.text;
-    if (!isShown) {
-      run.open(text, SAME_AUTHOR);
-      apply({ type: 'windowMoved', ...state.scene.window });
-    }
-    if (stale === null) {
-      void run.goTo(state.scene.atUs);
-      return;
-    }
-    run.seek(stale.atUs);
-    apply({ type: 'eventSelected', seq: stale.invoked });
   }
 
   /** Explains what went wrong until now. */

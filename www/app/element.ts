@@ -14,23 +14,21 @@ import { t, withLabels } from '../base/translations/t.ts';
 import type { Size } from '../diagrams/types.ts';
 import { QuestionFocus } from '../features/ask/question-focus.ts';
 import { FieldError } from '../features/figures/state/field-error.ts';
-import { lessonPace } from '../features/lessons/phase.ts';
-import { puzzleViews } from '../features/puzzles/view/load.ts';
+import { PUZZLE_VIEWS } from '../features/puzzles/view/stage-code.ts';
 import { hasReads } from '../run/scenario/read-modes.ts';
 import { Announcer } from '../stage/controller/announcer.ts';
 import { EventScroll } from '../stage/controller/event-scroll.ts';
 import { helpers } from '../stage/controller/helpers.ts';
-import { Store } from '../stage/controller/store.ts';
 import type { Scene } from '../stage/scene/scene.ts';
 import { ALL_FIELDS, isGuided } from '../stage/scene/scene.ts';
 import { isFullStage, isInArticle, screenOf } from '../stage/scene/screen.ts';
 import { speedAt } from '../stage/scene/speed.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
 import { Player } from '../stage/shell/playback.ts';
-import { type Action, problem, type Report } from '../stage/state/actions.ts';
+import { problem } from '../stage/state/actions.ts';
 import { labelsOf } from '../stage/state/language.ts';
 import { layoutFor } from '../stage/state/layout.ts';
-import type { Host, State } from '../stage/state/state.ts';
+import { slots } from '../stage/state/slots.ts';
 import { isCatchingUp, type ViewModel, ViewModelBuilder } from '../stage/state/view-model.ts';
 import { sheets } from '../stage/style/sheets.ts';
 import { guardDoubleClicks } from './double-click.ts';
@@ -42,7 +40,7 @@ import { openPasted } from './files.ts';
 import { belongsToFocus, figureKey, STOP_KEYS } from './keys.ts';
 import { invalidAttributes, type Opening } from './link-opener.ts';
 import { openingOf, sceneAttributes } from './opening.ts';
-import { engineFailure, loadingPage, page, unreadablePage } from './page.ts';
+import { engineFailure, loadingPage, pageDrawer, unreadablePage } from './page.ts';
 import type { Places } from './places.ts';
 import {
   loadForFirstClick,
@@ -51,6 +49,8 @@ import {
   loadRestWhenIdle,
   SHORTCUTS,
 } from './screen-code.ts';
+import type { AppAction, AppHost, AppReport, AppState } from './state.ts';
+import { AppStore } from './store.ts';
 
 /** Events that can bring a scenario from outside the page. */
 const SCENARIO_EVENTS = ['dragover', 'drop', 'paste'];
@@ -76,6 +76,7 @@ export class RaftPlayground extends HTMLElement {
   protected readonly guest: boolean = false;
   /** While this is set, the last rendering stays. */
   protected keepsPicture = false;
+  protected readonly drawPage = pageDrawer();
   readonly #root = document.createElement('div');
   readonly #live = document.createElement('div');
   /** Not part of the template, which is not rendered during sliced work. */
@@ -92,7 +93,7 @@ export class RaftPlayground extends HTMLElement {
   readonly #inactivity = new Inactivity();
   readonly #eventScroll = new EventScroll();
   readonly #questionFocus = new QuestionFocus();
-  readonly #store = new Store();
+  readonly #store = new AppStore();
   #places: Places | null = null;
   #isReopening = false;
   #effects: Effects | null = null;
@@ -186,7 +187,7 @@ export class RaftPlayground extends HTMLElement {
     window.removeEventListener('keydown', this.#keyPressed);
     for (const type of SCENARIO_EVENTS) window.removeEventListener(type, this.#scenarioReceived);
     this.#player.stop();
-    this.#effects?.compareReads(null);
+    this.#effects?.latencies.follow(null);
     if (this.#requestedFrame !== null) cancelAnimationFrame(this.#requestedFrame);
     this.#requestedFrame = null;
     void this.#suspendIfRemoved();
@@ -225,7 +226,7 @@ export class RaftPlayground extends HTMLElement {
   async #open(kept: Partial<Scene>): Promise<void> {
     this.#store.apply({
       type: 'hostChanged',
-      host: { isQuestionSet: this.guest && this.hasAttribute('logs') },
+      host: { isPinned: this.guest && this.hasAttribute('logs') },
     });
     await (this.#places ?? this.#effects?.opener)?.open({ ...this.opening(), kept });
   }
@@ -235,11 +236,11 @@ export class RaftPlayground extends HTMLElement {
     return openingOf(this, this.#places?.beforeReload);
   }
 
-  protected setHost(host: Partial<Host>): void {
+  protected setHost(host: Partial<AppHost>): void {
     this.#store.apply({ type: 'hostChanged', host });
   }
 
-  #changed(change: Action | Report): void {
+  #changed(change: AppAction | AppReport): void {
     if (change.type === 'editorRequested' && this.#viewModel) {
       const shown = { viewModel: this.#viewModel, state: this.state, dispatch: this.act };
       void helpers.openEditor?.(shown, () => this.leave());
@@ -291,7 +292,7 @@ export class RaftPlayground extends HTMLElement {
     return result;
   }
 
-  protected get state(): State {
+  protected get state(): AppState {
     return this.#store.state;
   }
 
@@ -304,7 +305,7 @@ export class RaftPlayground extends HTMLElement {
   protected readonly act = this.#store.dispatch;
 
   /** Like {@link act}, for what the reader does outside the element. */
-  protected async actForReader(action: Action): Promise<void> {
+  protected async actForReader(action: AppAction): Promise<void> {
     await this.ready();
     this.#readerActed();
     this.act(action);
@@ -380,7 +381,7 @@ export class RaftPlayground extends HTMLElement {
     if (!this.#viewModel || layout === 'question' || layout === 'figure') return;
     // So has a lesson, and its events have words only in English.
     if (layout === 'lesson' && labelsOf(this.state)) return;
-    const task = puzzleViews(this.state)?.spokenTask({ viewModel: this.#viewModel, state: this.state });
+    const task = PUZZLE_VIEWS.value?.spokenTask({ viewModel: this.#viewModel, state: this.state });
     this.#announcer.tell(this.#viewModel, this.state.scene.playing, performance.now(), task);
   }
 
@@ -450,7 +451,7 @@ export class RaftPlayground extends HTMLElement {
   }
 
   protected draw(viewModel: ViewModel): TemplateResult {
-    return page(viewModel, this.state, this.act);
+    return this.drawPage({ viewModel, state: this.state, dispatch: this.act });
   }
 
   /** Called after each rendering. Does the work that depends on it, such as measuring and scrolling. */
@@ -460,7 +461,7 @@ export class RaftPlayground extends HTMLElement {
     const running = playing && isSeen;
     const told = this.#viewModel?.narration;
     const isToldPace = this.#followsStory() || (told?.isPaceFixed && screenOf(this.state).pace !== 'fixed');
-    const pace = isToldPace ? (told?.pace ?? lessonPace(this.state)) : undefined;
+    const pace = isToldPace ? (told?.pace ?? slots.guide?.pace(this.state)) : undefined;
     const { figure, scene } = this.state;
     this.#player.follow(
       atUs,
@@ -495,13 +496,13 @@ export class RaftPlayground extends HTMLElement {
   }
 
   /** Called after each rendering of a run. The embedded element overrides it to send events to its page. */
-  protected shown(_viewModel: ViewModel, _state: State, _run: object): void {}
+  protected shown(_viewModel: ViewModel, _state: AppState, _run: object): void {}
 
   /** Compares the read modes only while the result is visible. */
   #compareReads({ scenario, text }: ViewModel): void {
     const seen =
       this.#isVisible && document.visibilityState === 'visible' && this.#root.querySelector('.reads-card');
-    this.#effects?.compareReads(seen && hasReads(scenario) ? text : null);
+    this.#effects?.latencies.follow(seen && hasReads(scenario) ? text : null);
   }
 
   /** Measures the areas of the diagrams, which exist only after the first rendering. Each diagram is drawn at the size of its area. */
@@ -528,9 +529,9 @@ export class RaftPlayground extends HTMLElement {
   }
 
   #resized(entries: readonly Pick<ResizeObserverEntry, 'target' | 'contentRect'>[]): void {
-    const size: Partial<Record<keyof State['size'], Size>> = {};
+    const size: Partial<Record<keyof AppState['size'], Size>> = {};
     for (const { target, contentRect } of entries) {
-      const name = (target as HTMLElement).dataset.picture as keyof State['size'] | undefined;
+      const name = (target as HTMLElement).dataset.picture as keyof AppState['size'] | undefined;
       if (name) size[name] = { width: Math.floor(contentRect.width), height: Math.floor(contentRect.height) };
     }
     const page = { width: this.clientWidth, height: this.clientHeight };

@@ -2,8 +2,8 @@
 
 import { belongsToInputMethod } from '../base/browser/input-method.ts';
 import { shortcutKey } from '../base/browser/shortcut-key.ts';
-import type { Action } from '../stage/state/actions.ts';
-import { hasDialog, type State } from '../stage/state/state.ts';
+import { hasDialog } from '../stage/state/slots.ts';
+import type { AppAction, AppState } from './state.ts';
 
 /** The keys for Next and Back. A presenter's remote sends either pair. */
 export const STOP_KEYS: Readonly<Record<string, 1 | -1>> = {
@@ -13,7 +13,7 @@ export const STOP_KEYS: Readonly<Record<string, 1 | -1>> = {
   PageUp: -1,
 };
 
-export function figureKey(key: string, state: State): Action | null {
+export function figureKey(key: string, state: AppState): AppAction | null {
   const { figure } = state;
   const hasStops = figure?.plan.hasStopButtons;
   if (key === ' ' && (!hasStops || figure.hasPlayed)) return { type: 'playToggled' };

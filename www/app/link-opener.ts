@@ -14,7 +14,6 @@ import { helpers } from '../stage/controller/helpers.ts';
 import { HISTORY } from '../stage/controller/history-code.ts';
 import { existsIn, restoreFuture } from '../stage/controller/restore.ts';
 import { PATIENCE_MS, type Run } from '../stage/controller/run.ts';
-import type { Store } from '../stage/controller/store.ts';
 import { FIELDS, type Field } from '../stage/scene/fields.ts';
 import { AT_END } from '../stage/scene/formats.ts';
 import { requestedScene, type SceneRequest } from '../stage/scene/request.ts';
@@ -41,6 +40,7 @@ import { invalidField, type Problem } from '../stage/state/problems.ts';
 import { recentWindow } from '../stage/state/time-window.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import type { Modes } from './modes.ts';
+import type { AppStore } from './store.ts';
 
 /** Longer links are refused without reading them. */
 const LONGEST_LINK = 4 * LONGEST_TEXT;
@@ -82,13 +82,13 @@ interface Restoring {
 }
 
 export class LinkOpener {
-  readonly #store: Store;
+  readonly #store: AppStore;
   readonly #run: Run;
   readonly #modes: Modes;
   /** The opening that is under way. A later one ends it. */
   #current: object | null = null;
 
-  constructor(store: Store, run: Run, modes: Modes) {
+  constructor(store: AppStore, run: Run, modes: Modes) {
     this.#store = store;
     this.#run = run;
     this.#modes = modes;

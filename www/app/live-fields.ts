@@ -1,6 +1,5 @@
 // The attributes that change an open scene in place. Any other attribute opens the run again.
 
-import type { Store } from '../stage/controller/store.ts';
 import { TRANSLATED, withDrawer } from '../stage/scene/drawer.ts';
 import { withFields } from '../stage/scene/edit-figure-text.ts';
 import { FIELDS } from '../stage/scene/fields.ts';
@@ -16,7 +15,8 @@ import {
   type StatedScene,
   withDefaults,
 } from '../stage/scene/scene.ts';
-import type { State } from '../stage/state/state.ts';
+import type { AppState } from './state.ts';
+import type { AppStore } from './store.ts';
 
 /** The fields of the scene, by the names of their attributes. */
 const LIVE_FIELDS = new Map(
@@ -35,7 +35,7 @@ const CHOOSE_PART: readonly (keyof Scene)[] = [
   'hasLanes',
 ];
 
-function shownPart(stated: StatedScene, { scene, isEmbedded, layout }: State): Partial<Scene> {
+function shownPart(stated: StatedScene, { scene, isEmbedded, layout }: AppState): Partial<Scene> {
   const { view, drawer, group, mode } = withDefaults(withDrawer(stated, isEmbedded, layout === 'narrow'));
   const panel = scene.mode.type === 'play' &&
     mode.type === 'play' && { mode: { ...scene.mode, panel: mode.panel } };
@@ -45,7 +45,7 @@ function shownPart(stated: StatedScene, { scene, isEmbedded, layout }: State): P
 export const isLiveField = (name: string): boolean => LIVE_FIELDS.has(name);
 
 /** Applies the present value of an attribute. */
-export function changeField(store: Store, element: Element, name: string, attributes: SceneText): void {
+export function changeField(store: AppStore, element: Element, name: string, attributes: SceneText): void {
   const key = LIVE_FIELDS.get(name);
   if (key === undefined) return;
   const controls = controlsFor(attributes, store.state.isEmbedded);

@@ -2,27 +2,28 @@
 
 import { Lazy } from '../base/engine/lazy.ts';
 import { CATALOG } from '../features/puzzles/catalog-code.ts';
-import { PUZZLE_VIEWS } from '../features/puzzles/view/load.ts';
+import { PUZZLE_VIEWS } from '../features/puzzles/view/stage-code.ts';
 import type { Controller } from '../stage/controller/controller.ts';
 import { MOVE_BY_MOVE } from '../stage/controller/move-guard.ts';
 import type { Run } from '../stage/controller/run.ts';
-import type { Store } from '../stage/controller/store.ts';
 import { TASK_PAGE } from '../stage/panels/stage/task-code.ts';
 import { NO_FIGURE, NO_PUZZLE } from '../stage/scene/scene.ts';
 import { type ControllerName, screenOf } from '../stage/scene/screen.ts';
-import { type Action, problem } from '../stage/state/actions.ts';
+import { problem } from '../stage/state/actions.ts';
+import { FIGURE } from './page.ts';
+import type { AppAction } from './state.ts';
+import type { AppStore } from './store.ts';
 
-type ControllerClass = new (store: Store, run: Run) => Controller;
+type ControllerClass = new (store: AppStore, run: Run) => Controller<AppAction>;
 
 const PUZZLE_CONTROLLER = new Lazy<ControllerClass>(
   async () => (await import('../features/puzzles/controller/controller.ts')).PuzzleController,
 );
 
 export const CONTROLLERS: Readonly<Record<ControllerName, Lazy<ControllerClass>>> = {
-  panels: new Lazy(async () => (await import('./play-controller.ts')).PlayController),
-  figure: new Lazy(
-    async () => (await import('../features/figures/controller/controller.ts')).FigureController,
-  ),
+  reads: new Lazy(async () => (await import('../features/reads/controller.ts')).ReadsController),
+  timeouts: new Lazy(async () => (await import('../stage/controller/timeouts.ts')).TimeoutsController),
+  figure: new Lazy(async () => (await FIGURE.load()).FigureController),
   lesson: new Lazy(
     async () => (await import('../features/lessons/controller/controller.ts')).LessonController,
   ),
@@ -41,12 +42,12 @@ export const CONTROLLERS: Readonly<Record<ControllerName, Lazy<ControllerClass>>
 };
 
 export class Modes {
-  readonly #store: Store;
+  readonly #store: AppStore;
   readonly #run: Run;
-  readonly #started = new Map<ControllerName, Controller>();
+  readonly #started = new Map<ControllerName, Controller<AppAction>>();
   #previous: readonly ControllerName[] = [];
 
-  constructor(store: Store, run: Run) {
+  constructor(store: AppStore, run: Run) {
     this.#store = store;
     this.#run = run;
   }
@@ -56,7 +57,7 @@ export class Modes {
   }
 
   /** Those of the current screen that have loaded. */
-  get controllers(): Controller[] {
+  get controllers(): Controller<AppAction>[] {
     return this.#needed.flatMap((name) => this.#started.get(name) ?? []);
   }
 
@@ -64,11 +65,11 @@ export class Modes {
     return this.#needed.some((name) => !this.#started.has(name));
   }
 
-  guarded(action: Action): Action {
+  guarded(action: AppAction): AppAction {
     return this.controllers.find(({ guard }) => guard)?.guard?.(action) ?? action;
   }
 
-  handle(action: Action): void {
+  handle(action: AppAction): void {
     // The list of lessons can be open in any mode.
     if (action.type === 'lessonCommanded') this.#started.get('lesson')?.handle?.(action);
     else for (const controller of this.controllers) controller.handle?.(action);
@@ -92,7 +93,7 @@ export class Modes {
   }
 
   /** Waits for the screen's controllers, and returns those that are still needed. If one cannot be loaded, its mode ends with a notice. */
-  async load(): Promise<Controller[]> {
+  async load(): Promise<Controller<AppAction>[]> {
     const { apply } = this.#store;
     const names = this.#needed;
     if (!this.isLoading) return this.controllers;

@@ -3,13 +3,13 @@
 import { FIRST_PICTURE_US } from '../run/explain/opening.ts';
 import { DEFAULT_SCENARIO, OPENING } from '../run/scenario/catalog.ts';
 import { FRESH_RUN, FRESH_RUN_US } from '../run/scenario/fresh-run.ts';
-import { type KeptRun, keptRunAt, type RunNotes } from '../stage/controller/kept-run.ts';
 import { isPastOpening } from '../stage/controller/memory.ts';
 import { FLAG, PICTURES, TIME } from '../stage/scene/formats.ts';
 import { ALL_FIELDS } from '../stage/scene/scene.ts';
 import { splitUrl } from '../stage/scene/url.ts';
 import { ownText } from './element-content.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
+import { type KeptRun, keptRunAt, type RunNotes } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
 
 /** The fields that an element states. Its attributes win over its content. */

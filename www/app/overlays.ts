@@ -1,5 +1,6 @@
 // The dialogs above the page: help, properties, export, sharing, scenarios, lessons and branches.
 
+import '../features/share/styles.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../base/engine/lazy.ts';
 import { isMoveByMove } from '../base/engine/scenario.ts';
@@ -11,7 +12,6 @@ import { SHARE_TITLE, shareForm } from '../features/share/form.ts';
 import { shareableQuestion } from '../features/share/question.ts';
 import { shareableRun } from '../features/share/run.ts';
 import { branches } from '../stage/panels/branches.ts';
-import type { PageProps } from '../stage/panels/card.ts';
 import { diagnosisOf } from '../stage/panels/diagnosis.ts';
 import { dialog } from '../stage/panels/dialog.ts';
 import { runFigures } from '../stage/panels/figures.ts';
@@ -23,10 +23,9 @@ import { whyAndWhatHelps } from '../stage/panels/stage/why.ts';
 import { pauseSetting, propertyList } from '../stage/panels/violations.ts';
 import { screenOf } from '../stage/scene/screen.ts';
 import type { SceneLink } from '../stage/scene/url.ts';
-import type { Dispatch } from '../stage/state/actions.ts';
 import { offersAnalysis } from '../stage/state/analysis.ts';
-import { isSolving, type State } from '../stage/state/state.ts';
-import type { ViewModel } from '../stage/state/view-model.ts';
+import { isSolving } from '../stage/state/slots.ts';
+import type { AppProps } from './state.ts';
 
 const FIGURE_SHARE = new Lazy(() => import('../features/share/figure.ts'));
 const PUZZLE_SHARE = new Lazy(() => import('../features/puzzles/share.ts'));
@@ -36,7 +35,7 @@ const CASE_SHARE = new Lazy(() => import('../features/share/case.ts'));
 const inEnglish = (draw: () => unknown): TemplateResult =>
   html`<div lang="en" .style=${'display:contents'}>${withLabels(undefined, draw)}</div>`;
 
-function shareContent(props: PageProps, shown: SceneLink): unknown {
+function shareContent(props: AppProps, shown: SceneLink): unknown {
   const { scene, asking, playgroundUrl } = props.state;
   if (scene.mode.type === 'figure') {
     const code = FIGURE_SHARE.request();
@@ -56,13 +55,9 @@ function shareContent(props: PageProps, shown: SceneLink): unknown {
   return shareForm(shareableRun(props, shown), draftsOf(props));
 }
 
-export function overlay(
-  viewModel: ViewModel,
-  state: State,
-  dispatch: Dispatch,
-): TemplateResult | typeof nothing {
+export function overlay(props: AppProps): TemplateResult | typeof nothing {
+  const { viewModel, state, dispatch } = props;
   const close = () => dispatch({ type: 'overlayClosed' });
-  const props = { viewModel, state, dispatch };
   // The bar stays usable above these: its search finds scenarios, and the other two can be shared.
   const keepsBar = ['scenarios', 'branches', 'verdict'].includes(state.scene.overlay ?? '');
   const scope = keepsBar && state.sharing === null ? 'page' : 'window';

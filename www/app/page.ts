@@ -11,37 +11,44 @@ import { screenOf } from '../stage/scene/screen.ts';
 import type { Dispatch } from '../stage/state/actions.ts';
 import { whenLanguageLoads } from '../stage/state/language.ts';
 import type { State } from '../stage/state/state.ts';
-import type { ViewModel } from '../stage/state/view-model.ts';
+import type { AppProps } from './state.ts';
+
+export const FIGURE = new Lazy(() => import('./figure.ts'));
 
 export const LAYOUTS = {
   // Most embeds are figures, and never need it. The page has it in its first script (scripts/site/chunks.ts).
   stage: new Lazy(() => import('../stage/panels/stage/stage.ts')),
   lesson: styled(() => import('../features/lessons/view/lessons.ts')),
   question: new Lazy(() => import('../features/ask/view/view.ts')),
-  figure: new Lazy(() => import('../features/figures/view/live.ts')),
+  figure: FIGURE,
 };
 
 const waitingFor = (part: Lazy<unknown>): TemplateResult =>
   html`<div class="page centred">${placeholder(part)}</div>`;
 
-export function page(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
-  const props = { viewModel, state, dispatch };
-  const { stage, lesson, question, figure } = LAYOUTS;
-  switch (screenOf(state).layout) {
-    case 'stage':
-    case 'file':
-      return (
-        withServerNames(stage.request()?.stage(viewModel, state, dispatch), viewModel.ui) ?? waitingFor(stage)
-      );
-    case 'figure':
-      return figure.request()?.liveFigure(props) ?? waitingFor(figure);
-    case 'lesson':
-      return lesson.request()?.lessonStage(props) ?? waitingFor(lesson);
-    case 'question': {
-      const view = question.request();
-      return view && state.asking ? view.askView(props, state.asking) : waitingFor(question);
+/** Makes the function that draws the screens of one element. */
+export function pageDrawer(): (props: AppProps) => TemplateResult {
+  let drawFigure: ((props: AppProps) => TemplateResult) | undefined;
+  return (props) => {
+    const { viewModel, state, dispatch } = props;
+    const { stage, question, figure } = LAYOUTS;
+    switch (screenOf(state).layout) {
+      case 'figure':
+        drawFigure ??= figure.request()?.figureDrawer();
+        return drawFigure?.(props) ?? waitingFor(figure);
+      case 'lesson':
+        return LAYOUTS.lesson.request()?.lessonStage(props) ?? waitingFor(LAYOUTS.lesson);
+      case 'question': {
+        const view = question.request();
+        return view && state.asking ? view.askView(props, state.asking) : waitingFor(question);
+      }
+      default:
+        return (
+          withServerNames(stage.request()?.stage(viewModel, state, dispatch), viewModel.ui) ??
+          waitingFor(stage)
+        );
     }
-  }
+  };
 }
 
 /** Shown while the engine loads. */

@@ -5,14 +5,6 @@ import { clusterState } from '../base/engine/cluster-state.ts';
 import { isRefusal, parseScenario } from '../base/engine/engine.ts';
 import { LinkMaker } from '../run/scenario/links.ts';
 import { HISTORY } from '../stage/controller/history-code.ts';
-import {
-  type KeptRun,
-  keepRun,
-  keptRunAt,
-  type RunNotes,
-  readKeptRun,
-} from '../stage/controller/kept-run.ts';
-import type { Store } from '../stage/controller/store.ts';
 import { PARTS } from '../stage/panels/on-demand.ts';
 import { ALL_FIELDS, type ModeName, writeScene } from '../stage/scene/scene.ts';
 import { isPuzzle, isReadersRun, screenOf } from '../stage/scene/screen.ts';
@@ -20,12 +12,15 @@ import { joinUrl, queryOf, type SceneLink, splitUrl, type UrlParts, urlOf } from
 import { query } from '../stage/shell/address.ts';
 import { PageHistory } from '../stage/shell/history.ts';
 import { keepAcrossReload } from '../stage/shell/reload.ts';
-import { type Action, problem, type Report } from '../stage/state/actions.ts';
+import { problem } from '../stage/state/actions.ts';
 import type { RunHistory } from '../stage/state/history/history.ts';
 import { isLinkWarning } from '../stage/state/problems.ts';
 import { isOwnRun, playsAnswer, type RecentRun } from '../stage/state/state.ts';
 import type { Effects } from './effects.ts';
+import { type KeptRun, keepRun, keptRunAt, type RunNotes, readKeptRun } from './kept-run.ts';
 import type { Opening } from './link-opener.ts';
+import type { AppAction, AppReport } from './state.ts';
+import type { AppStore } from './store.ts';
 
 /** The shortest time between two updates of an entry. */
 const PAUSE_MS = 1000;
@@ -60,7 +55,7 @@ const isSame = (a: object | null, b: object | null): boolean => JSON.stringify(a
 export class Places {
   /** What the page showed before a reload. Its entry lags behind, and a very long run has no URL. */
   readonly beforeReload: KeptRun | null;
-  readonly #store: Store;
+  readonly #store: AppStore;
   readonly #effects: Effects;
   readonly #links: LinkMaker;
   readonly #history = new PageHistory<Entry>('play');
@@ -85,7 +80,7 @@ export class Places {
   #arrivals = 0;
 
   /** Follows *Back*, *Forward* and changes of the URL. */
-  constructor(store: Store, effects: Effects) {
+  constructor(store: AppStore, effects: Effects) {
     this.#store = store;
     this.#effects = effects;
     this.#links = new LinkMaker(effects.run.engine);
@@ -201,7 +196,7 @@ export class Places {
     return this.#writing;
   }
 
-  #changed(change: Action | Report): void {
+  #changed(change: AppAction | AppReport): void {
     const isNewRun =
       change.type === 'scenarioOpened' && change.written !== null && !change.isDraft && !change.isSequel;
     const dropsCommands = change.type === 'caseChosen' && this.#last?.hasCommands;

@@ -2,9 +2,9 @@
 
 import { Lazy } from '../base/engine/lazy.ts';
 import { t } from '../base/translations/t.ts';
+import { ASK_THE_LOGS } from '../features/ask/state/state.ts';
 import { LEARN_URL } from '../run/scenario/topics.ts';
 import { helpers } from '../stage/controller/helpers.ts';
-import { hasOutgrownKeptRun } from '../stage/controller/kept-run.ts';
 import { isPastOpening, seenOpening } from '../stage/controller/memory.ts';
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { isFigure, isGuided } from '../stage/scene/scene.ts';
@@ -13,12 +13,12 @@ import { query } from '../stage/shell/address.ts';
 import { type BarLink, closeMenu, lendBarEnd, linkTo, markPage, offerShare } from '../stage/shell/bar.ts';
 import { carriedScenario } from '../stage/shell/carried.ts';
 import { opensHere } from '../stage/shell/history.ts';
-import { ASK_THE_LOGS } from '../stage/state/actions.ts';
 import { showsBoard } from '../stage/state/flow.ts';
 import { showsOnlyOpening } from '../stage/state/opening.ts';
-import type { State } from '../stage/state/state.ts';
 import type { ViewModel } from '../stage/state/view-model.ts';
 import { RaftPlayground } from './element.ts';
+import { hasOutgrownKeptRun } from './kept-run.ts';
+import type { AppState } from './state.ts';
 
 const EVENING = new Lazy(() => import('./evening/progress.ts'));
 
@@ -74,7 +74,7 @@ export class PlayPage extends RaftPlayground {
     this.#areToolsInBar = areInBar;
   }
 
-  protected override shown(viewModel: ViewModel, state: State): void {
+  protected override shown(viewModel: ViewModel, state: AppState): void {
     const { scene } = state;
     let page: BarLink = scene.mode.type === 'lesson' ? 'learn' : scene.mode.type === 'logs' ? 'logs' : 'play';
     if (page === 'play' && isPuzzle(state)) page = state.isOnEvening ? 'learn' : 'puzzles';
@@ -93,7 +93,7 @@ export class PlayPage extends RaftPlayground {
   }
 
   /** Remembers the opening, and leads to *Learn*. The single-file page does neither. */
-  #followVisit(viewModel: ViewModel, state: State, page: BarLink): void {
+  #followVisit(viewModel: ViewModel, state: AppState, page: BarLink): void {
     const showsOpening = showsOnlyOpening(viewModel, state);
     if (this.#showsOpening && !showsOpening) seenOpening.write('1');
     this.#showsOpening = showsOpening;

@@ -3,6 +3,7 @@
 import { Lazy, whenIdle } from '../base/engine/lazy.ts';
 import { GESTURE_EFFECTS } from '../diagrams/cluster/gestures.ts';
 import { STORY } from '../features/figures/view/story-code.ts';
+import { LATENCIES, READS_PANEL } from '../features/reads/trials.ts';
 import { STAGE_ANSWER } from '../features/share/answer-slot.ts';
 import { NARRATOR } from '../run/explain/narrator.ts';
 import { OPENING, preloadScenario } from '../run/scenario/catalog.ts';
@@ -32,14 +33,22 @@ import { VIEW_DETAILS } from '../stage/state/view-details-code.ts';
 import { FIGURE_TEXT } from './figure-text-code.ts';
 import type { Opening } from './link-opener.ts';
 import { CONTROLLERS } from './modes.ts';
-import { LAYOUTS } from './page.ts';
+import { FIGURE, LAYOUTS } from './page.ts';
+import { DIALOGS } from './slots.ts';
 
 /** A part that has failed waits for *Try again*. */
 const loadAll = (parts: readonly Lazy<unknown>[]): Promise<unknown> =>
   Promise.allSettled(parts.filter(({ failures }) => failures === 0).map((part) => part.load()));
 
 export const SHORTCUTS = new Lazy(() => import('./shortcuts.ts'));
-const FIGURE_PARTS = new Lazy(() => import('../features/figures/controller/parts.ts'));
+
+/** The parts that the first picture does not need. */
+export const LATER_PARTS: readonly Lazy<unknown>[] = [
+  DIALOGS,
+  LATENCIES,
+  READS_PANEL,
+  ...Object.values(PARTS),
+];
 
 /** Loads the scenario and the code that an opening will need. This needs no engine, so both can download at once. */
 export async function loadForOpening(opening: Opening, isEmbedded: boolean): Promise<void> {
@@ -74,8 +83,8 @@ export async function loadForOpening(opening: Opening, isEmbedded: boolean): Pro
     loadAll(isNarrated({ scene, isEmbedded }) && !isOpening && !isScripted ? [NARRATOR] : []),
   ]);
   if (!screen.controllers.includes('figure')) return;
-  await loadAll([FIGURE_PARTS]);
-  FIGURE_PARTS.value?.preloadFigureParts(scene);
+  await loadAll([FIGURE]);
+  FIGURE.value?.preloadFigureParts(scene);
 }
 
 export function loadForFirstPicture({ layout, controllers }: PageScreen): Promise<unknown> {
@@ -104,14 +113,14 @@ export async function loadForFirstClick(state: State): Promise<void> {
     PARTS.yourRun,
     CHANGE_NAME,
     ...(isFullStage(state) ? [PARTS.flow, PARTS.analysis, PARTS.stopPicture] : []),
-    ...(hasMainControls ? [CONTROLLERS.panels, PARTS.timeouts, PARTS.fiveReads] : []),
+    ...(hasMainControls ? [CONTROLLERS.timeouts, CONTROLLERS.reads, PARTS.timeouts, READS_PANEL] : []),
   ]);
 }
 
 /** One part at a time, which leaves the network free for whatever the user asks for meanwhile. */
 export async function loadRestWhenIdle(state: State): Promise<void> {
   await loadForFirstClick(state);
-  for (const part of [LAYOUTS.stage, ...Object.values(PARTS), DRAWER, PRESENT, LAYOUTS.lesson]) {
+  for (const part of [LAYOUTS.stage, ...LATER_PARTS, DRAWER, PRESENT, LAYOUTS.lesson]) {
     await whenIdle();
     await loadAll([part]);
   }

@@ -1,7 +1,6 @@
-// The page's keyboard shortcuts. The help dialog (stage/panels/help.ts) explains them, and a test checks that it lists all of them.
-
-import { isTimeHeld, lessonPhase, optionWithNumber } from '../features/lessons/phase.ts';
-import type { LessonCommand } from '../features/lessons/progress.ts';
+import { questionKey } from '../features/ask/keys.ts';
+import { ASK_THE_LOGS, backToQuestion } from '../features/ask/state/state.ts';
+import { inLesson, lessonKey } from '../features/lessons/keys.ts';
 import type { Frame } from '../generated/engine.ts';
 import type { ShownViolation } from '../run/explain/violations.ts';
 import { HEAL } from '../run/scenario/commands.ts';
@@ -17,14 +16,7 @@ import {
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { hasDrawer, isFullStage, isPresenting, screenOf, stepsByEvent } from '../stage/scene/screen.ts';
 import { DEFAULT_SPEED } from '../stage/scene/speed.ts';
-import {
-  type Action,
-  ASK_THE_LOGS,
-  backToQuestion,
-  SHOW_LESSONS,
-  toggleDrawer,
-  togglePresent,
-} from '../stage/state/actions.ts';
+import { SHOW_LESSONS, toggleDrawer, togglePresent } from '../stage/state/actions.ts';
 import { stepEvidence } from '../stage/state/evidence.ts';
 import { wayBack } from '../stage/state/history/history.ts';
 import {
@@ -33,39 +25,41 @@ import {
   nextStep,
   rewindNarration,
 } from '../stage/state/narration.ts';
-import { canSwitch, hasCard, hasDialog, type State, stagePanelOf } from '../stage/state/state.ts';
+import { hasDialog } from '../stage/state/slots.ts';
+import { canSwitch, hasCard, stagePanelOf } from '../stage/state/state.ts';
 import { showWholeRunAction, zoomWindowAction } from '../stage/state/time-window.ts';
 import { figureKey } from './keys.ts';
+import type { AppAction, AppState } from './state.ts';
 
 /** The actions without parameters. */
 type Plain = {
-  [T in Action['type']]: { readonly type: T } extends Extract<Action, { type: T }> ? T : never;
-}[Action['type']];
+  [T in AppAction['type']]: { readonly type: T } extends Extract<AppAction, { type: T }> ? T : never;
+}[AppAction['type']];
 
 type Shortcut =
   | Plain
   | ((
-      state: State,
+      state: AppState,
       frame: Frame,
       violation: ShownViolation | null,
       narration: NarrationView | null,
       reachedUs: number,
-    ) => Action | null);
+    ) => AppAction | null);
 
-const selectedServer = ({ scene: { selection } }: State): string | undefined =>
+const selectedServer = ({ scene: { selection } }: AppState): string | undefined =>
   selection?.type === 'server' ? selection.id : undefined;
 
-const act = (item: Item | undefined): Action | null => (item ? actionOf(item) : null);
+const act = (item: Item | undefined): AppAction | null => (item ? actionOf(item) : null);
 
 /** What a key does with the selected server or client. */
-const withSelected = (key: string, state: State, frame: Frame): Action | null => {
+const withSelected = (key: string, state: AppState, frame: Frame): AppAction | null => {
   const { selection } = state.scene;
   if (selection?.type === 'client') return withKey(key, clientItems(selection.id, frame));
   const server = frame.servers.find(({ id }) => id === selectedServer(state));
   return server ? withKey(key, Object.values(serverActions(server, frame))) : null;
 };
 
-const withKey = (key: string, items: readonly Item[]): Action | null =>
+const withKey = (key: string, items: readonly Item[]): AppAction | null =>
   act(items.find((item) => item.key?.toLowerCase() === key && isPossible(item)));
 
 const faster: Shortcut = ({ scene }) => ({ type: 'speedChanged', speed: (scene.speed ?? DEFAULT_SPEED) + 1 });
@@ -119,7 +113,7 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   },
   e: 'editorToggled',
   l: () => SHOW_LESSONS,
-  q: (state) => (state.isQuestionSet ? backToQuestion(state) : ASK_THE_LOGS),
+  q: (state) => (state.isPinned ? backToQuestion(state) : ASK_THE_LOGS),
   j: (state) =>
     canSwitch(state, state.written.opened) && !hasDialog(state) ? { type: 'moveByMoveToggled' } : null,
   y: (state) =>
@@ -158,54 +152,15 @@ export const KEYS: Readonly<Record<string, Shortcut>> = {
   '?': () => ({ type: 'overlayToggled', overlay: 'help' }),
 };
 
-const inLesson = ({ scene }: State, command: LessonCommand): Action | null =>
-  scene.mode.type !== 'lesson' ? null : { type: 'lessonCommanded', command };
-
-/** On the stage, the keys that move through a story move through a lesson. */
-function lessonKey(key: string, state: State): LessonCommand | null {
-  const { offered = [], lesson } = state.lessonProgress ?? {};
-  const phase = lessonPhase(state);
-  switch (key) {
-    case 'ArrowRight': {
-      // The arrow only points at the answer to a question, so that nobody answers it by accident.
-      const asks = phase === 'end' || (phase === 'task' && offered.length > 0);
-      return { type: asks ? 'focus' : 'next' };
-    }
-    case 'ArrowLeft':
-      return { type: 'back' };
-    case ' ':
-    case 'k':
-      return isTimeHeld(state) ? { type: 'next' } : null;
-    case 'Home':
-      return { type: 'goTo', step: 0 };
-    case 'End':
-      return { type: 'goTo', step: (lesson?.steps.length ?? 1) - 1 };
-    default:
-      return null;
-  }
-}
-
-/** *Ask the logs* covers the run, so the keys that act on the run do nothing. Its table has keys of its own. */
-function questionKey(key: string, state: State): Action | null {
-  if (hasDialog(state)) return key === 'Escape' ? { type: 'overlayClosed' } : null;
-  if (key === 'z') return { type: 'askCommanded', command: { type: 'undone' } };
-  const { cursor, field, showsStory } = state.asking ?? {};
-  if (key === 'Escape' && (cursor || field || showsStory))
-    return { type: 'askCommanded', command: { type: 'cleared' } };
-  if (state.isQuestionSet) return null;
-  if (key === 's' || key === 'x') return { type: 'shareRequested' };
-  return key === 'q' || key === 'Escape' ? { type: 'modeLeft' } : null;
-}
-
 /** The action of a key, or `null` if the key has none. Digits select servers, or the options of a lesson's question. */
 export function shortcut(
   key: string,
-  state: State,
+  state: AppState,
   frame: Frame,
   violation: ShownViolation | null = null,
   narration: NarrationView | null = null,
   reachedUs = frame.endUs,
-): Action | null {
+): AppAction | null {
   const { layout, isWholePage, hasMainControls } = screenOf(state);
   if (layout === 'figure') return figureKey(key, state);
   if (layout === 'question') return questionKey(key, state);
@@ -219,14 +174,12 @@ export function shortcut(
       return nextStep(state, narration);
     return shortcut(key === 'PageDown' ? 'ArrowRight' : 'ArrowLeft', state, frame, violation, narration);
   }
+  const ofLesson = lessonKey(key, state);
+  if (ofLesson !== undefined) return ofLesson;
   if (/^[1-9]$/.test(key)) {
-    const option = optionWithNumber(state, Number(key));
-    if (option !== undefined) return inLesson(state, { type: 'choose', option });
     const server = frame.servers[Number(key) - 1];
     return server ? { type: 'serverSelected', id: server.id } : null;
   }
-  const command = layout === 'lesson' ? lessonKey(key, state) : null;
-  if (command) return !hasDialog(state) ? inLesson(state, command) : null;
   // The keys of a menu's actions belong to that menu while it is open.
   const isMain = hasMainControls && state.scene.selection === null && !hasDialog(state);
   const main = isMain ? withKey(key, Object.values(mainActions(frame))) : null;
@@ -236,6 +189,6 @@ export function shortcut(
   if (!meaning) return withSelected(key, state, frame);
   // TypeScript can check this only for up to 25 plain actions.
   return typeof meaning === 'string'
-    ? ({ type: meaning } as Action)
+    ? ({ type: meaning } as AppAction)
     : meaning(state, frame, violation, narration, reachedUs);
 }

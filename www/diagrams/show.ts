@@ -78,3 +78,12 @@ export function readFigurePictures(text: string): readonly Picture[] | undefined
   }
   return words.length > 0 ? (words as Picture[]) : undefined;
 }
+
+/** The layers that follow a picture. */
+export function layersAfter(name: PictureName, words: readonly Picture[]): Picture[] {
+  return words.filter(
+    (word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name,
+  );
+}
+
+export type FigurePicture = PictureName | 'chart';

@@ -1,6 +1,7 @@
 // Entry point of the page as a single file, which works without a server. It has no service worker.
 
 import { RaftPlayground } from '../app/element.ts';
+import type { AppProps } from '../app/state.ts';
 import { helpers } from '../stage/controller/helpers.ts';
 import { addressedPage } from '../stage/shell/address.ts';
 import { create, enterFrom } from '../tools/editor/editor-page.ts';
@@ -20,6 +21,6 @@ function followAddress(): void {
   if (!customElements.get('raft-playground')) customElements.define('raft-playground', RaftPlayground);
 }
 
-helpers.openEditor = (props, leave) => enterFrom(props, leave).then(followAddress);
+helpers.openEditor = (props: AppProps, leave) => enterFrom(props, leave).then(followAddress);
 window.addEventListener('popstate', followAddress);
 followAddress();

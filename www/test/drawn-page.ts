@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { vi } from 'vitest';
-import { LAYOUTS, page } from '../app/page.ts';
+import { LAYOUTS, pageDrawer } from '../app/page.ts';
+import { LATER_PARTS } from '../app/screen-code.ts';
 import { shortcut } from '../app/shortcuts.ts';
 import { modules } from '../base/engine/compiled.ts';
 import { LOADERS } from '../features/figures/pictures/load.ts';
 import { DRAWER } from '../stage/panels/drawer/load.ts';
 import { MORE } from '../stage/panels/more/load.ts';
-import { PARTS } from '../stage/panels/on-demand.ts';
 import { GRID } from '../stage/panels/stage/grid-code.ts';
 import { PRESENT } from '../stage/panels/stage/present-code.ts';
 import { layoutFor } from '../stage/state/layout.ts';
@@ -33,7 +33,7 @@ export async function loadPage() {
     PRESENT,
     MORE,
     ...Object.values(LAYOUTS),
-    ...Object.values(PARTS),
+    ...LATER_PARTS,
     ...Object.values(LOADERS),
   ];
   await Promise.all(parts.map((part) => part.load()));
@@ -67,7 +67,8 @@ export async function drawnPage(link: string, window = { width: 1366, height: 76
     }
   }
 
-  const draw = () => render(page(view(), app.state(), app.dispatch), root);
+  const page = pageDrawer();
+  const draw = () => render(page({ viewModel: view(), state: app.state(), dispatch: app.dispatch }), root);
 
   /** Waits for downloads and for work that goes on in slices, and draws. */
   async function settle() {

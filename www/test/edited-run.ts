@@ -14,6 +14,7 @@ import {
   mainActions,
   serverActions,
 } from '../stage/panels/selection-actions.ts';
+import { forStage } from '../stage/state/slots.ts';
 import { moveNotesOf } from '../stage/state/state.ts';
 import { ENGINE, given, linesOf } from './engine.ts';
 import { unrenderedPage } from './unrendered-page.ts';
@@ -63,7 +64,7 @@ export function editedRun(text = FRESH_RUN, engine: Engine = ENGINE) {
     press: (name: MainAction, waitUs?: number) => use(mainActions(frame())[name], waitUs),
     onCard: (id: string, name: keyof ReturnType<typeof serverActions>) =>
       use(serverActions(frame().servers.find((one) => one.id === id) as ServerFrame, frame())[name]),
-    give: (lines: string, waitUs?: number) => use({ label: lines, does: given(lines) }, waitUs),
+    give: (lines: string, waitUs?: number) => use({ label: lines, does: forStage(given(lines)) }, waitUs),
     leaveOut: (number: number) => edit({ type: 'leaveOut', atUs: moves()[number - 1]?.atUs ?? -1 }),
     async undo() {
       dispatch({ type: 'undoRequested' });

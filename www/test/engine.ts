@@ -1,12 +1,12 @@
 // The compiled engine, for unit tests in Node.
 
 import { readFileSync } from 'node:fs';
+import type { AppAction } from '../app/state.ts';
 import type { Engine } from '../base/engine/engine.ts';
 import type { Settings } from '../base/engine/settings.ts';
 import type { Command } from '../generated/engine.ts';
 import * as wasm from '../pkg/raft_wasm.js';
 import type { PresetContext } from '../run/scenario/preset-effects.ts';
-import type { Action } from '../stage/state/actions.ts';
 
 /** Each test file imports this one anew. They share the compiled module, so that V8 optimises its functions only once. */
 const shared = globalThis as { compiledEngine?: WebAssembly.Module };
@@ -46,7 +46,7 @@ export const commandsOf = (lines: string): readonly Command[] =>
   wasm.parseCommands('raft 1\nservers 101\nclients 9', lines);
 
 /** The action with which the page gives these commands. */
-export const given = (lines: string): Action => ({ type: 'commandGiven', commands: commandsOf(lines) });
+export const given = (lines: string): AppAction => ({ type: 'commandGiven', commands: commandsOf(lines) });
 
 /** Commands as in a scenario, one a line. */
 export const linesOf = (commands: readonly Command[] | null): string | null =>

@@ -1,6 +1,7 @@
 // A tab of the playground's own page, in which a test makes moves and uses the history. It needs fake timers, as `Tab` does.
 
 import { vi } from 'vitest';
+import type { AppAction } from '../app/state.ts';
 import { plainText, rendered } from '../base/translations/phrase.ts';
 import { moveText } from '../diagrams/moves/heading.ts';
 import { wholeFlow } from '../diagrams/trace-queries/flow/live.ts';
@@ -11,7 +12,6 @@ import { momentAfter, momentBefore } from '../stage/moves/moments.ts';
 import { nameOfStart } from '../stage/moves/move-name.ts';
 import { movesOf } from '../stage/moves/run-moves.ts';
 import { actionOf, type MainAction, mainActions } from '../stage/panels/selection-actions.ts';
-import type { Action } from '../stage/state/actions.ts';
 import { alternativesOf } from '../stage/state/history/alternatives.ts';
 import { moveNotesOf } from '../stage/state/state.ts';
 import { ViewModelBuilder } from '../stage/state/view-model.ts';
@@ -45,7 +45,7 @@ export class HistoryTab extends Tab {
     return movesOf(this.shown.effects.run.scenario).moves;
   }
 
-  async act(action: Action): Promise<void> {
+  async act(action: AppAction): Promise<void> {
     const { dispatch, effects, state } = this.shown;
     dispatch(action);
     const isIdle = async () => {
@@ -56,7 +56,7 @@ export class HistoryTab extends Tab {
   }
 
   /** Makes a move, and watches what follows. */
-  async make(action: Action): Promise<void> {
+  async make(action: AppAction): Promise<void> {
     await this.act(action);
     const { fork } = this.shown.effects.run.scenario;
     const endUs = momentAfter(this.moves.length, this.shown.effects.run.scenario);

@@ -1,10 +1,10 @@
 // A tab with a puzzle on its stage, for unit tests of what is stored. It is not drawn, and dispatches the actions of the puzzle's buttons.
 
 import { vi } from 'vitest';
+import type { AppAction } from '../app/state.ts';
 import { movesOf } from '../features/puzzles/offers.ts';
 import { type Standing, standingOf } from '../features/puzzles/standing.ts';
 import type { Move } from '../stage/moves/typed/kinds.ts';
-import type { Action } from '../stage/state/actions.ts';
 import { keptOthers } from '../stage/state/history/history.ts';
 import { scenarioOf } from '../stage/state/history/scenarios.ts';
 import { unrenderedPage } from './unrendered-page.ts';
@@ -19,7 +19,7 @@ export async function puzzleTab(link: string, isEmbedded = false) {
     while (run.pending || opener.isBusy || page.state().replayProgress !== null);
   }
 
-  async function act(action: Action): Promise<void> {
+  async function act(action: AppAction): Promise<void> {
     page.dispatch(action);
     await settle();
   }

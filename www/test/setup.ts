@@ -1,5 +1,7 @@
 // Runs before each file of unit tests.
 
+import '../app/pages.ts';
+import '../app/slots.ts';
 import { afterAll, afterEach, vi } from 'vitest';
 import { FIGURE_TEXT } from '../app/figure-text-code.ts';
 import { NARRATOR } from '../run/explain/narrator.ts';
@@ -9,7 +11,7 @@ import { setLanguage } from '../stage/state/language.ts';
 import { VIEW_DETAILS } from '../stage/state/view-details-code.ts';
 
 // The text editor needs a real browser.
-vi.mock('../stage/editor/editor.ts', () => ({}));
+vi.mock('../app/text-editor/editor.ts', () => ({}));
 // Node has no style sheets, and these tests draw nothing.
 globalThis.CSSStyleSheet ??= class {
   replaceSync(): void {}

@@ -1,22 +1,23 @@
 // The page's state and the effects of its actions, without rendering. For unit tests.
 
 import { Effects } from '../app/effects.ts';
+import type { AppState } from '../app/state.ts';
+import { INITIAL_APP_STATE } from '../app/state.ts';
+import { AppStore } from '../app/store.ts';
 import type { Engine, Session } from '../base/engine/engine.ts';
 import { LinkMaker } from '../run/scenario/links.ts';
-import { Store } from '../stage/controller/store.ts';
 import type { Scene } from '../stage/scene/scene.ts';
 import { joinUrl, splitUrl, urlOf } from '../stage/scene/url.ts';
 import { noticeOf } from '../stage/state/problems.ts';
-import { INITIAL_STATE, type State } from '../stage/state/state.ts';
 import { ENGINE } from './engine.ts';
 
-export const withScene = (scene: Partial<Scene>, state = INITIAL_STATE): State => ({
+export const withScene = (scene: Partial<Scene>, state = INITIAL_APP_STATE): AppState => ({
   ...state,
   scene: { ...state.scene, ...scene },
 });
 
 export function unrenderedPage(engine: Engine = ENGINE) {
-  const store = new Store();
+  const store = new AppStore();
   const effects = new Effects(engine, store);
   const refusals: string[] = [];
   store.subscribe((change) => {

@@ -9,12 +9,14 @@ import { storyHeader } from '../../features/figures/layout/story.ts';
 import { svgOf } from '../../features/figures/layout/story-pictures.ts';
 import { PICTURE_STYLES } from '../../features/figures/pictures/styles.ts';
 import { hasControls, NARROW } from '../../features/figures/state/outline.ts';
+import { INITIAL_FIGURE } from '../../features/figures/state/state.ts';
 import figure from '../../features/figures/view/figure.css?inline';
 import { figureCard } from '../../features/figures/view/figure.ts';
 import playable from '../../features/figures/view/playable.css?inline';
 import { playableCard } from '../../features/figures/view/playable.ts';
 import story from '../../features/figures/view/story.css?inline';
 import timeSlider from '../../features/figures/view/time-slider.css?inline';
+import { WhatIf } from '../../features/what-if/view/load.ts';
 import { hasPuzzle, type StatedScene } from '../../stage/scene/scene.ts';
 import { INITIAL_STATE } from '../../stage/state/state.ts';
 import { withOpenedFigure } from './opened-figure.ts';
@@ -71,8 +73,9 @@ export function prerenderedFigure(
     }
     const props = {
       viewModel: { ...moment, ui: { ...moment.ui, appearance: plan.appearance } },
-      state: { ...INITIAL_STATE, scene, surroundings: { textSize, hasCard: false } },
+      state: { ...INITIAL_STATE, ...INITIAL_FIGURE, scene, surroundings: { textSize, hasCard: false } },
       dispatch: () => {},
+      continuations: new WhatIf(),
     };
     const shown = {
       plan,

@@ -7,7 +7,6 @@ import { withServerNames } from '../../base/engine/server-names.ts';
 import type { LogsQuestion } from '../../generated/outlook.ts';
 import type { Controller, ModeLink } from '../../stage/controller/controller.ts';
 import type { Run } from '../../stage/controller/run.ts';
-import type { Store } from '../../stage/controller/store.ts';
 import type { Field } from '../../stage/scene/fields.ts';
 import type { ModeOf, StatedScene, View } from '../../stage/scene/scene.ts';
 import { modeOf } from '../../stage/scene/scene.ts';
@@ -20,6 +19,7 @@ import { answerable, subjectOf } from './state/exercise.ts';
 import { atPosition, positionIn } from './state/position.ts';
 import { isAboutRun } from './state/query.ts';
 import { addressOf, exerciseOf, fromAddress, fromRun, type RunLogs, termsOf } from './state/start.ts';
+import type { AskAction, AskStore } from './state/state.ts';
 import { updateAsking } from './state/update.ts';
 
 const questionOf = ({ logs, learners, term }: AskedLogs): LogsQuestion => ({ logs, learners, term });
@@ -32,8 +32,8 @@ function logsOf(session: Session, marksDown: boolean): RunLogs {
 /** Loads what finds the answers. */
 export const loadLogsController = async () => LogsController.bind(null, await answers());
 
-class LogsController implements Controller {
-  readonly #store: Store;
+class LogsController implements Controller<AskAction> {
+  readonly #store: AskStore;
   readonly #run: Run;
   readonly #answers: Answers;
   #answered: Answered | null = null;
@@ -46,13 +46,13 @@ class LogsController implements Controller {
   /** The run that plays an answer, and the view that the reader had before. */
   #played: { readonly session: Session | null; readonly view: View } | null = null;
 
-  constructor(answers: Answers, store: Store, run: Run) {
+  constructor(answers: Answers, store: AskStore, run: Run) {
     this.#store = store;
     this.#run = run;
     this.#answers = answers;
   }
 
-  handle(action: Action): void {
+  handle(action: Action | AskAction): void {
     if (action.type === 'askCommanded') this.#do(action.command);
     if (action.type !== 'logsAsked') return;
     this.#marksDown = true;

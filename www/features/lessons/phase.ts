@@ -2,8 +2,8 @@
 
 import { screenOf } from '../../stage/scene/screen.ts';
 import type { Pace } from '../../stage/state/pace.ts';
-import type { State } from '../../stage/state/state.ts';
-import { hasDialog } from '../../stage/state/state.ts';
+import { hasDialog } from '../../stage/state/slots.ts';
+import type { StateWithLesson } from './state.ts';
 
 /**
  * - `text`: time stands still, and the reader reads.
@@ -24,7 +24,7 @@ const APPROACH_S = 4;
 const STEADY = 1 / 10;
 
 /** `null` unless a lesson is open and has loaded. */
-export function lessonPhase({ scene, lessonProgress: progress }: State): LessonPhase | null {
+export function lessonPhase({ scene, lessonProgress: progress }: StateWithLesson): LessonPhase | null {
   const { mode, atUs, playing } = scene;
   const step = progress?.lesson?.steps[progress.step];
   if (mode.type !== 'lesson' || !progress || !step) return null;
@@ -43,7 +43,7 @@ export function lessonPhase({ scene, lessonProgress: progress }: State): LessonP
 }
 
 /** Whether the reader has a text to read before time goes on. */
-export function isTimeHeld(state: State): boolean {
+export function isTimeHeld(state: StateWithLesson): boolean {
   const { lesson, step = 0, screen = 0 } = state.lessonProgress ?? {};
   const { goal, screens = [] } = lesson?.steps[step] ?? {};
   const phase = lessonPhase(state);
@@ -52,7 +52,7 @@ export function isTimeHeld(state: State): boolean {
 }
 
 /** The id of the option with this number, while the page asks a question or explains its answer. */
-export function optionWithNumber(state: State, number: number): string | undefined {
+export function optionWithNumber(state: StateWithLesson, number: number): string | undefined {
   const { lesson, step = 0 } = state.lessonProgress ?? {};
   const phase = lessonPhase(state);
   if ((phase !== 'question' && phase !== 'verdict') || hasDialog(state)) return undefined;
@@ -60,7 +60,7 @@ export function optionWithNumber(state: State, number: number): string | undefin
 }
 
 /** The pace of a lesson on the stage, if a part of it is played slowly. */
-export function lessonPace(state: State): Pace | undefined {
+export function lessonPace(state: StateWithLesson): Pace | undefined {
   const { atUs = 0, slowUntilUs = null } = state.lessonProgress ?? {};
   if (
     screenOf(state).pace === 'fixed' ||

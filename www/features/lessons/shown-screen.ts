@@ -1,10 +1,10 @@
 // Finds the screen that the open lesson shows.
 
-import type { State } from '../../stage/state/state.ts';
 import type { LessonStep } from './lesson.ts';
 import { type LessonPhase, lessonPhase } from './phase.ts';
 import type { QuestionOption } from './question.ts';
 import type { Screen } from './screen.ts';
+import type { StateWithLesson } from './state.ts';
 
 export interface ShownScreen {
   readonly phase: LessonPhase;
@@ -16,7 +16,7 @@ export interface ShownScreen {
 }
 
 /** `null` unless a lesson is open and has loaded. */
-export function shownScreen(state: State): ShownScreen | null {
+export function shownScreen(state: StateWithLesson): ShownScreen | null {
   const [progress, phase] = [state.lessonProgress, lessonPhase(state)];
   if (!progress?.lesson || progress.isRestoring || phase === null) return null;
   const step = progress.lesson.steps[phase === 'done' ? progress.step - 1 : progress.step];

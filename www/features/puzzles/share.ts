@@ -5,7 +5,6 @@ import { fileStemOf } from '../../base/browser/download.ts';
 import { parseScenario } from '../../base/engine/engine.ts';
 import { Lazy } from '../../base/engine/lazy.ts';
 import { t } from '../../base/translations/t.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { figureTextOf } from '../../stage/scene/figure-link.ts';
 import { type Scene, type StatedScene, writeScene } from '../../stage/scene/scene.ts';
 import type { SceneLink } from '../../stage/scene/url.ts';
@@ -17,6 +16,7 @@ import { imageNotLoaded } from '../share/image-box.ts';
 import { checkbox } from '../share/inputs.ts';
 import { snippetOf } from '../share/link-snippet.ts';
 import { type Standing, vouchedCode } from './standing.ts';
+import type { PuzzleProps } from './state.ts';
 import { textsOf } from './texts.ts';
 import { standingOn } from './view/stage.ts';
 import { puzzleOnStage } from './view/stage-link.ts';
@@ -38,7 +38,7 @@ const ABOUT: Readonly<Record<ShareTab, string>> = {
 };
 
 /** `null` if the stage has no puzzle. */
-export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
+export function shareablePuzzle(props: PuzzleProps): Shareable<Options> | null {
   const standing = standingOn(props);
   if (!standing) return null;
   const { state } = props;
@@ -96,12 +96,12 @@ export function shareablePuzzle(props: PageProps): Shareable<Options> | null {
   };
 }
 
-function namesOf({ state: { scene } }: PageProps): Scene['names'] {
+function namesOf({ state: { scene } }: PuzzleProps): Scene['names'] {
   return scene.mode.type === 'play' ? scene.mode.clientNames : null;
 }
 
 /** A link has only the current variation, because another one can be the solution that the sender has looked up. */
-function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PageProps): SceneLink {
+function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PuzzleProps): SceneLink {
   const { hasAnswer, hasSolution, presents } = options;
   const { scene } = props.state;
   // A built-in puzzle's name leads to its solution, so a link without the solution has the puzzle's texts instead.
@@ -129,7 +129,7 @@ function linkOf({ puzzle, builtIn }: Standing, options: Options, props: PageProp
 async function imageOf(
   text: string,
   { puzzle, builtIn }: Standing,
-  props: PageProps,
+  props: PuzzleProps,
   signal: AbortSignal,
 ): Promise<string> {
   const { figureFile } = await FILES.load().catch(imageNotLoaded);

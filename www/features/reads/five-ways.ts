@@ -15,7 +15,7 @@ import {
   readCommands,
   wordedQuestion,
 } from '../../run/scenario/read-question.ts';
-import type { FiveReads } from '../../stage/state/stage-panels.ts';
+import type { FiveReads } from './state.ts';
 
 /** With fewer than three voters, no side of a split has a majority. In a large cluster, the bare majority of a split seldom elects a leader. */
 const suitsASplit = (frame: Frame): boolean =>
@@ -33,6 +33,7 @@ export function askFiveWays(
     ...asked,
     rows: [],
     comparison: { text, aside: null },
+    hasStale: false,
     canDiffer: false,
   });
   const why = whyNoWays(session.scenario()) ?? frame.limit;
@@ -43,7 +44,7 @@ export function askFiveWays(
     const canDiffer = !hasStale(rows) && suitsASplit(frame);
     const newest = newestValue(session, frame, question.key);
     const comparison = comparisonOf(rows, wordedQuestion(frame, question), newest);
-    return { ...asked, rows, comparison, canDiffer };
+    return { ...asked, rows, comparison, hasStale: hasStale(rows), canDiffer };
   } catch (thrown) {
     if (!isRefusal(thrown)) throw thrown;
     return none(thrown.message);

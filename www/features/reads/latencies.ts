@@ -6,6 +6,17 @@ import { guard } from 'lit-html/directives/guard.js';
 import { commandText } from '../../base/engine/engine.ts';
 import { settingValue } from '../../base/engine/settings.ts';
 import { round } from '../../diagrams/geometry.ts';
+import { classes } from '../../diagrams/selectable.ts';
+import type { Command, ReadMode, ReadTable, StaleRead, WayRow } from '../../generated/engine.ts';
+import { duration, time } from '../../run/explain/format.ts';
+import { readModeSummary } from '../../run/explain/messages.ts';
+import { type RulesOff, rulesOffIn } from '../../run/explain/rules-off.ts';
+import { wayName } from '../../run/explain/ways-to-read.ts';
+import { hasReads } from '../../run/scenario/read-modes.ts';
+import { withServerNames } from '../../stage/panels/renamed.ts';
+import type { Dispatch } from '../../stage/state/actions.ts';
+import type { ViewModel } from '../../stage/state/view-model.ts';
+import { latencySheet } from '../../stage/style/sheets.ts';
 import {
   type Axis,
   answeredWithin,
@@ -18,20 +29,17 @@ import {
   latencySummary,
   modeVerdict,
   percentage,
-} from '../../diagrams/read-latencies.ts';
-import { classes } from '../../diagrams/selectable.ts';
-import type { Command, ReadMode, ReadTable, StaleRead, WayRow } from '../../generated/engine.ts';
-import { duration, time } from '../../run/explain/format.ts';
-import { readModeSummary } from '../../run/explain/messages.ts';
-import { type RulesOff, rulesOffIn } from '../../run/explain/rules-off.ts';
-import { wayName } from '../../run/explain/ways-to-read.ts';
-import { hasReads } from '../../run/scenario/read-modes.ts';
-import { withServerNames } from '../../stage/panels/renamed.ts';
-import type { Dispatch } from '../../stage/state/actions.ts';
-import type { State } from '../../stage/state/state.ts';
-import type { ViewModel } from '../../stage/state/view-model.ts';
+} from './latency-diagram.ts';
+import styles from './reads.css?inline';
+import type { ReadsAction, StateWithReads } from './state.ts';
 
-export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+latencySheet.replaceSync(styles);
+
+export function reads(
+  viewModel: ViewModel,
+  state: StateWithReads,
+  dispatch: Dispatch<ReadsAction>,
+): TemplateResult {
   const { scenario, frame } = viewModel;
   if (!hasReads(scenario)) return noReads(frame.protocol === 'raft', frame.clients.length, dispatch);
   const { table } = state.reads;
@@ -41,7 +49,7 @@ export function reads(viewModel: ViewModel, state: State, dispatch: Dispatch): T
 }
 
 /** The progress of the runs; nothing after they have ended. */
-function progress({ table, running }: State['reads']): TemplateResult | typeof nothing {
+function progress({ table, running }: StateWithReads['reads']): TemplateResult | typeof nothing {
   const done = table === null ? 0 : (100 * table.atUs) / Math.max(1, table.endUs);
   return running
     ? html`<progress max="100" value=${Math.round(done)} aria-label="Progress of the runs"></progress>`
@@ -49,7 +57,7 @@ function progress({ table, running }: State['reads']): TemplateResult | typeof n
 }
 
 /** Shown if no client reads. If there is a client, a button lets it read and write. */
-function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateResult {
+function noReads(raft: boolean, clients: number, dispatch: Dispatch<ReadsAction>): TemplateResult {
   const load: Command = {
     type: 'load',
     client: `C${clients}`,
@@ -70,8 +78,8 @@ function noReads(raft: boolean, clients: number, dispatch: Dispatch): TemplateRe
 function comparisonTable(
   table: ReadTable,
   { scenario, frame }: ViewModel,
-  state: State,
-  dispatch: Dispatch,
+  state: StateWithReads,
+  dispatch: Dispatch<ReadsAction>,
 ): TemplateResult {
   const off = rulesOffIn(frame);
   const axis = latencyAxis(table.ways);
@@ -116,8 +124,8 @@ function comparisonTable(
 function verdict(
   way: WayRow,
   off: RulesOff,
-  { scene: { staleReadsOf: listed } }: State,
-  dispatch: Dispatch,
+  { scene: { staleReadsOf: listed } }: StateWithReads,
+  dispatch: Dispatch<ReadsAction>,
 ): TemplateResult {
   const { mode, because, stale, cutShort, atUs } = way;
   const [look, mark, words] = modeVerdict(way);
@@ -132,7 +140,11 @@ function verdict(
 }
 
 /** The stale reads of a mode. A click runs the scenario in this mode and moves to the time at which the read returned. */
-function staleReadList(way: WayRow, { scene: { selection } }: State, dispatch: Dispatch): TemplateResult {
+function staleReadList(
+  way: WayRow,
+  { scene: { selection } }: StateWithReads,
+  dispatch: Dispatch<ReadsAction>,
+): TemplateResult {
   const { mode, stale, staleReads } = way;
   const one = (
     read: StaleRead,
@@ -145,7 +157,12 @@ function staleReadList(way: WayRow, { scene: { selection } }: State, dispatch: D
 }
 
 /** The axis of the latencies. It is a slider that shows which share of the reads was answered within a time. */
-function scale(ways: readonly WayRow[], axis: Axis, state: State, dispatch: Dispatch): TemplateResult {
+function scale(
+  ways: readonly WayRow[],
+  axis: Axis,
+  state: StateWithReads,
+  dispatch: Dispatch<ReadsAction>,
+): TemplateResult {
   const { pointUs } = state.reads;
   const to = (us: number | null) => dispatch({ type: 'latencyPointed', us });
   const now = pointUs ?? ways.find(({ reads }) => reads.p50Us !== null)?.reads.p50Us ?? axis.from;

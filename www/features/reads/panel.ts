@@ -5,28 +5,34 @@ import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
 import { t, tParts, translatable } from '../../base/translations/t.ts';
 import { round } from '../../diagrams/geometry.ts';
-import { axisUs, laneNames, readCourse } from '../../diagrams/read-course.ts';
 import { answerText, isProven, type ReadRow, verdictOf } from '../../run/explain/five-reads.ts';
 import { inLanguage } from '../../run/explain/in-language.ts';
 import { type ReadQuestion, reasonText } from '../../run/explain/read-reasons.ts';
 import { WAYS_TO_READ } from '../../run/explain/ways-to-read.ts';
 import { isNewClient, READ_CASES, wordedQuestion } from '../../run/scenario/read-question.ts';
 import { answerLink } from '../../stage/panels/answer-link.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { lines } from '../../stage/panels/icons.ts';
 import { withServerNames } from '../../stage/panels/renamed.ts';
 import { panelFrame } from '../../stage/panels/stage/panel-frame.ts';
 import { menuItem, toolsMenu } from '../../stage/panels/tools-menu.ts';
 import { hasDrawer, isFullStage, screenOf } from '../../stage/scene/screen.ts';
 import type { Action, Dispatch } from '../../stage/state/actions.ts';
-import type { FiveReads, LeaseExperiment } from '../../stage/state/stage-panels.ts';
+import { axisUs, laneNames, readCourse } from './course-diagram.ts';
+import type { FiveReads, LeaseExperiment } from './state.ts';
 
 export { withOtherMode } from '../../run/explain/five-reads.ts';
+export { shownRead } from './sequences.ts';
+
+import { readsSheet } from '../../stage/style/sheets.ts';
+import styles from './compare.css?inline';
+import type { ReadsAction, ReadsProps } from './state.ts';
+
+readsSheet.replaceSync(styles);
 
 const SEQUENCE_ICON = lines('M2 4.5h12m-3-3 3 3-3 3M14 11.5H2m3-3-3 3 3 3');
 
-export function fiveReadsPanel(props: PageProps): TemplateResult {
-  const reads = props.state.stagePanels.fiveReads;
+export function fiveReadsPanel(props: ReadsProps): TemplateResult {
+  const reads = props.state.fiveReads;
   const content =
     reads === null
       ? html`<h2>${t('Compare reads')}</h2>`
@@ -34,7 +40,7 @@ export function fiveReadsPanel(props: PageProps): TemplateResult {
   return panelFrame(props, { panel: 'reads', label: t('Compare reads'), look: 'five-reads' }, content);
 }
 
-function answers(reads: FiveReads, props: PageProps): TemplateResult {
+function answers(reads: FiveReads, props: ReadsProps): TemplateResult {
   if (reads.rows.length === 0)
     return html`<h2>${t('Compare reads')}</h2><p class="soft">${t('The built-in cases compare Raft’s five read modes.')}</p>`;
   const { viewModel, state } = props;
@@ -51,7 +57,10 @@ function answers(reads: FiveReads, props: PageProps): TemplateResult {
 }
 
 /** The question as a sentence, whose client, server and key the reader can change. */
-function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }: PageProps): TemplateResult {
+function heading(
+  { question, clients, keys }: FiveReads,
+  { viewModel, dispatch }: ReadsProps,
+): TemplateResult {
   const { frame } = viewModel;
   const list = (part: keyof ReadQuestion, label: string, all: readonly string[]) => {
     const wish = ({ target }: Event) =>
@@ -73,7 +82,7 @@ function heading({ question, clients, keys }: FiveReads, { viewModel, dispatch }
   return html`<h2>${tParts('# asks # for #', client, list('server', t('Server'), servers), list('key', t('Key'), keys))}${ifWide(t(' in five ways'))}</h2>`;
 }
 
-function tools(reads: FiveReads, props: PageProps): TemplateResult {
+function tools(reads: FiveReads, props: ReadsProps): TemplateResult {
   const { state, dispatch } = props;
   const openTable = () =>
     dispatch(
@@ -101,9 +110,9 @@ const LEASE_BUTTONS: Readonly<Record<LeaseExperiment, readonly [label: string, e
 /** First a value to read, then a stale one. */
 function experiments(
   { firstWrite, canDiffer, leaseExperiments, question }: FiveReads,
-  { state, dispatch }: PageProps,
+  { state, dispatch }: ReadsProps,
 ): TemplateResult {
-  const button = (label: string, effect: string, action: Action) => {
+  const button = (label: string, effect: string, action: Action | ReadsAction) => {
     const press = ({ target }: Event) => {
       // The button may disappear, so the focus goes to the new answers.
       (target as Element).closest('section')?.querySelector<HTMLElement>('.read-row')?.focus();
@@ -125,7 +134,7 @@ function experiments(
 }
 
 /** The way to the prepared cases, and back. */
-function cases({ readCase, canReturn }: FiveReads, dispatch: Dispatch): TemplateResult {
+function cases({ readCase, canReturn }: FiveReads, dispatch: Dispatch<ReadsAction>): TemplateResult {
   const item = (label: string, name: string | null) =>
     menuItem({ id: `case-${name}`, label, press: () => dispatch({ type: 'readCaseChosen', name }) });
   const back = readCase !== null && canReturn ? item(t('Back to your run'), null) : nothing;
@@ -143,7 +152,7 @@ function row(
   one: ReadRow,
   reads: FiveReads,
   lengthUs: number,
-  { viewModel: { frame }, state, dispatch }: PageProps,
+  { viewModel: { frame }, state, dispatch }: ReadsProps,
 ): TemplateResult {
   const { way, read, reason } = one;
   const { question, rows, played } = reads;

@@ -5,9 +5,8 @@ import type { Sequence } from '../../diagrams/sequence/types.ts';
 import { sequenceOf } from '../../diagrams/trace-queries/sequence/model.ts';
 import type { ReadRow } from '../../run/explain/five-reads.ts';
 import type { Scene } from '../../stage/scene/scene.ts';
-import type { FiveReads } from '../../stage/state/stage-panels.ts';
-import type { State } from '../../stage/state/state.ts';
 import { inCopy } from './five-ways.ts';
+import type { FiveReads, StateWithReads } from './state.ts';
 
 /** A row of Compare reads, played in a copy of the run. */
 export interface PlayedRead {
@@ -20,8 +19,10 @@ export interface PlayedRead {
 const ofRows = new WeakMap<ReadRow, PlayedRead | null>();
 
 /** The read whose messages the scene shows. */
-export function shownRead(session: SessionView, { scene, stagePanels }: State): PlayedRead | null {
-  const reads = stagePanels.fiveReads;
+export function shownRead(
+  session: SessionView,
+  { scene, fiveReads: reads }: StateWithReads,
+): PlayedRead | null {
   const row = reads?.rows.find(({ way }) => way === scene.messagesOf);
   if (!reads || !row) return null;
   if (!ofRows.has(row)) ofRows.set(row, playRow(session, reads, row));

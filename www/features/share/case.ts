@@ -6,7 +6,6 @@ import { isMoveByMove } from '../../base/engine/scenario.ts';
 import { t, translatable } from '../../base/translations/t.ts';
 import { memo } from '../../diagrams/memo.ts';
 import { MAX_EVENTS } from '../../diagrams/trace-queries/excerpt.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { websiteOf } from '../../stage/panels/website.ts';
 import type { SceneLink } from '../../stage/scene/url.ts';
 import { languageOf } from '../../stage/state/language.ts';
@@ -19,6 +18,7 @@ import type { Chosen, Shareable } from './form.ts';
 import { radioGroup, withTranslations } from './inputs.ts';
 import { type RunOptions, shareableRun } from './run.ts';
 import { answerOptionsOf, hasAnswer, isChineseFigure, stageRule, stageSentence } from './run-answer.ts';
+import type { ShareProps } from './state.ts';
 import { type StoryOptions, shareableStory } from './story.ts';
 
 interface CaseOptions extends RunOptions, StoryOptions {
@@ -45,7 +45,7 @@ interface SharedStory extends Shareable<StoryOptions> {
 /** The page draws the dialog again after each action. */
 const knownStories = memo<SharedStory | StoryObstacle>();
 
-export function shareableCase(props: PageProps, shown: SceneLink): Shareable<CaseOptions> {
+export function shareableCase(props: ShareProps, shown: SceneLink): Shareable<CaseOptions> {
   const stage: Shareable<CaseOptions> = shareableRun(props, shown);
   const knownStory = () => knownStories(shown, [], () => storyOf(props));
   /** The embed opens at the panel that the sender has chosen for the link. */
@@ -90,7 +90,7 @@ export function shareableCase(props: PageProps, shown: SceneLink): Shareable<Cas
  * A story makes the better page for a question. But it has no other variations, no open card or panel, and none of the stage's options.
  * And as an embed, it is longer than a screen and has no buttons to play with.
  */
-function suitsStage(chosen: Chosen<CaseOptions>, props: PageProps, shown: SceneLink): boolean {
+function suitsStage(chosen: Chosen<CaseOptions>, props: ShareProps, shown: SceneLink): boolean {
   if (chosen.tab === 'embed') return true;
   const { state, viewModel } = props;
   const { start, view, speed, plays, presents, explores } = chosen;
@@ -106,7 +106,7 @@ function suitsStage(chosen: Chosen<CaseOptions>, props: PageProps, shown: SceneL
 }
 
 /** The story of a run with timers ends at the playhead. */
-function storyOf(props: PageProps): SharedStory | StoryObstacle {
+function storyOf(props: ShareProps): SharedStory | StoryObstacle {
   const { viewModel, state } = props;
   const { frame, forkable, scenario } = viewModel;
   const { mode } = state.scene;
@@ -140,7 +140,7 @@ function storyOf(props: PageProps): SharedStory | StoryObstacle {
   return { ...shareableStory([version], websiteOf(state)), stopsUs: story.stopsUs };
 }
 
-const timedMoment = (props: PageProps) => ({
+const timedMoment = (props: ShareProps) => ({
   sentence: stageSentence(props),
   ruleEvent: RULE_POINTER.write(stageRule(props)?.pointer ?? null),
 });

@@ -17,8 +17,8 @@ export function draftsOf({ state: { questionDraft, commentDraft }, dispatch }: P
       ...(commentDraft && { comment: commentDraft }),
     },
     keep({ question, comment }) {
-      if (question !== undefined) dispatch({ type: 'shareEdited', drafts: { questionDraft: question } });
-      if (comment !== undefined) dispatch({ type: 'shareEdited', drafts: { commentDraft: comment } });
+      if (question !== undefined) dispatch({ type: 'remarksEdited', drafts: { questionDraft: question } });
+      if (comment !== undefined) dispatch({ type: 'remarksEdited', drafts: { commentDraft: comment } });
     },
   };
 }

@@ -2,19 +2,18 @@
 
 import { fileStemOf } from '../../base/browser/download.ts';
 import { isChinese } from '../../base/translations/language.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { isOwnPage, websiteOf } from '../../stage/panels/website.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
 import { figureSceneOf, figureTextOf } from '../../stage/scene/figure-link.ts';
 import { readFigureText } from '../../stage/scene/figure-text.ts';
 import { CLIP, TIME } from '../../stage/scene/formats.ts';
 import type { StatedScene } from '../../stage/scene/scene.ts';
-import { readersChanges, type State } from '../../stage/state/state.ts';
 import { type FigureRequest, figureFile } from '../figures/export/figure-files.ts';
 import { hashedName } from '../figures/export/scope.ts';
 import { IMAGE_WIDTHS } from '../figures/export/story.ts';
 import { WORDING } from '../figures/pictures/load.ts';
 import { showsWholeStory } from '../figures/state/outline.ts';
+import { readersChanges } from '../figures/state/state.ts';
 import { readAttempts } from '../what-if/attempts.ts';
 import { shownVariationText } from '../what-if/playable-moves.ts';
 import { type AnswerOptions, looksChinese } from './answer-options.ts';
@@ -22,6 +21,7 @@ import { offeredPanels, statedAnswer, withAnswer } from './case-answer.ts';
 import { embedSnippet, linkSnippet, titleOf } from './figure-snippet.ts';
 import { answerLink } from './follow-up.ts';
 import type { Shareable } from './form.ts';
+import type { ShareProps, StateWithShare } from './state.ts';
 import { type StoryOptions, type StoryVersion, shareableStory } from './story.ts';
 
 interface FigureSource {
@@ -34,7 +34,7 @@ interface FigureSource {
   readonly ownPage?: string;
 }
 
-export function shareableFigure(props: PageProps): Shareable<StoryOptions> {
+export function shareableFigure(props: ShareProps): Shareable<StoryOptions> {
   const { state, viewModel } = props;
   const text = state.figureText ?? viewModel.text;
   const [shown, ...others] = storyVersions(text, props);
@@ -54,7 +54,7 @@ export function shareableFigure(props: PageProps): Shareable<StoryOptions> {
 /** Unless `given` or the text says otherwise, the story leads with its last panel, which the sender has just made. */
 export function caseVersion(
   source: FigureSource,
-  state: State,
+  state: StateWithShare,
   chinese?: { readonly label: string; text(): string | null },
   given: Partial<AnswerOptions> = {},
 ): StoryVersion {
@@ -98,7 +98,7 @@ export function caseVersion(
   };
 }
 
-function storyVersions(text: string, props: PageProps): [StoryVersion, ...StoryVersion[]] {
+function storyVersions(text: string, props: ShareProps): [StoryVersion, ...StoryVersion[]] {
   const { state } = props;
   const { scene } = state;
   const plan = state.figure?.plan;
@@ -129,7 +129,7 @@ function storyVersions(text: string, props: PageProps): [StoryVersion, ...StoryV
 }
 
 /** The figure at its playhead, with what the reader has changed. */
-function playerSource(label: string, authors: string, { state, viewModel }: PageProps): FigureSource {
+function playerSource(label: string, authors: string, { state, viewModel }: ShareProps): FigureSource {
   const { figure, scene } = state;
   const changes = readersChanges({ ...state, scene: { ...scene, playing: false } });
   let text = authors;
@@ -143,7 +143,10 @@ function playerSource(label: string, authors: string, { state, viewModel }: Page
   return { label, text, atUs: scene.atUs, linked: { text: authors, changes } };
 }
 
-function versionOf({ label, text, atUs = 0, linked, ownPage }: FigureSource, state: State): StoryVersion {
+function versionOf(
+  { label, text, atUs = 0, linked, ownPage }: FigureSource,
+  state: StateWithShare,
+): StoryVersion {
   // Variations of one story can have the same title.
   const stem = `${fileStemOf(titleOf(text))}-${hashedName(text).slice(-6)}`;
   async function draw(look: Pick<FigureRequest, 'width' | 'signal' | 'isLive'>): Promise<string> {

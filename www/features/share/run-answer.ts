@@ -6,7 +6,6 @@ import type { FoundRule } from '../../diagrams/trace-queries/rule-at.ts';
 import type { AnalysisLine } from '../../run/explain/analysis/line.ts';
 import { withAside } from '../../run/explain/caption.ts';
 import { withOtherMode } from '../../run/explain/five-reads.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { QUESTION } from '../../stage/scene/formats.ts';
 import type { StatedScene } from '../../stage/scene/scene.ts';
 import { languageOf } from '../../stage/state/language.ts';
@@ -19,6 +18,7 @@ import { fiveReadsIn, panelSentence } from '../reads/shown-reads.ts';
 import { type AnswerOffer, type AnswerOptions, looksChinese, ownWords } from './answer-options.ts';
 import type { ShareTab } from './form.ts';
 import { withoutEnd } from './recap.ts';
+import type { ShareProps } from './state.ts';
 
 export const NO_TEXTS: AnswerOptions = {
   question: '',
@@ -31,7 +31,7 @@ export const NO_TEXTS: AnswerOptions = {
 const knownLines = memo<AnalysisLine[]>();
 
 /** A link that is passed on keeps what it came with. */
-export function answerOptionsOf(chosen: Partial<AnswerOptions>, { state }: PageProps): AnswerOptions {
+export function answerOptionsOf(chosen: Partial<AnswerOptions>, { state }: ShareProps): AnswerOptions {
   const { scene } = state;
   const { question = scene.asked ?? '', comment = scene.comment, answers = scene.answers ?? [] } = chosen;
   return {
@@ -47,10 +47,10 @@ export function answerOptionsOf(chosen: Partial<AnswerOptions>, { state }: PageP
 export const hasAnswer = (options: AnswerOptions): boolean =>
   options.question.trim() !== '' || ownWords(options) !== null || options.answers.length > 0;
 
-export const stageSentence = ({ viewModel }: PageProps): string => withAside(sentenceOf(viewModel));
+export const stageSentence = ({ viewModel }: ShareProps): string => withAside(sentenceOf(viewModel));
 
 /** While *Compare reads* is open, the stage tells what the reads show. A story and a figure tell the run instead. */
-function sentenceOfReads({ viewModel, state }: PageProps): string {
+function sentenceOfReads({ viewModel, state }: ShareProps): string {
   const played = fiveReadsIn(state)?.played;
   const said = panelSentence(state) ?? chooseSentence(viewModel);
   return withAside(sentenceOf(viewModel, played ? withOtherMode(said, played) : said));
@@ -59,7 +59,7 @@ function sentenceOfReads({ viewModel, state }: PageProps): string {
 const knownMoments = memo<ExplainedMoment | null>();
 
 /** The rule behind the stage's sentence. */
-export function stageRule({ viewModel, state }: PageProps): FoundRule | null {
+export function stageRule({ viewModel, state }: ShareProps): FoundRule | null {
   const { frame, text, query } = viewModel;
   const audience = audienceOf(viewModel, state);
   const key = [text, frame.seq, frame.atUs, audience.dismissed, STOPS.request()];
@@ -69,7 +69,7 @@ export function stageRule({ viewModel, state }: PageProps): FoundRule | null {
 }
 
 /** What an embed says at a time. It has no built-in scenario's narration, and no prompt for a first move. */
-function embeddedSentence({ viewModel }: PageProps, atUs: number): string {
+function embeddedSentence({ viewModel }: ShareProps, atUs: number): string {
   const { frame, text, ui, forkable, query } = viewModel;
   function told(): ExplainedMoment | null {
     const session = forkable.reopen(frame.atUs > (frame.scenarioEndUs ?? Infinity) ? withoutEnd(text) : text);
@@ -96,7 +96,7 @@ interface OptionsOfTab extends AnswerOptions {
 /** A link leads to the Chinese stage. An image or an embed is a figure, whose narrator speaks only English. */
 export const isChineseFigure = ({ isChinese, tab }: OptionsOfTab): boolean => isChinese && tab !== 'link';
 
-export function answerOfferOf(options: OptionsOfTab, props: PageProps): AnswerOffer {
+export function answerOfferOf(options: OptionsOfTab, props: ShareProps): AnswerOffer {
   const { frame, ui, text, query } = props.viewModel;
   const isSendersLanguage = options.isChinese === (languageOf(props.state) !== null);
   const isStage =
@@ -119,7 +119,7 @@ export function answerOfferOf(options: OptionsOfTab, props: PageProps): AnswerOf
 }
 
 /** `namesRule` adds the rule of the moment even without a question. A Chinese figure leaves the telling to its moves and its analysis. */
-export function answerFields(options: OptionsOfTab, props: PageProps, namesRule: boolean): StatedScene {
+export function answerFields(options: OptionsOfTab, props: ShareProps, namesRule: boolean): StatedScene {
   const { question, answers, isChinese, tab } = options;
   const { state } = props;
   const hasLines = answers.length > 0;

@@ -10,7 +10,6 @@ import { t, translatable } from '../../base/translations/t.ts';
 import type { Picture } from '../../diagrams/show.ts';
 import { immediateLink } from '../../run/scenario/links.ts';
 import { readersStartUs } from '../../run/scenario/readers-start.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { EDIT_RUN } from '../../stage/panels/edit-run.ts';
 import { PANES } from '../../stage/scene/fields.ts';
 import { isGuided, modeOf, type StatedScene, type View, withDefaults } from '../../stage/scene/scene.ts';
@@ -21,7 +20,8 @@ import { hasMoves as offersMoves } from '../../stage/state/column.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../stage/state/flow.ts';
 import { languageOf } from '../../stage/state/language.ts';
 import { VIEW_NAMES } from '../../stage/state/layout.ts';
-import { hidesAnswers, stagePanelOf } from '../../stage/state/state.ts';
+import { hidesAnswers } from '../../stage/state/slots.ts';
+import { stagePanelOf } from '../../stage/state/state.ts';
 import { sharedText, sharedTitle } from '../../stage/state/your-run.ts';
 import { type AnswerOptions, answerChoices, answerTexts } from './answer-options.ts';
 import type { Chosen, Shareable, ShareTab } from './form.ts';
@@ -39,6 +39,7 @@ import {
 } from './run-answer.ts';
 import { readFile } from './scenario-file.ts';
 import { isArticle, type Snippet } from './snippets.ts';
+import type { ShareProps } from './state.ts';
 
 export interface RunOptions extends AnswerOptions {
   readonly tab: ShareTab;
@@ -84,7 +85,7 @@ const ABOUT: Readonly<Record<ShareTab, string>> = {
 const IMAGE = new Lazy(() => import('./stage-image.ts'));
 const FIGURE = new Lazy(() => import('./figure-snippet.ts'));
 
-export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunOptions> {
+export function shareableRun(props: ShareProps, shown: SceneLink): Shareable<RunOptions> {
   const title = sharedTitle(props.viewModel, props.state);
   const run: Shareable<RunOptions> = {
     embeds: ['tag', 'frame'],
@@ -149,7 +150,12 @@ export function shareableRun(props: PageProps, shown: SceneLink): Shareable<RunO
   };
 }
 
-function recapRequest(text: string, scene: StatedScene, options: RunOptions, props: PageProps): RecapRequest {
+function recapRequest(
+  text: string,
+  scene: StatedScene,
+  options: RunOptions,
+  props: ShareProps,
+): RecapRequest {
   const { viewModel } = props;
   // The reader's buttons and their narration need the built-in Raft, as the moves do.
   const isPlayable = options.tab === 'embed' && offersMoves(viewModel.scenario);
@@ -163,12 +169,12 @@ function recapRequest(text: string, scene: StatedScene, options: RunOptions, pro
   };
 }
 
-const exportButton = ({ dispatch }: PageProps): TemplateResult =>
+const exportButton = ({ dispatch }: ShareProps): TemplateResult =>
   html`<button type="button" class="link" aria-haspopup="dialog" title=${t('Single diagrams as SVG, PNG or Mermaid, an animation, the trace and the history (X)')}
     @click=${() => dispatch({ type: 'overlayToggled', overlay: 'export' })}>${t('#|english', t('Pictures and data'))}</button>`;
 
 /** An embed has no editor, so it links to that of its playground. */
-function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): TemplateResult | typeof nothing {
+function editorButton({ state, dispatch }: ShareProps, { run }: SceneLink): TemplateResult | typeof nothing {
   const { scene, isEmbedded, playgroundUrl } = state;
   if (scene.mode.type === 'logs') return nothing;
   if (!isEmbedded)
@@ -182,12 +188,12 @@ function editorButton({ state, dispatch }: PageProps, { run }: SceneLink): Templ
 }
 
 /** When the sender's own part of the run begins. A link that is passed on keeps the time that it came with. */
-export function storyUsOf({ viewModel, state }: PageProps): number {
+export function storyUsOf({ viewModel, state }: ShareProps): number {
   if (isGuided(state.scene.mode)) return 0;
   return state.scene.sinceUs ?? readersStartUs(viewModel.scenario, state.written.opened) ?? 0;
 }
 
-function withDefaultOptions(chosen: Chosen<RunOptions>, props: PageProps): RunOptions {
+function withDefaultOptions(chosen: Chosen<RunOptions>, props: ShareProps): RunOptions {
   const { viewModel, state } = props;
   const { view, speed, mode } = state.scene;
   const panel = stagePanelOf(props.state);
@@ -225,7 +231,7 @@ function withDefaultOptions(chosen: Chosen<RunOptions>, props: PageProps): RunOp
 }
 
 /** An answer is about the sender's moment, and only the stage and figures have a place for it. */
-function offersAnswer(chosen: Chosen<RunOptions>, { viewModel, state }: PageProps): boolean {
+function offersAnswer(chosen: Chosen<RunOptions>, { viewModel, state }: ShareProps): boolean {
   if (!offersAnalysis(viewModel, state) || viewModel.scenario.cases) return false;
   const beginsTalk = chosen.presents && chosen.tab === 'link' && !state.scene.isPresenting;
   const { tab, start = beginsTalk ? 'start' : 'moment', view = 'stage' } = chosen;
@@ -233,7 +239,7 @@ function offersAnswer(chosen: Chosen<RunOptions>, { viewModel, state }: PageProp
 }
 
 /** Without a question, a rule stands only above a plain stage or figure. A card or a panel has its own explanation, and a talk keeps it back. */
-function namesRule(options: RunOptions, props: PageProps): boolean {
+function namesRule(options: RunOptions, props: ShareProps): boolean {
   const { state } = props;
   const isPlain = state.scene.selection === null && (stagePanelOf(state) ?? 'more') === 'more';
   return (
@@ -253,7 +259,7 @@ function partsOf({ tab, hasMoves, hasAnalysis, answers }: RunOptions): Picture[]
 }
 
 /** A scenario with cases becomes a figure of all its cases by itself, and one clip would not fit them. */
-function sharesRecap(options: RunOptions, { state, viewModel }: PageProps): boolean {
+function sharesRecap(options: RunOptions, { state, viewModel }: ShareProps): boolean {
   const { tab, view, explores } = options;
   if (isChineseFigure(options)) return true; // an embedded stage is English
   const isPlainStage = tab === 'embed' && view === 'stage' && !explores;
@@ -263,7 +269,7 @@ function sharesRecap(options: RunOptions, { state, viewModel }: PageProps): bool
 /** A link to the workbench opens the stage with its drawer. */
 const opensStage = (view: RunOptions['view']): boolean => view === 'stage' || view === 'workbench';
 
-function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): SceneLink {
+function linkWith(options: RunOptions, shown: SceneLink, props: ShareProps): SceneLink {
   const { tab, start, view, speed, plays } = options;
   const { mode, atUs, watchedUs } = props.state.scene;
   const embeds = tab === 'embed';
@@ -316,7 +322,7 @@ function linkWith(options: RunOptions, shown: SceneLink, props: PageProps): Scen
 
 type Choose = (change: Partial<RunOptions>) => void;
 
-function starts(options: RunOptions, choose: Choose, props: PageProps): TemplateResult {
+function starts(options: RunOptions, choose: Choose, props: ShareProps): TemplateResult {
   const { mode } = props.state.scene;
   const all: [RunOptions['start'], string][] = [
     ['moment', mode.type === 'lesson' ? t('This step') : t('This moment')],
@@ -332,7 +338,7 @@ const imageLooks = ({ isNarrow, isDark }: RunOptions, choose: Choose): TemplateR
     ${checkbox(t('Dark'), isDark, (isDark) => choose({ isDark }))}
   </div>`;
 
-function partChoices(options: RunOptions, choose: Choose, props: PageProps): unknown {
+function partChoices(options: RunOptions, choose: Choose, props: ShareProps): unknown {
   const isFigure = options.tab === 'image' || sharesRecap(options, props);
   if (!isFigure || !offersFlow(props.viewModel, props.state)) return nothing;
   return html`<div class="share-choices">
@@ -341,7 +347,7 @@ function partChoices(options: RunOptions, choose: Choose, props: PageProps): unk
   </div>`;
 }
 
-function looks(options: RunOptions, choose: Choose, props: PageProps): TemplateResult {
+function looks(options: RunOptions, choose: Choose, props: ShareProps): TemplateResult {
   const { tab, view, theme, speed, plays, explores } = options;
   const { state } = props;
   const embeds = tab === 'embed';
@@ -377,7 +383,7 @@ function preview({ url, scene, theme }: Snippet, tab: ShareTab): TemplateResult 
 function asFile(
   title: string,
   { run }: SceneLink,
-  { viewModel, state, dispatch }: PageProps,
+  { viewModel, state, dispatch }: ShareProps,
 ): TemplateResult {
   const open = async (event: Event) => {
     const [file] = (event.target as HTMLInputElement).files ?? [];

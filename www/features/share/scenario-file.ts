@@ -5,18 +5,20 @@ import { LONGEST_TEXT } from '../../run/scenario/link-compression.ts';
 import { readFigureText } from '../../stage/scene/figure-text.ts';
 import type { Action, Dispatch } from '../../stage/state/actions.ts';
 import { problem } from '../../stage/state/actions.ts';
+import type { AskAction } from '../ask/state/state.ts';
 import { textIn } from '../figures/export/svg-text.ts';
+import type { FigureAction } from '../figures/state/state.ts';
 
 const refusal = (reason: string): Action => problem({ type: 'fileUnreadable', reason });
 
 /** Opens a scenario or a link that the reader has dropped or pasted. Ignores any other text. */
-export async function openPasted(given: File | string, dispatch: Dispatch): Promise<void> {
+export async function openPasted(given: File | string, dispatch: Dispatch<FigureAction>): Promise<void> {
   const action = typeof given === 'string' ? readText(given) : await readFile(given);
   if (action) dispatch(action);
 }
 
 /** Gives dropped or pasted logs to *Ask the logs*. */
-export async function askPasted(given: File | string, dispatch: Dispatch): Promise<void> {
+export async function askPasted(given: File | string, dispatch: Dispatch<AskAction>): Promise<void> {
   const found = typeof given === 'string' ? { text: given } : await textOf(given);
   if ('text' in found) dispatch({ type: 'askCommanded', command: { type: 'textEdited', text: found.text } });
   else dispatch(refusal(found.reason));
@@ -60,13 +62,13 @@ async function scenarioInSvg(file: File): Promise<Content> {
 }
 
 /** The action that opens a file, or that explains why it is refused. */
-export async function readFile(file: File): Promise<Action> {
+export async function readFile(file: File): Promise<Action | FigureAction> {
   const found = await scenarioIn(file);
   return 'text' in found ? opening(found.text) : refusal(found.reason);
 }
 
 /** The action for a dropped or pasted text. `null` if it is not a scenario, because the text was probably not meant for the playground. */
-function readText(text: string): Action | null {
+function readText(text: string): Action | FigureAction | null {
   const line = text.trim().replace(/^[\s>]+|\r?\n/gm, ''); // a mail may have broken a link over lines, and quoted it
   const link = (/^\S*#(raft\S+)$/.exec(line) ?? /^<?(raft(?:\+|%2)\S+)$/.exec(line))?.[1];
   if (link !== undefined) {
@@ -79,7 +81,7 @@ function readText(text: string): Action | null {
   return opening(text);
 }
 
-function opening(text: string): Action {
+function opening(text: string): Action | FigureAction {
   if (!readFigureText(text).isFigure) return { type: 'scenarioApplied', text };
   // A code block is often copied with its fences.
   return { type: 'figurePasted', text: text.replace(/^[ \t]*```.*\r?\n?/gm, '') };

@@ -1,28 +1,28 @@
 // The image of a run at the playhead: the stage's pictures above its sentence.
 
 import { hasWindow, type Picture } from '../../diagrams/show.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { roundAt, timeOfRound } from '../../stage/panels/flow/cards.ts';
 import { figureTextOf } from '../../stage/scene/figure-link.ts';
 import { type StatedScene, writeScene } from '../../stage/scene/scene.ts';
+import { slots } from '../../stage/state/slots.ts';
 import { stagePanelOf } from '../../stage/state/state.ts';
 import { type FigureRequest, figureFile, momentSvg } from '../figures/export/figure-files.ts';
 import { IMAGE_WIDTHS } from '../figures/export/story.ts';
 import { withText } from '../figures/export/svg-text.ts';
-import { shownScreen } from '../lessons/shown-screen.ts';
 import { type PlayedRead, shownRead } from '../reads/sequences.ts';
 import { withoutEnd } from './recap.ts';
+import type { ShareProps } from './state.ts';
 import type { ImageColumn } from './story.ts';
 
 /** The tables of reads and costs are HTML, so an exported SVG cannot include them. */
 const TABLES: readonly Picture[] = ['reads', 'costs'];
 
 /** The words of `show` for what is on the screen. */
-function picturesOnStage({ state, viewModel }: PageProps): readonly Picture[] {
+function picturesOnStage({ state, viewModel }: ShareProps): readonly Picture[] {
   const { view } = state.scene;
   if (stagePanelOf(state) === 'reads') return ['cluster', 'compare'];
   if (view === 'cluster' || view === 'logs' || view === 'space-time') return [view];
-  const chosen = (state.scene.pictures ?? shownScreen(state)?.screen.pictures)?.filter(
+  const chosen = (state.scene.pictures ?? slots.guide?.shownPictures(state))?.filter(
     (word) => !TABLES.includes(word),
   );
   if (chosen?.length) return chosen;
@@ -31,7 +31,7 @@ function picturesOnStage({ state, viewModel }: PageProps): readonly Picture[] {
 }
 
 /** The fields that draw the open sequence diagram of a round or an operation. */
-function openSequence({ state: { scene }, viewModel }: PageProps): StatedScene {
+function openSequence({ state: { scene }, viewModel }: ShareProps): StatedScene {
   const first = typeof scene.messagesOf === 'number' ? viewModel.trace.event(scene.messagesOf) : null;
   if (first === null) return {};
   const round = scene.selection?.type === 'round' && roundAt(viewModel, first.seq);
@@ -80,7 +80,7 @@ interface StageImageRequest {
 
 /** An SVG document, which the editor can open again. */
 export async function stageImage(
-  props: PageProps,
+  props: ShareProps,
   { column, theme, signal, parts, answer }: StageImageRequest,
 ): Promise<string> {
   const { state, viewModel } = props;

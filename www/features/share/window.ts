@@ -1,5 +1,6 @@
 // Opens *Share* above the whole window. A story can be far taller than the screen, and the static page of an answer has no element to draw it.
 
+import './styles.ts';
 import { html, nothing, render } from 'lit-html';
 import { withLabels } from '../../base/translations/t.ts';
 import '../../stage/style/later-sheets.ts';

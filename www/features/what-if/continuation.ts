@@ -16,13 +16,13 @@ import { type Scene, withDefaults } from '../../stage/scene/scene.ts';
 import { linesOf } from '../../stage/state/analysis-reader.ts';
 import { stageFrame } from '../../stage/state/frames.ts';
 import type { ToldMoment } from '../../stage/state/sentence.ts';
+import { saidStops } from '../../stage/state/stops/of-steps.ts';
 import { type FigurePanel, panelsOf } from '../figures/layout/panels.ts';
 import { drawPanels, type StoryPicture } from '../figures/layout/story-pictures.ts';
 import { BUNDLED, WORDING } from '../figures/pictures/load.ts';
 import { ADDED_PICTURES, sceneOfAdded } from '../figures/state/added-panels.ts';
 import { planFigure } from '../figures/state/plan.ts';
 import { paintReadouts } from '../figures/state/readouts.ts';
-import { saidStops } from '../figures/state/stops.ts';
 import { verdictOn, type WritesVerdict } from '../figures/state/verdict.ts';
 import { type CutStory, sceneAfter, withMoves } from './cut-story.ts';
 

@@ -5,7 +5,7 @@ import { allServers, NO_SCENARIO, startUsOf } from '../../base/engine/scenario.t
 import { type MoveObstacle, obstacleTo } from '../../stage/moves/obstacles.ts';
 import { letItRun } from '../../stage/moves/typed/append.ts';
 import { inPanels, type Move } from '../../stage/moves/typed/kinds.ts';
-import { saidStops } from '../figures/state/stops.ts';
+import { saidStops } from '../../stage/state/stops/of-steps.ts';
 import { maxStills } from '../figures/state/storyboard.ts';
 import { type Attempt, readAttempts } from './attempts.ts';
 import { type CutStory, cutFor, variationText, withMoves } from './cut-story.ts';

@@ -25,7 +25,7 @@ import { type Move, readMove, sharePanel } from '../../stage/moves/typed/kinds.t
 import { asFigureText } from '../../stage/scene/edit-figure-text.ts';
 import { type Scene, withDefaults, writeScene } from '../../stage/scene/scene.ts';
 import { frameAt, stageFrame } from '../../stage/state/frames.ts';
-import { saidStops, stopsOfSteps } from '../figures/state/stops.ts';
+import { saidStops, stopsOfSteps } from '../../stage/state/stops/of-steps.ts';
 import { maxStills } from '../figures/state/storyboard.ts';
 import { styleOf } from './continuation.ts';
 import { linesUpTo } from './cut-story.ts';

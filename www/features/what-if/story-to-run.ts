@@ -5,7 +5,7 @@ import { isWithoutEffect, startUsOf } from '../../base/engine/scenario.ts';
 import type { Scenario, TimedCommand, ToldStepFrame } from '../../generated/engine.ts';
 import { isServer } from '../../run/explain/format.ts';
 import { lineOf, MOVES, type Move, readMove, serverSet } from '../../stage/moves/typed/kinds.ts';
-import { saidStops } from '../figures/state/stops.ts';
+import { saidStops } from '../../stage/state/stops/of-steps.ts';
 
 interface TimedPast {
   readonly script: readonly TimedCommand[];

@@ -5,10 +5,10 @@ import { scopeText } from '../../base/engine/settings.ts';
 import type { Phrase } from '../../base/translations/phrase.ts';
 import { translatable } from '../../base/translations/t.ts';
 import type { Command, Setting } from '../../generated/engine.ts';
-import { VERBS, type Verb } from '../../stage/moves/verbs.ts';
 import { duration } from '../explain/format.ts';
 import { isRead } from '../explain/operation.ts';
 import { phraseOf } from '../explain/phrases.ts';
+import { VERBS, type Verb } from '../explain/verbs.ts';
 import { englishName, namesOf } from '../explain/wording.ts';
 
 /** The other verbs that a command begins with add "ed". */

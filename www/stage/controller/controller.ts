@@ -21,17 +21,18 @@ export interface ModeLink {
   readonly history?: StatedScene['history'];
 }
 
-export interface Controller {
+/** `Own` are the actions of its feature. */
+export interface Controller<Own = never> {
   /** Shows what a link says. `text` is its scenario. Returns the fields that name something which does not exist. */
   restore(stated: StatedScene, text: string | undefined): Promise<Field<unknown>[]>;
   /** `null` while the mode is loading. */
   link?(session: Session): ModeLink | null;
   /** Can replace an action before it changes the state. */
-  guard?(action: Action): Action;
+  guard?(action: Action | Own): Action | Own;
   /** Carries out an action in place of the run. Returns false to leave it to the run. */
-  intercept?(action: Action): boolean;
+  intercept?(action: Action | Own): boolean;
   /** Called after an action has been carried out. */
-  handle?(action: Action): void;
+  handle?(action: Action | Own): void;
   /** Called after somebody else has moved the playhead or changed the run. */
   moved?(session: Session): void;
   /** Called when the state has stopped changing, for work that is too slow to repeat after each change. */

@@ -10,7 +10,7 @@ export const helpers: {
   /** Opens what was dropped or pasted if it is the trace of another Raft. Returns whether it has done so. It calls `leave` first. */
   openTrace?: (given: File | string, leave: () => Promise<void>) => Promise<boolean>;
   /** Goes to the page *Editor* with what the playground shows. It calls `leave` first. */
-  openEditor?: (shown: PageProps, leave: () => Promise<void>) => Promise<void>;
+  openEditor?(shown: PageProps, leave: () => Promise<void>): Promise<void>;
   /** Reports that the page shows the stage or a lesson, which are then stored for offline use. */
   stageShown?: () => void;
   /** Tells the author of an embed which lines of its text do not do what they say. */

@@ -16,6 +16,7 @@ import { movesFor } from '../moves/typed/from-commands.ts';
 import type { Move } from '../moves/typed/kinds.ts';
 import { type Action, type MoveAction, problem } from '../state/actions.ts';
 import type { Change } from '../state/history/history.ts';
+import { slots } from '../state/slots.ts';
 import { stagePanelOf, UNDO_SWITCHING_ON } from '../state/state.ts';
 import type { Run } from './run.ts';
 import type { Store } from './store.ts';
@@ -37,7 +38,7 @@ const REFUSALS = {
 
 /** A server's card, a panel and a link are about the position after a move, and not about some frame of its animation. */
 export function skipAnimationFor({ type }: Action, { state, apply }: Store, run: Run): void {
-  if (type !== 'serverSelected' && type !== 'stagePanelToggled' && type !== 'shareRequested') return;
+  if (type !== 'serverSelected' && type !== 'stagePanelToggled' && type !== slots.exits.share.type) return;
   const { fork, endUs } = run.scenario;
   if (!fork || !state.scene.playing || state.scene.atUs < fork.atUs || run.work) return;
   apply({ type: 'paused' });
@@ -83,10 +84,10 @@ export class MoveByMove {
 
   #translate(session: Session, action: Action): void {
     const position = this.#position(session);
-    const { fiveReads } = this.#store.state.stagePanels;
-    let moves: readonly Move[] | null = null;
-    if ('commands' in action) moves = movesFor(action.commands, endOf(position, session).frame);
-    else if (fiveReads?.firstWrite) moves = [['write', fiveReads.question.client, fiveReads.firstWrite]];
+    const moves =
+      'commands' in action
+        ? movesFor(action.commands, endOf(position, session).frame)
+        : (slots.trials?.moves(this.#store.state) ?? null);
     if (moves === null) this.#store.apply(problem({ type: 'timeWillRun' }));
     else if (moves.length > 0) this.#make(session, { moves });
   }

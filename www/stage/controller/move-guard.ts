@@ -6,6 +6,7 @@ import { isMoveByMove } from '../../base/engine/scenario.ts';
 import { PARTS } from '../panels/on-demand.ts';
 import { screenOf } from '../scene/screen.ts';
 import { type Action, type MoveAction, problem } from '../state/actions.ts';
+import { slots } from '../state/slots.ts';
 import { canSwitch } from '../state/state.ts';
 import { MOVE_NARRATION } from '../state/view-model.ts';
 import type { Run } from './run.ts';
@@ -21,18 +22,14 @@ const TIMED: Partial<Record<Action['type'], 'translate' | 'ask'>> = {
   commandGiven: 'translate',
   gestureDone: 'translate',
   partitionConfirmed: 'translate',
-  firstWriteRequested: 'translate',
   commandsWritten: 'ask',
   pastChanged: 'ask',
   ruleSkipped: 'ask',
-  readPlayed: 'ask',
-  readsMadeToDiffer: 'ask',
 };
 
 function treatmentOf(action: Action): 'translate' | 'ask' | undefined {
   if (action.type === 'startChanged' && action.changes.script) return 'ask';
-  if (action.type === 'leaseExperimentChosen' && action.experiment === 'break') return 'ask';
-  return TIMED[action.type];
+  return TIMED[action.type] ?? slots.trials?.treatmentOf(action);
 }
 
 export class MoveGuard {

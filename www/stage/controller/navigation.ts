@@ -72,7 +72,7 @@ function toStartOfStory(session: Session): void {
 
 /** Lessons and figures keep their authors' clients, and a challenge those of its solution. Two-phase commit has no leader to go to. */
 const hasDirectRequests = (session: Session, state: State): boolean =>
-  screenOf(state).isFreePlay && !state.challengeCard && session.scenario().protocol === 'raft';
+  screenOf(state).isFreePlay && !state.drawTask && session.scenario().protocol === 'raft';
 
 /** Whether the later commands of the script stay behind, even if nobody has watched them yet. */
 function leavesScript(session: Session, commands: readonly Command[], state: State): boolean {

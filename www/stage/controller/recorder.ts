@@ -107,7 +107,7 @@ export class Recorder {
       current: { ...variation, id: nextId(present) },
       others: [],
     }));
-    this.#store.apply({ type: 'shareEdited', drafts: { questionDraft: null, commentDraft: null } });
+    this.#store.apply({ type: 'remarksEdited', drafts: { questionDraft: null, commentDraft: null } });
   }
 
   /** The current variation has become another text, and the earlier one is left to *Undo*. */

@@ -20,8 +20,9 @@ import { type Action, problem } from '../state/actions.ts';
 import { hasRoomForFlow } from '../state/flow.ts';
 import { type Change, newVariation } from '../state/history/history.ts';
 import { type EarlierRow, type EarlierRun, type MoveNotes, NO_MOVE_NOTES } from '../state/move-notes.ts';
+import { hasTask, slots } from '../state/slots.ts';
 import { keepsAuthorsRun } from '../state/start-over.ts';
-import { hasTask, moveNotesOf, stagePanelOf } from '../state/state.ts';
+import { moveNotesOf, stagePanelOf } from '../state/state.ts';
 import { returnToAuthorsRun } from './authors-run.ts';
 import { FIRST_SLICE_MS, nextTask, type Run, runSlice, SLICE_MS } from './run.ts';
 import type { Store } from './store.ts';
@@ -145,12 +146,12 @@ export class Replays {
     const { mode } = this.#store.state.scene;
     if (mode.type !== 'play' || mode.panel !== 'reads' || edit.type === 'startOver') return null;
     const { server } = mode.read;
-    if (!server || edit.type === 'continue') return { type: 'readWished', wish: mode.read };
+    if (!server || edit.type === 'continue') return slots.exits.compareReads(mode.read);
     const previous = played.findLast(({ atUs }) => atUs <= session.atUs())?.servers ?? new Map();
     const mapping = mapByRole(previous, [server], clusterState(shown), clusterState(session));
     return typeof mapping === 'string'
       ? null
-      : { type: 'readWished', wish: { ...mode.read, server: renameBy(mapping)(server) } };
+      : slots.exits.compareReads({ ...mode.read, server: renameBy(mapping)(server) });
   }
 }
 

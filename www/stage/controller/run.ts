@@ -87,6 +87,9 @@ export interface OpenOptions {
   readonly splitsCases?: boolean;
 }
 
+/** The same scenario with another header or read mode. The author's text stays on the page. */
+export const SAME_AUTHOR: OpenOptions = { preset: null, written: null };
+
 export class Run {
   readonly engine: Engine;
   readonly recorder: Recorder;
@@ -234,7 +237,7 @@ export class Run {
     // Typing into *Share* is no step, so *Undo* takes it back only by returning to another run.
     const { questionDraft, commentDraft } = origin;
     if (!isSameScenario || !isSameRun(state.history.present, present))
-      apply({ type: 'shareEdited', drafts: { questionDraft, commentDraft } });
+      apply({ type: 'remarksEdited', drafts: { questionDraft, commentDraft } });
     if (current.question) apply({ type: 'sceneChanged', changes: current.question });
     if (draft !== null && draft !== this.#store.state.draft) dispatch({ type: 'draftEdited', text: draft });
     const atUs = momentIn(this.#scenario);

@@ -8,6 +8,7 @@ import { time } from '../../run/explain/format.ts';
 import { shortened } from '../../run/explain/operation-result.ts';
 import type { Action, Dispatch } from '../state/actions.ts';
 import { MOST_VARIATIONS } from '../state/history/history.ts';
+import { slots } from '../state/slots.ts';
 import { MAX_BRANCH_NAME, type State } from '../state/state.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { branchComparison } from './branch-comparison.ts';
@@ -31,7 +32,7 @@ export function branches(viewModel: ViewModel, state: State, dispatch: Dispatch)
       : 'To start a variation, go back to before a move and make another one. The later moves stay as they are.'
   }</p>
     <ol class="tree">${tree(rows, viewModel.frame.atUs)}${rows.map((row) => branchRow(row, state, dispatch))}</ol>
-    ${state.branches.comparedWith === null ? nothing : html`<div class="row wrap"><button type="button" class="button small" @click=${() => dispatch({ type: 'shareRequested' })}>Share this comparison</button>${state.scene.sinceUs === null ? nothing : recapButton(dispatch)}</div>`}
+    ${state.branches.comparedWith === null ? nothing : html`<div class="row wrap"><button type="button" class="button small" @click=${() => dispatch(slots.exits.share)}>Share this comparison</button>${state.scene.sinceUs === null ? nothing : recapButton(dispatch)}</div>`}
     ${comparison(all, { viewModel, state, dispatch })}`;
 }
 

@@ -8,11 +8,11 @@ import type { UpdatedPart } from '../state/update-schedule.ts';
 import type { ViewModel } from '../state/view-model.ts';
 import { withServerNames } from './renamed.ts';
 
-/** What each part of the page needs to render. */
-export interface PageProps {
+/** What each part of the page needs to render. A feature names its own state and actions. */
+export interface PageProps<Whole extends State = State, Own = never> {
   readonly viewModel: ViewModel;
-  readonly state: State;
-  readonly dispatch: Dispatch;
+  readonly state: Whole;
+  readonly dispatch: Dispatch<Own>;
 }
 
 /** Where the menu of a group of servers is: over the view to the right of the cluster, over a corner of the cluster, or below it. */

@@ -3,7 +3,7 @@
 import { t } from '../../base/translations/t.ts';
 import type { Name } from '../../diagrams/types.ts';
 import type { Command, Frame, Handling, MessageFrame } from '../../generated/engine.ts';
-import { buttonLabel } from '../moves/verbs.ts';
+import { buttonLabel } from '../../run/explain/verbs.ts';
 import type { Item } from './selection-actions.ts';
 
 /** Cuts a link or mends it: both ways at once, and each direction alone. */

@@ -2,12 +2,15 @@
 
 import { nothing, type TemplateResult } from 'lit-html';
 import { Lazy } from '../../base/engine/lazy.ts';
-import { hasCard, hasDialog } from '../state/state.ts';
+import type { Picture } from '../../diagrams/show.ts';
+import { hasDialog } from '../state/slots.ts';
+import { hasCard } from '../state/state.ts';
 import { INSPECTOR } from '../state/view-model.ts';
 import { ANALYSIS } from './analysis/load.ts';
 import type { PageProps } from './card.ts';
 import { FLOW } from './flow/load.ts';
 import { placeholder } from './placeholder.ts';
+import { viewSlots } from './slots.ts';
 import { MOVE_BAR } from './stage/load-move-bar.ts';
 
 /** A part that needs the styles of later-sheets.ts. */
@@ -21,14 +24,9 @@ export function styled<Part>(fetch: () => Promise<Part>): Lazy<Part> {
 export const PARTS = {
   /** The groups of controls beyond faults, with the tables that describe the whole scenario language. */
   settings: styled(() => import('./controls/groups.ts')),
-  /** The dialogs: help, properties, branches, lessons, export and share. */
-  sheets: styled(() => import('../../app/overlays.ts')),
   /** The title of a run that the reader has changed. */
   yourRun: new Lazy(() => import('../state/your-run.ts')),
-  /** The comparison of read modes. */
-  reads: styled(() => import('../../features/reads/latencies.ts')),
   /** The panels of the stage. */
-  fiveReads: styled(() => import('../../features/reads/panel.ts')),
   messages: styled(() => import('./stage/messages.ts')),
   timeouts: styled(() => import('./stage/timeouts.ts')),
   /** The stage's toolbar after the opening. */
@@ -64,5 +62,9 @@ export function openWithoutRule(props: PageProps): TemplateResult | undefined {
 }
 
 /** The open dialog. */
-export const openDialog = ({ viewModel, state, dispatch }: PageProps): TemplateResult | typeof nothing =>
-  hasDialog(state) ? withPart(PARTS.sheets, ({ overlay }) => overlay(viewModel, state, dispatch)) : nothing;
+export const openDialog = (props: PageProps): TemplateResult | typeof nothing =>
+  hasDialog(props.state) ? withPart(viewSlots.dialogs, ({ overlay }) => overlay(props)) : nothing;
+
+/** The pictures that a scene's `show` chooses. They load on demand, because the usual stage needs only the cluster and its logs. */
+export const drawChosen = (props: PageProps, pictures: readonly Picture[]): TemplateResult =>
+  withPart(viewSlots.pictures, ({ chosenPictures }) => chosenPictures(props, pictures));

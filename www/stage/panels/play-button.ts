@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit-html';
 import { t } from '../../base/translations/t.ts';
 import { labelOf } from '../../diagrams/appearance.ts';
+import { slots } from '../state/slots.ts';
 import type { PageProps } from './card.ts';
 import { icons } from './icons.ts';
 
@@ -36,6 +37,6 @@ export function playOf(
       ? [labelOf(ui, 'Play again'), icons.again]
       : [labelOf(ui, 'Play'), icons.play];
   // A figure may have another language.
-  const key = state.figure ? undefined : t('Space');
+  const key = slots.authored?.(state) ? undefined : t('Space');
   return { label, icon, key, press, isDisabled: state.phase === 'loading' };
 }

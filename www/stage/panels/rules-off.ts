@@ -5,7 +5,7 @@ import { t } from '../../base/translations/t.ts';
 import { translated } from '../../diagrams/appearance.ts';
 import { disabledRules, disabledRulesText } from '../../run/explain/disabled-rules.ts';
 import { screenOf } from '../scene/screen.ts';
-import { isSolving } from '../state/state.ts';
+import { isSolving, slots } from '../state/slots.ts';
 import type { PageProps } from './card.ts';
 import { PARTS } from './on-demand.ts';
 
@@ -21,7 +21,7 @@ export function rulesOffLine({
     ({ name, isThroughout }) => name !== named && (isThroughout || !isLesson),
   );
   if (rules.length === 0 || state.scene.hide?.includes('rules')) return nothing;
-  if (state.puzzle?.namesRuleOff && isSolving(state) && !state.scene.isPresenting) return nothing;
+  if (slots.task?.(state)?.namesRuleOff && isSolving(state) && !state.scene.isPresenting) return nothing;
   // The labels come with the cards. Until then, a rule has its name in the scenario.
   const cards = PARTS.cards.request();
   const words = disabledRulesText(

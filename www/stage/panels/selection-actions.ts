@@ -12,12 +12,12 @@ import { isInitialEntry } from '../../run/explain/operation.ts';
 import { isPartitioned, leaderOf } from '../../run/explain/quorum.ts';
 import { suggestWrite } from '../../run/explain/suggested-operations.ts';
 import { uncommittedEntry } from '../../run/explain/uncommitted-entry.ts';
+import { buttonLabel, type Verb } from '../../run/explain/verbs.ts';
 import { ask, fault, HEAL } from '../../run/scenario/commands.ts';
 import { clientsOn, mainServer, splitCommand, writeCommand } from '../../run/scenario/instructive.ts';
 import { join, retire } from '../../run/scenario/members.ts';
 import { type Destination, moveCommand } from '../../run/scenario/partition.ts';
 import { isOutsideCluster, possibleActions } from '../../run/scenario/possible-actions.ts';
-import { buttonLabel, type Verb } from '../moves/verbs.ts';
 import type { Action } from '../state/actions.ts';
 
 /** Something that the reader can do now. */

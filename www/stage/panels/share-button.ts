@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../base/translations/t.ts';
 import { screenOf } from '../scene/screen.ts';
+import { slots } from '../state/slots.ts';
 import type { PageProps } from './card.ts';
 import { icons } from './icons.ts';
 
@@ -12,5 +13,5 @@ export function shareButton({ state, dispatch }: PageProps): TemplateResult | ty
   const label = t('Share');
   const { isWholePage } = screenOf(state);
   return html`<button type="button" class=${isWholePage ? 'button opens-share' : 'tool'} aria-label=${label} title="${label} (S)" aria-haspopup="dialog"
-    @click=${() => dispatch({ type: 'shareRequested' })}>${isWholePage ? label : icons.share}</button>`;
+    @click=${() => dispatch(slots.exits.share)}>${isWholePage ? label : icons.share}</button>`;
 }

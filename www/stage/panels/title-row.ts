@@ -5,6 +5,7 @@ import { t, tIfLabel } from '../../base/translations/t.ts';
 import { publicTitle } from '../../run/scenario/public-title.ts';
 import type { Overlay } from '../scene/scene.ts';
 import { SHOW_LESSONS } from '../state/actions.ts';
+import { slots } from '../state/slots.ts';
 import type { State } from '../state/state.ts';
 import { backButton } from './ask-buttons.ts';
 import type { PageProps } from './card.ts';
@@ -15,7 +16,7 @@ import { shareButton } from './share-button.ts';
 type Content = TemplateResult | typeof nothing;
 
 export function titleRow(props: PageProps, title: TemplateResult, tools: Content): TemplateResult {
-  if (props.state.isQuestionSet) return plainTitleRow(props, title, tools);
+  if (props.state.isPinned) return plainTitleRow(props, title, tools);
   return plainTitleRow(props, title, html`${tools}${withoutBar(props)}`);
 }
 
@@ -47,12 +48,12 @@ export const titleButton = (
 
 export function runTitle({ viewModel, state }: PageProps): TemplateResult {
   const title =
-    state.puzzle?.title ??
+    slots.task?.(state)?.title ??
     PARTS.yourRun.value?.titleOf(viewModel, state) ??
     publicTitle(viewModel.frame.title);
   return heading(
     state,
-    tIfLabel(title) || (state.isQuestionSet || state.scene.asked ? '' : t('Untitled scenario')),
+    tIfLabel(title) || (state.isPinned || state.scene.asked ? '' : t('Untitled scenario')),
   );
 }
 
@@ -62,7 +63,7 @@ export const scenariosButton = ({ dispatch }: PageProps): TemplateResult =>
 
 /** The title of the scenario, and the button that opens the gallery. */
 export function scenarioTitle(props: PageProps): TemplateResult {
-  if (props.state.isQuestionSet) return runTitle(props);
+  if (props.state.isPinned) return runTitle(props);
   return html`<div class="scenario-title">${runTitle(props)}${scenariosButton(props)}${PARTS.tools.value?.runTopic(props)}</div>`;
 }
 

@@ -11,7 +11,7 @@ import {
 
 /** `file` is a diagram that is exported with all its details, and without a narrator. */
 export type ScreenLayout = 'stage' | 'lesson' | 'question' | 'figure' | 'file';
-export type ControllerName = 'panels' | 'figure' | 'lesson' | 'logs' | 'puzzle' | 'figurePuzzle';
+export type ControllerName = 'reads' | 'timeouts' | 'figure' | 'lesson' | 'logs' | 'puzzle' | 'figurePuzzle';
 
 export interface PageScreen {
   /** Together with `controllers`, this names the code that the first picture needs. */
@@ -156,7 +156,7 @@ function controllersOf(scene: Scene, layout: ScreenLayout, isWholePage: boolean)
   const { mode } = scene;
   if (mode.type === 'figure' && hasPuzzle(scene)) return ['figure', 'figurePuzzle'];
   if (mode.type !== 'play') return [mode.type];
-  const controllers: ControllerName[] = mode.panel === null || mode.panel === 'more' ? [] : ['panels'];
+  const controllers: ControllerName[] = mode.panel === null || mode.panel === 'more' ? [] : [mode.panel];
   // An author's names, clip and loop apply in every view.
   if (layout === 'figure' || hasFigureFields(scene)) controllers.push('figure');
   if (layout === 'stage' && isWholePage && singleViewOf({ scene }) === null && hasPuzzle(scene))

@@ -3,30 +3,23 @@
 import type { ScenarioChanges } from '../../base/engine/engine.ts';
 import type { EventLevel } from '../../base/engine/trace-reader.ts';
 import type { DiagramAction, Name, Selection, Size, Ui } from '../../diagrams/types.ts';
-import type { Answered, AskCommand } from '../../features/ask/state/asking.ts';
-import type { ExportRequest } from '../../features/figures/export/request.ts';
-import type { FigureAction } from '../../features/figures/state/state.ts';
-import type { LessonCommand, LessonProgress } from '../../features/lessons/progress.ts';
-import type { PuzzleCommand } from '../../features/puzzles/state.ts';
 import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
-import type { Command, ParseErrorFrame, ReadTable, StaleRead } from '../../generated/engine.ts';
+import type { Command, ParseErrorFrame } from '../../generated/engine.ts';
 import type { RuleName } from '../../run/explain/rules-off.ts';
 import type { ViolatingEvent } from '../../run/explain/violations.ts';
-import type { Way } from '../../run/explain/ways-to-read.ts';
 import type { Group } from '../../run/scenario/control-groups.ts';
 import type { Entered } from '../../run/scenario/entered.ts';
 import type { RunEdit } from '../moves/edits.ts';
 import type { Move } from '../moves/typed/kinds.ts';
-import type { ModeOf, Overlay, Scene, StagePanel, View } from '../scene/scene.ts';
-import type { SceneLink } from '../scene/url.ts';
+import type { Overlay, Scene, StagePanel, View } from '../scene/scene.ts';
 import type { Layout } from './layout.ts';
 import type { Problem } from './problems.ts';
 import type { ScenarioText } from './scenario-text.ts';
-import type { LeaseExperiment, PanelResults, StagePanels } from './stage-panels.ts';
+import type { StagePanels } from './stage-panels.ts';
 import { type BranchesState, type Host, REFUSED, type State } from './state.ts';
 
-/** Applies an action to the page's state and runs its effects. */
-export type Dispatch = (action: Action) => void;
+/** Applies an action to the page's state and runs its effects. A feature adds its `Own` actions. */
+export type Dispatch<Own = never> = (action: Action | Own) => void;
 
 /** The actions of *Move by move*. Each is one step of undo. */
 export type MoveAction =
@@ -57,12 +50,8 @@ export type Action =
   | { readonly type: 'draftEdited'; readonly text: string }
   /** Runs a text from its start. If it was a draft in the editor, it runs after a pause in typing, and the playhead keeps its time. */
   | { readonly type: 'scenarioApplied'; readonly text: string; readonly isDraft?: boolean }
-  /** Opens a text with `#|` lines. */
-  | { readonly type: 'figurePasted'; readonly text: string }
   | { readonly type: 'draftDiscarded' }
   | { readonly type: 'editorToggled' }
-  | { readonly type: 'lessonCommanded'; readonly command: LessonCommand }
-  | { readonly type: 'puzzleCommanded'; readonly command: PuzzleCommand }
   /** Runs the same scenario with another start, for example another protocol. */
   | { readonly type: 'startChanged'; readonly changes: ScenarioChanges }
   | { readonly type: 'freshSeedRequested' }
@@ -96,7 +85,6 @@ export type Action =
   /** A view has done a slice of long work, and needs another rendering to show it or to go on. */
   | { readonly type: 'sliceDone' }
   | { readonly type: 'menuOpened'; readonly menu: State['moveMenu'] }
-  | { readonly type: 'whatIfChanged'; readonly changes: Partial<State['whatIf']> }
   | { readonly type: 'roundPointed'; readonly round: State['pointedRound'] }
   | { readonly type: 'insteadChosen'; readonly replacing: State['replacing'] }
   | { readonly type: 'talkChanged'; readonly changes: Partial<State['talk']> }
@@ -122,8 +110,11 @@ export type Action =
   | { readonly type: 'undoRequested' }
   | { readonly type: 'redoRequested' }
   | { readonly type: 'recentRunChosen'; readonly recent: State['recentRuns'][number] }
-  /** The visitor has typed into *Share*. */
-  | { readonly type: 'shareEdited'; readonly drafts: Partial<Pick<State, 'questionDraft' | 'commentDraft'>> }
+  /** The visitor has typed a question or a comment about the run. */
+  | {
+      readonly type: 'remarksEdited';
+      readonly drafts: Partial<Pick<State, 'questionDraft' | 'commentDraft'>>;
+    }
   | { readonly type: 'problemDismissed' }
   | { readonly type: 'pauseAtViolationToggled' }
   | { readonly type: 'violationDismissed'; readonly seq: number }
@@ -133,7 +124,6 @@ export type Action =
       readonly at: number;
       readonly seq: number;
     }
-  | FigureAction
   | { readonly type: 'playToggled' }
   | { readonly type: 'paused'; readonly by?: 'inactivity' }
   /** Playback moves on. It stops at `restUs`. */
@@ -162,10 +152,6 @@ export type Action =
   | { readonly type: 'branchNamed'; readonly id: number; readonly name: string }
   | { readonly type: 'branchRemoved'; readonly id: number }
   | { readonly type: 'branchCompared'; readonly id: number | null }
-  | { readonly type: 'staleReadsListed'; readonly mode: string }
-  | { readonly type: 'latencyPointed'; readonly us: number | null }
-  /** Runs the scenario with a read mode. With a stale read, the playhead moves to the time at which that read returned. */
-  | { readonly type: 'readModeChosen'; readonly mode: string; readonly stale: StaleRead | null }
   | { readonly type: 'partitionStarted' }
   | { readonly type: 'partitionCancelled' }
   | { readonly type: 'partitionConfirmed'; readonly commands: readonly Command[] }
@@ -184,24 +170,6 @@ export type Action =
   /** Opens a panel of the stage, or closes it if it is open. */
   | { readonly type: 'stagePanelToggled'; readonly panel: StagePanel }
   | { readonly type: 'timeDragged'; readonly draft: StagePanels['draft'] }
-  /** The reader or a link chooses who asks whom for what in Compare reads. */
-  | { readonly type: 'readWished'; readonly wish: ModeOf<'play'>['read'] }
-  | { readonly type: 'readPlayed'; readonly way: Way }
-  /** Cuts a server off and writes on the other side, so that the ways to read differ. */
-  | { readonly type: 'readsMadeToDiffer' }
-  | { readonly type: 'leaseExperimentChosen'; readonly experiment: LeaseExperiment }
-  /** Writes the key that Compare reads has not found. */
-  | { readonly type: 'firstWriteRequested' }
-  /** Opens a prepared case of Compare reads. `null` is the reader's own run. */
-  | { readonly type: 'readCaseChosen'; readonly name: string | null }
-  /** Opens *Ask the logs* at a `LogsAddress`. With `returns`, a question of this address is found as the reader left it. */
-  | {
-      readonly type: 'logsAsked';
-      readonly logs: string;
-      readonly ask?: string | null;
-      readonly returns?: boolean;
-    }
-  | { readonly type: 'askCommanded'; readonly command: AskCommand }
   | { readonly type: 'groupChosen'; readonly group: Group | null }
   /** The reader has changed a field of a form that is not sent yet. */
   | { readonly type: 'fieldEdited'; readonly name: string; readonly value: string }
@@ -210,13 +178,11 @@ export type Action =
   | { readonly type: 'listExtended'; readonly where: 'before' | 'after' }
   | { readonly type: 'overlayToggled'; readonly overlay: Overlay }
   | { readonly type: 'overlayClosed' }
-  | { readonly type: 'exportRequested'; readonly request: ExportRequest }
   /** The page around the element has changed an attribute. */
   | { readonly type: 'sceneChanged'; readonly changes: Partial<Scene> }
-  /** Leaves a lesson or a figure, or closes *Ask the logs*. */
+  /** Leaves the scene's mode for free play. */
   | { readonly type: 'modeLeft' }
-  | { readonly type: 'shareRequested'; readonly withAnswer?: boolean }
-  /** Opens the figure or the run on the page *Editor*. */
+  /** Opens what is shown on the page *Editor*. */
   | { readonly type: 'editorRequested' }
   /** Plays how the moment of a link came about. */
   | { readonly type: 'recapRequested' }
@@ -250,25 +216,16 @@ export type Report =
       readonly text: string;
       readonly isDraft: boolean;
     }
-  | {
-      readonly type: 'lessonProgressChanged';
-      readonly progress: LessonProgress;
-      readonly mode: ModeOf<'lesson'> | null;
-    }
-  | { readonly type: 'puzzleChanged'; readonly puzzle: State['puzzle'] }
-  | { readonly type: 'puzzleLeft'; readonly left: State['leftPuzzle'] }
   | { readonly type: 'playheadMoved'; readonly atUs: number; readonly over: boolean }
   /** The events from this one on are no longer part of the run. */
   | { readonly type: 'eventsDiscarded'; readonly fromSeq: number }
-  | { readonly type: 'readsCompared'; readonly table: ReadTable; readonly running: boolean }
   /** What went wrong in the run, as it was at this revision. The result is missing at first. */
   | {
       readonly type: 'runDiagnosed';
       readonly revision: number;
       readonly result?: DiagnosisFrame | null | undefined;
     }
-  | { readonly type: 'stagePanelUpdated'; readonly results: Partial<PanelResults> }
-  | { readonly type: 'logsAnswered'; readonly asking: Answered; readonly mode: ModeOf<'logs'> }
+  | { readonly type: 'timeoutsReported'; readonly report: string }
   | { readonly type: 'hostChanged'; readonly host: Partial<Host> }
   /** A link begins to open. */
   | { readonly type: 'sceneEntered'; readonly scene: Scene }
@@ -280,12 +237,8 @@ export type Report =
   | { readonly type: 'replayProgressed'; readonly progress: State['replayProgress'] }
   | { readonly type: 'historyChanged'; readonly history: State['history'] }
   | { readonly type: 'recentRunsRead'; readonly runs: State['recentRuns'] }
-  | { readonly type: 'figureChanged'; readonly figure: State['figure'] }
-  | { readonly type: 'figureTextOpened'; readonly text: string | null }
   | { readonly type: 'replayedWithoutRule'; readonly withoutRule: State['withoutRule'] }
-  | { readonly type: 'recapStarted'; readonly until: State['recap'] }
-  | { readonly type: 'shareOpened'; readonly link: SceneLink }
-  | { readonly type: 'exportProgressed'; readonly status: string };
+  | { readonly type: 'recapStarted'; readonly until: State['recap'] };
 
 export const problem = (found: Problem): Action => ({ type: 'problemFound', problem: found });
 
@@ -295,8 +248,6 @@ export const giving = (commands: Entered): Action =>
     ? { type: 'fieldEdited', name: REFUSED, value: commands }
     : { type: 'commandGiven', commands };
 
-/** Asks about the logs at the playhead. */
-export const ASK_THE_LOGS: Action = { type: 'logsAsked', logs: '' };
 export const SHOW_LESSONS: Action = { type: 'overlayToggled', overlay: 'lessons' };
 
 /** *Present* begins paused, and without the parts that would give the next move away. */
@@ -310,13 +261,6 @@ export function togglePresent({ scene }: State): Action {
   };
   return { type: 'sceneChanged', changes };
 }
-
-export const backToQuestion = ({ asking, scene: { mode } }: State): Action => ({
-  type: 'logsAsked',
-  logs: (mode.type === 'play' && mode.question) || '',
-  ...asking?.address,
-  returns: true,
-});
 
 export const toggleDrawer = ({ scene, lastDrawer }: State): Action => ({
   type: 'drawerChosen',

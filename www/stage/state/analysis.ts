@@ -1,7 +1,8 @@
 // Decides whether the stage shows the analysis.
 
 import { offersFlow } from './flow.ts';
-import { hasTask, type State } from './state.ts';
+import { hasTask } from './slots.ts';
+import type { State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
 /** Like the message flow, the analysis needs the built-in Raft and the playground's own stage. It would give a task's answer away. */

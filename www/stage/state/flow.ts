@@ -4,7 +4,8 @@ import type { Scene } from '../scene/scene.ts';
 import { isFullStage } from '../scene/screen.ts';
 import { hasEventColumn, hasMoves, hasRoomForFlow } from './column.ts';
 import { showsOnlyOpening } from './opening.ts';
-import { hasTask, playsAnswer, type State } from './state.ts';
+import { hasTask } from './slots.ts';
+import { playsAnswer, type State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
 export { hasRoomForFlow };

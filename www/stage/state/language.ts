@@ -5,6 +5,7 @@ import { isChinese } from '../../base/translations/language.ts';
 import type { Vocabulary } from '../../base/translations/phrase.ts';
 import { setLabels } from '../../base/translations/t.ts';
 import { screenOf } from '../scene/screen.ts';
+import { slots } from './slots.ts';
 import type { State } from './state.ts';
 import { WORDING } from './wording-code.ts';
 
@@ -37,7 +38,7 @@ export function languageOf(state: State): string | null {
   if (layout === 'figure') return state.scene.lang;
   // Only the page loads the labels, so the one embed that can have them is the preview of *Share*.
   const followsVisitor = !state.isEmbedded || isChinese(state.scene.lang ?? '');
-  const hasLabels = layout === 'lesson' ? !state.lessonProgress?.isUntranslated : layout === 'stage';
+  const hasLabels = layout === 'lesson' ? !slots.guide?.isUntranslated(state) : layout === 'stage';
   return visitorLabels && hasLabels && followsVisitor ? 'zh' : null;
 }
 

@@ -10,6 +10,7 @@ import type { Flight, NarrationStep } from '../../run/explain/steps.ts';
 import { hasOwnNarration, type Scene } from '../scene/scene.ts';
 import type { NarrationView } from './narration.ts';
 import { type Pace, paceOf, readingSeconds, type Stretch } from './pace.ts';
+import { slots } from './slots.ts';
 import type { State } from './state.ts';
 
 /** How many seconds it takes to watch the longest election timeout, and an important message. */
@@ -21,8 +22,11 @@ const CLIP_S = { least: 3, most: 40 };
 const MOST_SLOWDOWN = 50;
 
 /** A paused figure that is silent or a storyboard needs nothing of the automatic narration, which takes a third of the time of a rerun. */
-export const needsNoNarration = ({ figure, scene }: State): boolean =>
-  figure !== null && (scene.narration === 'none' || figure.plan.form.kind === 'stills') && !scene.playing;
+export function needsNoNarration(state: State): boolean {
+  const { narration, playing } = state.scene;
+  const plan = slots.authored?.(state)?.plan;
+  return plan !== undefined && (narration === 'none' || plan.form.kind === 'stills') && !playing;
+}
 
 /** As much of the automatic narration as the scene and Next leave. */
 export function shownNarration(
@@ -42,8 +46,12 @@ export function shownNarration(
 }
 
 /** Whether Next is playing in a figure with the author's sentences. On the way to the next one, automatic ones would only hold the reader up. */
-const advancesToSentence = ({ figure, scene }: State): boolean =>
-  scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid);
+function advancesToSentence(state: State): boolean {
+  const figure = slots.authored?.(state);
+  return (
+    state.scene.playing && figure?.isAdvancing === true && figure.plan.stops.some(({ isSaid }) => isSaid)
+  );
+}
 
 /** With `stops: all`, Next keeps the automatic sentences, but does not wait at a result that the author's sentence replaces. */
 function withoutReplacedResults(narration: NarrationView): NarrationView {

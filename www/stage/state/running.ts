@@ -2,7 +2,8 @@
 
 import { isDefaultFigure, isPresenting, screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
-import { hasDialog, playsAnswer, type State, stagePanelOf } from './state.ts';
+import { hasDialog, slots } from './slots.ts';
+import { playsAnswer, type State, stagePanelOf } from './state.ts';
 
 /** Whether the user is looking at something that is about one moment. */
 function isHeld(state: State): boolean {
@@ -16,7 +17,7 @@ function isHeld(state: State): boolean {
 /** Whether playback goes on when there is nothing more to tell. An answer about logs stops at the logs that prove it. */
 export const runsOn = (state: State): boolean =>
   (screenOf(state).pace === 'live' && stagePanelOf(state) !== 'reads' && !playsAnswer(state)) ||
-  (state.figure?.plan.toUs === null && !isDefaultFigure(state));
+  (slots.authored?.(state)?.plan.toUs === null && !isDefaultFigure(state));
 
 /** Whether the run plays after a command. `isWanted` says that the control exists to show what follows. */
 export function playsAfterCommand(state: State, isWanted = false): boolean {
@@ -27,18 +28,23 @@ export function playsAfterCommand(state: State, isWanted = false): boolean {
   return state.scene.playing || hasRunOut || (isWanted && !state.prefersStill && !isHeldByUser);
 }
 
+/** `holds`: a dialog is about to open. `rests`: playback does not resume, although a card has closed. */
+export type PlaybackWish = 'holds' | 'rests';
+
 /** Pauses the stage when a card, a dialog or *Compare reads* opens, and resumes when the last of them closes. */
-export function withPauses(before: State, after: State, action: Action | Report): State {
+export function withPauses<Whole extends State>(
+  before: State,
+  after: Whole,
+  action: Action | Report,
+  wish?: PlaybackWish,
+): Whole {
   const { scene, pausedBy } = after;
-  const set = (playing: boolean, by: State['pausedBy']): State => ({
+  const set = (playing: boolean, by: State['pausedBy']): Whole => ({
     ...after,
     scene: { ...scene, playing },
     pausedBy: by,
   });
-  // The Share dialog opens a moment after its request, when its code has loaded.
-  const opens =
-    (isHeld(after) && !isHeld(before)) ||
-    (action.type === 'shareRequested' && screenOf(after).pace === 'live');
+  const opens = (isHeld(after) && !isHeld(before)) || (wish === 'holds' && screenOf(after).pace === 'live');
   if (opens && (before.scene.playing || scene.playing)) return set(false, 'inspection');
   if (scene.playing) return pausedBy === null ? after : set(true, null);
   if (action.type === 'playToggled') return set(false, 'user');
@@ -47,6 +53,6 @@ export function withPauses(before: State, after: State, action: Action | Report)
   // A reader who has gone to a stop wants to stay there when the card closes.
   if (action.type === 'stepChosen' && pausedBy === 'inspection') return set(false, null);
   if (pausedBy === 'inspection' && isHeld(before) && !isHeld(after))
-    return set(screenOf(after).pace !== 'fixed' && action.type !== 'lessonCommanded', null);
+    return set(screenOf(after).pace !== 'fixed' && wish !== 'rests', null);
   return after;
 }

@@ -6,6 +6,7 @@ import type { Styled } from '../../diagrams/appearance.ts';
 import { textWidth } from '../../diagrams/text-size.ts';
 import type { Scenario } from '../../generated/engine.ts';
 import { isPuzzle, screenOf } from '../scene/screen.ts';
+import { slots } from './slots.ts';
 import type { State } from './state.ts';
 
 /** The layouts that make room for long names. */
@@ -29,7 +30,7 @@ export function shownNames(state: State, scenario: Scenario): Pick<Styled, 'name
   // A link with `view=workbench` has always shown long names too.
   if (layout === 'file' || (layout === 'stage' && (pace === 'fixed' || hasOwnWords) && !areShort)) {
     const appearance =
-      state.figure?.plan.appearance ??
+      slots.authored?.(state)?.plan.appearance ??
       APPEARANCE.request()?.appearanceOf({ names: Object.fromEntries(names) });
     return { names, appearance };
   }

@@ -3,37 +3,21 @@
 import { NO_SCENARIO } from '../../base/engine/scenario.ts';
 import type { Phrase } from '../../base/translations/phrase.ts';
 import type { Gesture, Name, Size, Ui } from '../../diagrams/types.ts';
-import type { Answered } from '../../features/ask/state/asking.ts';
-import type { FigureState } from '../../features/figures/state/state.ts';
-import type { Surroundings } from '../../features/figures/state/surroundings.ts';
-import type { LessonProgress } from '../../features/lessons/progress.ts';
-import type { LeftPuzzle, PuzzleState } from '../../features/puzzles/state.ts';
 import type { DiagnosisFrame } from '../../generated/diagnosis.ts';
-import type { Frame, ParseErrorFrame, ReadTable, Scenario, ViolationFrame } from '../../generated/engine.ts';
+import type { Frame, ParseErrorFrame, Scenario, ViolationFrame } from '../../generated/engine.ts';
 import type { LineId } from '../../run/explain/analysis/line.ts';
 import type { RuleName } from '../../run/explain/rules-off.ts';
 import type { ViolatingEvent } from '../../run/explain/violations.ts';
 import { type MoveMenu, SUGGESTED } from '../moves/typed/menu.ts';
-import type { DrawerTab, Mode, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
+import type { DrawerTab, Scene, StagePanel, StatedScene } from '../scene/scene.ts';
 import { INITIAL_SCENE } from '../scene/scene.ts';
-import { hasMore, isFullStage, isPuzzle, screenOf, singleViewOf } from '../scene/screen.ts';
-import type { SceneLink } from '../scene/url.ts';
+import { hasMore, isFullStage, screenOf, singleViewOf } from '../scene/screen.ts';
 import { type Change, newVariation, type RunHistory } from './history/history.ts';
 import type { Layout } from './layout.ts';
 import type { MoveNotes } from './move-notes.ts';
 import type { Problem } from './problems.ts';
 import type { ScenarioText } from './scenario-text.ts';
 import type { StagePanels } from './stage-panels.ts';
-
-/** The comparison of the read modes. */
-export interface ReadsState {
-  /** The results so far; `null` before the first ones. */
-  readonly table: ReadTable | null;
-  /** Whether the runs for the comparison are still in progress. */
-  readonly running: boolean;
-  /** The latency that the reader points at on the axis. */
-  readonly pointUs: number | null;
-}
 
 /** The values of form fields, by name. */
 export type Fields = Readonly<Record<string, string>>;
@@ -75,24 +59,16 @@ export interface Host {
   readonly home: string;
   /** Where shared links lead; `null` for this page. Empty for an embed that knows no playground. */
   readonly playgroundUrl: string | null;
-  /** Whether the page around the element has set the logs. Then the reader cannot leave them for others. */
-  readonly isQuestionSet: boolean;
+  /** Whether the page around the element has chosen what it shows. Then the reader cannot leave that for another run. */
+  readonly isPinned: boolean;
   /** Whether the reader prefers reduced motion. */
   readonly prefersStill: boolean;
-  /** Whether the page was opened as a part of *Raft in one evening*. */
-  readonly isOnEvening?: boolean;
-  /** Where a returning visitor goes on with the evening, and the title of that chapter. */
-  readonly eveningPlace?: { readonly url: string; readonly title: string } | null;
   /** Whether a diagram is being drawn for a file. */
   readonly isFile?: boolean;
   /** Whether the playhead is being dragged along the timeline. */
   readonly isScrubbing: boolean;
-  /** What an embedded figure knows about the page around it. */
-  readonly surroundings?: Surroundings;
-  /** Draws the task of a challenge around the stage's sentence. */
-  readonly challengeCard?: (run: { scenario: Scenario; frame: Frame }, sentence: unknown) => unknown;
-  /** How many of its hints the reader has asked for. */
-  readonly challengeHints?: number;
+  /** Draws the host's own task around the stage's sentence. Time runs in such a task, and any command is allowed. */
+  readonly drawTask?: (run: { scenario: Scenario; frame: Frame }, sentence: unknown) => unknown;
 }
 
 /** The state of *Present*. */
@@ -104,32 +80,11 @@ export interface Talk {
   readonly screen: 'full' | 'escaped' | 'window';
 }
 
-/** What a reload may lose of *What if…?*. The reader's moves are in the scene's `variations`. */
-interface WhatIfState {
-  readonly showsOriginal: boolean;
-  /** The `variations` before each press of *Show how*, by those after it. One *Undo* takes back all its moves. */
-  readonly beforeShowHow: ReadonlyMap<string, string>;
-}
-
 export interface State extends Host {
   readonly scene: Scene;
-  /** The mode that *Ask the logs* covers. */
-  readonly covered: Mode;
   /** The scene at which *Replay what happened* will stop. */
   readonly recap: (Scene & StatedScene) | null;
-  /** What the open Share dialog is about. */
-  readonly sharing: SceneLink | null;
-  /** What became of the last export. Empty while its file is being made. */
-  readonly exportStatus: string | null;
   readonly problem: Problem | null;
-  /** `null` unless the scene has the fields of a figure. */
-  readonly figure: FigureState | null;
-  /** The tab that the reader of a narrow figure has chosen. */
-  readonly figureCase: number | null;
-  /** The tabs that they have followed to the end. */
-  readonly finishedCases: readonly number[];
-  /** The text of the figure that is shown, or whose run is being explored. What a reader does never changes it. */
-  readonly figureText: string | null;
   /** Where *Play again* begins: the `at` of an embed. */
   readonly startUs: number;
   readonly withoutRule: WithoutRule | null;
@@ -151,7 +106,7 @@ export interface State extends Host {
   readonly history: RunHistory;
   /** What *Scenarios* lists. They are read when it opens. */
   readonly recentRuns: readonly RecentRun[];
-  /** The question and the sentence that the visitor has typed into *Share*. */
+  /** The question and the sentence that the visitor has written about this run. They are part of its history. */
   readonly questionDraft: string | null;
   readonly commentDraft: string | null;
   /** Counts the changes of the run and of its playhead. */
@@ -175,8 +130,6 @@ export interface State extends Host {
   /** The tab at which the drawer opens again. */
   readonly lastDrawer: DrawerTab;
   readonly stagePanels: StagePanels;
-  /** What *Ask the logs* shows; `null` while it loads. */
-  readonly asking: Answered | null;
   /** Whether the reader has found out that a server can be selected. */
   readonly hasSelected: boolean;
   readonly partitionChoice: readonly Name[] | null;
@@ -188,7 +141,6 @@ export interface State extends Host {
   readonly replacing: { readonly heading: Phrase; readonly atUs: number; readonly text: string } | null;
   readonly talk: Talk;
   readonly moveMenu: MoveMenu;
-  readonly whatIf: WhatIfState;
   /** The line of the analysis that has the pointer or the focus. */
   readonly pointedLine: LineId | null;
   /** Whether the next rendering moves the focus to the analysis. */
@@ -197,14 +149,8 @@ export interface State extends Host {
   readonly fields: Fields;
   /** The servers to which the controls apply. If empty, they apply to all servers or to the leader, depending on the control. */
   readonly targets: readonly Name[];
-  /** The reader's progress; `null` until the lessons have loaded. */
-  readonly lessonProgress: LessonProgress | null;
-  /** `null` without a puzzle, and until it has loaded. */
-  readonly puzzle: PuzzleState | null;
-  readonly leftPuzzle: LeftPuzzle | null;
   /** How many rows the reader has added to the event list, before and after the usual ones. */
   readonly extraEvents: { readonly before: number; readonly after: number };
-  readonly reads: ReadsState;
   readonly branches: BranchesState;
   /** What went wrong in the run until the playhead, when `revision` was this number. `undefined` until that is known. */
   readonly diagnosis: {
@@ -264,20 +210,13 @@ export const INITIAL_STATE: State = {
   isEmbedded: false,
   home: '',
   playgroundUrl: null,
-  isQuestionSet: false,
+  isPinned: false,
   prefersStill: false,
   isScrubbing: false,
   scene: INITIAL_SCENE,
-  covered: INITIAL_SCENE.mode,
   recap: null,
-  sharing: null,
-  exportStatus: null,
   problem: null,
-  figure: null,
-  figureCase: null,
-  finishedCases: [],
   startUs: 0,
-  figureText: null,
   withoutRule: null,
   phase: 'loading',
   failure: null,
@@ -308,8 +247,7 @@ export const INITIAL_STATE: State = {
   drawerShare: null,
   hasOwnWindow: false,
   lastDrawer: 'space-time',
-  stagePanels: { draft: null, fiveReads: null, report: '' },
-  asking: null,
+  stagePanels: { draft: null, report: '' },
   size: {
     cluster: NO_SIZE,
     logs: NO_SIZE,
@@ -325,17 +263,12 @@ export const INITIAL_STATE: State = {
   pointedRound: null,
   replacing: null,
   moveMenu: SUGGESTED,
-  whatIf: { showsOriginal: false, beforeShowHow: new Map() },
   talk: { announcedUs: null, isBlank: false, screen: 'full' },
   pointedLine: null,
   focusesAnalysis: false,
   fields: {},
   targets: [],
-  lessonProgress: null,
-  puzzle: null,
-  leftPuzzle: null,
   extraEvents: { before: 0, after: 0 },
-  reads: { table: null, running: false, pointUs: null },
   branches: { prompt: null, comparedWith: null },
   diagnosis: null,
   evidence: null,
@@ -363,18 +296,6 @@ export function canSwitch(state: State, scenario: Scenario): boolean {
   );
 }
 
-/** The text of the figure that the URL stands for. */
-export const linkedFigure = ({ scene, figureText }: State): string | null =>
-  scene.mode.type === 'figure' ? figureText : null;
-
-/** What a figure's link adds to the author's text, so that it shows what the reader sees. */
-export function readersChanges({ scene, figure }: State): StatedScene['history'] {
-  if (!figure) return undefined;
-  if (figure.linkedChanges) return { changes: figure.linkedChanges, seenUs: scene.atUs };
-  const isElsewhere = figure.plan.hasStopButtons && !scene.playing && scene.atUs !== figure.openingUs;
-  return isElsewhere ? { seenUs: scene.atUs } : undefined;
-}
-
 export function stagePanelOf(state: State): StagePanel | null {
   const { mode } = state.scene;
   return mode.type === 'play' && (mode.panel !== 'more' || hasMore(state)) ? mode.panel : null;
@@ -383,14 +304,6 @@ export function stagePanelOf(state: State): StagePanel | null {
 /** Whether the run plays an answer of *Ask the logs*. */
 export const playsAnswer = ({ scene: { mode } }: State): boolean =>
   mode.type === 'play' && mode.question !== null;
-
-/** Whether the stage offers only the moves that a puzzle allows. */
-export const isSolving = (state: State): boolean => !state.puzzle?.isFreePlay && isPuzzle(state);
-
-/** Whether verdicts and links to rules would give a puzzle's answer away. */
-export const hidesAnswers = (state: State): boolean => !state.puzzle?.isSolved && isSolving(state);
-
-export const hasDialog = ({ scene, sharing }: State): boolean => scene.overlay !== null || sharing !== null;
 
 /** Whether the user can see a selected event, on a card or in a list. */
 export const showsEvents = (state: State): boolean => isFullStage(state) || singleViewOf(state) !== null;
@@ -403,24 +316,5 @@ export function hasCard(state: State): boolean {
   return selection !== null;
 }
 
-/** The part of the state that diagrams use. */
-export function uiOf(state: State): Omit<Ui, 'window' | 'atUs' | 'logFrom' | 'logCount' | 'highlight'> {
-  const { scene, size, partitionChoice, site, gesture, prefersStill } = state;
-  return {
-    size,
-    selection: scene.selection,
-    partitionChoice,
-    site,
-    gesture,
-    logFollows: scene.logFrom === null,
-    isOnStage: screenOf(state).layout !== 'file',
-    appearance: state.figure?.plan.appearance,
-    glides: !prefersStill,
-  };
-}
-
 /** Whether an open drawer fills the stage. */
 export const isDrawerFull = ({ drawerShare }: State): boolean => drawerShare === 1;
-
-/** Whether the stage sets a task: a puzzle, or a challenge of *Break Raft*. */
-export const hasTask = (state: State): boolean => state.challengeCard !== undefined || isSolving(state);

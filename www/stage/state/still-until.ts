@@ -6,6 +6,7 @@ import { hasWindow, type Picture } from '../../diagrams/show.ts';
 import type { Frame, Scenario, ServerFrame } from '../../generated/engine.ts';
 import { driftOf } from '../../run/explain/server-health.ts';
 import type { NarrationView } from './narration.ts';
+import { slots } from './slots.ts';
 import { type State, stagePanelOf } from './state.ts';
 
 /** The first time that needs a full render. */
@@ -15,7 +16,7 @@ export function stillUntilUs(
   narration: NarrationView | null,
   { script }: Scenario,
 ): number {
-  const { scene, lessonProgress } = state;
+  const { scene } = state;
   const step = narration?.steps[narration.at];
   const mayShowLeases =
     mayShow((word) => word === 'leases', state) ||
@@ -24,7 +25,7 @@ export function stillUntilUs(
   const showsTime =
     scene.selection !== null ||
     scene.overlay !== null ||
-    Boolean(state.figure?.plan.headings.length) || // cases have events of their own
+    Boolean(slots.authored?.(state)?.plan.headings.length) || // cases have events of their own
     stagePanelOf(state) !== null ||
     mayShow(hasWindow, state) ||
     (mayShowLeases && frame.servers.some(({ leaseLeft }) => leaseLeft)) ||
@@ -37,7 +38,7 @@ export function stillUntilUs(
     step?.expiresUs,
     narration?.restUs,
     frame.scenarioEndUs,
-    lessonProgress?.atUs,
+    slots.guide?.atUs(state),
     script.find(({ atUs, command }) => command.type === 'note' && atUs > frame.atUs)?.atUs,
   ];
   let untilUs = Infinity;
@@ -51,10 +52,6 @@ const hasTimedLabel = (server: ServerFrame, frame: Frame): boolean =>
   (server.twoPhase?.prepared.length ?? 0) > 0 ||
   (server.unsynced > 0 && settingValue(frame.settings, 'storage') === 'blocking');
 
-/** Whether the scene, or a screen of the lesson's step, has such a picture or layer. */
-export function mayShow(matches: (word: Picture) => boolean, { scene, lessonProgress }: State): boolean {
-  if (scene.pictures) return scene.pictures.some(matches);
-  const { screens = [], question } = lessonProgress?.lesson?.steps[lessonProgress.step] ?? {};
-  const explanations = question?.options.map(({ explanation }) => explanation) ?? [];
-  return [...screens, ...explanations].some(({ pictures }) => pictures.some(matches));
-}
+/** Whether the scene, or what leads the reader through it, has such a picture or layer. */
+export const mayShow = (matches: (word: Picture) => boolean, state: State): boolean =>
+  (state.scene.pictures ?? slots.guide?.possiblePictures(state) ?? []).some(matches);

@@ -2,12 +2,10 @@
 
 import { clampWindow, followPlayhead } from '../../diagrams/geometry.ts';
 import type { Selection } from '../../diagrams/types.ts';
-import type { LessonCommand } from '../../features/lessons/progress.ts';
 import {
   INITIAL_SCENE,
   isFigure,
   type ModeOf,
-  modeOf,
   NO_ANSWER,
   NO_FIGURE,
   NO_PUZZLE,
@@ -19,6 +17,7 @@ import type { Action, Report } from './actions.ts';
 import { hasRoomForFlow } from './flow.ts';
 import { isSmall } from './page-shape.ts';
 import { playsAfterCommand, runsOn } from './running.ts';
+import { slots } from './slots.ts';
 import { type State, stagePanelOf } from './state.ts';
 import { recentWindow } from './time-window.ts';
 
@@ -41,7 +40,6 @@ const MOVING_ON: readonly (Action | Report)['type'][] = [
   'messageSelected',
   'flowSelected',
   'pastChanged',
-  'lessonCommanded',
 ];
 
 /** After these, the run may have another future than the one that was watched. */
@@ -207,7 +205,7 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return { messagesOf: null, playing: scene.playing && (pace === 'fixed' || !isNarrated(state)) };
     case 'clusterStarted':
     case 'presetChosen':
-      if (state.figure) return withoutFigure(scene); // its fields were chosen for another run
+      if (slots.authored?.(state)) return withoutFigure(scene); // its fields were chosen for another run
       return pace === 'live' ? { playing: playsAfterCommand(state) } : {};
     case 'scenarioOpened':
       if (action.isDraft || action.keepsScene) return withoutStaleSelection(state);
@@ -233,16 +231,10 @@ function ownChanges(state: State, action: Action | Report): Changes {
       return { window: clampWindow(action.fromUs, action.toUs) };
     case 'logScrolled':
       return { logFrom: action.from };
-    case 'staleReadsListed':
-      return { staleReadsOf: scene.staleReadsOf === action.mode ? null : action.mode };
     case 'overlayToggled':
       return { overlay: scene.overlay === action.overlay ? null : action.overlay };
     case 'overlayClosed':
-      return state.sharing === null ? { overlay: null } : {};
-    case 'shareRequested': {
-      const isAboutRun = scene.overlay === 'branches' || scene.overlay === 'verdict';
-      return { playing: false, overlay: isAboutRun ? scene.overlay : null };
-    }
+      return slots.hasOwnDialog?.(state) ? {} : { overlay: null };
 
     case 'stagePanelToggled': {
       const panel = stagePanelOf(state) === action.panel ? null : action.panel;
@@ -256,22 +248,9 @@ function ownChanges(state: State, action: Action | Report): Changes {
         playing: scene.playing && panel !== 'reads',
       };
     }
-    case 'readWished':
-      return inPlay(scene, { read: action.wish });
-    case 'lessonCommanded':
-      return afterLessonCommand(state, action.command);
-    case 'logsAsked':
-      return {
-        mode: modeOf('logs', { logs: action.logs, ask: action.ask ?? null }),
-        playing: false,
-        overlay: null,
-      };
-    case 'lessonProgressChanged':
-    case 'logsAnswered':
-      return action.mode?.type === scene.mode.type ? { mode: action.mode } : {};
     case 'modeLeft':
       if (isFigure(scene)) return withoutFigure(scene);
-      return { mode: scene.mode.type === 'logs' ? state.covered : INITIAL_SCENE.mode, overlay: null };
+      return { mode: INITIAL_SCENE.mode, overlay: null };
     default:
       return {};
   }
@@ -284,7 +263,7 @@ const uncovered = (state: State): Changes => ({
   playing: false,
 });
 
-const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
+export const inPlay = ({ mode }: Scene, changes: Partial<ModeOf<'play'>>): Changes =>
   mode.type === 'play' ? { mode: { ...mode, ...changes } } : {};
 
 const withoutFigure = (scene: Scene): Changes => ({
@@ -315,7 +294,7 @@ function select(state: State, selection: Selection, messagesOf: number | null = 
   return { selection, messagesOf };
 }
 
-const UNSELECTED: Changes = { selection: null, watchedUs: null, messagesOf: null };
+export const UNSELECTED: Changes = { selection: null, watchedUs: null, messagesOf: null };
 
 /**
  * Clears a selection that is gone with the events from `fromSeq` on. Servers, clients and links always stay.
@@ -328,12 +307,9 @@ function withoutStaleSelection(state: State, fromSeq = 0): Changes {
   return selection?.type === 'entry' ? UNSELECTED : { messagesOf: null };
 }
 
-function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean): Changes {
-  // A question that still waits for its logs is about the new run.
-  const endsQuestion = isOtherScenario && scene.mode.type === 'logs' && asking !== null;
+function inOtherRun({ scene }: State, isOtherScenario: boolean): Changes {
   return {
     ...inPlay(scene, { read: {}, ...(isOtherScenario && { question: null, clientNames: null }) }),
-    ...(endsQuestion && { mode: covered }),
     ...(isOtherScenario && NO_PUZZLE),
     selection: null,
     messagesOf: null,
@@ -341,20 +317,5 @@ function inOtherRun({ scene, asking, covered }: State, isOtherScenario: boolean)
     overlay: null,
     dismissedViolation: null,
     window: scene.clip ? scene.window : INITIAL_SCENE.window,
-  };
-}
-
-/** A lesson opens on the stage, unless an embedding page has chosen a view. There, moving on closes menus, because they cover the picture. */
-function afterLessonCommand(state: State, command: LessonCommand): Changes {
-  const { view } = state.scene;
-  if (command.type !== 'open') return UNSELECTED;
-  return {
-    ...UNSELECTED,
-    mode: modeOf('lesson', { name: command.name }),
-    view: state.isEmbedded && view !== 'workbench' ? view : 'stage',
-    ...NO_FIGURE,
-    ...NO_PUZZLE,
-    overlay: null,
-    drawer: 'none',
   };
 }

@@ -1,10 +1,12 @@
 // Computes the next state of the page from the current state and an action.
 
 import type { Name } from '../../diagrams/types.ts';
+import type { Scene } from '../scene/scene.ts';
 import { INITIAL_SCENE, modeFor } from '../scene/scene.ts';
 import { screenOf } from '../scene/screen.ts';
 import type { Action, Report } from './actions.ts';
 import { withoutTalk } from './history/talk.ts';
+import type { PlaybackWish } from './running.ts';
 import { withPauses } from './running.ts';
 import { type Fields, INITIAL_STATE, type State, type Talk, UNSENT_SETTING } from './state.ts';
 import { sceneChanges } from './update-scene.ts';
@@ -47,21 +49,37 @@ const GO_ON: ReadonlySet<string> = new Set(['playheadMoved', 'lastStopPassed'] s
 
 type Changes = Partial<Omit<State, 'scene'>>;
 
+/** What an action changes in a feature's state. It overrides what the stage makes of that action. */
+export type FeatureChanges<Whole extends State> = Partial<Omit<Whole, 'scene'>> & {
+  readonly scene?: Partial<Scene>;
+  readonly playback?: PlaybackWish;
+};
+
 /** The state after an action. A pure function: commands to the engine and other effects are in app/effects.ts. */
-export function update(state: State, action: Action | Report): State {
-  const scene = { ...state.scene, ...sceneChanges(state, action) };
+export function updateStage<Whole extends State>(
+  state: Whole,
+  action: Action | Report,
+  { scene: ofFeatures, playback, ...changes }: FeatureChanges<State>,
+): Whole {
+  const scene = { ...state.scene, ...sceneChanges(state, action), ...ofFeatures };
   if (scene.view !== state.scene.view || action.type === 'sceneChanged') scene.mode = modeFor(scene);
   // A control that asks for a replay also moves the playhead, which must not answer its question.
   const isAsking = state.problem?.type === 'timeWillRun' && action.type === 'stepChosen';
   const isDismissed = NEED_SENTENCE.has(action.type) && !isAsking && screenOf(state).layout === 'stage';
-  const next = { ...state, ...(isDismissed && { problem: null }), ...otherChanges(state, action), scene };
+  const next = {
+    ...state,
+    ...(isDismissed && { problem: null }),
+    ...otherChanges(state, action),
+    ...changes,
+    scene,
+  };
   // The editor would take the focus, and with it the key that closes the drawer.
   if (scene.drawer !== 'none' && scene.drawer !== 'script') next.lastDrawer = scene.drawer;
   if (CLOSE_LINE.has(action.type)) scene.openLine = next.pointedLine = null;
   if (leavesPosition(state, next, action)) next.moveMenu = INITIAL_STATE.moveMenu;
   if (scene.isPresenting) next.talk = talkAfter(state, next, action);
   else if (state.scene.isPresenting) next.history = withoutTalk(next.history);
-  return withPauses(state, next, action);
+  return withPauses(state, next, action, playback);
 }
 
 /** A menu belongs to one position, so *Undo*, a key or the browser's *Back* must not leave its moves open. */
@@ -101,33 +119,22 @@ function withAreas(known: State['size'], measured: Partial<State['size']>): Stat
 /** What an action changes besides the scene. */
 // biome-ignore lint/complexity/noExcessiveLinesPerFunction: a table, one row an action
 function otherChanges(state: State, action: Action | Report): Changes {
-  const { fields, partitionChoice, branches, reads, stagePanels, extraEvents } = state;
+  const { fields, partitionChoice, branches, stagePanels, extraEvents } = state;
   switch (action.type) {
     case 'sceneEntered': {
       const { selection } = action.scene;
       return {
-        covered: INITIAL_STATE.covered,
         stagePanels: INITIAL_STATE.stagePanels,
         targets: selection?.type === 'server' ? [selection.id] : [],
         fields: selection?.type === 'link' ? { from: selection.from, to: selection.to } : {},
         hasOwnWindow: action.scene.window !== INITIAL_SCENE.window,
         pausedBy: null,
-        asking: null,
-        puzzle: null,
-        leftPuzzle: null,
         startUs: screenOf({ ...state, scene: action.scene }).isWholePage ? 0 : action.scene.atUs,
-        sharing: null,
         recap: null,
       };
     }
     case 'recapStarted':
       return { recap: action.until, stagePanels: INITIAL_STATE.stagePanels };
-    case 'figureChanged':
-      return { figure: action.figure };
-    case 'figureCaseChosen':
-      return { figureCase: action.index, finishedCases: state.finishedCases.concat(action.finished ?? []) };
-    case 'figureTextOpened':
-      return { figureText: action.text };
     case 'workProgressed':
       return { progress: action.progress };
     case 'movesLoading':
@@ -138,16 +145,8 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { history: action.history };
     case 'recentRunsRead':
       return { recentRuns: action.runs };
-    case 'shareEdited':
+    case 'remarksEdited':
       return action.drafts;
-    case 'shareOpened':
-      return { sharing: action.link };
-    case 'editorRequested':
-    case 'overlayToggled':
-    case 'overlayClosed':
-      return { sharing: null };
-    case 'exportProgressed':
-      return { exportStatus: action.status };
     case 'hostChanged':
       return action.host;
     case 'resized':
@@ -168,8 +167,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
       return { site: null, fields: { ...fields, from: action.from, to: action.to } };
     case 'menuOpened':
       return { moveMenu: action.menu };
-    case 'whatIfChanged':
-      return { whatIf: { ...state.whatIf, ...action.changes } };
     case 'roundPointed':
       return { pointedRound: action.round };
     case 'insteadChosen':
@@ -227,7 +224,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'problemFound':
       return { problem: action.problem, fields: withoutUnsentSettings(fields) };
     case 'problemDismissed':
-    case 'askCommanded':
       return { problem: null, withoutRule: null };
     case 'replayedWithoutRule':
       return { withoutRule: action.withoutRule };
@@ -242,31 +238,16 @@ function otherChanges(state: State, action: Action | Report): Changes {
     case 'draftDiscarded':
       return { draft: null, errors: [] };
     case 'scenarioOpened':
-      return {
-        ...afterOpening(action, state),
-        figureText: action.written === null ? state.figureText : null,
-      };
+      return afterOpening(action, state);
     case 'beginningNoted':
       return { beginningNote: action.note };
     case 'originRestored':
       return { written: action.written };
     case 'scenarioReworded':
-      return { written: action.written, draft: null, errors: [], figureText: null };
+      return { written: action.written, draft: null, errors: [] };
     case 'scenarioRefused':
       return { errors: action.errors, ...(!action.isDraft && { draft: action.text }) };
 
-    case 'lessonCommanded':
-      return { site: null, problem: null };
-    case 'lessonProgressChanged':
-      return { lessonProgress: action.progress };
-    case 'puzzleChanged':
-      return { puzzle: action.puzzle };
-    case 'puzzleLeft':
-      return { leftPuzzle: action.left };
-    case 'logsAsked':
-      return { covered: coveredMode(state), asking: null, problem: null, recap: null };
-    case 'logsAnswered':
-      return { asking: action.asking };
     case 'stagePanelToggled':
       // The menu of a group of servers would cover the panel.
       return {
@@ -275,15 +256,11 @@ function otherChanges(state: State, action: Action | Report): Changes {
         partitionChoice: null,
         fields: { ...fields, find: '' },
       };
-    case 'stagePanelUpdated':
-      return { stagePanels: { ...stagePanels, ...action.results } };
+    case 'timeoutsReported':
+      return { stagePanels: { ...stagePanels, report: action.report } };
     case 'timeDragged':
       return { stagePanels: { ...stagePanels, draft: action.draft } };
 
-    case 'readsCompared':
-      return { reads: { ...reads, table: action.table, running: action.running } };
-    case 'latencyPointed':
-      return { reads: { ...reads, pointUs: action.us } };
     case 'runDiagnosed':
       return { diagnosis: { revision: action.revision, result: action.result } };
     case 'groupChosen':
@@ -317,13 +294,6 @@ function otherChanges(state: State, action: Action | Report): Changes {
   }
 }
 
-/** The mode to which *Ask the logs* will return. */
-function coveredMode({ scene: { mode }, covered }: State): State['covered'] {
-  if (mode.type === 'play')
-    return mode.question === null ? mode : { ...mode, question: null, clientNames: null };
-  return mode.type === 'logs' ? covered : mode;
-}
-
 /** Removes the settings that the reader was editing, because the command has applied them. */
 function withoutUnsentSettings(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => !name.startsWith(UNSENT_SETTING)));
@@ -345,16 +315,15 @@ function afterOpening(
     beginningNote: null,
     replacing: null,
     hasOwnWindow: false,
-    ...(written && { startUs: 0, figure: null, figureCase: null, finishedCases: [] }),
-    ...(written && preset !== null && { leftPuzzle: null }),
+    ...(written && { startUs: 0 }),
     ...(written && !isDraft && { questionDraft: null, commentDraft: null }),
     branches: keepsScene ? branches : INITIAL_STATE.branches,
   };
   if (isDraft || keepsScene) return fresh;
-  const { partitionChoice, site, targets, evidence, extraEvents, sharing, exportStatus } = INITIAL_STATE;
+  const { partitionChoice, site, targets, evidence, extraEvents } = INITIAL_STATE;
   // A result of the search can open another run, as a seed or a typed move does. The search and its results stay.
   const fields = Object.fromEntries(Object.entries(entered).filter(([name]) => name.startsWith('find')));
-  return { ...fresh, partitionChoice, site, targets, fields, evidence, extraEvents, sharing, exportStatus };
+  return { ...fresh, partitionChoice, site, targets, fields, evidence, extraEvents };
 }
 
 function afterMove(

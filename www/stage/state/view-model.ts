@@ -55,8 +55,9 @@ import type { OverwrittenEntries } from './overwritten.ts';
 import { runsOn } from './running.ts';
 import { isScripted } from './scripted.ts';
 import { shownNames } from './shown-names.ts';
+import { slots } from './slots.ts';
 import { stageAnnotations } from './stage-annotations.ts';
-import { isOwnRun, playsAnswer, type State, uiOf } from './state.ts';
+import { isOwnRun, playsAnswer, type State } from './state.ts';
 import { mayShow, stillUntilUs } from './still-until.ts';
 import { STOPS } from './stops/load.ts';
 import { followsMove } from './time-window.ts';
@@ -290,7 +291,7 @@ export class ViewModelBuilder {
   ): NarrationView {
     const { layout, hasMainControls } = screenOf(state);
     this.#scriptedNarrator =
-      layout === 'figure' && isScripted(scenario) ? state.figure?.plan.narrator : undefined;
+      layout === 'figure' && isScripted(scenario) ? slots.authored?.(state)?.plan.narrator : undefined;
     const options = {
       playing: state.scene.playing,
       builtIn: isOwnRun(undoable) ? null : state.preset,
@@ -482,6 +483,22 @@ export class ViewModelBuilder {
     }
     return this.#scenario.parts;
   }
+}
+
+/** The part of the state that diagrams use. */
+function uiOf(state: State): Omit<Ui, 'window' | 'atUs' | 'logFrom' | 'logCount' | 'highlight'> {
+  const { scene, size, partitionChoice, site, gesture, prefersStill } = state;
+  return {
+    size,
+    selection: scene.selection,
+    partitionChoice,
+    site,
+    gesture,
+    logFollows: scene.logFrom === null,
+    isOnStage: screenOf(state).layout !== 'file',
+    appearance: slots.authored?.(state)?.plan.appearance,
+    glides: !prefersStill,
+  };
 }
 
 /** How far the visitor had watched a run before this session showed it, or before they went back in it. */

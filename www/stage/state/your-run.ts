@@ -5,7 +5,6 @@ import { editScenario, parseScenario } from '../../base/engine/engine.ts';
 import { hasSteps, identityOf, isWithoutEffect } from '../../base/engine/scenario.ts';
 import { t } from '../../base/translations/t.ts';
 import type { Command, Frame, Scenario } from '../../generated/engine.ts';
-import { hasStale } from '../../run/explain/five-reads.ts';
 import { HEADLINES } from '../../run/explain/harm.ts';
 import { OPENING } from '../../run/scenario/catalog.ts';
 import { TEXTS } from '../../run/scenario/catalog-files.ts';
@@ -14,6 +13,7 @@ import { titleSourceOf } from '../../run/scenario/links.ts';
 import { publicTitle, YOUR_RUN } from '../../run/scenario/public-title.ts';
 import { titleOfMoves } from '../moves/run-title.ts';
 import { variationTexts } from './history/scenarios.ts';
+import { slots } from './slots.ts';
 import type { State } from './state.ts';
 import type { ViewModel } from './view-model.ts';
 
@@ -44,8 +44,8 @@ export const titleOf = (run: Run, state: State): string =>
 
 /** The name of a shared link, embed or file. */
 export function sharedTitle(run: Run, state: State): string {
-  const lesson = isInLesson(state) ? state.lessonProgress?.lesson : null;
-  return lesson?.title ?? (publicTitle(standaloneTitle(run, state)) || 'Raft Playground');
+  const ofLesson = isInLesson(state) ? slots.guide?.title(state) : undefined;
+  return ofLesson ?? (publicTitle(standaloneTitle(run, state)) || 'Raft Playground');
 }
 
 /** The title of the run outside a lesson. */
@@ -135,8 +135,8 @@ function withoutCaptionsOf(author: Scenario, script: Scenario['script']): Scenar
 }
 
 /** What has gone wrong. That says more than what was done. */
-function harmIn({ clients, violations }: Frame, { stagePanels: { fiveReads } }: State): string | null {
-  if (clients.some(({ last }) => last?.stale) || hasStale(fiveReads?.rows ?? [])) return 'a stale read';
+function harmIn({ clients, violations }: Frame, state: State): string | null {
+  if (clients.some(({ last }) => last?.stale) || slots.trials?.foundStale(state)) return 'a stale read';
   const last = violations.at(-1); // earlier ones are mostly its causes
   return last ? HEADLINES[last.property].replace(/^./, (letter) => letter.toLowerCase()) : null;
 }

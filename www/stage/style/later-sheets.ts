@@ -3,12 +3,6 @@
 import './bar-sheet.ts';
 import sequence from '../../diagrams/style/sequence.css?inline';
 import spaceTime from '../../diagrams/style/space-time.css?inline';
-import lessons from '../../features/lessons/view/lessons.css?inline';
-import questions from '../../features/lessons/view/questions.css?inline';
-import compare from '../../features/reads/compare.css?inline';
-import reads from '../../features/reads/reads.css?inline';
-import exporting from '../../features/share/export/export.css?inline';
-import share from '../../features/share/share.css?inline';
 import branches from './branches.css?inline';
 import cards from './cards.css?inline';
 import events from './events.css?inline';
@@ -30,20 +24,16 @@ const texts: Record<keyof typeof laterSheets, string> = {
   branches,
   cards: cards + stageDetails,
   events,
-  exporting,
   gallery,
+  guided,
   help,
   inspector,
-  lessons: guided + lessons,
   overlays,
   panels,
-  questions,
-  reads,
   scenario,
   settings,
-  share,
   spaceTime,
-  stagePanels: compare + sequence + stagePanels,
+  stagePanels: sequence + stagePanels,
   toolbar,
   violations,
 };

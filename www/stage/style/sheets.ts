@@ -16,25 +16,27 @@ export const laterSheets = {
   branches: new CSSStyleSheet(),
   cards: new CSSStyleSheet(),
   events: new CSSStyleSheet(),
-  exporting: new CSSStyleSheet(),
   gallery: new CSSStyleSheet(),
+  guided: new CSSStyleSheet(),
   help: new CSSStyleSheet(),
   inspector: new CSSStyleSheet(),
-  lessons: new CSSStyleSheet(),
   overlays: new CSSStyleSheet(),
   panels: new CSSStyleSheet(),
-  questions: new CSSStyleSheet(),
-  reads: new CSSStyleSheet(),
   scenario: new CSSStyleSheet(),
   settings: new CSSStyleSheet(),
-  share: new CSSStyleSheet(),
   spaceTime: new CSSStyleSheet(),
   stagePanels: new CSSStyleSheet(),
   toolbar: new CSSStyleSheet(),
   violations: new CSSStyleSheet(),
 };
 
-/** The styles of *Ask the logs*. The view fills this sheet when it loads. */
+/** The places of features in the cascade. Each feature fills its sheet when its view loads. */
+export const latencySheet = new CSSStyleSheet();
+export const readsSheet = new CSSStyleSheet();
+export const exportDialogSheet = new CSSStyleSheet();
+export const chosenSheet = new CSSStyleSheet();
+export const lessonSheet = new CSSStyleSheet();
+export const shareSheet = new CSSStyleSheet();
 export const askSheet = new CSSStyleSheet();
 
 /** The styles of figures, stories, the pictures that `show` chooses, the timeline and the message flow, filled on load. */
@@ -82,12 +84,13 @@ export const sheets: CSSStyleSheet[] = [
   laterSheets.violations,
   laterSheets.help,
   laterSheets.scenario,
-  laterSheets.reads,
+  latencySheet,
   laterSheets.branches,
-  laterSheets.exporting,
-  laterSheets.lessons,
-  laterSheets.questions,
-  laterSheets.share,
+  exportDialogSheet,
+  laterSheets.guided,
+  chosenSheet,
+  lessonSheet,
+  shareSheet,
   laterSheets.gallery,
   sheetOf(stage),
   barSheet,
@@ -96,6 +99,7 @@ export const sheets: CSSStyleSheet[] = [
   sheetOf(stagePicture),
   pictureSheet,
   timelineSheet,
+  readsSheet,
   laterSheets.stagePanels,
   laterSheets.cards,
   flowSheet,

@@ -40,10 +40,8 @@ class ChallengeStage extends RaftPlayground {
   #fragment = location.hash.slice(1);
   /** What the URL was last written for. */
   #written = '';
-
-  get #hints(): number {
-    return this.state.challengeHints ?? 0;
-  }
+  /** How many of its hints the reader has asked for. */
+  #hints = 0;
 
   override connectedCallback(): void {
     this.setAttribute('home', 'start/');
@@ -76,10 +74,13 @@ class ChallengeStage extends RaftPlayground {
     if (!loaded || !solution) return location.replace(`?break=${rule}&plain`);
     const challenge = challengeOf(loaded, rule, solution, parameters.challenge || undefined);
     this.#challenge = challenge;
-    const showHint = () => this.setHost({ challengeHints: this.#hints + 1 });
+    this.#hints = parameters.hints ?? 0;
+    const showHint = () => {
+      this.#hints += 1;
+      this.setHost({}); // renders the card again
+    };
     this.setHost({
-      challengeHints: parameters.hints ?? 0,
-      challengeCard: (run, sentence) =>
+      drawTask: (run, sentence) =>
         drawChallenge(challenge, run, { hints: this.#hints, sentence, showHint, dispatch: this.act }),
     });
   }

@@ -2,7 +2,8 @@
 
 import { runTask, type TaskSource } from '../../base/browser/worker.ts';
 import { workerModule } from '../../base/engine/worker-module.ts';
-import type { SearchInput, SearchReport, SearchTask } from './search-task.ts';
+import type { SearchReport } from '../../generated/search.ts';
+import type { SearchInput, SearchTask } from './search-task.ts';
 
 export type { FoundRun, SearchReport, SearchTask } from './search-task.ts';
 

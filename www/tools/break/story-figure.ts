@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { RaftPlayground } from '../../app/element.ts';
-import { page } from '../../app/page.ts';
 import { PLAIN_PAGE } from '../../features/figures/state/surroundings.ts';
 import type { ViewModel } from '../../stage/state/view-model.ts';
 import { sheetOf } from '../../stage/style/sheets.ts';
@@ -35,7 +34,11 @@ customElements.define(
       const { scene, figure } = this.state;
       const form = figure?.plan.form;
       const deciding = form?.kind === 'stills' ? breakingPanel(form.stills) : null;
-      return page(viewModel, { ...this.state, scene: { ...scene, deciding } }, this.act);
+      return this.drawPage({
+        viewModel,
+        state: { ...this.state, scene: { ...scene, deciding } },
+        dispatch: this.act,
+      });
     }
 
     /** Space scrolls the page, unless the figure has the focus. */

@@ -1,13 +1,13 @@
 // The first `say` takes the steps out of a figure's stops. `#| stops: all` keeps them, so the editor writes or offers that line.
 
+import type { LineResult } from '../../app/text-editor/line-results.ts';
 import { hasCommand, startUsOf } from '../../base/engine/scenario.ts';
 import { stopsOfCase } from '../../features/figures/state/divergence.ts';
 import { usesStops } from '../../features/figures/state/ineffective-fields.ts';
-import { stopsOfSteps } from '../../features/figures/state/stops.ts';
 import { count } from '../../run/explain/format.ts';
-import type { LineResult } from '../../stage/editor/line-results.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
 import { withDefaults } from '../../stage/scene/scene.ts';
+import { stopsOfSteps } from '../../stage/state/stops/of-steps.ts';
 import type { Reading } from './reading.ts';
 
 export const withAllStops = (text: string): string => withFields(text, new Map([['stops', 'all']]));

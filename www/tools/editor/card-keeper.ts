@@ -1,9 +1,9 @@
 // Opens and closes the card of a row, a server or an entry. A card is about one moment of one text, so it closes when either changes.
 
 import { html, nothing } from 'lit-html';
+import type { StepRow } from '../../app/text-editor/folded-rows.ts';
 import { Lazy } from '../../base/engine/lazy.ts';
 import type { Selection } from '../../diagrams/types.ts';
-import type { StepRow } from '../../stage/editor/folded-rows.ts';
 import { placeholder } from '../../stage/panels/placeholder.ts';
 import type { Action } from '../../stage/state/actions.ts';
 import { INSPECTOR } from '../../stage/state/view-model.ts';

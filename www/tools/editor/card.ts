@@ -1,9 +1,9 @@
 // The stage's card in the editor. Its actions write lines, where those of the stage change the run.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import type { StepRow } from '../../app/text-editor/folded-rows.ts';
 import { nameOf } from '../../diagrams/appearance.ts';
 import type { Selection } from '../../diagrams/types.ts';
-import type { StepRow } from '../../stage/editor/folded-rows.ts';
 import type { PageProps } from '../../stage/panels/card.ts';
 import { contentOf, titleAndBody } from '../../stage/panels/cards/cards.ts';
 import { keepsFocus } from '../../stage/panels/popup.ts';

@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../app/text-editor/line-edits.ts';
 import { outlineOf } from '../../base/engine/outline.ts';
 import { captionText } from '../../diagrams/appearance.ts';
 import { toggle } from '../../features/share/inputs.ts';
 import { time } from '../../run/explain/format.ts';
 import { sayLineAt } from '../../run/explain/say-lines.ts';
 import { withPressed } from '../../run/scenario/chooser.ts';
-import { lineBeforeCommand, lineBeforeStep, withSayReplaced } from '../../stage/editor/line-edits.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
 import { LONGEST_NAME, NAMES } from '../../stage/scene/figure-formats.ts';
 import { TIME } from '../../stage/scene/formats.ts';

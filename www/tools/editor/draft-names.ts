@@ -1,7 +1,7 @@
 // What the list of drafts calls them.
 
-import { isFieldLine } from '../../stage/editor/field-lines.ts';
-import { summaryOf } from '../../stage/editor/line-edits.ts';
+import { isFieldLine } from '../../app/text-editor/field-lines.ts';
+import { summaryOf } from '../../app/text-editor/line-edits.ts';
 
 interface DraftName {
   readonly summary: string;

@@ -1,6 +1,8 @@
 // The page *Editor*: a figure's text with the result of each line, and beside it the picture after the cursor's line.
 
+import '../../features/share/styles.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import textStyle from '../../app/text-editor/editor.css?inline';
 import { belongsToInputMethod } from '../../base/browser/input-method.ts';
 import { shortcutKey } from '../../base/browser/shortcut-key.ts';
 import { notStored } from '../../base/browser/storage.ts';
@@ -9,11 +11,10 @@ import { whenIdle } from '../../base/engine/lazy.ts';
 import { isPictureName } from '../../diagrams/show.ts';
 import { USUAL_WIDTHS } from '../../features/figures/layout/height.ts';
 import { NARROW } from '../../features/figures/state/outline.ts';
+import { linkedFigure } from '../../features/figures/state/state.ts';
 import { scenarioIn } from '../../features/share/scenario-file.ts';
 import { createPage, Page } from '../../features/share/side-page.ts';
 import { isLocalUrl, snippetText } from '../../features/share/snippets.ts';
-import textStyle from '../../stage/editor/editor.css?inline';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { caseSwitch } from '../../stage/panels/case-switch.ts';
 import { copyText } from '../../stage/panels/copy-text.ts';
 import { dialog } from '../../stage/panels/dialog.ts';
@@ -21,12 +22,12 @@ import { fillScreen } from '../../stage/panels/full-screen.ts';
 import { icons } from '../../stage/panels/icons.ts';
 import { figureSceneOf } from '../../stage/scene/figure-link.ts';
 import { loadFailure } from '../../stage/shell/load-failure.ts';
-import { linkedFigure } from '../../stage/state/state.ts';
 import { falseCaptionNotice } from './false-captions.ts';
 import { linkedText, storyFields } from './story-fields.ts';
 import { variationOf } from './variation.ts';
 import '../../stage/style/later-sheets.ts';
 import { STOP_KEYS } from '../../app/keys.ts';
+import type { AppProps } from '../../app/state.ts';
 import { messageOf } from '../../base/browser/errors.ts';
 import { LinkMaker } from '../../run/scenario/links.ts';
 import { hasPuzzle } from '../../stage/scene/scene.ts';
@@ -465,7 +466,7 @@ const closeButton = (label: string, close: () => void): TemplateResult =>
 export const create = (): HTMLElement => createPage('raft-editor', EditorPage);
 
 /** Adds the history entry in which the editor has what a playground shows. */
-export async function enterFrom(props: PageProps, leave: () => Promise<void>): Promise<void> {
+export async function enterFrom(props: AppProps, leave: () => Promise<void>): Promise<void> {
   const variation = await variationOf(linkedFigure(props.state), props.state.scene.variations);
   await leave();
   inheritsFocus = true;

@@ -1,12 +1,12 @@
 // The captions whose expectations fail: their mark in the text, the notice before they are shared, and their repair.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { replaced } from '../../app/text-editor/line-edits.ts';
+import type { LineResult } from '../../app/text-editor/line-results.ts';
 import { scenariosOf } from '../../base/engine/cases.ts';
 import { outlineOf, playedStatements } from '../../base/engine/outline.ts';
 import type { Statement } from '../../generated/engine.ts';
 import { isFalseCaption } from '../../run/explain/say-lines.ts';
-import { replaced } from '../../stage/editor/line-edits.ts';
-import type { LineResult } from '../../stage/editor/line-results.ts';
 import type { Reading } from './reading.ts';
 
 /** The false captions of all cases and their failed expectations, in the order of the text. */

@@ -1,5 +1,7 @@
 // The text with which the editor opens: a figure with its reader's changes, or a run with its exact times, which run-forms.ts retells.
 
+import type { AppProps, AppState } from '../../app/state.ts';
+import { diffLines } from '../../app/text-editor/diff.ts';
 import { withCase } from '../../base/engine/cases.ts';
 import { isRefusal, openSession, parseScenario } from '../../base/engine/engine.ts';
 import {
@@ -12,15 +14,13 @@ import {
 import type { FigurePlan } from '../../features/figures/state/plan.ts';
 import { storyUsOf } from '../../features/share/run.ts';
 import type { Scenario, TimedCommand } from '../../generated/engine.ts';
-import { diffLines } from '../../stage/editor/diff.ts';
-import type { PageProps } from '../../stage/panels/card.ts';
 import { asFigureText, withFields } from '../../stage/scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../stage/scene/figure-link.ts';
 import { readFigureText } from '../../stage/scene/figure-text.ts';
 import { CLIP } from '../../stage/scene/formats.ts';
 import { isFigure, type Scene, writeScene } from '../../stage/scene/scene.ts';
 import { type RunSurvey, surveyRun } from '../../stage/state/run-survey.ts';
-import { isOwnRun, type State, stagePanelOf } from '../../stage/state/state.ts';
+import { isOwnRun, stagePanelOf } from '../../stage/state/state.ts';
 import { sharedText } from '../../stage/state/your-run.ts';
 import type { Arrival } from './arrival.ts';
 import { asDraft, reopened } from './drafts.ts';
@@ -29,7 +29,7 @@ import { changedText, clipOf, draftOf, fieldsOf, usualPictures } from './options
 import { departureBehind, isUnchanged, type PlayedText } from './play-from-here.ts';
 import { inOrder, rewritten, sentencesOf, withScript, withSentences } from './sentences.ts';
 
-export function firstEntry(props: PageProps): Arrival {
+export function firstEntry(props: AppProps): Arrival {
   const { scene, figure, figureText } = props.state;
   if (!figureText || !isFigure(scene)) return runEntry(props);
   if (!figure?.isChanged) return { text: figureText };
@@ -37,7 +37,7 @@ export function firstEntry(props: PageProps): Arrival {
   return asDraft({ text, atUs: scene.atUs, newLines: linesOnlyIn(text, figureText) });
 }
 
-function runEntry(props: PageProps): Arrival {
+function runEntry(props: AppProps): Arrival {
   const run = sourceOf(props);
   const departure = authorsText(props.state);
   // A move in the middle of the author's steps has replaced them by times.
@@ -57,7 +57,7 @@ function runEntry(props: PageProps): Arrival {
 }
 
 /** The author's text `own` with what the visitor has done. It keeps all fields of their `whole` text, even those below its last step. */
-function continuedEntry(props: PageProps, run: string, own: string, whole: string): Arrival {
+function continuedEntry(props: AppProps, run: string, own: string, whole: string): Arrival {
   const scenario = parseScenario(run);
   const authors = parseScenario(own);
   // A command would have replaced the steps by times.
@@ -80,7 +80,7 @@ function continuedEntry(props: PageProps, run: string, own: string, whole: strin
 }
 
 /** The text that the run began as, if somebody wrote it as a figure or a story. */
-function authorsText({ figureText, written, preset, scene }: State): PlayedText | null {
+function authorsText({ figureText, written, preset, scene }: AppState): PlayedText | null {
   if (scene.mode.type === 'lesson') return null;
   const { text, opened, canonicalAtOpening: run } = written;
   if (figureText || readFigureText(text).isFigure) return { text: figureText ?? text, run };
@@ -89,7 +89,7 @@ function authorsText({ figureText, written, preset, scene }: State): PlayedText 
 }
 
 /** A run that the visitor plays ends where they have stopped. One that they only watch is whole, unless it is a lesson's. */
-function seenUntilUs({ viewModel, state }: PageProps, run: string, { settledUs }: RunSurvey): number {
+function seenUntilUs({ viewModel, state }: AppProps, run: string, { settledUs }: RunSurvey): number {
   const seenUs = Math.max(state.scene.atUs, viewModel.reachedUs);
   const { script } = parseScenario(run);
   const hasTriedRead = triedRead(state) !== undefined;
@@ -116,14 +116,14 @@ function linesOnlyIn(text: string, before: string): number[] {
   return added;
 }
 
-function triedRead({ stagePanels: { fiveReads }, scene }: State) {
+function triedRead({ fiveReads, scene }: AppState) {
   return fiveReads?.rows.find(({ way }) => way === scene.messagesOf && way !== fiveReads.played);
 }
 
 /** If the stage shows the messages of a read that was only tried, the scenario gets that read. */
-function sourceOf({ viewModel, state }: PageProps): string {
+function sourceOf({ viewModel, state }: AppProps): string {
   const text = sharedText(viewModel, state);
-  const reads = state.stagePanels.fiveReads;
+  const reads = state.fiveReads;
   const tried = triedRead(state);
   if (!reads || !tried) return withoutIdleLines(text, state);
   const session = openSession(text);
@@ -137,7 +137,7 @@ function sourceOf({ viewModel, state }: PageProps): string {
 }
 
 /** With times, it is a loop of what the visitor has done, in the pictures that they were looking at. */
-function newFigure(props: PageProps, run: string): Arrival {
+function newFigure(props: AppProps, run: string): Arrival {
   const { state, viewModel } = props;
   const { messagesOf, atUs, mode, names, labels, lang } = state.scene;
   // The shared run may lack captions, which shifts the numbers of its events but not their times.
@@ -174,12 +174,12 @@ function newFigure(props: PageProps, run: string): Arrival {
 
 /** A comparison is about one moment, which is `toUs`. */
 function firstPictures(
-  { state }: PageProps,
+  { state }: AppProps,
   survey: RunSurvey,
   invokedUs: number | undefined,
 ): { fields: Partial<Scene>; toUs?: number } {
   const { messagesOf, atUs } = state.scene;
-  const reads = stagePanelOf(state) === 'reads' ? state.stagePanels.fiveReads : null;
+  const reads = stagePanelOf(state) === 'reads' ? state.fiveReads : null;
   const open =
     reads?.played || typeof messagesOf === 'string'
       ? survey.operations.at(-1)

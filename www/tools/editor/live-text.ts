@@ -1,5 +1,7 @@
 // Keeps the results and the picture in step with the text, and the playhead with the cursor.
 
+import { isFieldLine } from '../../app/text-editor/field-lines.ts';
+import type { LineResults } from '../../app/text-editor/line-results.ts';
 import { messageOf } from '../../base/browser/errors.ts';
 import { finishInSlices } from '../../base/browser/time-slices.ts';
 import { outlineOf } from '../../base/engine/outline.ts';
@@ -11,8 +13,6 @@ import { puzzleMistakes } from '../../features/puzzles/mistakes.ts';
 import { readPuzzleText } from '../../features/puzzles/puzzle.ts';
 import { createPage } from '../../features/share/side-page.ts';
 import type { LineWarning } from '../../generated/engine.ts';
-import { isFieldLine } from '../../stage/editor/field-lines.ts';
-import type { LineResults } from '../../stage/editor/line-results.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
 import { fieldEntries } from '../../stage/scene/field-entries.ts';
 import { CLIP } from '../../stage/scene/formats.ts';

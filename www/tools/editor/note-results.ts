@@ -1,11 +1,11 @@
 // The result of a `note` line: until which line it shows, and the earlier lines after which it could end.
 
+import type { LineOffer } from '../../app/text-editor/line-offers.ts';
+import type { LineResult } from '../../app/text-editor/line-results.ts';
 import { bodyOf } from '../../base/engine/outline.ts';
 import { identityOf } from '../../base/engine/scenario.ts';
 import type { Statement, TimedCommand } from '../../generated/engine.ts';
 import { type Annotation, annotationsOf } from '../../run/scenario/annotations.ts';
-import type { LineOffer } from '../../stage/editor/line-offers.ts';
-import type { LineResult } from '../../stage/editor/line-results.ts';
 import { TIME } from '../../stage/scene/formats.ts';
 import { withLine } from './failing-step.ts';
 import type { Reading, RunLine } from './reading.ts';

@@ -1,5 +1,6 @@
 // Takes a text to the stage, and finds it again when the author comes back with a run. A link has no comments, so the tab keeps the text.
 
+import { lineBeforeStep } from '../../app/text-editor/line-edits.ts';
 import { Stored } from '../../base/browser/storage.ts';
 import { withCase } from '../../base/engine/cases.ts';
 import { editScenario, parseScenario } from '../../base/engine/engine.ts';
@@ -9,7 +10,6 @@ import { withServerNames } from '../../base/engine/server-names.ts';
 import type { Command, Scenario, TimedCommand } from '../../generated/engine.ts';
 import { checkedLink, hasFork, type LinkEngine } from '../../run/scenario/links.ts';
 import { hasSameHeader } from '../../run/scenario/readers-start.ts';
-import { lineBeforeStep } from '../../stage/editor/line-edits.ts';
 import { TIME } from '../../stage/scene/formats.ts';
 import type { EditorEntry } from './drafts.ts';
 import { isPlayed, momentAfter, type Reading, readingOf, singleRunText } from './reading.ts';

@@ -2,6 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit-html';
 import { RaftPlayground } from '../../app/element.ts';
+import { figureDrawer } from '../../app/figure.ts';
 import type { Opening } from '../../app/link-opener.ts';
 import { nameOf } from '../../diagrams/appearance.ts';
 import type { DiagramAction, Selection } from '../../diagrams/types.ts';
@@ -9,7 +10,6 @@ import type { PlacedPicture } from '../../features/figures/layout/draw.ts';
 import { USUAL_WIDTHS } from '../../features/figures/layout/height.ts';
 import { NARROW, PADDING } from '../../features/figures/state/outline.ts';
 import type { FigureState } from '../../features/figures/state/state.ts';
-import { liveFigure } from '../../features/figures/view/live.ts';
 import type { Frame } from '../../generated/engine.ts';
 import type { PageProps } from '../../stage/panels/card.ts';
 import { hasPuzzle, type SceneText } from '../../stage/scene/scene.ts';
@@ -183,10 +183,12 @@ export class FigurePreview extends RaftPlayground {
     };
   }
 
+  readonly #drawFigure = figureDrawer();
+
   protected override draw(viewModel: ViewModel): TemplateResult {
     if (!this.figure) return super.draw(viewModel);
     const page = { ...this.state.page, width: this.#drawnWidth };
-    return liveFigure({
+    return this.#drawFigure({
       viewModel: { ...viewModel, ui: { ...viewModel.ui, dispatch: this.#pictureActed } },
       state: { ...this.state, page },
       dispatch: this.act,

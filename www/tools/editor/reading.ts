@@ -1,5 +1,7 @@
 // Reads the editor's text: its errors, or else its scenario and the moment that each line stands for.
 
+import type { LineResults } from '../../app/text-editor/line-results.ts';
+import { errorResults } from '../../app/text-editor/problems.ts';
 import { caseAlone, withCase } from '../../base/engine/cases.ts';
 import { parseScenario } from '../../base/engine/engine.ts';
 import { caseAtLine, outlineOf, playedStatements } from '../../base/engine/outline.ts';
@@ -15,8 +17,6 @@ import type {
 } from '../../generated/engine.ts';
 import { isReported } from '../../run/explain/steps/results.ts';
 import { scenarioErrors } from '../../stage/controller/scenario-errors.ts';
-import type { LineResults } from '../../stage/editor/line-results.ts';
-import { errorResults } from '../../stage/editor/problems.ts';
 import { withFields } from '../../stage/scene/edit-figure-text.ts';
 import { figureSceneOf } from '../../stage/scene/figure-link.ts';
 import { readFigureText } from '../../stage/scene/figure-text.ts';

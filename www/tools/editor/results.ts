@@ -1,14 +1,14 @@
 // Collects what the editor shows beside the lines of a valid text: results, hints and warnings.
 
+import type { LineResult, LineResults } from '../../app/text-editor/line-results.ts';
+import { addWarnings } from '../../app/text-editor/problems.ts';
+import { stepResults } from '../../app/text-editor/step-results.ts';
 import { searchIdleRules } from '../../base/engine/engine.ts';
 import { outlineOf } from '../../base/engine/outline.ts';
 import { hasSteps } from '../../base/engine/scenario.ts';
 import type { Sliced } from '../../base/engine/sliced.ts';
 import { hasInputs } from '../../features/figures/state/outline.ts';
 import { warningsOfParsed } from '../../features/figures/state/warnings.ts';
-import type { LineResult, LineResults } from '../../stage/editor/line-results.ts';
-import { addWarnings } from '../../stage/editor/problems.ts';
-import { stepResults } from '../../stage/editor/step-results.ts';
 import { withDefaults } from '../../stage/scene/scene.ts';
 import { skippedStepsResult } from './all-stops.ts';
 import { falseCaptionResults } from './false-captions.ts';

@@ -1,5 +1,6 @@
 // Edits the `say` lines and the other commands of a figure's text, and keeps its comments.
 
+import { mergeEdits } from '../../app/text-editor/merge-edits.ts';
 import {
   editScenario,
   formatScenario,
@@ -7,7 +8,6 @@ import {
   type ScenarioChanges,
 } from '../../base/engine/engine.ts';
 import type { Command, TimedCommand } from '../../generated/engine.ts';
-import { mergeEdits } from '../../stage/editor/merge-edits.ts';
 
 export interface OwnSentence extends TimedCommand {
   readonly command: Extract<Command, { type: 'say' }>;

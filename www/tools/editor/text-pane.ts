@@ -29,32 +29,32 @@ import {
   placeholder,
   type ViewUpdate,
 } from '@codemirror/view';
-import type { ParseErrorFrame } from '../../generated/engine.ts';
-import { changesOf, FORMAT_KEY, markErrors, replaceTypedSelection } from '../../stage/editor/commands.ts';
-import { completion } from '../../stage/editor/completion.ts';
-import { highlighting } from '../../stage/editor/decorations.ts';
-import { diffLines } from '../../stage/editor/diff.ts';
-import type { StepRow } from '../../stage/editor/folded-rows.ts';
-import type { ScenarioContext } from '../../stage/editor/grammar.ts';
-import { withoutFences } from '../../stage/editor/line-edits.ts';
-import { lineOffers, showOffers } from '../../stage/editor/line-offers.ts';
+import { changesOf, FORMAT_KEY, markErrors, replaceTypedSelection } from '../../app/text-editor/commands.ts';
+import { completion } from '../../app/text-editor/completion.ts';
+import { highlighting } from '../../app/text-editor/decorations.ts';
+import { diffLines } from '../../app/text-editor/diff.ts';
+import type { StepRow } from '../../app/text-editor/folded-rows.ts';
+import type { ScenarioContext } from '../../app/text-editor/grammar.ts';
+import { withoutFences } from '../../app/text-editor/line-edits.ts';
+import { lineOffers, showOffers } from '../../app/text-editor/line-offers.ts';
 import {
   type LineResult,
   type LineResults,
   lineResults,
   resultAtCursor,
   showLineResults,
-} from '../../stage/editor/line-results.ts';
-import { markNewLines, newLines } from '../../stage/editor/new-lines.ts';
-import { offsetOf } from '../../stage/editor/position.ts';
-import { redoKey } from '../../stage/editor/redo-key.ts';
+} from '../../app/text-editor/line-results.ts';
+import { markNewLines, newLines } from '../../app/text-editor/new-lines.ts';
+import { offsetOf } from '../../app/text-editor/position.ts';
+import { redoKey } from '../../app/text-editor/redo-key.ts';
 import {
   markRow,
   showRows,
   type UnfoldingListener,
   unfoldedLines,
   unfolding,
-} from '../../stage/editor/unfolding.ts';
+} from '../../app/text-editor/unfolding.ts';
+import type { ParseErrorFrame } from '../../generated/engine.ts';
 
 /** `replaced`: the author has selected the whole text, and deleted it, or typed or pasted over it. */
 export type TextChange = 'edited' | 'replaced' | 'opened' | 'undoOrRedo';

@@ -1,5 +1,6 @@
 // What each line of a text with times did.
 
+import type { LineResult } from '../../app/text-editor/line-results.ts';
 import { clusterState } from '../../base/engine/cluster-state.ts';
 import { openSession, type Session } from '../../base/engine/engine.ts';
 import { isWithoutEffect } from '../../base/engine/scenario.ts';
@@ -8,7 +9,6 @@ import { withNames } from '../../diagrams/appearance.ts';
 import type { OpFrame, TimedCommand } from '../../generated/engine.ts';
 import { duration, time } from '../../run/explain/format.ts';
 import { isRead } from '../../run/explain/operation.ts';
-import type { LineResult } from '../../stage/editor/line-results.ts';
 import type { Reading } from './reading.ts';
 
 /** A longer run has results only for its first part. */

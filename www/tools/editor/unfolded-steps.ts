@@ -1,15 +1,15 @@
 // Computes the rows of the unfolded steps, and again when the text above them changes.
 
+import type { StepRow } from '../../app/text-editor/folded-rows.ts';
 import { messageOf } from '../../base/browser/errors.ts';
 import { openSession } from '../../base/engine/engine.ts';
 import { Lazy } from '../../base/engine/lazy.ts';
 import { partOf } from '../../base/engine/outline.ts';
 import type { Sliced } from '../../base/engine/sliced.ts';
-import type { StepRow } from '../../stage/editor/folded-rows.ts';
 import type { LiveText } from './live-text.ts';
 import { pictureNames, type Reading, readingAt, spanOfLine } from './reading.ts';
 
-const STEP_ROWS = new Lazy(() => import('../../stage/editor/step-rows.ts'));
+const STEP_ROWS = new Lazy(() => import('../../app/text-editor/step-rows.ts'));
 
 /** What each list of rows was computed from. */
 const sources = new WeakMap<readonly StepRow[], string>();

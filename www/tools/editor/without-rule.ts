@@ -1,7 +1,7 @@
 // "What if nobody checked this?" in the editor: it forks the text, or else writes an `off` line.
 
+import { lineBeforeCommand } from '../../app/text-editor/line-edits.ts';
 import { labelOf } from '../../run/scenario/rules.ts';
-import { lineBeforeCommand } from '../../stage/editor/line-edits.ts';
 import { TIME } from '../../stage/scene/formats.ts';
 import type { ViewModel } from '../../stage/state/view-model.ts';
 import type { LiveText } from './live-text.ts';

@@ -5,7 +5,7 @@ import { hasSteps, isWithoutEffect } from '../../base/engine/scenario.ts';
 import type { Command, Frame } from '../../generated/engine.ts';
 import { capitalized, duration, isServer, list } from '../../run/explain/format.ts';
 import { isRead, operationLabel, wanted, writtenValue } from '../../run/explain/operation.ts';
-import { type Verb, verbText } from '../../stage/moves/verbs.ts';
+import { type Verb, verbText } from '../../run/explain/verbs.ts';
 
 /** A shrunk run has at most ten commands. A longer one is told by its turning points alone. */
 const MOST_COMMANDS = 12;

@@ -1,8 +1,8 @@
 // What the page shows of a program, as a link or a reload restores it.
 
+import type { Course } from '../../generated/own.ts';
 import { oneOf, POSITION, TIME } from '../../stage/scene/formats.ts';
 import { integerIn, readParameters, writeParameters } from '../../stage/shell/parameters.ts';
-import type { Course } from './exam.ts';
 import { shownRun } from './selectors.ts';
 import type { Bookmark, WriteState } from './state.ts';
 

@@ -1,6 +1,6 @@
 // Turns a call of the program into marks beside its lines: what it got, what each line changed, and what it sent.
 
-import { diffLines } from '../../stage/editor/diff.ts';
+import { diffLines } from '../../app/text-editor/diff.ts';
 import type { Call, Change, ConsoleLine, Sent } from './exam.ts';
 import type { CodeMarks, Note, Piece } from './marks.ts';
 

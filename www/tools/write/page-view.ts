@@ -1,6 +1,6 @@
 // What the parts of the page get to draw, and what they can ask for.
 
-import type { SolutionPart } from './exam.ts';
+import type { SolutionPart } from '../../generated/own.ts';
 import type { WriteDispatch, WriteState } from './state.ts';
 
 /** What the cluster shows. Another object makes it begin again. */

@@ -30,7 +30,7 @@ import {
 } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { tagHighlighter, tags } from '@lezer/highlight';
-import { redoKey } from '../../stage/editor/redo-key.ts';
+import { redoKey } from '../../app/text-editor/redo-key.ts';
 import { completeProgram } from './completion.ts';
 import { type FoldedPart, foldLabel } from './folds.ts';
 import { type CodeMarks, centered, markings, showMarks } from './marks.ts';

@@ -2,8 +2,8 @@
 // run to watch, or a solution.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Stage } from '../../generated/own.ts';
 import { frames } from '../storyboard/view.ts';
-import type { Stage } from './exam.ts';
 import type { Actions, PageView } from './page-view.ts';
 import { type StageVerdict, shownStage, stageNumbered, verdictOf } from './selectors.ts';
 import { solutionPane } from './solution-view.ts';

@@ -2,8 +2,9 @@
 
 import { messageOf } from '../../base/browser/errors.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { SolutionPart, Stage } from '../../generated/own.ts';
 import { tellRun } from '../storyboard/storyboard.ts';
-import { calls, judge, type SolutionPart, type Stage } from './exam.ts';
+import { calls, judge } from './exam.ts';
 import { programWithout } from './programs.ts';
 import { shownRun, verdictOf } from './selectors.ts';
 import type { WriteDispatch, WriteState } from './state.ts';

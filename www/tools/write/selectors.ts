@@ -1,6 +1,6 @@
 // What follows from the state of the page.
 
-import type { Call, Stage, StageReport, StepNote, WrongStep } from './exam.ts';
+import type { Call, Stage, StageReport, StepNote, WrongStep } from '../../generated/own.ts';
 import { withBuiltIn, withProgram } from './programs.ts';
 import type { WriteState } from './state.ts';
 

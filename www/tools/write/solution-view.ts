@@ -1,7 +1,7 @@
 // A solution of a stage: the lines that it adds, and why. The reader can take each part away and see what then breaks.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { SolutionPart, Stage } from './exam.ts';
+import type { SolutionPart, Stage } from '../../generated/own.ts';
 import type { Actions } from './page-view.ts';
 import type { Removal, WriteState } from './state.ts';
 

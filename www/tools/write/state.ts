@@ -1,8 +1,8 @@
 // What the page *Write Raft* stores. `update.ts` changes it, and `selectors.ts` computes what follows from it.
 
 import type { StorageFailure } from '../../base/browser/storage.ts';
+import type { Call, Course, StageReport } from '../../generated/own.ts';
 import type { Storyboard } from '../storyboard/storyboard.ts';
-import type { Call, Course, StageReport } from './exam.ts';
 
 /** The parts of the page. On a phone, only one is visible. */
 export type View = 'code' | 'run' | 'stages';

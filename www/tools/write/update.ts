@@ -1,7 +1,7 @@
 // Computes the next state of the page from the current state and an action. A pure function: `write-page.ts` has the effects.
 
+import type { StageReport } from '../../generated/own.ts';
 import type { Storyboard } from '../storyboard/storyboard.ts';
-import type { StageReport } from './exam.ts';
 import { shownStage, workStage } from './selectors.ts';
 import { INITIAL_STATE, type WriteAction, type WriteState } from './state.ts';
 

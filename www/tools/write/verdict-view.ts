@@ -1,7 +1,7 @@
 // What the page says above the cluster: what the stage asks for, or what the program did.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Stage, StageReport, StepNote, WrongStep } from './exam.ts';
+import type { Stage, StageReport, StepNote, WrongStep } from '../../generated/own.ts';
 import type { Actions } from './page-view.ts';
 import { failedCall, isOutdated, openStage, type StageVerdict, shownNotes } from './selectors.ts';
 import type { WriteState } from './state.ts';

@@ -1,16 +1,17 @@
 // The element <raft-own>: the page *Write Raft*. `?own` opens it, and `?own#LINK` the program and the run of a link.
 
 import type { TemplateResult } from 'lit-html';
+import editorSheet from '../../app/text-editor/editor.css?inline';
 import { download } from '../../base/browser/download.ts';
 import { messageOf } from '../../base/browser/errors.ts';
 import { belongsToInputMethod } from '../../base/browser/input-method.ts';
 import { type Engine, engine, programOf } from '../../base/engine/engine.ts';
 import { createPage, Page } from '../../features/share/side-page.ts';
 import type { Shared } from '../../features/share/side-page-dialog.ts';
-import editorSheet from '../../stage/editor/editor.css?inline';
+import type { Course } from '../../generated/own.ts';
 import { PageHistory } from '../../stage/shell/history.ts';
 import { keepAcrossReload, wasReloaded } from '../../stage/shell/reload.ts';
-import { type Course, course, runnable } from './exam.ts';
+import { course, runnable } from './exam.ts';
 import '../../stage/style/later-sheets.ts'; // the pictures of logs need theirs
 import { sheetOf, sheets } from '../../stage/style/sheets.ts';
 import { announcementAfter } from './announcement.ts';

@@ -10,7 +10,7 @@ export const CARD_LABELS = {
   '# the next message from # to #': '#2 发给 #3 的下一条消息：#1',
   'both ways': '双向',
 
-  // The buttons of `stage/moves/verbs.ts`.
+  // The buttons of `run/explain/verbs.ts`.
   'cut #': '断开 #',
   'restore #': '恢复 #',
   'move to #': '移到 #',

@@ -36,7 +36,7 @@ export function textField({
   const hint = readings.length === 0 ? 'One log per line, or a pasted table.' : '';
   return html`<div class="ask-field">
     <textarea class="field mono" aria-label="Logs as text, one per line" aria-describedby="ask-reading" aria-invalid=${'error' in read} placeholder=${'S1: 1 1 2\nS2: 1 1\nS3: 1 3'}
-      wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} @input=${edited} ${ref(state.isQuestionSet ? undefined : selectAll)}></textarea>
+      wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} @input=${edited} ${ref(state.isPinned ? undefined : selectAll)}></textarea>
     <p class="soft" id="ask-reading">${readings}${hint}</p>
   </div>`;
 }
@@ -67,7 +67,7 @@ const undoButton = ({ answered, command }: AskProps): TemplateResult | typeof no
 
 function puzzles({ answered: { puzzle }, command, state }: AskProps): TemplateResult {
   const step = (label: string, by: number, icon: TemplateResult) =>
-    state.isQuestionSet
+    state.isPinned
       ? nothing
       : html`<button type="button" class="tool" aria-label=${label} title=${label} @click=${() => command({ type: 'puzzleChosen', puzzle: puzzle + by })}>${icon}</button>`;
   return html`${step('Go back one puzzle', -1, PREVIOUS)}<span class="soft count">Puzzle ${puzzle + 1} of ${PUZZLES.length}</span>${step('Skip this puzzle', 1, NEXT)}`;

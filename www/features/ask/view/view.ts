@@ -8,7 +8,6 @@ import { ref } from 'lit-html/directives/ref.js';
 import { diagramArea } from '../../../diagrams/area.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import type { Reign } from '../../../generated/outlook.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { problemButtons } from '../../../stage/panels/notice.ts';
 import { openDialog } from '../../../stage/panels/on-demand.ts';
 import { shareButton } from '../../../stage/panels/share-button.ts';
@@ -21,6 +20,7 @@ import { hidesRows } from '../log-table/layout.ts';
 import { logTable, tableLayout } from '../log-table/table.ts';
 import type { Answered, AskCommand } from '../state/asking.ts';
 import { isOutdated } from '../state/exercise.ts';
+import type { AskPageProps } from '../state/state.ts';
 import { tableOf } from '../state/table.ts';
 import { type AskWords, askWords, type Offer } from '../state/words.ts';
 import askStyle from './ask.css?inline';
@@ -34,7 +34,7 @@ const SHORT = 660;
 
 askSheet.replaceSync(tableStyle + askStyle);
 
-export function askView(page: PageProps, answered: Answered): TemplateResult {
+export function askView(page: AskPageProps, answered: Answered): TemplateResult {
   const { state, dispatch } = page;
   const props: AskProps = {
     ...page,
@@ -48,7 +48,7 @@ export function askView(page: PageProps, answered: Answered): TemplateResult {
   const named = <Part>(part: Part) => renamed(part, tableNames(answered.asked));
   return html`<div class=${classes('page ask', isLow(state.page) && 'low', state.page.height < SHORT && 'short', answered.field && 'typing')}>
     ${screenOf(state).bars === 'all' ? head(props) : nothing}
-    <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isQuestionSet ? undefined : takeFocus)}>
+    <div class="ask-main" role=${state.isEmbedded ? 'group' : 'main'} aria-label="Ask the logs" tabindex="-1" ${ref(state.isPinned ? undefined : takeFocus)}>
       <div class="ask-picture">${textField(props)}${picture(props)}</div>
       ${storyOf(answered) ? nothing : html`<div class="ask-tools">${named(tools(props))}</div>`}
       <p class=${classes('ask-text', words.tone)} role="status"><span>${named(words.text)}</span> <span class="aside">${state.problem?.type === 'runDiffers' ? problemButtons(state.problem, dispatch) : named(words.aside)}</span></p>
@@ -66,8 +66,8 @@ function head(props: AskProps): TemplateResult {
   const { state } = props;
   return html`<div class="ask-head" role=${state.isEmbedded ? nothing : 'region'} aria-label=${state.isEmbedded ? nothing : 'Tools'}>
     ${state.isEmbedded ? html`<b class="ask-title">Ask the logs</b>` : html`<h1 class="ask-title">Ask the logs</h1>`}
-    ${state.isQuestionSet ? nothing : sources(props)}
-    ${state.isQuestionSet ? nothing : shareButton(props)}
+    ${state.isPinned ? nothing : sources(props)}
+    ${state.isPinned ? nothing : shareButton(props)}
   </div>`;
 }
 
@@ -116,7 +116,7 @@ function footer({ state, dispatch, command }: AskProps, { main, others }: AskWor
   const close = () => dispatch({ type: 'modeLeft' });
   const [quiet, loud] = [others.filter(isTelling), others.filter((offer) => !isTelling(offer))];
   return html`<div class="ask-footer">
-    <div class="ask-first">${state.isQuestionSet ? nothing : html`<button type="button" class="button bare" title="Close (Q)" @click=${close}>Close</button>`}
+    <div class="ask-first">${state.isPinned ? nothing : html`<button type="button" class="button bare" title="Close (Q)" @click=${close}>Close</button>`}
       ${main ? button(main) : nothing}${quiet.map(button)}</div>
     <div class=${classes('ask-others', quiet.length > 0 && 'guesses')}>${loud.map(button)}</div>
   </div>`;

@@ -4,25 +4,25 @@ import type { Session } from '../../../base/engine/engine.ts';
 import type { Sliced } from '../../../base/engine/sliced.ts';
 import type { Controller, PlayResult } from '../../../stage/controller/controller.ts';
 import { PATIENCE_MS, type Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { FIELDS, type Field } from '../../../stage/scene/fields.ts';
 import { isFigure, type StatedScene } from '../../../stage/scene/scene.ts';
 import { isDefaultFigure } from '../../../stage/scene/screen.ts';
 import type { Action } from '../../../stage/state/actions.ts';
 import { withinClip } from '../state/plan.ts';
+import type { FigureAction, FigureStore } from '../state/state.ts';
 import { FigureControls } from './controls.ts';
 import { isAtEnd, type OpenFigure } from './open-figure.ts';
 import { FigurePlanner } from './planner.ts';
 import { FigurePlayhead } from './playhead.ts';
 
-export class FigureController implements Controller {
-  readonly #store: Store;
+export class FigureController implements Controller<FigureAction> {
+  readonly #store: FigureStore;
   readonly #run: Run;
   readonly #playhead: FigurePlayhead;
   readonly #planner: FigurePlanner;
   readonly #controls: FigureControls;
 
-  constructor(store: Store, run: Run) {
+  constructor(store: FigureStore, run: Run) {
     this.#store = store;
     this.#run = run;
     this.#playhead = new FigurePlayhead(store, run);
@@ -76,7 +76,7 @@ export class FigureController implements Controller {
   }
 
   /** Carries out the actions that mean something else in a figure. Returns false for all others. */
-  intercept(action: Action): boolean {
+  intercept(action: Action | FigureAction): boolean {
     const figure = this.#planner.current;
     if (!figure || isDefaultFigure(this.#store.state)) return false;
     const { scene } = this.#store.state;
@@ -127,7 +127,7 @@ export class FigureController implements Controller {
   }
 
   /** A command that the run has carried out can move the end, or bring the first client. */
-  handle({ type }: Action): void {
+  handle({ type }: Action | FigureAction): void {
     if (type === 'commandsWritten' && isDefaultFigure(this.#store.state)) this.#planner.invalidate();
   }
 

@@ -6,13 +6,13 @@ import type { Sliced } from '../../../base/engine/sliced.ts';
 import type { Scenario } from '../../../generated/engine.ts';
 import { isReported } from '../../../run/explain/steps/results.ts';
 import { PATIENCE_MS, type Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
-import { type Action, problem } from '../../../stage/state/actions.ts';
+import { problem } from '../../../stage/state/actions.ts';
 import { casesOf } from '../state/forms.ts';
 import { isTimeless, keepsMoment } from '../state/outline.ts';
 import { withinClip } from '../state/plan.ts';
 import { clickCommand } from '../state/server-click.ts';
+import type { FigureAction, FigureStore } from '../state/state.ts';
 import type { ChangedMoment } from './change-history.ts';
 import type { ChangeSet, UserChanges } from './changes.ts';
 import { readChanges } from './linked-changes.ts';
@@ -20,21 +20,26 @@ import { type OpenFigure, simulateCases } from './open-figure.ts';
 import type { FigurePlanner } from './planner.ts';
 import type { FigurePlayhead } from './playhead.ts';
 
+type SliderMove = FigureAction & { type: 'figureSliderMoved' };
+
+const isSliderMove = (change: { readonly type: string }): change is SliderMove =>
+  change.type === 'figureSliderMoved';
+
 export class FigureControls {
-  readonly #store: Store;
+  readonly #store: FigureStore;
   readonly #run: Run;
   readonly #playhead: FigurePlayhead;
   readonly #planner: FigurePlanner;
   /** The handle's latest position. Its action may still wait for the work on an earlier one. */
   #latestPosition = 0;
 
-  constructor(store: Store, run: Run, playhead: FigurePlayhead, planner: FigurePlanner) {
+  constructor(store: FigureStore, run: Run, playhead: FigurePlayhead, planner: FigurePlanner) {
     this.#store = store;
     this.#run = run;
     this.#playhead = playhead;
     this.#planner = planner;
     store.subscribe((change) => {
-      if (change.type === 'figureSliderMoved') this.#latestPosition = change.position;
+      if (isSliderMove(change)) this.#latestPosition = change.position;
     });
   }
 
@@ -132,7 +137,7 @@ export class FigureControls {
       yield* this.#playhead.seek(figure, form.lockstep.beforeLast(lines.split('\n').length));
   }
 
-  *click(figure: OpenFigure, { server, isOut }: Action & { type: 'figureServerClicked' }): Sliced {
+  *click(figure: OpenFigure, { server, isOut }: FigureAction & { type: 'figureServerClicked' }): Sliced {
     const { serverClick } = this.#store.state.scene;
     const { changes } = figure;
     if (!serverClick) return;
@@ -169,7 +174,7 @@ export class FigureControls {
     }
   }
 
-  *drag(figure: OpenFigure, { position, isReleased }: Action & { type: 'figureSliderMoved' }): Sliced {
+  *drag(figure: OpenFigure, { position, isReleased }: SliderMove): Sliced {
     // A handle that is released where it was taken sends no event, so it must not count as held there.
     const isBack = position === figure.slider?.shown(figure.changes.session, null).position;
     this.#planner.dragged = isReleased || isBack ? null : position;

@@ -7,7 +7,6 @@ import { EXTRA_LAYERS, needsExtraLayers } from '../../../diagrams/appearance/lay
 import type { SystemPreset } from '../../../run/scenario/system-presets.ts';
 import { hasPuzzle, type Scene } from '../../../stage/scene/scene.ts';
 import { loadPresets, needsPresets, PRESETS } from '../../../stage/state/presets.ts';
-import { PUZZLE } from '../../puzzles/view/figure-code.ts';
 import {
   ANSWER,
   BUNDLED,
@@ -18,6 +17,7 @@ import {
   VERDICT,
   WORDING,
 } from '../pictures/load.ts';
+import { figureSlots } from '../slots.ts';
 import { FieldError } from '../state/field-error.ts';
 import { showsWholeStory, statedPictures } from '../state/outline.ts';
 import type { Painters } from '../state/painters.ts';
@@ -54,7 +54,7 @@ export function preloadFigureParts(scene: Scene): void {
   if (scene.whatIfAfter !== null) VERDICT.request();
   if (scene.answers || scene.isPointed) for (const part of [ANSWER, LOADERS.analysis]) part.request();
   if (scene.readouts?.length) READOUTS.request();
-  if (hasPuzzle(scene)) PUZZLE.request();
+  if (hasPuzzle(scene)) figureSlots.puzzle?.view.request();
   if (scene.buttons) BUTTONS.request();
   if (scene.isPlayable) for (const part of [PLAYABLE_BUTTONS, PLAYABLE]) part.request();
   if (scene.slider) SLIDER.request();

@@ -6,15 +6,14 @@ import { beginsWithSteps } from '../../../base/engine/scenario.ts';
 import { leaderWait } from '../../../base/engine/settings.ts';
 import type { Sliced } from '../../../base/engine/sliced.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { hasPuzzle, NO_ANSWER, NO_FIGURE, type Scene } from '../../../stage/scene/scene.ts';
 import { problem } from '../../../stage/state/actions.ts';
 import { hasOtherRuns, isScripted } from '../../../stage/state/scripted.ts';
-import { CATALOG } from '../../puzzles/catalog-code.ts';
-import { PUZZLE } from '../../puzzles/view/figure-code.ts';
+import { figureSlots } from '../slots.ts';
 import { casesOf } from '../state/forms.ts';
 import { keepsMoment } from '../state/outline.ts';
 import { type FigurePlan, planInSlices } from '../state/plan.ts';
+import type { FigureStore } from '../state/state.ts';
 import { PLAYABLE } from '../view/playable-code.ts';
 import { STORY } from '../view/story-code.ts';
 import { addPictureStyles } from '../view/styles.ts';
@@ -36,7 +35,7 @@ const PLANNED = [
 ] as (keyof Scene)[];
 
 export class FigurePlanner {
-  readonly #store: Store;
+  readonly #store: FigureStore;
   readonly #run: Run;
   readonly #playhead: FigurePlayhead;
   /** The position of a handle that is held, and has not changed the run yet. */
@@ -48,7 +47,7 @@ export class FigurePlanner {
   #shownPlan: FigurePlan | undefined;
   #reportedSeq = -1;
 
-  constructor(store: Store, run: Run, playhead: FigurePlayhead) {
+  constructor(store: FigureStore, run: Run, playhead: FigurePlayhead) {
     this.#store = store;
     this.#run = run;
     this.#playhead = playhead;
@@ -87,8 +86,8 @@ export class FigurePlanner {
       loadFigureParts(scene, needsNarrator),
       scene.story && STORY.load().catch(console.error),
       scene.isPlayable && PLAYABLE.load().catch(console.error),
-      scene.puzzleName && CATALOG.load().catch(console.error),
-      hasPuzzle(scene) && PUZZLE.load().catch(console.error),
+      scene.puzzleName && figureSlots.puzzle?.catalog.load().catch(console.error),
+      hasPuzzle(scene) && figureSlots.puzzle?.view.load().catch(console.error),
     ]);
     while (this.#run.work) await this.#run.work;
     if (!session || this.#planned !== planned || this.#run.session !== session) return;

@@ -5,11 +5,11 @@ import { startUsOf } from '../../../base/engine/scenario.ts';
 import { type Sliced, seekInSlices } from '../../../base/engine/sliced.ts';
 import type { PlayResult } from '../../../stage/controller/controller.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { hasOwnNarration } from '../../../stage/scene/scene.ts';
 import { readingSeconds } from '../../../stage/state/pace.ts';
 import { isTimeless } from '../state/outline.ts';
 import { withinClip } from '../state/plan.ts';
+import type { FigureStore } from '../state/state.ts';
 import { neighbourUs, stopNumber } from '../state/stops.ts';
 import { isAtEnd, type OpenFigure, simulateCases } from './open-figure.ts';
 
@@ -17,7 +17,7 @@ import { isAtEnd, type OpenFigure, simulateCases } from './open-figure.ts';
 const LOOP_PAUSE_MS = 1200;
 
 export class FigurePlayhead {
-  readonly #store: Store;
+  readonly #store: FigureStore;
   readonly #run: Run;
   /** Where the author's figure opens. */
   opening = { atUs: 0, playing: false };
@@ -28,7 +28,7 @@ export class FigurePlayhead {
   /** Whether that button is Next. */
   isAdvancing = false;
 
-  constructor(store: Store, run: Run) {
+  constructor(store: FigureStore, run: Run) {
     this.#store = store;
     this.#run = run;
     store.subscribe(() => {

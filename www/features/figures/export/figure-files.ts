@@ -16,13 +16,13 @@ import { advance, type Pace, readingSeconds } from '../../../stage/state/pace.ts
 import { loadPresets } from '../../../stage/state/presets.ts';
 import type { ToldMoment } from '../../../stage/state/sentence.ts';
 import { INITIAL_STATE } from '../../../stage/state/state.ts';
+import { stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { sheetOf } from '../../../stage/style/sheets.ts';
 import { panelsOf } from '../layout/panels.ts';
 import { loadPainters } from '../pictures/load.ts';
 import { casesOf } from '../state/forms.ts';
 import { planInSlices, withinClip } from '../state/plan.ts';
-import { stopsOfSteps } from '../state/stops.ts';
 import { figureSentence, figureSvg, type PlannedFigure, sentenceLines } from './figure.ts';
 import { beginningWith, FRAME_MS, type GifFrame, thinned, withPauses } from './gif-frames.ts';
 import { framesOfSteps } from './gif-steps.ts';

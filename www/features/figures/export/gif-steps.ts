@@ -1,7 +1,7 @@
 // The frames of a GIF of steps. It rests after each step, which costs no bytes, so only the motion between the rests has a limit.
 
 import { advance, type Pace, readingSeconds } from '../../../stage/state/pace.ts';
-import type { Stop } from '../state/stops.ts';
+import type { Stop } from '../../../stage/state/stops/of-steps.ts';
 import { FRAME_MS, type GifFrame } from './gif-frames.ts';
 
 /** What a figure shows at one time. */

@@ -6,10 +6,10 @@ import { finish } from '../../../base/engine/sliced.ts';
 import { movesOf } from '../../../stage/moves/run-moves.ts';
 import { type Scene, withDefaults } from '../../../stage/scene/scene.ts';
 import type { ToldMoment } from '../../../stage/state/sentence.ts';
+import { resultStops } from '../../../stage/state/stops/of-steps.ts';
 import { BUNDLED, WORDING } from '../pictures/load.ts';
 import { ADDED_PICTURES, sceneOfAdded } from '../state/added-panels.ts';
 import { planFigure } from '../state/plan.ts';
-import { resultStops } from '../state/stops.ts';
 import { panelsOf } from './panels.ts';
 import { drawPanels, type StoryPicture } from './story-pictures.ts';
 

@@ -14,8 +14,8 @@ import { memo } from '../../../diagrams/memo.ts';
 import type { Annotator, Ui } from '../../../diagrams/types.ts';
 import type { Frame, Scenario } from '../../../generated/engine.ts';
 import { type Annotation, annotationsAt } from '../../../run/scenario/annotations.ts';
+import { withSize } from '../../../stage/panels/stage/fitted-area.ts';
 import type { FigureRoom, PaintRequest } from '../state/painters.ts';
-import { withSize } from './areas.ts';
 import type { LogChanges } from './logs-changes.ts';
 
 export interface PictureAnnotations {

@@ -3,8 +3,8 @@
 import type { TemplateResult } from 'lit-html';
 import type { LayerDefinition, PictureTraits } from '../../../diagrams/show.ts';
 import type { Dispatch } from '../../../diagrams/types.ts';
+import type { Followed } from '../../../stage/panels/stage/sequence-area.ts';
 import type { ViewModel } from '../../../stage/state/view-model.ts';
-import type { ScreenLook } from '../../lessons/screen.ts';
 import type { Paintable, PictureChoice } from '../state/painters.ts';
 
 export interface PictureDefinition extends Paintable {
@@ -38,7 +38,7 @@ export interface StageRequest extends PictureChoice {
   /** Whether the logs have only the marks of the opening and of puzzles, unless a layer adds more. */
   readonly isLesson?: boolean;
   /** The operation or the time range that the scene or the lesson names. */
-  readonly follow: ScreenLook['follow'] | { readonly seq: number };
+  readonly follow: Followed;
   /** The parts of the page that a picture can consist of. They have menus and buttons, which the command line must not import. */
   readonly panels: {
     cluster(viewModel: ViewModel): TemplateResult;

@@ -3,13 +3,14 @@
 import { Lazy } from '../../../base/engine/lazy.ts';
 import { isChinese } from '../../../base/translations/language.ts';
 import { EXTRA_LAYERS, needsExtraLayers } from '../../../diagrams/appearance/layers.ts';
+import type { FigurePicture } from '../../../diagrams/show.ts';
 import { PICTURE_NAMES, type PictureName } from '../../../diagrams/show.ts';
 import { NARRATOR } from '../../../run/explain/narrator.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { STOPS } from '../../../stage/state/stops/load.ts';
 import { VIEW_DETAILS } from '../../../stage/state/view-details-code.ts';
 import { WORDING } from '../../../stage/state/wording-code.ts';
-import { type FigurePicture, statedPictures } from '../state/outline.ts';
+import { statedPictures } from '../state/outline.ts';
 import type { Painters } from '../state/painters.ts';
 import cluster from './cluster.ts';
 import type { PictureDefinition } from './definition.ts';

@@ -8,9 +8,9 @@ import { termClass } from '../../../diagrams/types.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { stageFrame } from '../../../stage/state/frames.ts';
+import { stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
 import { hasInputs } from '../state/outline.ts';
 import type { PaintRequest } from '../state/painters.ts';
-import { stopsOfSteps } from '../state/stops.ts';
 
 /** The frames at a figure's stops, until they have shown all that a legend can explain; `null` if the figure can rest anywhere. */
 export function stopFrames(

@@ -26,11 +26,11 @@ import { withRemovedLogs } from '../../../diagrams/trace-queries/removed-logs.ts
 import type { Ui } from '../../../diagrams/types.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { isInitialEntry } from '../../../run/explain/operation.ts';
+import { filledArea, withSize } from '../../../stage/panels/stage/fitted-area.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { hasPlayButton } from '../state/outline.ts';
 import type { FigureRoom, Painting, PaintRequest, PictureChoice } from '../state/painters.ts';
 import { FigureAnnotations, notedEntriesIn } from './annotations.ts';
-import { filledArea, withSize } from './areas.ts';
 import { refuseTogether, requireRaft, requireServers } from './checks.ts';
 import type { PictureDefinition, StageRequest } from './definition.ts';
 import { keptFor } from './kept.ts';

@@ -1,7 +1,7 @@
 // The pictures of the panels that a reader has added to a story, which follow `what-if-after`.
 
+import { layersAfter } from '../../../diagrams/show.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
-import { layersAfter } from './painters.ts';
 
 export const ADDED_PICTURES = ['cluster', 'logs'] as const;
 

@@ -11,8 +11,9 @@ import { type Caption, captionKey, NO_CAPTION, withAside } from '../../../run/ex
 import { sayLineAt } from '../../../run/explain/say-lines.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { type Pace, readingSeconds } from '../../../stage/state/pace.ts';
+import type { Stop } from '../../../stage/state/stops/of-steps.ts';
 import type { Divergence, DivergingCase } from './divergence.ts';
-import type { Route, Stop } from './stops.ts';
+import type { Route } from './stops.ts';
 
 /** How long the messages of a round take, and the least time for its result. */
 const MOVING_S = 2.5;

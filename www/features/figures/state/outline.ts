@@ -1,10 +1,9 @@
 // What follows from a figure's scene alone, before the engine has loaded: its pictures, its controls, and roughly its height.
 
-import { isPictureName, PICTURE_NAMES, type PictureName, timeOf, traitsOf } from '../../../diagrams/show.ts';
+import type { FigurePicture } from '../../../diagrams/show.ts';
+import { isPictureName, PICTURE_NAMES, timeOf, traitsOf } from '../../../diagrams/show.ts';
 import type { FigureButton } from '../../../stage/scene/figure-formats.ts';
 import { hasPuzzle, isFigure, type Scene } from '../../../stage/scene/scene.ts';
-
-export type FigurePicture = PictureName | 'chart';
 
 /** A narrower figure stacks its pictures and controls. features/figures/view/figure.css has the same sizes as this file. */
 export const NARROW = 560;

@@ -6,8 +6,8 @@ import { withAside } from '../../../run/explain/caption.ts';
 import { hasOwnNarration, type Scene } from '../../../stage/scene/scene.ts';
 import { speedAt } from '../../../stage/scene/speed.ts';
 import { type Pace, readingSeconds } from '../../../stage/state/pace.ts';
+import { resultStops, saidStops } from '../../../stage/state/stops/of-steps.ts';
 import type { Lockstep } from './lockstep.ts';
-import { resultStops, saidStops } from './stops.ts';
 
 /** Long enough to notice a step that has no sentence. */
 const GLANCE_S = 0.4;

@@ -3,17 +3,17 @@
 import type { SessionView } from '../../../base/engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../../base/engine/sliced.ts';
 import { withNames } from '../../../diagrams/appearance.ts';
-import { isPictureName } from '../../../diagrams/show.ts';
+import type { FigurePicture } from '../../../diagrams/show.ts';
+import { isPictureName, layersAfter } from '../../../diagrams/show.ts';
 import type { Ui } from '../../../diagrams/types.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
+import { changesIn } from '../../../stage/state/stops/changes.ts';
 import type { OpenCase } from './cases.ts';
-import { changesIn } from './changes.ts';
 import type { Divergence } from './divergence.ts';
 import { FieldError } from './field-error.ts';
 import type { FigureForm, PaintedCase, PaintedStill } from './forms.ts';
 import { Lockstep } from './lockstep.ts';
-import type { FigurePicture } from './outline.ts';
-import { layersAfter, type NamedPainting, type Painters, type PaintRequest } from './painters.ts';
+import type { NamedPainting, Painters, PaintRequest } from './painters.ts';
 import type { Still } from './storyboard.ts';
 
 export interface Planning {

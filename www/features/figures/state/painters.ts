@@ -7,14 +7,13 @@ import type { AnnotatedRun } from '../../../diagrams/annotations/annotator.ts';
 import type { Appearance } from '../../../diagrams/appearance.ts';
 import type { StopChanges } from '../../../diagrams/changes/compare.ts';
 import type { LegendItem } from '../../../diagrams/logs/legend.ts';
-import { isPictureName, type Picture, type PictureName } from '../../../diagrams/show.ts';
+import type { FigurePicture, Picture } from '../../../diagrams/show.ts';
 import type { Ui } from '../../../diagrams/types.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import type { Narrator } from '../../../run/explain/steps.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import type * as Wording from '../../../stage/state/wording.ts';
 import type { Divergence } from './divergence.ts';
-import type { FigurePicture } from './outline.ts';
 import type { VerdictRow, verdictAt, WritesVerdict } from './verdict.ts';
 
 /** The pictures have room for this cluster, whole and in each of these partitions. */
@@ -88,13 +87,6 @@ export interface PictureChoice {
   readonly layers: readonly Picture[];
   /** Whether the cluster is shown too. */
   readonly hasCluster: boolean;
-}
-
-/** The layers that follow a picture. */
-export function layersAfter(name: PictureName, words: readonly Picture[]): Picture[] {
-  return words.filter(
-    (word, i) => !isPictureName(word) && words.slice(0, i).findLast(isPictureName) === name,
-  );
 }
 
 export interface PaintRequest extends PictureChoice {

@@ -14,7 +14,8 @@ import {
   withNames,
 } from '../../../diagrams/appearance.ts';
 import { clamp } from '../../../diagrams/geometry.ts';
-import { isPictureName, type PictureName, timeOf } from '../../../diagrams/show.ts';
+import type { FigurePicture } from '../../../diagrams/show.ts';
+import { isPictureName, layersAfter, type PictureName, timeOf } from '../../../diagrams/show.ts';
 import { type Command, type Frame, ONE_BY_ONE, type Scenario } from '../../../generated/engine.ts';
 import { type Caption, captionKey } from '../../../run/explain/caption.ts';
 import { type DisabledRule, disabledRules, disabledRulesText } from '../../../run/explain/disabled-rules.ts';
@@ -28,6 +29,7 @@ import { FIELDS } from '../../../stage/scene/fields.ts';
 import { hasOwnNarration, isFigure, type Scene } from '../../../stage/scene/scene.ts';
 import { layoutOf } from '../../../stage/scene/screen.ts';
 import { frameAt } from '../../../stage/state/frames.ts';
+import { saidStops, stopsOfSteps } from '../../../stage/state/stops/of-steps.ts';
 import { ADDED_PICTURES, sceneOfAdded } from './added-panels.ts';
 import { type AddedSteps, type OpenCase, openCases } from './cases.ts';
 import { senselessFields } from './combinations.ts';
@@ -37,7 +39,6 @@ import { FieldError } from './field-error.ts';
 import type { FigureForm } from './forms.ts';
 import {
   asksForStops,
-  type FigurePicture,
   hasInputs,
   hasPlayButton,
   hasStopButtons,
@@ -47,16 +48,15 @@ import {
 } from './outline.ts';
 import { type Pacing, pacingOf } from './pacing.ts';
 import { note, type Planning, paintForm } from './paint.ts';
-import {
-  type FigureAnswer,
-  type FigureRoom,
-  layersAfter,
-  type NamedPainting,
-  type Painters,
-  type Painting,
-  type PaintRequest,
+import type {
+  FigureAnswer,
+  FigureRoom,
+  NamedPainting,
+  Painters,
+  Painting,
+  PaintRequest,
 } from './painters.ts';
-import { type Route, routeOf, saidStops, stopsOfSteps } from './stops.ts';
+import { type Route, routeOf } from './stops.ts';
 import { maxStills, stillsOf, storyboardStops } from './storyboard.ts';
 import type { Variation } from './variation.ts';
 import type { WritesVerdict } from './verdict.ts';

@@ -4,9 +4,9 @@ import { html, type TemplateResult } from 'lit-html';
 import { labelOf } from '../../../diagrams/appearance.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import { dirOf } from '../../../diagrams/text-direction.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import type { PictureTabs } from '../layout/picture-tabs.ts';
 import type { CaseHeading, FigurePlan } from '../state/plan.ts';
+import type { FigurePageProps } from '../state/state.ts';
 import { openTab } from '../state/state.ts';
 import { neighbourUs } from '../state/stops.ts';
 
@@ -26,7 +26,7 @@ export function caseTabs(
 }
 
 export function pictureTabs(
-  { dispatch }: PageProps,
+  { dispatch }: FigurePageProps,
   plan: FigurePlan,
   { labels, open }: PictureTabs,
 ): TemplateResult {
@@ -34,16 +34,16 @@ export function pictureTabs(
   return caseTabs(headings, open, false, (index) => dispatch({ type: 'figureCaseChosen', index }));
 }
 
-const isAtLastStop = ({ viewModel }: PageProps, plan: FigurePlan): boolean =>
+const isAtLastStop = ({ viewModel }: FigurePageProps, plan: FigurePlan): boolean =>
   neighbourUs(plan, viewModel.ui.atUs, 1) === null;
 
-export function chooseCase(props: PageProps, plan: FigurePlan, index: number): void {
+export function chooseCase(props: FigurePageProps, plan: FigurePlan, index: number): void {
   const finished = isAtLastStop(props, plan) ? openTab(plan, props.state.figureCase) : undefined;
   props.dispatch({ type: 'figureCaseChosen', index, finished });
 }
 
 /** What Next does at the end of a case: it goes back to the fork, in a case that the reader has not seen. */
-export function nextCase(props: PageProps, plan: FigurePlan): (() => void) | undefined {
+export function nextCase(props: FigurePageProps, plan: FigurePlan): (() => void) | undefined {
   const { form, headings, stops } = plan;
   const seen = [...props.state.finishedCases, openTab(plan, props.state.figureCase)];
   const index = headings.findIndex((_, i) => !seen.includes(i));

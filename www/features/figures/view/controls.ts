@@ -4,15 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { labelOf, type Styled, withNames } from '../../../diagrams/appearance.ts';
 import { classes } from '../../../diagrams/selectable.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { icons } from '../../../stage/panels/icons.ts';
 import { playButton } from '../../../stage/panels/play-button.ts';
 import { isDefaultFigure, screenOf } from '../../../stage/scene/screen.ts';
 import { isTold } from '../../../stage/state/narration.ts';
-import { playerWhatIf } from '../../what-if/view/load.ts';
 import { arrangeControls } from '../layout/control-rows.ts';
+import type { FigureProps } from '../slots.ts';
 import { hasInputs, hasPlayButton, keepsMoment, movesByItself } from '../state/outline.ts';
-import type { FigureSlider, FigureState, OfferedButton } from '../state/state.ts';
+import type { FigurePageProps, FigureSlider, FigureState, OfferedButton } from '../state/state.ts';
 import { stopButtons } from './stop-buttons.ts';
 import { timeSlider } from './time-slider.ts';
 
@@ -23,7 +22,7 @@ interface Extras {
 }
 
 export function figureControls(
-  props: PageProps,
+  props: FigureProps,
   figure: FigureState,
   width: number,
   { afterLastStop, undo = null }: Extras,
@@ -55,7 +54,7 @@ export function figureControls(
     ${hasStopButtons ? stopButtons(figure.plan, ui, isAdvancing, (by) => dispatch({ type: 'figureStepped', by }), afterLastStop) : nothing}
     ${hasPlayer ? playButton(props, afterNarration(props) ?? { isAtEnd }) : nothing}
     ${hasTime ? timeSlider({ fromUs, toUs, atUs: ui.atUs, motion: ui.motion }, seek, labelOf(ui, 'Time')) : nothing}
-    ${hasStopButtons ? playerWhatIf(props, figure.plan) : nothing}
+    ${hasStopButtons ? props.continuations.playerButton(props, figure.plan) : nothing}
     ${hasInputsBelow ? nothing : inputs}
     <div class="figure-end">${undo ?? nothing}${hasReset ? resetButton(props, isChanged) : nothing}${surroundings ? linkPlace(ui, hasShortLink) : nothing}</div>
     ${hasInputsBelow ? html`<div class="figure-inputs">${inputs}</div>` : nothing}
@@ -71,7 +70,7 @@ function linkPlace(ui: Styled, isShort: boolean): TemplateResult {
 }
 
 /** A default figure rests when its story is told, even if its run has no end. */
-function afterNarration({ viewModel: { narration, frame }, state, dispatch }: PageProps) {
+function afterNarration({ viewModel: { narration, frame }, state, dispatch }: FigurePageProps) {
   const { playing, speed } = state.scene;
   if (!isDefaultFigure(state) || playing || speed !== null || !narration || !isTold(narration)) return null;
   const atUs = state.startUs < frame.atUs ? state.startUs : 0;
@@ -92,7 +91,7 @@ function releasePictures(event: PointerEvent): void {
 }
 
 /** It keeps its place while it is hidden. */
-function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: boolean): TemplateResult {
+function resetButton({ viewModel: { ui }, dispatch }: FigurePageProps, isChanged: boolean): TemplateResult {
   const reset = ({ currentTarget }: Event) => {
     // The button disappears, and the focus must not.
     (currentTarget as Element)
@@ -105,7 +104,10 @@ function resetButton({ viewModel: { ui }, dispatch }: PageProps, isChanged: bool
   return html`<button type="button" class=${classes('tool reset', !isChanged && 'absent')} aria-label=${label} title=${label} @click=${reset}>${icons.undo}</button>`;
 }
 
-function settingSlider({ dispatch }: PageProps, { label, texts, position }: FigureSlider): TemplateResult {
+function settingSlider(
+  { dispatch }: FigurePageProps,
+  { label, texts, position }: FigureSlider,
+): TemplateResult {
   const moved = ({ type, target }: Event) =>
     dispatch({
       type: 'figureSliderMoved',
@@ -120,7 +122,7 @@ function settingSlider({ dispatch }: PageProps, { label, texts, position }: Figu
 }
 
 function authorButton(
-  { viewModel: { ui }, dispatch }: PageProps,
+  { viewModel: { ui }, dispatch }: FigurePageProps,
   { label, isShown, lines, isChosen }: OfferedButton,
   index: number,
 ): TemplateResult {

@@ -6,7 +6,6 @@ import { colouredHtml } from '../../../diagrams/coloured-text.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import { dirOf } from '../../../diagrams/text-direction.ts';
 import { withAside } from '../../../run/explain/caption.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { problemButtons } from '../../../stage/panels/notice.ts';
 import { isDefaultFigure } from '../../../stage/scene/screen.ts';
 import { noticeOf } from '../../../stage/state/problems.ts';
@@ -16,7 +15,9 @@ import { inWords, withAnnotations } from '../layout/description.ts';
 import { drawFigure, type FigureDrawing, type PlacedPicture } from '../layout/draw.ts';
 import { fittedHeight } from '../layout/height.ts';
 import { sentencesBelow } from '../layout/panels.ts';
+import type { FigureProps } from '../slots.ts';
 import { automaticLines, hasControls, isTimeless, NARROW, PADDING } from '../state/outline.ts';
+import type { FigurePageProps } from '../state/state.ts';
 import { type FigureState, openTab } from '../state/state.ts';
 import { contentWidth, ON_CARD, pictureScale } from '../state/surroundings.ts';
 import { caseTabs, chooseCase, nextCase, pictureTabs } from './case-tabs.ts';
@@ -27,11 +28,6 @@ import { serverButtons } from './server-buttons.ts';
 const LONG = 110;
 /** On a phone, the lines hold that many letters up to this size. */
 const LONG_TEXT_SIZE = 17;
-
-export interface FigureProps extends PageProps {
-  /** The editor lays its own buttons over the pictures. */
-  readonly overPictures?: (pictures: readonly PlacedPicture[]) => unknown;
-}
 
 /** `table` is a picture that is not SVG. */
 export function figureCard(
@@ -62,7 +58,7 @@ export function figureCard(
   </div>`;
 }
 
-export const problemNotice = ({ state: { problem }, dispatch }: PageProps): unknown =>
+export const problemNotice = ({ state: { problem }, dispatch }: FigurePageProps): unknown =>
   problem &&
   html`<p class="figure-problem" role="alert" lang="en">${noticeOf(problem)} ${problemButtons(problem, dispatch)}</p>`;
 
@@ -102,7 +98,7 @@ function spokenCaptions({ pictures, isShared }: FigureDrawing): TemplateResult {
 
 /** All of the author's sentences lie invisibly below the current one, so the place is as high as the longest. */
 export function sentence(
-  { state: { scene, surroundings = ON_CARD } }: PageProps,
+  { state: { scene, surroundings = ON_CARD } }: FigurePageProps,
   { plan }: FigureState,
   drawing: FigureDrawing,
   width: number,

@@ -4,16 +4,15 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { dirOf } from '../../../diagrams/text-direction.ts';
 import { publicTitle } from '../../../run/scenario/public-title.ts';
-import { openDialog } from '../../../stage/panels/on-demand.ts';
+import { drawChosen, openDialog } from '../../../stage/panels/on-demand.ts';
 import { placeholder } from '../../../stage/panels/placeholder.ts';
-import { drawChosen } from '../../../stage/panels/stage/chosen.ts';
 import { hasPuzzle } from '../../../stage/scene/scene.ts';
 import { isDefaultFigure, screenOf } from '../../../stage/scene/screen.ts';
-import { PUZZLE } from '../../puzzles/view/figure-code.ts';
-import { shownVariation } from '../../what-if/view/load.ts';
 import { USUAL_WIDTHS } from '../layout/height.ts';
+import type { FigureProps } from '../slots.ts';
+import { figureSlots } from '../slots.ts';
 import { NARROW } from '../state/outline.ts';
-import { type FigureProps, figureCard } from './figure.ts';
+import { figureCard } from './figure.ts';
 import { PLAYABLE } from './playable-code.ts';
 import { STORY } from './story-code.ts';
 
@@ -28,12 +27,13 @@ const PAGE_MARGIN = 16;
 export function liveFigure(props: FigureProps): TemplateResult {
   const { state } = props;
   const { figure } = state;
+  const { puzzle } = figureSlots;
   const { isWholePage } = screenOf(state);
   // A puzzle stays while its twin is planned, and so does the focus.
-  if (hasPuzzle(state.scene) && (figure || state.puzzle))
+  if (puzzle && hasPuzzle(state.scene) && (figure || puzzle.isOpen(state)))
     return framed(props, (shown, margin) => {
       const width = clamp(roomOf(state, margin), NARROWEST, WIDEST);
-      return PUZZLE.request()?.livePuzzle(shown, width) ?? placeholder(PUZZLE);
+      return puzzle.view.request()?.livePuzzle(shown, width) ?? placeholder(puzzle.view);
     });
   if (!figure) return html`${nothing}`;
   // It is scaled like its prerendered picture, so nothing jumps when it takes over.
@@ -52,7 +52,7 @@ export function liveFigure(props: FigureProps): TemplateResult {
   const card = (shown: FigureProps, margin: number) => {
     const width = roomOf(state, margin);
     const drawnWidth = clamp(width, NARROWEST, widest);
-    return html`${draw(shown, figure, drawnWidth, table)}${shownVariation(props, isWholePage && !state.scene.story ? drawnWidth : width)?.sequel}`;
+    return html`${draw(shown, figure, drawnWidth, table)}${props.continuations.shown(props, isWholePage && !state.scene.story ? drawnWidth : width)?.sequel}`;
   };
   if (state.scene.story && STORY.value) return STORY.value.liveStory(props, figure.plan, card);
   return framed(props, card);

@@ -9,11 +9,12 @@ import { termClass } from '../../../diagrams/types.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { icons } from '../../../stage/panels/icons.ts';
 import { drawPlayable, heightOf, usualHeight, ZOOM } from '../layout/playable-layout.ts';
+import type { FigureProps } from '../slots.ts';
 import { NARROW } from '../state/outline.ts';
 import type { FigureState } from '../state/state.ts';
 import { contentWidth, ON_CARD } from '../state/surroundings.ts';
 import { figureControls } from './controls.ts';
-import { type FigureProps, pictures, problemNotice, sentence } from './figure.ts';
+import { pictures, problemNotice, sentence } from './figure.ts';
 
 export { default as styles } from './playable.css?inline';
 

@@ -2,10 +2,10 @@
 
 import { nothing, svg } from 'lit-html';
 import { labelOf, nameOf } from '../../../diagrams/appearance.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import type { PlacedPicture } from '../layout/draw.ts';
 import type { DrawnServer } from '../state/painters.ts';
 import { isOut } from '../state/server-click.ts';
+import type { FigurePageProps } from '../state/state.ts';
 
 /** Leaves room for the ring of the pointer and the focus. */
 const MARGIN = 6;
@@ -18,7 +18,7 @@ const LABELS = {
 } as const;
 
 export function serverButtons(
-  { viewModel: { ui }, state, dispatch }: PageProps,
+  { viewModel: { ui }, state, dispatch }: FigurePageProps,
   pictures: readonly PlacedPicture[],
 ) {
   const click = state.scene.serverClick;

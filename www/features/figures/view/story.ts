@@ -8,17 +8,17 @@ import { isAnswer } from '../../../run/scenario/answer-list.ts';
 import { openDialog } from '../../../stage/panels/on-demand.ts';
 import { isOwnPage } from '../../../stage/panels/website.ts';
 import { screenOf } from '../../../stage/scene/screen.ts';
-import type { State } from '../../../stage/state/state.ts';
-import { shareStory } from '../../share/open-story.ts';
-import { hasWhatIf, pressWhatIf, shownVariation, stageButton } from '../../what-if/view/load.ts';
 import type { FigurePanel } from '../layout/panels.ts';
 import { storyHeader, withAnswerLink } from '../layout/story.ts';
 import { UNTITLED } from '../layout/story-text.ts';
 import { whatIfButton } from '../layout/what-if-button.ts';
+import type { FigureProps } from '../slots.ts';
+import { figureSlots } from '../slots.ts';
 import { showsWholeStory } from '../state/outline.ts';
 import type { FigurePlan } from '../state/plan.ts';
+import type { StateWithFigure } from '../state/state.ts';
 import { PLAIN_PAGE } from '../state/surroundings.ts';
-import { type FigureProps, problemNotice } from './figure.ts';
+import { problemNotice } from './figure.ts';
 import { livePanels } from './story-panels.ts';
 
 const TITLES = new Lazy(() => import('../../../run/scenario/answer-titles.ts'));
@@ -27,7 +27,7 @@ const TITLES = new Lazy(() => import('../../../run/scenario/answer-titles.ts'));
 const MARGIN = 16;
 
 /** The URL of the website. The playground as one file has no other pages. */
-const homeOf = ({ isEmbedded, playgroundUrl, home }: State): string =>
+const homeOf = ({ isEmbedded, playgroundUrl, home }: StateWithFigure): string =>
   playgroundUrl ?? (isEmbedded || home ? './' : '');
 
 /** `player` draws the figure at one moment, with this margin on each side. */
@@ -36,7 +36,7 @@ export function liveStory(
   plan: FigurePlan,
   player: (props: FigureProps, margin: number) => TemplateResult,
 ): TemplateResult {
-  const { viewModel, state, dispatch } = props;
+  const { viewModel, state, dispatch, continuations } = props;
   const { scene, surroundings = PLAIN_PAGE } = state;
   const { isWholePage } = screenOf(state);
   const margin = isWholePage || surroundings.hasCard ? MARGIN : 0;
@@ -53,9 +53,9 @@ export function liveStory(
     const redraw = () => dispatch({ type: 'sliceDone' });
     const action = ({ caseIndex, frame: { atUs } }: FigurePanel) =>
       whatIfButton(plan, 'story-button', (event) =>
-        pressWhatIf(event, props, { caseIndex: caseIndex ?? 0, atUs }),
+        continuations.press(event, props, { caseIndex: caseIndex ?? 0, atUs }),
       );
-    const whatIf = hasWhatIf(props) ? { action, ...shownVariation(props, width) } : null;
+    const whatIf = continuations.isOffered(props) ? { action, ...continuations.shown(props, width) } : null;
     if (whatIf?.isPage) return page([problemNotice(props), whatIf.sequel]);
     const panels = livePanels({
       plan,
@@ -110,14 +110,14 @@ function header(props: FigureProps, plan: FigurePlan, deciding: unknown): Templa
     paragraph: scene.caption,
     isPlayerOpen,
     play: hasBothForms && bars !== 'none' ? play : undefined,
-    extra: isPage && scene.whatIfAfter !== null ? stageButton(props, plan) : undefined,
-    ...(hasShare && { share: () => shareStory(props) }),
+    extra: isPage && scene.whatIfAfter !== null ? props.continuations.stageButton(props, plan) : undefined,
+    ...(hasShare && { share: () => figureSlots.share?.(props) }),
     ...(isPage && { edit: () => dispatch({ type: 'editorRequested' }) }),
   });
 }
 
 /** On our own page, a stranger's words must not pass for an answer. So `labels` cannot reword this line there. */
-function origin(state: State, plan: FigurePlan, title: string): unknown {
+function origin(state: StateWithFigure, plan: FigurePlan, title: string): unknown {
   const { source, labels } = state.scene;
   const { isWholePage } = screenOf(state);
   const ui = isWholePage && labels ? {} : plan;

@@ -4,11 +4,11 @@
 import type { StorageFailure } from '../../../base/browser/storage.ts';
 import { t, tIfLabel } from '../../../base/translations/t.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { printed } from '../../../stage/moves/typed/kinds.ts';
 import { problem } from '../../../stage/state/actions.ts';
+import type { AnswerKeeper } from '../../puzzles/series.ts';
 import type { StagePuzzle } from '../../puzzles/standing.ts';
-import type { HomeworkPlace } from '../../puzzles/state.ts';
+import type { PuzzleStore, SeriesPlace } from '../../puzzles/state.ts';
 import { fourRules } from '../built-in.ts';
 import { loadLabels } from '../language.ts';
 import { idOf, MOST_MOVES, type SetPuzzle } from '../links.ts';
@@ -27,8 +27,8 @@ import {
 } from './work.ts';
 
 /** For the puzzle that the address names, until `signal` aborts. `null` if this browser does not have it. */
-export async function openHomework(
-  store: Store,
+export async function openKeeper(
+  store: PuzzleStore,
   run: Run,
   signal: AbortSignal,
 ): Promise<StageHomework | null> {
@@ -52,19 +52,19 @@ interface AssignedPuzzle extends StoredAssignment {
   readonly place: number;
 }
 
-export class StageHomework {
-  readonly #store: Store;
+class StageHomework implements AnswerKeeper {
+  readonly #store: PuzzleStore;
   readonly #run: Run;
   readonly #assigned: AssignedPuzzle;
   readonly #id: string;
   readonly #code: string;
-  readonly #rules: HomeworkPlace['rules'];
+  readonly #rules: SeriesPlace['rules'];
   #nextUrl: string | undefined;
   #unsaved: StorageFailure | null;
   /** The moves at the last call of `follow`. Only a change is stored, so that an idle tab or an old address replaces nothing. */
   #seen: string | null = null;
 
-  constructor(store: Store, run: Run, assigned: AssignedPuzzle, unsaved: StorageFailure | null) {
+  constructor(store: PuzzleStore, run: Run, assigned: AssignedPuzzle, unsaved: StorageFailure | null) {
     const { assignment, puzzle, place } = assigned;
     this.#store = store;
     this.#run = run;
@@ -143,7 +143,7 @@ export class StageHomework {
       assignment.puzzles.length,
       printed(tIfLabel(puzzle.title)),
     );
-    const homework: HomeworkPlace = {
+    const series: SeriesPlace = {
       handInUrl: `?homework=hand-in#${link}`,
       nextUrl: this.#nextUrl,
       rules: this.#rules,
@@ -151,8 +151,7 @@ export class StageHomework {
       unsaved: this.#unsaved ? t(NOT_STORED[this.#unsaved]) : undefined,
     };
     const shown = state.puzzle;
-    if (!shown || (shown.title === title && JSON.stringify(shown.homework) === JSON.stringify(homework)))
-      return;
-    apply({ type: 'puzzleChanged', puzzle: { ...shown, title, homework, isReceived: false } });
+    if (!shown || (shown.title === title && JSON.stringify(shown.series) === JSON.stringify(series))) return;
+    apply({ type: 'puzzleChanged', puzzle: { ...shown, title, series, isReceived: false } });
   }
 }

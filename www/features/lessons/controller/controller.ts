@@ -6,7 +6,6 @@ import { differenceOf, withDifference } from '../../../run/scenario/difference.t
 import { eveningStop } from '../../../run/scenario/evening.ts';
 import type { Controller, ModeLink, PlayResult } from '../../../stage/controller/controller.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import type { Field } from '../../../stage/scene/fields.ts';
 import { FIELDS } from '../../../stage/scene/fields.ts';
 import type { ModeOf, StatedScene } from '../../../stage/scene/scene.ts';
@@ -14,6 +13,7 @@ import { type Action, problem } from '../../../stage/state/actions.ts';
 import { translateLesson } from '../chinese.ts';
 import { fetchLesson, LESSONS } from '../lesson.ts';
 import type { LessonCommand, LessonMoment, LessonPlace } from '../progress.ts';
+import type { LessonAction, LessonStore } from '../state.ts';
 import { lessonPlaces } from '../storage/places.ts';
 import { syncResults } from '../storage/results.ts';
 import { LessonCursor } from './cursor.ts';
@@ -23,7 +23,7 @@ import { QuestionFlow } from './questions.ts';
 import { FIRST_PLACE, fitsLesson, LATEST_STEP_US, placeToResume } from './saved.ts';
 
 /** The actions that do something to the cluster. */
-const COMMANDS: ReadonlySet<Action['type']> = new Set([
+const COMMANDS: ReadonlySet<(Action | LessonAction)['type']> = new Set([
   'commandGiven',
   'commandsWritten',
   'gestureDone',
@@ -34,8 +34,8 @@ const COMMANDS: ReadonlySet<Action['type']> = new Set([
 const namesNoPlace = ({ step, screen, options, explained }: ModeOf<'lesson'>): boolean =>
   step === 0 && screen === 0 && options.length === 0 && explained === null;
 
-export class LessonController implements Controller {
-  readonly #store: Store;
+export class LessonController implements Controller<LessonAction> {
+  readonly #store: LessonStore;
   readonly #run: Run;
   readonly #cursor: LessonCursor;
   readonly #player: StepPlayer;
@@ -45,7 +45,7 @@ export class LessonController implements Controller {
   /** Counts the lessons that were opened or left. A download or a link belongs to one of them. */
   #visits = 0;
 
-  constructor(store: Store, run: Run) {
+  constructor(store: LessonStore, run: Run) {
     this.#store = store;
     this.#run = run;
     this.#cursor = new LessonCursor(store, run, (session) => this.moved(session));
@@ -69,7 +69,7 @@ export class LessonController implements Controller {
     if (!this.#store.state.scene.playing) this.#cursor.saveMoveResult();
   }
 
-  handle(action: Action): void {
+  handle(action: Action | LessonAction): void {
     if (action.type === 'lessonCommanded') this.#do(action.command);
     else if (COMMANDS.has(action.type)) this.#player.commanded();
     else if (action.type !== 'ticked') this.#player.updateOffer();

@@ -5,11 +5,11 @@ import { clusterState, stateWithMessages } from '../../../base/engine/cluster-st
 import type { Session } from '../../../base/engine/engine.ts';
 import { withLabels } from '../../../base/translations/t.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { labelsOf } from '../../../stage/state/language.ts';
 import type { Goal, Lesson, LessonStep, TaskButton } from '../lesson.ts';
 import { type LessonPhase, lessonPhase } from '../phase.ts';
 import { type LessonPlace, type LessonProgress, NO_PROGRESS, type OfferedCommand } from '../progress.ts';
+import type { LessonStore } from '../state.ts';
 import { offeredCommands } from './commands.ts';
 import { isReplayOf, reasonFor } from './feedback.ts';
 import { firstDifferenceUs, lastAddedCommand } from './original-run.ts';
@@ -30,7 +30,7 @@ interface ReachedStep extends StepStart {
 type Steering = 'reader' | 'help' | 'replay';
 
 export class LessonCursor {
-  readonly #store: Store;
+  readonly #store: LessonStore;
   readonly #run: Run;
   readonly #onMove: (session: Session) => void;
   /** The scenario as its author wrote it, and in canonical form. */
@@ -60,7 +60,7 @@ export class LessonCursor {
   /** Whether the reader has completed a task. The tasks on the way to a chosen step need no record, because they end the same each time. */
   #hasSolved = false;
 
-  constructor(store: Store, run: Run, onMove: (session: Session) => void) {
+  constructor(store: LessonStore, run: Run, onMove: (session: Session) => void) {
     this.#store = store;
     this.#run = run;
     this.#onMove = onMove;

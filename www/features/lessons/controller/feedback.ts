@@ -6,8 +6,8 @@ import { identityOf } from '../../../base/engine/scenario.ts';
 import { tIfLabel } from '../../../base/translations/t.ts';
 import type { TimedCommand } from '../../../generated/engine.ts';
 import type { ConditionContext } from '../../../run/conditions/conditions.ts';
+import { withNames } from '../../../run/conditions/placeholders.ts';
 import type { Goal, TaskButton } from '../lesson.ts';
-import { withNames } from './commands.ts';
 import { hasCommand } from './original-run.ts';
 
 /** Whether the reader's latest command comes from this replay, and the scenario has all its other commands too. */

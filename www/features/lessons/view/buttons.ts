@@ -7,7 +7,7 @@ import { playback } from '../../../stage/panels/playback.ts';
 import { progressDots } from '../../../stage/panels/stage/parts.ts';
 import { canRedo } from '../../../stage/panels/undo-button.ts';
 import { SHOW_LESSONS } from '../../../stage/state/actions.ts';
-import { hasDialog } from '../../../stage/state/state.ts';
+import { hasDialog } from '../../../stage/state/slots.ts';
 import { isTimeHeld } from '../phase.ts';
 import type { OfferedCommand } from '../progress.ts';
 import { lessonName } from './inline.ts';

@@ -1,9 +1,9 @@
 // A lesson on the stage.
 
+import './styles.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t, tIfLabel } from '../../../base/translations/t.ts';
 import { topicOf } from '../../../run/scenario/topics.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { openDrawer, openSingleView } from '../../../stage/panels/drawer/load.ts';
 import { drawerButton } from '../../../stage/panels/drawer/opener.ts';
 import { editRunButton } from '../../../stage/panels/edit-run.ts';
@@ -12,13 +12,14 @@ import { titleButton, titleRow } from '../../../stage/panels/title-row.ts';
 import { topicLink } from '../../../stage/panels/topic-link.ts';
 import { screenOf } from '../../../stage/scene/screen.ts';
 import { LESSON_GROUPS } from '../lesson.ts';
+import type { LessonProps } from '../state.ts';
 import { stageControls, taskControls } from './buttons.ts';
 import { hasOptions, options } from './options.ts';
 import { lessonPictures } from './pictures.ts';
 import { type LessonView, lessonView } from './view.ts';
 import { words } from './words.ts';
 
-export function lessonStage(props: PageProps): TemplateResult {
+export function lessonStage(props: LessonProps): TemplateResult {
   const view = lessonView(props);
   const refusal =
     props.state.problem === null
@@ -36,7 +37,7 @@ export function lessonStage(props: PageProps): TemplateResult {
   });
 }
 
-function bar(props: PageProps, view: LessonView | null): TemplateResult {
+function bar(props: LessonProps, view: LessonView | null): TemplateResult {
   const { state, dispatch } = props;
   const topic = topicOf(LESSON_GROUPS, view?.progress.name ?? null);
   // The Chinese of these words comes with the lesson.

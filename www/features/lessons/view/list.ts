@@ -1,10 +1,11 @@
 // A plain list of all lessons, for the single-file page and for embeds. The website has the page *Learn* instead.
 
+import './styles.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { LESSON_GROUPS, LESSONS, type LessonSummary } from '../lesson.ts';
+import type { LessonProps } from '../state.ts';
 
-export function lessonList({ state, dispatch }: PageProps): TemplateResult {
+export function lessonList({ state, dispatch }: LessonProps): TemplateResult {
   const { mode } = state.scene;
   // Each lesson is a link, so that readers can copy its address.
   const item = (lesson: LessonSummary) => {

@@ -1,12 +1,12 @@
 // What the parts of a lesson's page know about the lesson.
 
 import { eveningStop } from '../../../run/scenario/evening.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { LESSONS, type Lesson, type LessonSummary } from '../lesson.ts';
 import type { LessonCommand, LessonProgress } from '../progress.ts';
 import { type ShownScreen, shownScreen } from '../shown-screen.ts';
+import type { LessonProps } from '../state.ts';
 
-export interface LessonView extends PageProps, ShownScreen {
+export interface LessonView extends LessonProps, ShownScreen {
   readonly lesson: Lesson;
   /** The lesson's place in the course, from 1. */
   readonly number: number;
@@ -18,7 +18,7 @@ export interface LessonView extends PageProps, ShownScreen {
 }
 
 /** `null` while the lesson loads. */
-export function lessonView(props: PageProps): LessonView | null {
+export function lessonView(props: LessonProps): LessonView | null {
   const { state, dispatch } = props;
   const [progress, shown] = [state.lessonProgress, shownScreen(state)];
   if (!progress?.lesson || shown === null) return null;

@@ -1,11 +1,9 @@
 // The controller of a puzzle: the buttons of its task card, and storing what the visitor has solved. On the stage, the moves are those
 // of *Move by move*. A figure makes them at once, and stores nothing.
 
-import { Lazy } from '../../../base/engine/lazy.ts';
 import { t, tIfLabel } from '../../../base/translations/t.ts';
 import type { Controller } from '../../../stage/controller/controller.ts';
 import type { Run } from '../../../stage/controller/run.ts';
-import type { Store } from '../../../stage/controller/store.ts';
 import { withTypedMoves } from '../../../stage/moves/typed/append.ts';
 import { printed } from '../../../stage/moves/typed/kinds.ts';
 import type { Field } from '../../../stage/scene/fields.ts';
@@ -14,9 +12,10 @@ import { type Action, problem } from '../../../stage/state/actions.ts';
 import { withMove } from '../../../stage/state/history/changes.ts';
 import { type Version, variationsOf } from '../../../stage/state/history/history.ts';
 import { scenarioOf } from '../../../stage/state/history/scenarios.ts';
-import type { StageHomework } from '../../homework/student/on-stage.ts';
 import { CATALOG } from '../catalog-code.ts';
 import { judgeClaim } from '../claims.ts';
+import type { AnswerKeeper } from '../series.ts';
+import { puzzleSlots } from '../series.ts';
 import { solutionOf, twinOf } from '../solution.ts';
 import {
   isSolved,
@@ -26,25 +25,19 @@ import {
   stagePuzzle,
   standingOf,
 } from '../standing.ts';
-import type { LeftPuzzle, PuzzleCommand, PuzzleState } from '../state.ts';
+import type { LeftPuzzle, PuzzleAction, PuzzleCommand, PuzzleState, PuzzleStore } from '../state.ts';
 import { helpTaken, markHelp, markSolved, type PuzzleHelp, solvedPuzzles } from '../storage/solved.ts';
 import { OpenDetails } from './details.ts';
 import { guarded } from './guard.ts';
 import { StoredAttempts } from './stored-attempts.ts';
 
-/** Only the website has homework. Testing the mode keeps its code out of the element's bundles. */
-export const HOMEWORK =
-  import.meta.env.MODE !== 'embed' && import.meta.env.MODE !== 'whole'
-    ? new Lazy(() => import('../../homework/student/on-stage.ts'))
-    : null;
-
-export class PuzzleController implements Controller {
-  readonly #store: Store;
+export class PuzzleController implements Controller<PuzzleAction> {
+  readonly #store: PuzzleStore;
   readonly #run: Run;
-  #homework: StageHomework | null = null;
+  #keeper: AnswerKeeper | null = null;
   /** Aborts when another link opens. */
-  #homeworkOpened = new AbortController();
-  #homeworkFailures = 0;
+  #seriesOpened = new AbortController();
+  #seriesFailures = 0;
   /** The run and the claim that the scene's `mark` is about. */
   #markedAnswer = '';
   /** Whether the visitor has made a move or a claim that is not stored yet. Only that can mark a puzzle as solved. */
@@ -52,7 +45,7 @@ export class PuzzleController implements Controller {
   readonly #details = new OpenDetails();
   readonly #attempts: StoredAttempts;
 
-  constructor(store: Store, run: Run) {
+  constructor(store: PuzzleStore, run: Run) {
     this.#store = store;
     this.#run = run;
     this.#attempts = new StoredAttempts(store, run);
@@ -60,22 +53,23 @@ export class PuzzleController implements Controller {
 
   /** The puzzle begins in `settled`, when the link's run and scene are complete. */
   async restore(): Promise<Field<unknown>[]> {
-    await this.#openHomework();
+    await this.#openSeries();
     return [];
   }
 
-  async #openHomework(): Promise<void> {
-    this.#homeworkOpened.abort();
-    this.#homeworkOpened = new AbortController();
-    const { signal } = this.#homeworkOpened;
-    const isHomework =
-      !this.#store.state.isEmbedded && new URLSearchParams(location.search).has('assignment');
-    const code = isHomework ? await HOMEWORK?.load().catch(() => null) : undefined;
-    const homework = await code?.openHomework(this.#store, this.#run, signal);
+  async #openSeries(): Promise<void> {
+    this.#seriesOpened.abort();
+    this.#seriesOpened = new AbortController();
+    const { signal } = this.#seriesOpened;
+    const { series } = puzzleSlots;
+    const isInSeries =
+      series && !this.#store.state.isEmbedded && new URLSearchParams(location.search).has(series.parameter);
+    const code = isInSeries ? await series.code.load().catch(() => null) : undefined;
+    const keeper = await code?.openKeeper(this.#store, this.#run, signal);
     if (signal.aborted) return;
-    this.#homework = homework ?? null;
-    this.#homeworkFailures = code === null ? this.#homeworkFailures + 1 : 0;
-    this.#change({ homeworkFailures: this.#homeworkFailures });
+    this.#keeper = keeper ?? null;
+    this.#seriesFailures = code === null ? this.#seriesFailures + 1 : 0;
+    this.#change({ seriesFailures: this.#seriesFailures });
   }
 
   leave(): void {
@@ -84,15 +78,15 @@ export class PuzzleController implements Controller {
     this.#attempts.forget();
   }
 
-  guard(action: Action): Action {
+  guard(action: Action | PuzzleAction): Action | PuzzleAction {
     const standing = this.#run.work ? null : this.#standing();
     if (!standing || standing.next.freePlay) return action;
     const allowed = guarded(action, standing.next);
     // The picture and the keys make moves too, while the card waits for the code that would save them.
-    return allowed.type === 'movesMade' && this.#homeworkFailures > 0 ? { type: 'paused' } : allowed;
+    return allowed.type === 'movesMade' && this.#seriesFailures > 0 ? { type: 'paused' } : allowed;
   }
 
-  intercept(action: Action): boolean {
+  intercept(action: Action | PuzzleAction): boolean {
     const standing = this.#standing();
     if (!standing) return false;
     if (action.type === 'puzzleCommanded') this.#carryOut(action.command, standing);
@@ -127,7 +121,7 @@ export class PuzzleController implements Controller {
     const { leftPuzzle } = this.#store.state;
     if (leftPuzzle) this.#resume(leftPuzzle);
     if (this.#store.state.puzzle === null) this.#begin();
-    this.#followHomework();
+    this.#followSeries();
     const standing = this.#standing();
     const { puzzle, scene } = this.#store.state;
     if (!standing || !puzzle) return;
@@ -138,26 +132,26 @@ export class PuzzleController implements Controller {
     const flags = { isSolved: isSolved(standing), isFreePlay: standing.next.freePlay !== null };
     if (flags.isSolved !== puzzle.isSolved || flags.isFreePlay !== puzzle.isFreePlay) this.#change(flags);
     // A reload restores the card as it was, although the code may have loaded this time.
-    if (puzzle.homeworkFailures !== this.#homeworkFailures)
-      this.#change({ homeworkFailures: this.#homeworkFailures });
+    if (puzzle.seriesFailures !== this.#seriesFailures)
+      this.#change({ seriesFailures: this.#seriesFailures });
     // The visitor may leave before the animation of the last move ends.
     if (this.#hasActed && !this.#isFigure && (flags.isSolved || standing.next.isSolved)) {
       this.#hasActed = false;
       this.#change({ unsaved: markSolved(resultName(standing), scene.isHelped ? 'helped' : 'unaided') });
     }
-    if (!this.#homework) this.#attempts.follow(standing);
+    if (!this.#keeper) this.#attempts.follow(standing);
     const details = this.#isFigure ? null : this.#details.follow(this.#store.state);
     if (details) this.#changeScene(details);
   }
 
-  #followHomework(): void {
+  #followSeries(): void {
     const { state } = this.#store;
-    const found = this.#homework && state.puzzle && stagePuzzle(state).found;
-    const answer = found && this.#homework?.follow(found);
+    const found = this.#keeper && state.puzzle && stagePuzzle(state).found;
+    const answer = found && this.#keeper?.follow(found);
     if (!found || !answer) return;
     this.#open(answer, found.puzzle.fields, true);
     this.#begin();
-    this.#homework?.follow(found);
+    this.#keeper?.follow(found);
   }
 
   get #shownAnswer(): string {
@@ -188,7 +182,7 @@ export class PuzzleController implements Controller {
       if (!found) this.#changeScene(NO_PUZZLE);
     }
     if (!found) return;
-    if (!this.#homework)
+    if (!this.#keeper)
       this.#attempts.resume(found, (text) => this.#open(text, { puzzleName: resultName(found) }, true));
     const { scene, history } = this.#store.state;
     const hasSolution =
@@ -213,7 +207,7 @@ export class PuzzleController implements Controller {
       namesRuleOff: Boolean(found.builtIn?.twinOf),
       sharesAnswer: false,
       unsaved: null,
-      homeworkFailures: this.#homeworkFailures,
+      seriesFailures: this.#seriesFailures,
       isReceived: hasSolution && !this.#isFigure && !solvedPuzzles().has(resultName(found)),
     };
     apply({ type: 'puzzleChanged', puzzle });
@@ -241,8 +235,8 @@ export class PuzzleController implements Controller {
         this.#change({ isHintShown: true });
         this.#helped('hint');
         break;
-      case 'loadHomework':
-        this.#openHomework().catch(this.#run.failed);
+      case 'loadSeries':
+        this.#openSeries().catch(this.#run.failed);
         break;
       case 'playOn':
         this.#playOn();
@@ -302,7 +296,7 @@ export class PuzzleController implements Controller {
       this.#acted();
       this.#change({ isChoosingRule: false });
       this.#changeScene({ claim: rule });
-      if (this.#store.state.puzzle?.homework) this.#homework?.chooseRule(rule);
+      if (this.#store.state.puzzle?.series) this.#keeper?.chooseRule(rule);
     } else {
       this.#change({ wrongRules: [...(this.#store.state.puzzle?.wrongRules ?? []), rule] });
       this.#helped('other');

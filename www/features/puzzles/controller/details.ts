@@ -4,7 +4,8 @@ import { Stored } from '../../../base/browser/storage.ts';
 import { DRAWERS } from '../../../stage/scene/fields.ts';
 import type { Scene } from '../../../stage/scene/scene.ts';
 import { isPresenting } from '../../../stage/scene/screen.ts';
-import { hasTask, type State } from '../../../stage/state/state.ts';
+import { hasTask } from '../../../stage/state/slots.ts';
+import type { State } from '../../../stage/state/state.ts';
 
 const STORED = new Stored('raft-playground.task-details');
 

@@ -6,16 +6,22 @@ import type { Command } from '../../../generated/engine.ts';
 import { movesFor } from '../../../stage/moves/typed/from-commands.ts';
 import { lineOf, type Move } from '../../../stage/moves/typed/kinds.ts';
 import { type Action, problem } from '../../../stage/state/actions.ts';
+import type { AskAction } from '../../ask/state/state.ts';
 import type { PuzzleProgress } from '../judge.ts';
 import { offeredMove, offerFor } from '../played-steps.ts';
+import type { PuzzleAction } from '../state.ts';
 
 const NOT_ALLOWED = 'This puzzle allows only the moves at the bottom of the page.';
 const ALREADY_SOLVED = 'This puzzle is solved. For other moves, press “Play on freely”.';
 const NOT_AVAILABLE = 'That is not available in a puzzle.';
 
-const OTHER_MOVES: readonly Action['type'][] = ['commandsWritten', 'pastChanged', 'siteChosen'];
+const OTHER_MOVES: readonly (Action | PuzzleAction | AskAction)['type'][] = [
+  'commandsWritten',
+  'pastChanged',
+  'siteChosen',
+];
 
-const OTHER_TOOLS: readonly Action['type'][] = [
+const OTHER_TOOLS: readonly (Action | PuzzleAction | AskAction)['type'][] = [
   'moveByMoveToggled',
   'endingRequested',
   'analysisChosen',
@@ -28,7 +34,7 @@ const OTHER_TOOLS: readonly Action['type'][] = [
 ];
 
 /** The action to handle in place of this one. `next` is the progress that a move would follow. */
-export function guarded(action: Action, next: PuzzleProgress): Action {
+export function guarded(action: Action | PuzzleAction, next: PuzzleProgress): Action | PuzzleAction {
   const refusal = (label: string) => problem({ type: 'commandRefused', reason: t(label) });
   const noMove = refusal(next.isSolved ? ALREADY_SOLVED : NOT_ALLOWED);
   if ('commands' in action) {

@@ -13,6 +13,7 @@ import { labelsOfVisitor, whenLanguageLoads } from '../../../stage/state/languag
 import { sheetOf, sheets } from '../../../stage/style/sheets.ts';
 import { createPage, Page } from '../../share/side-page.ts';
 import { type BuiltInPuzzle, builtInPuzzle, PUZZLE_GROUPS } from '../catalog.ts';
+import { puzzleSlots } from '../series.ts';
 import { type PuzzleResult, solvedPuzzles } from '../storage/solved.ts';
 import { drawPosition } from './position.ts';
 import puzzlesSheet from './puzzles.css?inline';
@@ -61,7 +62,7 @@ class PuzzlesPage extends Page {
         <p>${t('Get a Raft cluster to do something surprising, in as few moves as you can. Some of these tasks cannot be done. Then your job is to name the rule that prevents it.')}</p>
         <div>
           ${next ? html`<a class="button primary" href="?puzzle=${next.name}">${t(label)}</a>` : nothing}
-          <a class="button" href="?homework=new">${t('Set as homework')}</a>
+          ${puzzleSlots.series?.button()}
         </div>
       </div>
       ${PUZZLE_GROUPS.map((topic) => this.#topic(topic, results))}

@@ -5,25 +5,23 @@ import { memo } from '../../../diagrams/memo.ts';
 import { answerUrl } from '../../../run/scenario/answer-url.ts';
 import { eveningStop } from '../../../run/scenario/evening.ts';
 import type { MoveWording } from '../../../stage/moves/offers/wording.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
-import type { State } from '../../../stage/state/state.ts';
 import { CATALOG } from '../catalog-code.ts';
 import { namedRules, type RuleChoice, ruleChoices } from '../claims.ts';
 import type { Puzzle } from '../puzzle.ts';
 import { authorsMoves } from '../solution.ts';
 import { isSolved, type Standing } from '../standing.ts';
-import type { PuzzleCommand } from '../state.ts';
+import type { PuzzleCommand, PuzzleProps, StateWithPuzzle } from '../state.ts';
 import { textsOf } from '../texts.ts';
 import type { OfferedRule, SolvedTask, TaskActions, TaskCard } from './task-card.ts';
 
 const knownRules = memo<RuleChoice[]>();
-const rulesOf = (puzzle: Puzzle, { isOnEvening }: State): RuleChoice[] =>
+const rulesOf = (puzzle: Puzzle, { isOnEvening }: StateWithPuzzle): RuleChoice[] =>
   knownRules(puzzle, [isOnEvening], () => ruleChoices(puzzle, isOnEvening));
 
-export function cardOf(standing: Standing, state: State, wording: MoveWording): TaskCard {
+export function cardOf(standing: Standing, state: StateWithPuzzle, wording: MoveWording): TaskCard {
   const { puzzle, builtIn, shown, claim } = standing;
   const { task, clue } = textsOf(puzzle, builtIn);
-  const { isHintShown, isChoosingRule, wrongRules = [], homework } = state.puzzle ?? {};
+  const { isHintShown, isChoosingRule, wrongRules = [], series } = state.puzzle ?? {};
   const parts = shown.parts.map((part) => ({ text: wording.phrase(part.words), isMet: part.isMet }));
   const offered = ({ rule, words, topic }: RuleChoice): OfferedRule => ({
     name: rule,
@@ -31,7 +29,7 @@ export function cardOf(standing: Standing, state: State, wording: MoveWording): 
     topic: topic && t(topic),
     isWrong: wrongRules.includes(rule),
   });
-  const rules = () => (homework?.rules ? namedRules(homework.rules) : rulesOf(puzzle, state)).map(offered);
+  const rules = () => (series?.rules ? namedRules(series.rules) : rulesOf(puzzle, state)).map(offered);
   const claimed = () => namedRules([state.scene.claim ?? '']).map(offered)[0]?.label;
   return {
     task: task ?? t('Reach this goal:'),
@@ -62,16 +60,17 @@ const MARKS = {
 };
 
 /** For the lecturer who has opened a student's answer. */
-export const markOf = ({ scene: { mark } }: State): string | undefined => (mark ? t(MARKS[mark]) : undefined);
+export const markOf = ({ scene: { mark } }: StateWithPuzzle): string | undefined =>
+  mark ? t(MARKS[mark]) : undefined;
 
-function remarkOf({ claim }: Standing, state: State): string | undefined {
+function remarkOf({ claim }: Standing, state: StateWithPuzzle): string | undefined {
   if (state.scene.mark || claim !== 'unknown') return markOf(state);
-  if (state.puzzle?.homework) return t('This stays your answer until you give another.');
+  if (state.puzzle?.series) return t('This stays your answer until you give another.');
   return t('This link has no solution to check that against.');
 }
 
-function keptSolution({ shown, next }: Standing, { puzzle }: State): string | undefined {
-  const moves = puzzle?.homework?.solutionMoves;
+function keptSolution({ shown, next }: Standing, { puzzle }: StateWithPuzzle): string | undefined {
+  const moves = puzzle?.series?.solutionMoves;
   if (!moves || shown.isSolved || next.isSolved) return undefined;
   return t(moves === 1 ? 'Answer: your solution in 1 move.' : 'Answer: your solution in # moves.', moves);
 }
@@ -86,20 +85,20 @@ const UNSAVED = {
   blocked: translatable('The browser does not let this page store your results.'),
 };
 
-function unsavedOf(standing: Standing, { puzzle }: State): string | undefined {
-  if (puzzle?.homework) return puzzle.homework.unsaved;
+function unsavedOf(standing: Standing, { puzzle }: StateWithPuzzle): string | undefined {
+  if (puzzle?.series) return puzzle.series.unsaved;
   return puzzle?.unsaved && isSolved(standing) ? t(UNSAVED[puzzle.unsaved]) : undefined;
 }
 
 const knownCounts = memo<number | undefined>();
 
-function solvedTask(standing: Standing, state: State): SolvedTask {
+function solvedTask(standing: Standing, state: StateWithPuzzle): SolvedTask {
   const { puzzle, builtIn } = standing;
   const { scene, home } = state;
   const moves = builtIn?.par ?? knownCounts(puzzle, [], () => authorsMoves(puzzle));
   return {
     // A hand-in does not record help, and another student at this computer may have taken it.
-    hadHelp: scene.isHelped && !state.puzzle?.homework,
+    hadHelp: scene.isHelped && !state.puzzle?.series,
     isShown: state.puzzle?.isSolutionShown,
     point: textsOf(puzzle, builtIn).point,
     answerUrl: builtIn && home !== '' ? answerUrl(builtIn.answer) : undefined,
@@ -113,7 +112,7 @@ const WAYS_ON = {
   summary: translatable('Raft on one page'),
 };
 
-export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: PageProps): TaskActions {
+export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: PuzzleProps): TaskActions {
   const { clue, solve, impossible } = puzzle.fields;
   const giving = (command: PuzzleCommand) => () => dispatch({ type: 'puzzleCommanded', command });
   const stop =
@@ -128,8 +127,8 @@ export function actionsOf({ puzzle, builtIn }: Standing, { state, dispatch }: Pa
     showSolution: solve === null && impossible === null ? undefined : giving({ type: 'showSolution' }),
     playOn: giving({ type: 'playOn' }),
   };
-  if (state.puzzle?.homework) {
-    const { nextUrl: url, handInUrl } = state.puzzle.homework;
+  if (state.puzzle?.series) {
+    const { nextUrl: url, handInUrl } = state.puzzle.series;
     return {
       ...common,
       playOn: undefined,

@@ -7,16 +7,16 @@ import { networkWarnings } from '../../../stage/moves/offers/next-moves.ts';
 import type { MoveWording } from '../../../stage/moves/offers/wording.ts';
 import type { Move } from '../../../stage/moves/typed/kinds.ts';
 import type { MoveMenu } from '../../../stage/moves/typed/menu.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import type { MenuActions } from '../../../stage/panels/stage/move-menus.ts';
 import type { Action } from '../../../stage/state/actions.ts';
 import { scenarioOf } from '../../../stage/state/history/scenarios.ts';
-import { isOwnRun, type State } from '../../../stage/state/state.ts';
+import { isOwnRun } from '../../../stage/state/state.ts';
 import { type PuzzleOffer, serverLimit } from '../offers.ts';
 import { solutionOf } from '../solution.ts';
 import { isSolved, type Standing } from '../standing.ts';
+import type { PuzzleProps, StateWithPuzzle } from '../state.ts';
 
-export interface PuzzleMovesProps extends PageProps {
+export interface PuzzleMovesProps extends PuzzleProps {
   readonly standing: Standing;
   readonly wording: MoveWording;
   readonly actions: MenuActions;
@@ -48,7 +48,10 @@ export function puzzleMoves(props: PuzzleMovesProps): TemplateResult {
 const solutions = memo<readonly Move[] | null>();
 
 /** `undefined` unless the reader follows the solution. */
-export function nextOfSolution({ puzzle, next }: Standing, { puzzle: own }: State): Move | undefined {
+export function nextOfSolution(
+  { puzzle, next }: Standing,
+  { puzzle: own }: StateWithPuzzle,
+): Move | undefined {
   const solution = (own?.isSolutionShown && solutions(puzzle, [], () => solutionOf(puzzle))) || [];
   const isFollowed = next.moves.every((move, i) => move.join() === solution[i]?.join());
   return isFollowed ? solution[next.moves.length] : undefined;

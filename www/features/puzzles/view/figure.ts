@@ -10,10 +10,8 @@ import { clamp } from '../../../diagrams/geometry.ts';
 import { memo } from '../../../diagrams/memo.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import { MoveWording } from '../../../stage/moves/offers/wording.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { placeholder } from '../../../stage/panels/placeholder.ts';
 import { websiteOf } from '../../../stage/panels/website.ts';
-import type { State } from '../../../stage/state/state.ts';
 import { puzzleFigureSheet } from '../../../stage/style/sheets.ts';
 import { type DrawnPosition, drawPosition } from '../../figures/layout/position.ts';
 import { besidesPosition, POSITION_ZOOM } from '../../figures/layout/puzzle-height.ts';
@@ -32,6 +30,7 @@ import { answerUrl } from '../../../run/scenario/answer-url.ts';
 import { menuActions } from '../../../stage/panels/stage/move-menus.ts';
 import { scenarioOf } from '../../../stage/state/history/scenarios.ts';
 import { isSolved, type Standing, stagePuzzle, standingOf } from '../standing.ts';
+import type { PuzzleProps, StateWithPuzzle } from '../state.ts';
 import { actionsOf, cardOf } from './card.ts';
 import { nextOfSolution, type PuzzleMovesProps, puzzleMoves } from './figure-moves.ts';
 import { puzzleOnStage } from './stage-link.ts';
@@ -44,7 +43,7 @@ const WIDTHS = { least: 264, most: 700 };
 
 const positions = memo<DrawnPosition>();
 
-export function livePuzzle(props: PageProps, width: number): TemplateResult {
+export function livePuzzle(props: PuzzleProps, width: number): TemplateResult {
   const { viewModel, state } = props;
   if (state.scene.puzzleName && !CATALOG.request()) return placeholder(CATALOG);
   const standing = standingOf(state, viewModel);
@@ -52,12 +51,12 @@ export function livePuzzle(props: PageProps, width: number): TemplateResult {
   return puzzleFigure(props, standing, contentWidth(width, state.surroundings ?? ON_CARD));
 }
 
-function problems(props: PageProps): TemplateResult {
+function problems(props: PuzzleProps): TemplateResult {
   const { error } = stagePuzzle(props.state);
   return html`${problemNotice(props)}${error && html`<p class="figure-problem" role="alert">${error}</p>`}`;
 }
 
-function puzzleFigure(props: PageProps, standing: Standing, room: number): TemplateResult {
+function puzzleFigure(props: PuzzleProps, standing: Standing, room: number): TemplateResult {
   const { viewModel, state, dispatch } = props;
   const { scene, surroundings = ON_CARD } = state;
   const { puzzle } = standing;
@@ -122,7 +121,7 @@ function figureCard(props: PuzzleMovesProps): TemplateResult {
 }
 
 /** A link of the card must not replace the post, or open inside an iframe. */
-function followLink(event: MouseEvent, state: State): void {
+function followLink(event: MouseEvent, state: StateWithPuzzle): void {
   const link = (event.target as Element).closest('a');
   if (!link) return;
   event.preventDefault();
@@ -183,7 +182,7 @@ function positionView(
     <p class=${classes('puzzle-result', !last && 'soft')} role="status">${sentence}</p>`;
 }
 
-function stageButton({ viewModel, state }: PageProps, { puzzle, text }: Standing): TemplateResult {
+function stageButton({ viewModel, state }: PuzzleProps, { puzzle, text }: Standing): TemplateResult {
   async function press(): Promise<void> {
     const url = await linkTo(state, puzzleOnStage(puzzle, state.scene, text));
     if (url) visit(state, url);

@@ -4,21 +4,19 @@ import type { TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
 import { memo } from '../../../diagrams/memo.ts';
 import type { NextMoves } from '../../../stage/moves/offers/next-moves.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import type { MenuProps } from '../../../stage/panels/stage/move-menus.ts';
 import type { Sentence } from '../../../stage/state/sentence.ts';
 import { puzzleSheet } from '../../../stage/style/sheets.ts';
 import { isSolved, type Standing, standingOf } from '../standing.ts';
+import type { PuzzleProps } from '../state.ts';
 import { textsOf } from '../texts.ts';
 import { isIntroductory } from './card.ts';
 import { allowedMoves, kindButtons } from './moves.ts';
 import styles from './puzzle.css?inline';
 
-export { pressInPuzzle, puzzleTalk } from './talk.ts';
-
 puzzleSheet.replaceSync(styles);
 
-type Shown = Pick<PageProps, 'viewModel' | 'state'>;
+type Shown = Pick<PuzzleProps, 'viewModel' | 'state'>;
 
 const standings = memo<Standing | null>();
 
@@ -27,12 +25,12 @@ export function standingOn({ viewModel: { text, scenario, forkable }, state }: S
   return standings(state, [text], () => standingOf(state, { text, scenario, base: forkable }));
 }
 
-export function puzzleMoves(props: PageProps): NextMoves | null {
+export function puzzleMoves(props: PuzzleProps): NextMoves | null {
   const standing = standingOn(props);
   return standing && allowedMoves(props, standing);
 }
 
-export function puzzleButtons(props: PageProps, menus: MenuProps): TemplateResult | null {
+export function puzzleButtons(props: PuzzleProps, menus: MenuProps): TemplateResult | null {
   const standing = standingOn(props);
   return standing && kindButtons(menus, standing);
 }
@@ -50,7 +48,7 @@ export function firstSentence(props: Shown, standing: Standing): Sentence | null
 
 /** What a screen reader says in place of that sentence. */
 export function spokenTask(props: Shown): string | undefined {
-  const standing = standingOn(props);
+  const standing = props.state.puzzle && standingOn(props);
   const said = standing && firstSentence(props, standing);
   if (!standing || !said) return undefined;
   return `${textsOf(standing.puzzle, standing.builtIn).task ?? ''} ${said.text}`.trim();

@@ -4,43 +4,35 @@
 import { t } from '../../../base/translations/t.ts';
 import { stageWording } from '../../../stage/moves/offers/stage-position.ts';
 import { movesOf } from '../../../stage/moves/run-moves.ts';
+import type { TaskTalk } from '../../../stage/panels/slots.ts';
 import type { Action } from '../../../stage/state/actions.ts';
 import { scenarioOf } from '../../../stage/state/history/scenarios.ts';
-import type { State } from '../../../stage/state/state.ts';
+import { forStage } from '../../../stage/state/slots.ts';
 import { detourStart } from '../../../stage/state/talk/prepared.ts';
 import { ruleChoices } from '../claims.ts';
 import { type Standing, standingOf } from '../standing.ts';
-import type { PuzzleCommand } from '../state.ts';
+import type { PuzzleAction, PuzzleCommand, StateWithPuzzle } from '../state.ts';
 import { textsOf } from '../texts.ts';
 
-/** What a puzzle shows in place of the talk's usual words. */
-export interface PuzzleTalk {
-  readonly title?: string | undefined;
-  /** The line below the title. */
-  readonly note: string;
-  readonly sentence?: string | undefined;
-  /** What the sentence adds after the last stop. */
-  readonly ending?: string | undefined;
-}
+const giving = (command: PuzzleCommand): Action =>
+  forStage<PuzzleAction>({ type: 'puzzleCommanded', command });
 
-const giving = (command: PuzzleCommand): Action => ({ type: 'puzzleCommanded', command });
-
-const currentScenario = ({ history }: State) => scenarioOf(history.present.current.text);
+const currentScenario = ({ history }: StateWithPuzzle) => scenarioOf(history.present.current.text);
 
 /** `null` in free play. */
-function standingIn(state: State): Standing | null {
+function standingIn(state: StateWithPuzzle): Standing | null {
   const { text } = state.history.present.current;
   const standing = standingOf(state, { text, scenario: currentScenario(state) });
   return standing?.next.freePlay ? null : standing;
 }
 
-const isOnDetour = ({ history }: State): boolean => detourStart(history) !== null;
+const isOnDetour = ({ history }: StateWithPuzzle): boolean => detourStart(history) !== null;
 
 /** Whether the last press went beyond the prepared moves. */
-const isRevealing = (state: State): boolean =>
+const isRevealing = (state: StateWithPuzzle): boolean =>
   state.lastStopAtRevision === state.revision && !isOnDetour(state);
 
-function isAtTask(state: State): boolean {
+function isAtTask(state: StateWithPuzzle): boolean {
   const { atUs } = state.scene;
   const scenario = currentScenario(state);
   const firstMove = movesOf(scenario).moves.find(({ typed }) => typed);
@@ -49,7 +41,7 @@ function isAtTask(state: State): boolean {
 }
 
 /** The action of a press. `usual` is what it would do without a puzzle. */
-export function pressInPuzzle(by: 1 | -1, usual: Action, state: State): Action {
+export function pressInPuzzle(by: 1 | -1, usual: Action, state: StateWithPuzzle): Action {
   const standing = standingIn(state);
   if (!standing || isOnDetour(state)) return usual;
   const { puzzle, builtIn, shown } = standing;
@@ -67,7 +59,7 @@ export function pressInPuzzle(by: 1 | -1, usual: Action, state: State): Action {
 }
 
 /** `null` in free play. */
-export function puzzleTalk(state: State): PuzzleTalk | null {
+export function puzzleTalk(state: StateWithPuzzle): TaskTalk | null {
   const standing = standingIn(state);
   if (!standing) return null;
   const { puzzle, builtIn, shown } = standing;

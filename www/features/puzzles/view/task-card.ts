@@ -32,7 +32,7 @@ export interface TaskCard {
   readonly unchecked?: string | undefined;
   /** The sentence below an answer that says what becomes of it. */
   readonly remark?: string | undefined;
-  /** In homework: the solution that is still the student's answer, although the picture shows other moves. */
+  /** In a series: the solution that is still the kept answer, although the picture shows other moves. */
   readonly keptSolution?: string | undefined;
   /** The sentence that says why the browser has not stored the result. */
   readonly unsaved?: string | undefined;
@@ -78,12 +78,12 @@ export interface TaskActions {
   readonly showSolution?: Press;
   readonly openTwin?: Press;
   readonly openNext?: Press;
-  /** What follows in *Raft in one evening* or in homework, whether the puzzle is solved or skipped. */
+  /** What follows in *Raft in one evening* or in a series, whether the puzzle is solved or skipped. */
   readonly goOn?: { readonly label: string; readonly url: string };
   /** After the last puzzle. */
   readonly openList?: Press;
   readonly playOn?: Press;
-  /** In homework. */
+  /** In a series. */
   readonly handIn?: Press;
   readonly sharePuzzle?: Press;
   readonly shareAnswer?: Press;
@@ -100,7 +100,7 @@ export function taskCard(card: TaskCard, actions: TaskActions): TemplateResult {
     'task-card',
     freePlay ? 'is-free' : solved && 'is-solved',
     rules && 'asks-rule',
-    actions.handIn !== undefined && 'is-homework',
+    actions.handIn !== undefined && 'in-series',
   );
   const count = moves === undefined || solved ? '' : moveCount(moves);
   return html`<section class=${look} aria-label=${t('Puzzle')} tabindex="-1" ${keepsFocus()}>

@@ -2,29 +2,26 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { placeholder } from '../../../stage/panels/placeholder.ts';
 import { popup } from '../../../stage/panels/popup.ts';
+import type { DrawSentence } from '../../../stage/panels/slots.ts';
 import { stepButtons } from '../../../stage/panels/stage/footer.ts';
 import { moveByMoveViews } from '../../../stage/panels/stage/load-move-bar.ts';
 import { canRedo } from '../../../stage/panels/undo-button.ts';
-import type { Sentence } from '../../../stage/state/sentence.ts';
 import { isOwnRun } from '../../../stage/state/state.ts';
+import type { PuzzleProps } from '../state.ts';
 import { actionsOf, cardOf, markOf } from './card.ts';
 import { allowedMoves } from './moves.ts';
 import { firstSentence, standingOn } from './stage.ts';
 import { taskCard } from './task-card.ts';
 
-/** Draws the stage's sentence, or another one in its place. A notice takes the place of both. */
-export type DrawSentence = (own?: Sentence | null) => TemplateResult;
-
-export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
+export function stageTask(props: PuzzleProps, sentence: DrawSentence): unknown {
   const { viewModel, state, dispatch } = props;
   const standing = state.puzzle && standingOn(props);
   if (!standing) return nothing;
-  const failures = state.puzzle?.homeworkFailures;
+  const failures = state.puzzle?.seriesFailures;
   if (failures) {
-    const load = async () => dispatch({ type: 'puzzleCommanded', command: { type: 'loadHomework' } });
+    const load = async () => dispatch({ type: 'puzzleCommanded', command: { type: 'loadSeries' } });
     return placeholder({ failures, load });
   }
   const card = cardOf(standing, state, allowedMoves(props, standing).wording);
@@ -32,8 +29,8 @@ export function stageTask(props: PageProps, sentence: DrawSentence): unknown {
   const undo = () => dispatch({ type: 'undoRequested' });
   const canUndo = isOwnRun(viewModel.undoable);
   const startOver = () => dispatch({ type: 'runEdited', edit: { type: 'startOver' } });
-  // In homework, starting over keeps the chosen rule.
-  const hasClaim = state.scene.claim !== null && !state.puzzle?.homework;
+  // In a series, starting over keeps the chosen rule.
+  const hasClaim = state.scene.claim !== null && !state.puzzle?.series;
   const hasMoves = Boolean(viewModel.scenario.fork?.moves.length) || hasClaim;
   const isOpen = !card.solved && !card.rules;
   const isStuck =
@@ -62,7 +59,7 @@ const toolButton = (label: string, press: (() => void) | null, look = 'plain'): 
   html`<button type="button" class="button ${look}" aria-disabled=${!press || nothing} @click=${() => press?.()}>${label}</button>`;
 
 /** Leads through a solution, or back to the latest move. */
-function nextStepButton(props: PageProps): TemplateResult | typeof nothing {
+function nextStepButton(props: PuzzleProps): TemplateResult | typeof nothing {
   const { viewModel, state } = props;
   const { narration, scenario, frame } = viewModel;
   const lastUs = scenario.fork?.moves.at(-1)?.toUs ?? scenario.fork?.atUs ?? 0;
@@ -73,7 +70,7 @@ function nextStepButton(props: PageProps): TemplateResult | typeof nothing {
 }
 
 /** The line above free play that leads back to the puzzle: after *Play on freely*, or if a link has broken the puzzle's rules. */
-export function wayBack(props: PageProps): TemplateResult | typeof nothing {
+export function wayBack(props: PuzzleProps): TemplateResult | typeof nothing {
   const { state, dispatch } = props;
   const { leftPuzzle, isEmbedded } = state;
   const standing = state.puzzle && standingOn(props);

@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { time } from '../../../run/explain/format.ts';
 import type { Dispatch } from '../../../stage/state/actions.ts';
-import type { State } from '../../../stage/state/state.ts';
 import type { ViewModel } from '../../../stage/state/view-model.ts';
+import { exportDialogSheet } from '../../../stage/style/sheets.ts';
 import {
   animationRange,
   type Format,
@@ -13,6 +13,10 @@ import {
   type Source,
   type Theme,
 } from '../../figures/export/request.ts';
+import type { ShareAction, StateWithShare } from '../state.ts';
+import styles from './export.css?inline';
+
+exportDialogSheet.replaceSync(styles);
 
 const THEME = 'export theme';
 const THEMES: readonly (readonly [Theme, string])[] = [
@@ -29,7 +33,7 @@ const JSONL: Button = ['jsonl', 'JSON Lines', 'One record per line, in the forma
 interface Row {
   readonly source: Source;
   readonly name: string;
-  readonly details: (viewModel: ViewModel, state: State) => string;
+  readonly details: (viewModel: ViewModel, state: StateWithShare) => string;
   readonly formats: readonly Button[];
 }
 
@@ -77,7 +81,11 @@ const DATA: readonly Row[] = [
   },
 ];
 
-export function exportSheet(viewModel: ViewModel, state: State, dispatch: Dispatch): TemplateResult {
+export function exportSheet(
+  viewModel: ViewModel,
+  state: StateWithShare,
+  dispatch: Dispatch<ShareAction>,
+): TemplateResult {
   const theme = (state.fields[THEME] ?? 'both') as Theme;
   const status = state.exportStatus ?? undefined;
   const busy = status === '';

@@ -15,7 +15,6 @@ import { TraceExcerpt } from '../../../diagrams/trace-queries/excerpt.ts';
 import { count, time } from '../../../run/explain/format.ts';
 import { stepCaptionAt } from '../../../run/explain/steps/results.ts';
 import { annotationsOf } from '../../../run/scenario/annotations.ts';
-import type { State } from '../../../stage/state/state.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { sheetOf } from '../../../stage/style/sheets.ts';
 import { Animation, type AnimationScript, sampleTimes } from '../../figures/export/animation.ts';
@@ -31,6 +30,7 @@ import {
   type Source,
   type Theme,
 } from '../../figures/export/request.ts';
+import type { StateWithShare } from '../state.ts';
 import { History } from './jsonl.ts';
 import { mermaid } from './mermaid.ts';
 import { describePicture, EXPORTED_VIEWS, sizesOf } from './picture.ts';
@@ -38,7 +38,7 @@ import { describePicture, EXPORTED_VIEWS, sizesOf } from './picture.ts';
 /** What an export needs from the page. */
 export interface ExportContext {
   readonly session: Session;
-  readonly state: State;
+  readonly state: StateWithShare;
   /** Opens another session of the same scenario, so that the page's session does not move. */
   open(text: string): Session;
 }
@@ -98,14 +98,14 @@ async function picture(
 }
 
 /** A file has the scenario's names, even those that are too long for the stage. */
-function appearanceIn(session: Session, { figure }: State): Appearance | undefined {
+function appearanceIn(session: Session, { figure }: StateWithShare): Appearance | undefined {
   if (figure) return figure.plan.appearance;
   const names = serverNames(session.scenario());
   return names.size > 0 ? appearanceOf({ names: Object.fromEntries(names) }) : undefined;
 }
 
 function drawingOf(source: ExportedView, { session, state }: ExportContext) {
-  const exported: State = {
+  const exported: StateWithShare = {
     ...state,
     isFile: true,
     size: { ...state.size, ...sizesOf(state.size, stateWithMessages(session)) },
@@ -205,7 +205,7 @@ async function animation(
 
 interface AnimationContext {
   readonly theme: Theme;
-  readonly state: State;
+  readonly state: StateWithShare;
   readonly session: Session;
   readonly texts: PictureTexts;
 }
@@ -217,7 +217,7 @@ async function drawAnimation(
   const renderer = new OffscreenRenderer(theme);
   const pauseIfDue = timeSlices();
   const builder = new ViewModelBuilder(session);
-  const exported: State = {
+  const exported: StateWithShare = {
     ...state,
     isFile: true,
     scene: { ...state.scene, selection: null, playing: false },

@@ -7,7 +7,6 @@ import { clusterDiagram } from '../../../diagrams/cluster/cluster.ts';
 import { drawnCount } from '../../../diagrams/large-clusters.ts';
 import { minLogsHeight } from '../../../diagrams/logs/layout.ts';
 import { logsDiagram } from '../../../diagrams/logs/logs.ts';
-import { readComparisonPicture } from '../../../diagrams/read-latencies.ts';
 import { minSpaceTimeHeight } from '../../../diagrams/space-time/layout.ts';
 import { spaceTimeDiagram } from '../../../diagrams/space-time/space-time.ts';
 import { commandTimes, drawRun, layOutRun } from '../../../diagrams/timeline/run.ts';
@@ -18,6 +17,7 @@ import { disabledRules, disabledRulesText } from '../../../run/explain/disabled-
 import { time } from '../../../run/explain/format.ts';
 import type { PictureTexts } from '../../figures/export/renderer.ts';
 import type { ExportedView } from '../../figures/export/request.ts';
+import { readComparisonPicture } from '../../reads/latency-diagram.ts';
 
 /** Sizes for diagrams that the page does not show at present. */
 export const DEFAULT_SIZES = {

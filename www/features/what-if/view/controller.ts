@@ -8,22 +8,21 @@ import { isAllWell } from '../../../run/explain/analysis/lines.ts';
 import { OWN_CASE_URL } from '../../../run/scenario/own-case-url.mjs';
 import type { Move } from '../../../stage/moves/typed/kinds.ts';
 import { type MoveMenu, SUGGESTED } from '../../../stage/moves/typed/menu.ts';
-import type { PageProps } from '../../../stage/panels/card.ts';
 import { type MenuActions, menuActions } from '../../../stage/panels/stage/move-menus.ts';
 import { isOwnPage, websiteOf } from '../../../stage/panels/website.ts';
 import { figureLinkOf } from '../../../stage/scene/figure-link.ts';
 import { modeOf } from '../../../stage/scene/scene.ts';
 import { screenOf } from '../../../stage/scene/screen.ts';
 import type { SceneLink } from '../../../stage/scene/url.ts';
-import { type Dispatch, problem } from '../../../stage/state/actions.ts';
+import { problem } from '../../../stage/state/actions.ts';
 import { PRESETS } from '../../../stage/state/presets.ts';
 import type { PlacedPicture } from '../../figures/layout/draw.ts';
 import { columnsFor, panelWidthFor } from '../../figures/layout/story-pictures.ts';
 import { verdictBox } from '../../figures/layout/verdict.ts';
+import type { ShownVariation } from '../../figures/slots.ts';
+import { figureSlots } from '../../figures/slots.ts';
 import type { FigurePlan } from '../../figures/state/plan.ts';
 import type { WritesVerdict } from '../../figures/state/verdict.ts';
-import type { LivePanels } from '../../figures/view/story-panels.ts';
-import { shareStory } from '../../share/open-story.ts';
 import {
   type Attempt,
   type Attempts,
@@ -41,6 +40,7 @@ import { type Continuation, continuationOf } from '../continuation.ts';
 import { cutFor, cutStory, runsOf, variationText } from '../cut-story.ts';
 import { FIRST_SETUP, leavePaper, RULE_SETS } from '../own-case.ts';
 import { playableMoves } from '../playable-moves.ts';
+import type { WhatIfProps } from '../state.ts';
 import { foldOf, stillAt } from './fold.ts';
 import { editorLink, linkTo, stageLink, visit } from './links.ts';
 import { revealMenu, revealOpener, revealPanel } from './reveal.ts';
@@ -56,21 +56,6 @@ import {
 /** A slide cannot grow. */
 const SLIDE = '.reveal .slides, [data-marpit-svg], .slidev-page';
 
-const controllers = new WeakMap<Dispatch, WhatIfController>();
-
-export function whatIfOf(props: PageProps): WhatIfController {
-  const controller = controllers.get(props.dispatch) ?? new WhatIfController(props);
-  controllers.set(props.dispatch, controller);
-  controller.props = props;
-  return controller;
-}
-
-interface ShownVariation extends Pick<LivePanels, 'foldOf' | 'overPictures'> {
-  readonly sequel: unknown;
-  /** Whether the page shows only `sequel`, without the story. */
-  readonly isPage?: boolean;
-}
-
 interface PlayedAttempt {
   readonly forkKey: string;
   readonly movesKey: string;
@@ -81,8 +66,8 @@ interface PlayedAttempt {
   readonly hasSeenTrouble: boolean;
 }
 
-class WhatIfController {
-  props: PageProps;
+export class WhatIfController {
+  props: WhatIfProps;
   /** A second click can come before the next rendering, so `props` may be behind this. */
   #attempts: Attempts = [];
   /** `#attempts` without the moves that cannot be read or played. The next move follows these. */
@@ -94,7 +79,7 @@ class WhatIfController {
   #section: Element | undefined;
   readonly #showHow = new ShowHowButtons(() => this.props.dispatch({ type: 'sliceDone' }));
 
-  constructor(props: PageProps) {
+  constructor(props: WhatIfProps) {
     this.props = props;
   }
 
@@ -317,7 +302,7 @@ class WhatIfController {
       );
     },
     continueOnStage: () => this.continueOnStage(),
-    share: () => shareStory(this.props),
+    share: () => figureSlots.share?.(this.props),
     edit: async ({ cut, moves }) =>
       visit(this.props.state, await editorLink(this.props.state, variationText(cut, moves))),
   };

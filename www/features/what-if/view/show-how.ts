@@ -2,10 +2,11 @@
 
 import { html, nothing } from 'lit-html';
 import { labelOf, type Styled } from '../../../diagrams/appearance.ts';
-import { logsAfter, showHow } from '../../../stage/moves/offers/show-how.ts';
+import { showHow } from '../../../stage/moves/offers/show-how.ts';
 import type { Move } from '../../../stage/moves/typed/kinds.ts';
 import type { VerdictRow, WritesVerdict } from '../../figures/state/verdict.ts';
 import { type CutStory, continuing, withMoves } from '../cut-story.ts';
+import { logsAfter } from '../logs-after.ts';
 
 const ENDINGS = [
   ['lost', 'Show how it is lost'],

@@ -2,6 +2,7 @@
 
 import { commandText } from '../../../base/engine/engine.ts';
 import { isSameValue } from '../../../base/engine/settings.ts';
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
 import type { Name } from '../../../diagrams/types.ts';
 import type { Command, Procedure, ReadMode, Setting } from '../../../generated/engine.ts';
@@ -16,6 +17,7 @@ import {
   subjectOf,
   valueWords,
 } from '../../../run/explain/setting-text.ts';
+import { VERBS, type Verb } from '../../../run/explain/verbs.ts';
 import { preparesWrite } from '../../../run/scenario/direct-write.ts';
 import { hasAll, systemPresets } from '../../../run/scenario/system-presets.ts';
 import type { RunMove } from '../run-moves.ts';
@@ -23,8 +25,7 @@ import { type Groups, sideChanges } from '../sides.ts';
 import { captionClause, statedMove } from '../stated-move.ts';
 import { clauseOf, type Move, printed } from '../typed/kinds.ts';
 import { commandsFor } from '../typed/to-commands.ts';
-import { VERBS, type Verb } from '../verbs.ts';
-import { joined, type ListLabel, length, listed, named, phrase } from './phrases.ts';
+import { joined, length, listed, named, phrase } from './phrases.ts';
 import { leadersStep, moveOfStep } from './step-heading.ts';
 
 /** The cluster just before a move. */

@@ -1,5 +1,6 @@
 // Puts the facts of an outcome into a few short sentences.
 
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
 import type { ListSentence } from '../../../diagrams/moves/types.ts';
 import type { Name } from '../../../diagrams/types.ts';
@@ -15,7 +16,7 @@ import {
   type OperationFact,
   type OutcomeFact,
 } from './outcome.ts';
-import { type ListLabel, length, listed, named, phrase } from './phrases.ts';
+import { length, listed, named, phrase } from './phrases.ts';
 
 export function outcomeSentences(outcome: MoveOutcome, isAboutOperations: boolean): ListSentence[] {
   let told = mainFacts(outcome).map(

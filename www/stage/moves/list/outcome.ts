@@ -3,6 +3,7 @@
 import { clusterState } from '../../../base/engine/cluster-state.ts';
 import { timedSettings } from '../../../base/engine/scenario.ts';
 import { settingValue } from '../../../base/engine/settings.ts';
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Journal, Reign } from '../../../diagrams/trace-queries/journal/journal.ts';
 import type {
   FollowedOperation,
@@ -15,7 +16,7 @@ import { serverName } from '../../../run/explain/format.ts';
 import { hasMajority, leaderOf } from '../../../run/explain/quorum.ts';
 import type { RunMove } from '../run-moves.ts';
 import type { MoveKind } from '../typed/kinds.ts';
-import { type ListLabel, phrase } from './phrases.ts';
+import { phrase } from './phrases.ts';
 
 export interface MoveOutcome {
   /** How much time it covers. */

@@ -1,15 +1,9 @@
 // Builds the phrases of the list of moves. The compiler checks that each label has a translation.
 
-import type { Label } from '../../../base/translations/labels.ts';
-import type { MOVE_LABELS } from '../../../base/translations/moves.ts';
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
-import type { RESULT_LABELS } from '../../../base/translations/results.ts';
 import { lengthText } from '../../../run/explain/format.ts';
 import { listOf, phraseOf } from '../../../run/explain/phrases.ts';
-
-type Results = typeof RESULT_LABELS;
-export type ListLabel =
-  Label | keyof (typeof MOVE_LABELS & Results['Headlines'] & Results['Details'] & Results['Parts']);
 
 /** A longer list ends with the number of the rest. */
 const MOST_LISTED = 5;

@@ -1,8 +1,9 @@
 // Reads an author's step, such as `elect S1 by S2 S3`, so that it can be named in the words of a reader's move.
 
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
 import { listOf, MOVES, type Move, readMove } from '../typed/kinds.ts';
-import { type ListLabel, phrase } from './phrases.ts';
+import { phrase } from './phrases.ts';
 
 /** Stands for a value in the line of a move. */
 const SLOT = /_(\d)_/g;

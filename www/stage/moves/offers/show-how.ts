@@ -1,10 +1,5 @@
-// Finds ordinary moves after which an undecided write is lost, or committed. Each candidate is replayed, so the moves end as promised.
-
-import { clusterState } from '../../../base/engine/cluster-state.ts';
-import { isRefusal, openSession, resolveInSlices, type Session } from '../../../base/engine/engine.ts';
+import { isRefusal, resolveInSlices, type Session } from '../../../base/engine/engine.ts';
 import { type Sliced, simulate } from '../../../base/engine/sliced.ts';
-import { logsInAddress } from '../../../features/ask/logs/write.ts';
-import { joinAddress } from '../../../features/ask/state/query.ts';
 import type { Frame, Scenario, ServerFrame } from '../../../generated/engine.ts';
 import type { EntryFate, WriteFate } from '../../../generated/outlook.ts';
 import { serverName } from '../../../run/explain/format.ts';
@@ -175,21 +170,4 @@ function repairsFor({ frame, scenario }: Replayed, winner: string, servers: read
     for (const { from, to } of blockedLinks(scenario).filter(isBetween)) moves.push(['release', from, to]);
   }
   return moves;
-}
-
-/** The voters' synced logs at the end of a text, for a link to *Ask the logs*. */
-export function logsAfter(text: string): string {
-  const session = openSession(text);
-  try {
-    session.seek(session.scenario().endUs);
-    const { logs, learners } = session.diskLogs().question;
-    const isVoter = (_: unknown, i: number) => !learners.includes(i + 1);
-    const voters = clusterState(session).servers.filter(isVoter);
-    return joinAddress(logsInAddress({ logs: logs.filter(isVoter) }), {
-      names: session.scenario().names.filter(isVoter),
-      down: voters.flatMap(({ up }, i) => (up ? [] : i + 1)),
-    });
-  } finally {
-    session.free();
-  }
 }

@@ -3,9 +3,9 @@
 import { isChinese } from '../../../base/translations/language.ts';
 import { type Phrase, plainText, rendered, type Vocabulary } from '../../../base/translations/phrase.ts';
 import type { WhatIfLabel } from '../../../base/translations/what-if.ts';
-import { WORDING } from '../../../features/figures/pictures/load.ts';
 import { capitalized } from '../../../run/explain/format.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { WORDING } from '../../state/wording-code.ts';
 import { clauseOf, type Move, printed } from '../typed/kinds.ts';
 
 /** The scenario language allows no more. */

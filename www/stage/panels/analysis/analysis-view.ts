@@ -11,10 +11,11 @@ import type { Mark } from '../../../diagrams/spotlight.ts';
 import type { AnalysedWrite } from '../../../generated/analysis.ts';
 import type { AnalysisLine } from '../../../run/explain/analysis/line.ts';
 import { mainLine } from '../../../run/explain/analysis/lines.ts';
-import { type Action, ASK_THE_LOGS, type Dispatch } from '../../state/actions.ts';
+import type { Action, Dispatch } from '../../state/actions.ts';
 import { showsAnalysis } from '../../state/analysis.ts';
 import type { ShownAnalysis } from '../../state/analyst.ts';
 import { isUntouched } from '../../state/opening.ts';
+import { slots } from '../../state/slots.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import styles from '../../style/analysis.css?inline';
@@ -189,7 +190,7 @@ function followUp(
       if (facts.cluster.trial === 'Vetoes' && facts.cluster.leader !== null) return null;
       return { label: t('Why, and what helps'), actions: [{ type: 'overlayToggled', overlay: 'why' }] };
     case 'leader':
-      return { label: t('Ask the logs'), actions: [ASK_THE_LOGS] };
+      return { label: t('Ask the logs'), actions: [slots.exits.askLogs] };
     case 'writes':
       return null;
     case 'reads': {
@@ -197,10 +198,7 @@ function followUp(
       if (server === undefined || key === null) return null;
       return {
         label: t('Compare reads at #', nameOf(viewModel.ui, server)),
-        actions: [
-          { type: 'stagePanelToggled', panel: 'reads' },
-          { type: 'readWished', wish: { server, key } },
-        ],
+        actions: [{ type: 'stagePanelToggled', panel: 'reads' }, slots.exits.compareReads({ server, key })],
       };
     }
   }

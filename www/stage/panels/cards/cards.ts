@@ -12,7 +12,7 @@ import { inLanguage } from '../../../run/explain/in-language.ts';
 import { screenOf } from '../../scene/screen.ts';
 import { selectedRound } from '../../state/flow.ts';
 import { holdsStill, isLow, isStacked } from '../../state/page-shape.ts';
-import { isSolving } from '../../state/state.ts';
+import { isSolving } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';
 import { notAvailable } from '../facts.ts';
 import { FLOW } from '../flow/load.ts';

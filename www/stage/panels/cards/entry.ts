@@ -11,7 +11,7 @@ import { membership } from '../../../run/explain/quorum.ts';
 import { whyNotCommitted } from '../../../run/explain/why-not.ts';
 import { offersAnalysis } from '../../state/analysis.ts';
 import type { InspectedEntry } from '../../state/inspection.ts';
-import { hidesAnswers } from '../../state/state.ts';
+import { hidesAnswers } from '../../state/slots.ts';
 import { endingButtons, undecidedWrite } from '../analysis/endings.ts';
 import type { PageProps } from '../card.ts';
 import { answer } from '../facts.ts';

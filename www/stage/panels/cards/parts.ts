@@ -7,7 +7,7 @@ import { checkText, type Parties } from '../../../run/explain/checks.ts';
 import { time } from '../../../run/explain/format.ts';
 import { ruleText } from '../../../run/explain/rule-sentences.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { hidesAnswers, isSolving } from '../../state/state.ts';
+import { hidesAnswers, isSolving } from '../../state/slots.ts';
 import { answerLink } from '../answer-link.ts';
 import type { PageProps } from '../card.ts';
 import type { Fact } from '../facts.ts';

@@ -19,7 +19,8 @@ import { clockError, DISK_FAULT_TEXTS, diskFault } from '../../../run/explain/se
 import { neededText } from '../../../run/explain/tallies.ts';
 import { singleViewOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
-import { canChangeMembers, isSolving } from '../../state/state.ts';
+import { isSolving, slots } from '../../state/slots.ts';
+import { canChangeMembers } from '../../state/state.ts';
 import type { PageProps } from '../card.ts';
 import { type Fact, facts } from '../facts.ts';
 import { type Item, isPossible, moveItems, operationItems, serverActions } from '../selection-actions.ts';
@@ -39,7 +40,7 @@ export function serverCard(server: ServerFrame, props: PageProps): CardContent {
     ${trouble === null ? nothing : html`<p class="notice">${capitalized(t('#.', t(DISK_FAULT_TEXTS[trouble][1])))}</p>`}
     ${server.twoPhase ? facts([...twoPhaseFacts(server, server.twoPhase, frame), storedValues(server)]) : variables(server, dispatch)}
     ${indexes(server)}
-    ${state.figure || isSolving(state) ? nothing : serverLinks(id, props)}
+    ${slots.authored?.(state) || isSolving(state) ? nothing : serverLinks(id, props)}
     ${can.askWhy.can ? html`<p><button type="button" class="link" @click=${() => dispatch(can.askWhy.does)}>${can.askWhy.label}</button></p>` : nothing}
     ${server.twoPhase ? nothing : singleViewOf(state) ? details : folded(t('Details'), details)}`;
   return {

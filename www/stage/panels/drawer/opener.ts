@@ -5,7 +5,7 @@ import { t } from '../../../base/translations/t.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { hasDrawer } from '../../scene/screen.ts';
 import { toggleDrawer } from '../../state/actions.ts';
-import { hasTask } from '../../state/state.ts';
+import { hasTask } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 

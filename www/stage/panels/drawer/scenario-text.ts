@@ -2,17 +2,15 @@
 // scenario continues. The editor loads when the panel first opens. If it cannot be loaded, a plain text field replaces it.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { Lazy } from '../../../base/engine/lazy.ts';
 import { outlineOf } from '../../../base/engine/outline.ts';
 import { identityOf } from '../../../base/engine/scenario.ts';
 import type { ParseErrorFrame } from '../../../generated/engine.ts';
-import type { EditorModel } from '../../editor/model.ts';
 import { drawerOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import type { State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
-
-const editor = new Lazy(() => import('../../editor/editor.ts'));
+import { viewSlots } from '../slots.ts';
+import type { EditorModel } from './editor-model.ts';
 
 export function scenarioStatus(state: State, dispatch: Dispatch): TemplateResult {
   const { draft, errors } = state;
@@ -26,6 +24,7 @@ export function scenarioEditor(
   dispatch: Dispatch,
 ): TemplateResult {
   const { written, draft, errors } = state;
+  const editor = viewSlots.textEditor;
   const model: EditorModel = {
     written,
     currentText: text,
@@ -59,7 +58,7 @@ function plainField({ written, currentText, draft, errors, dispatch }: EditorMod
   const shown = draft ?? (currentText === written.canonical ? written.text : currentText);
   const edit = (event: Event) =>
     dispatch({ type: 'draftEdited', text: (event.target as HTMLTextAreaElement).value });
-  return html`<p class="soft note">The editor could not be loaded, so this is a plain text field. <button type="button" class="link" @click=${() => editor.load().catch(() => {})}>Try again</button></p>
+  return html`<p class="soft note">The editor could not be loaded, so this is a plain text field. <button type="button" class="link" @click=${() => viewSlots.textEditor.load().catch(() => {})}>Try again</button></p>
     <textarea class="field mono plain" aria-label="Scenario" spellcheck="false" autocapitalize="off" autocomplete="off" wrap="off"
       aria-invalid=${errors.length > 0} .value=${shown} @input=${edit}></textarea>`;
 }

@@ -8,13 +8,13 @@ import type { DrawerTab } from '../../scene/scene.ts';
 import { screenOf, stepsByEvent } from '../../scene/screen.ts';
 import { hasEventColumn } from '../../state/column.ts';
 import { isSmall } from '../../state/page-shape.ts';
-import { isSolving } from '../../state/state.ts';
+import { isSolving } from '../../state/slots.ts';
 import { showWholeRunAction } from '../../state/time-window.ts';
 import { askButton } from '../ask-buttons.ts';
 import { laneCount } from '../bottom-bar.ts';
 import { type PageProps, renderIfChanged, toolButton } from '../card.ts';
 import { icons, lines } from '../icons.ts';
-import { PARTS, withPart } from '../on-demand.ts';
+import { viewSlots } from '../slots.ts';
 import { pauseSetting } from '../violations.ts';
 import { checks } from './checks.ts';
 import { logDetails, spaceTime, timers } from './diagrams.ts';
@@ -43,8 +43,7 @@ export const TABS: Readonly<Record<DrawerTab, Tab>> = {
   },
   reads: {
     label: translatable('Read statistics'),
-    content: ({ viewModel, state, dispatch }) =>
-      html`<div class="reads-card fill">${withPart(PARTS.reads, ({ reads }) => reads(viewModel, state, dispatch))}</div>`,
+    content: (props) => html`<div class="reads-card fill">${viewSlots.trials?.latencies(props)}</div>`,
   },
   checks: {
     label: translatable('Checks'),

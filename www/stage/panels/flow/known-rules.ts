@@ -5,7 +5,7 @@ import type { ListedMove } from '../../../diagrams/moves/types.ts';
 import type { Journal } from '../../../diagrams/trace-queries/journal/journal.ts';
 import type { RuleFact } from '../../../run/explain/rule-fact.ts';
 import { movesOf } from '../../moves/run-moves.ts';
-import { hidesAnswers } from '../../state/state.ts';
+import { hidesAnswers } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';
 
 export const RULE_POPOVER = new Lazy(() => import('./rule-popover.ts'));

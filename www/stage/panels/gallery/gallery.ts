@@ -10,16 +10,16 @@ import { type DescribedScenario, GROUPS } from '../../../run/scenario/catalog-de
 import { OWN_CASE_URL } from '../../../run/scenario/own-case-url.mjs';
 import { screenOf } from '../../scene/screen.ts';
 import { labelsOf } from '../../state/language.ts';
+import { slots } from '../../state/slots.ts';
 import type { PageProps } from '../card.ts';
+import type { SearchResults } from '../slots.ts';
+import { viewSlots } from '../slots.ts';
 import { topicLink } from '../topic-link.ts';
 import { websiteOf } from '../website.ts';
 import { FEATURED, type Featured } from './featured.ts';
-import type { Results } from './find.ts';
 import { recentRunList } from './recent.ts';
 
 const pictures = new Lazy(async () => (await import('./pictures.ts')).drawPictures());
-/** The search, with its library and the texts of all lessons. */
-const search = new Lazy(() => import('./find.ts'));
 
 const QUERY = 'find scenario';
 /** What the gallery offers if it finds nothing. */
@@ -28,6 +28,7 @@ const EXAMPLES = ['leader crashes', 'split brain', 'nextIndex', 'stale read', 's
 export function gallery(props: PageProps): TemplateResult {
   const { fields, preset, home, recentRuns, layout } = props.state;
   const query = fields[QUERY] ?? '';
+  const { search } = viewSlots;
   // The pictures load first, because the reader sees them before typing.
   const hasPictures = pictures.request() !== null;
   if (home === '' && (hasPictures || query !== '')) search.request();
@@ -38,6 +39,7 @@ export function gallery(props: PageProps): TemplateResult {
 function content(query: string, props: PageProps): TemplateResult {
   if (props.state.home !== '')
     return html`<div class="gallery" @keydown=${moveFocus}>${overview(props)}</div>`;
+  const { search } = viewSlots;
   const isSearching = query.trim() !== '';
   const found = isSearching ? search.value?.find(query) : undefined;
   const openFirst = async (event: Event) => {
@@ -59,9 +61,11 @@ function content(query: string, props: PageProps): TemplateResult {
 const ask = (value: string, { dispatch }: PageProps): void =>
   dispatch({ type: 'fieldEdited', name: QUERY, value });
 
-function statusOf(found: Results | undefined): TemplateResult | string {
+function statusOf(found: SearchResults | undefined): TemplateResult | string {
   if (found === undefined)
-    return search.failures > 0 ? 'The search could not be loaded. Are you offline?' : 'Loading the search…';
+    return viewSlots.search.failures > 0
+      ? 'The search could not be loaded. Are you offline?'
+      : 'Loading the search…';
   const { results, unknown } = found;
   const [first] = results;
   if (first === undefined) return 'No results';
@@ -74,8 +78,7 @@ function open({ entry: { name = '' }, passage: { position } }: Match, props: Pag
     play(name, props);
     return;
   }
-  props.dispatch({ type: 'lessonCommanded', command: { type: 'open', name } });
-  props.dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
+  for (const action of slots.exits.openLesson(name)) props.dispatch(action);
 }
 
 function play(name: string, { state, dispatch }: PageProps): void {

@@ -7,8 +7,9 @@ import { RULE_OPTIONS, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay } from '../../moves/run-moves.ts';
 import { PANES } from '../../scene/fields.ts';
 import type { DrawerTab } from '../../scene/scene.ts';
-import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
+import { type Action, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { VIEW_NAMES } from '../../state/layout.ts';
+import { slots } from '../../state/slots.ts';
 import { keepsAuthorsRun } from '../../state/start-over.ts';
 import { canSwitch } from '../../state/state.ts';
 import { type ControlsProps, withObstacle } from '../controls/panel.ts';
@@ -172,7 +173,7 @@ const RUN: readonly Findable[] = [
       'Ask the logs',
       'Who can win an election with these logs, and which entries are safe?',
       'Open',
-      ASK_THE_LOGS,
+      () => slots.exits.askLogs,
     ),
   ),
   { title: 'Start over', description: REMOVES_MOVES, draw: startOver },
@@ -253,9 +254,7 @@ const DRAWER: readonly Findable[] = [
 ];
 
 const SHOWING: readonly Findable[] = [
-  item('Share or embed', 'A link to this run, or code for your own page.', 'Share', {
-    type: 'shareRequested',
-  }),
+  item('Share or embed', 'A link to this run, or code for your own page.', 'Share', () => slots.exits.share),
   item('Save pictures and data', 'The diagrams as pictures, and the trace as data.', 'Open', {
     type: 'overlayToggled',
     overlay: 'export',

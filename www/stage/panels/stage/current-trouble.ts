@@ -7,9 +7,9 @@ import type { Command, Frame, Scenario, TimedCommand } from '../../../generated/
 import { moveInWords } from '../../../run/conditions/move-words.ts';
 import { capitalized, list } from '../../../run/explain/format.ts';
 import { badTiming } from '../../../run/explain/timing.ts';
+import { verbText } from '../../../run/explain/verbs.ts';
 import { isWriteSetting } from '../../../run/scenario/direct-write.ts';
 import { readersStartUs } from '../../../run/scenario/readers-start.ts';
-import { verbText } from '../../moves/verbs.ts';
 
 /** The latest trouble that lasts. Leaders that come and go are a trouble also while one of them leads. */
 export function currentTrouble({ troubles }: DiagnosisFrame, frame: Frame): TroubleFrame | undefined {

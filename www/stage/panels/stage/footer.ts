@@ -10,7 +10,6 @@ import { FRESH_RUN } from '../../../run/scenario/fresh-run.ts';
 import { SEQUELS } from '../../../run/scenario/sequels.ts';
 import { LEARN_URL } from '../../../run/scenario/topics.ts';
 import { isPresenting, screenOf, stepsByEvent } from '../../scene/screen.ts';
-import { backToQuestion } from '../../state/actions.ts';
 import {
   continueNarration,
   hasEnded,
@@ -23,6 +22,7 @@ import {
 import { hasUndone, showsOnlyOpening } from '../../state/opening.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
 import { runsOn } from '../../state/running.ts';
+import { slots } from '../../state/slots.ts';
 import { startOverHint } from '../../state/start-over.ts';
 import type { State } from '../../state/state.ts';
 import { isOwnRun, playsAnswer, stagePanelOf } from '../../state/state.ts';
@@ -34,6 +34,7 @@ import { icons } from '../icons.ts';
 import { PARTS, withPart } from '../on-demand.ts';
 import { playOf } from '../play-button.ts';
 import { eventSteps, type Playback, playback, type StepButton, speedList } from '../playback.ts';
+import { viewSlots } from '../slots.ts';
 import { canRedo, undoButton } from '../undo-button.ts';
 import { progressDots } from './parts.ts';
 
@@ -209,10 +210,9 @@ export function lessonsOffer(props: PageProps): TemplateResult | null {
   } = props;
   if (narration === null || !isInvitation(props, narration) || stagePanelOf(state) !== null) return null;
   const open = () => {
-    dispatch({ type: 'lessonCommanded', command: { type: 'open', name: FIRST_LESSON } });
-    dispatch({ type: 'lessonCommanded', command: { type: 'focus' } });
+    for (const action of slots.exits.openLesson(FIRST_LESSON)) dispatch(action);
   };
-  const place = state.eveningPlace;
+  const place = viewSlots.nextChapter?.(state);
   const label = place ? t('continue with “#”', t(place.title)) : t('learn Raft in one evening');
   const offer =
     state.home === ''
@@ -229,7 +229,8 @@ function mainButton({ viewModel, state, dispatch }: PageProps, narration: Narrat
     const goOn = () => (state.prefersStill && route?.toStop(1)) || continueNarration(state, narration);
     return { ...button(t('Continue'), () => dispatch(goOn())), ...(!route && { key: '→' }) };
   }
-  if (playsAnswer(state)) return button(t(BACK_TO_QUESTION), () => dispatch(backToQuestion(state)));
+  if (playsAnswer(state))
+    return button(t(BACK_TO_QUESTION), () => dispatch(slots.exits.backToQuestion(state)));
   const [broken] = disabledRules(viewModel.scenario);
   if (broken && state.preset !== null && state.home !== '')
     return breakLink(state, t('Try another rule'), { rule: broken.name, look: 'button primary' });

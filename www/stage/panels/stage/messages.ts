@@ -2,8 +2,6 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
-import { followedSequence, sequenceArea } from '../../../features/figures/pictures/on-demand/sequence.ts';
-import { shownRead } from '../../../features/reads/sequences.ts';
 import { clientName } from '../../../run/explain/format.ts';
 import { operation } from '../../../run/explain/operation.ts';
 import { WAYS_TO_READ } from '../../../run/explain/ways-to-read.ts';
@@ -14,6 +12,8 @@ import { icons } from '../icons.ts';
 import { itemButtons } from '../item-buttons.ts';
 import { popup } from '../popup.ts';
 import { renamed } from '../renamed.ts';
+import { viewSlots } from '../slots.ts';
+import { followedSequence, sequenceArea } from './sequence-area.ts';
 
 export function messagesPanel(props: PageProps): TemplateResult {
   const title = titleOf(props);
@@ -52,7 +52,7 @@ function sequencePicture({ viewModel, state }: PageProps): TemplateResult {
     return followedSequence(viewModel, flow.timeOfRound(round), layers);
   }
   if (typeof messagesOf === 'number') return followedSequence(viewModel, { seq: messagesOf });
-  const sequence = viewModel.query((session) => shownRead(session, state))?.sequence;
+  const sequence = viewModel.query((session) => viewSlots.trials?.sequence(session, state));
   if (!sequence) return html`<p class="soft">${t('There are no messages to show.')}</p>`;
   // A row of Compare reads has run to its end in a copy.
   return sequenceArea(sequence, { ...viewModel.ui, atUs: sequence.toUs });

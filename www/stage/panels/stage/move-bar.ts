@@ -8,7 +8,6 @@ import { belongsToInputMethod } from '../../../base/browser/input-method.ts';
 import { t } from '../../../base/translations/t.ts';
 import { clusterDiagram } from '../../../diagrams/cluster/cluster.ts';
 import type { Size, Ui } from '../../../diagrams/types.ts';
-import { puzzleViews } from '../../../features/puzzles/view/load.ts';
 import type { NextMoves } from '../../moves/offers/next-moves.ts';
 import { nextMoves } from '../../moves/offers/stage-position.ts';
 import type { Move } from '../../moves/typed/kinds.ts';
@@ -16,12 +15,14 @@ import { type MoveMenu, SUGGESTED } from '../../moves/typed/menu.ts';
 import { hasMore, stepsByEvent } from '../../scene/screen.ts';
 import type { Action } from '../../state/actions.ts';
 import { isLow } from '../../state/page-shape.ts';
-import { isSolving, type State, stagePanelOf } from '../../state/state.ts';
+import { isSolving } from '../../state/slots.ts';
+import { type State, stagePanelOf } from '../../state/state.ts';
 import styles from '../../style/move-bar.css?inline';
 import { moveBarSheet } from '../../style/sheets.ts';
 import type { PageProps } from '../card.ts';
 import { icons } from '../icons.ts';
 import { keepsFocus, Popup, type PopupOptions } from '../popup.ts';
+import { taskViews } from '../slots.ts';
 import {
   allMovesButton,
   buttonsOf,
@@ -46,7 +47,7 @@ const SPEED_LIST_WIDTH = 108;
 
 function offeredMoves(props: PageProps): NextMoves | null {
   const { viewModel, state } = props;
-  return isSolving(state) ? (puzzleViews(state)?.puzzleMoves(props) ?? null) : nextMoves(viewModel, state);
+  return isSolving(state) ? (taskViews(state)?.moves(props) ?? null) : nextMoves(viewModel, state);
 }
 
 /** `null` if the run is too long for another move, and while a puzzle loads. */
@@ -102,7 +103,7 @@ const hasTwoRows = (page: Size): boolean => isLow(page) || page.width < ONE_ROW_
 
 function puzzleBar(props: PageProps, moves: MenuProps | null): TemplateResult {
   return html`<div class="move-bar of-puzzle" role="group" aria-label=${t('Next moves')}>
-      ${moves && puzzleViews(props.state)?.puzzleButtons(props, moves)}
+      ${moves && taskViews(props.state)?.moveButtons(props, moves)}
     </div>
     ${moves && moves.menu !== SUGGESTED ? moveMenu(moves, props) : nothing}`;
 }

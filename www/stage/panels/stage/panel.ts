@@ -1,20 +1,16 @@
 // The panel that the stage shows beside the logs, or in their place. Its code and its styles load on demand.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { settingValue } from '../../../base/engine/settings.ts';
 import { clamp } from '../../../diagrams/geometry.ts';
 import { type RunRows, runRows } from '../../../diagrams/timeline/run-rows.ts';
-import { fiveReadsIn } from '../../../features/reads/shown-reads.ts';
-import type { Claim } from '../../../run/explain/claims.ts';
-import { readClaims } from '../../../run/explain/claims.ts';
 import { drawerOf, isFullStage, screenOf } from '../../scene/screen.ts';
 import { showsBoard } from '../../state/flow.ts';
-import type { Sentence } from '../../state/sentence.ts';
-import { type State, stagePanelOf } from '../../state/state.ts';
+import { stagePanelOf } from '../../state/state.ts';
 import { laneCount, rowsBelow } from '../bottom-bar.ts';
 import type { PageProps } from '../card.ts';
 import { morePanel } from '../more/frame.ts';
 import { PARTS, withPart } from '../on-demand.ts';
+import { viewSlots } from '../slots.ts';
 import { timelineRows } from './timeline-rows.ts';
 
 const SMALLEST_FONT = 11;
@@ -34,7 +30,7 @@ export function stagePanel(props: PageProps): OpenPanel | null {
   const hasMessages = state.scene.messagesOf !== null;
   if (panel === null && !hasMessages) return null;
   // A panel stays in the page while the messages hide it, so that the focus can return to it.
-  const content = html`${panel === 'reads' ? withPart(PARTS.fiveReads, ({ fiveReadsPanel }) => fiveReadsPanel(props)) : nothing}
+  const content = html`${panel === 'reads' ? viewSlots.trials?.panel(props) : nothing}
     ${panel === 'timeouts' ? withPart(PARTS.timeouts, ({ timeoutsPanel }) => timeoutsPanel(props)) : nothing}
     ${panel === 'more' ? morePanel(props) : nothing}
     ${hasMessages ? withPart(PARTS.messages, ({ messagesPanel }) => messagesPanel(props)) : nothing}`;
@@ -65,18 +61,4 @@ export function lanesWithin(height: number, count: number, largestFont: number):
   while (fontSize > SMALLEST_FONT && runRows(count, fontSize).height > height) fontSize -= 1;
   const spare = height - runRows(count, fontSize, 0).height;
   return runRows(count, fontSize, clamp(Math.floor(spare / count), 0, fontSize));
-}
-
-/** Below a highlighted row, the result of any read looks like that row's. So the result of a read in another mode names its mode. */
-export function withReadMode(said: Sentence, state: State): Sentence {
-  const played = fiveReadsIn(state)?.played;
-  return (played && PARTS.fiveReads.value?.withOtherMode(said, played)) || said;
-}
-
-/** While Compare reads is open, the picture shows each server's value of the key, whatever the sentence is. */
-export function panelClaims({ state, viewModel }: PageProps): Claim[] {
-  const reads = fiveReadsIn(state);
-  // Without stickiness, only the copy that reads by lease has leases.
-  const hasLeases = settingValue(viewModel.frame.settings, 'stickiness') === 'on';
-  return reads?.rows.length ? readClaims(reads.question.key, hasLeases) : [];
 }

@@ -6,7 +6,6 @@ import { sentencesText, titleText } from '../../../diagrams/moves/heading.ts';
 import type { ListedMove } from '../../../diagrams/moves/types.ts';
 import { liveFlow } from '../../../diagrams/trace-queries/flow/live.ts';
 import type { Journal } from '../../../diagrams/trace-queries/journal/journal.ts';
-import type { PuzzleTalk } from '../../../features/puzzles/view/talk.ts';
 import { MoveList } from '../../moves/list/move-list.ts';
 import { rulesPhrase } from '../../moves/list/outcome-words.ts';
 import { joined, phrase } from '../../moves/list/phrases.ts';
@@ -23,6 +22,7 @@ import { entryUs } from '../../state/talk/route.ts';
 import type { PageProps } from '../card.ts';
 import { insteadPrompt } from '../flow/instead.ts';
 import { icons } from '../icons.ts';
+import type { TaskTalk } from '../slots.ts';
 import { NO_REQUEST, showsLines, showsMoves } from './present-keys.ts';
 import { insteadButton, variationButtons, withoutCaption } from './present-variations.ts';
 import { liveRegion } from './sentence.ts';
@@ -36,7 +36,7 @@ const MOST_ANNOUNCED = 3;
 export function presentHead(
   props: PageProps,
   announced: readonly RunMove[],
-  puzzle: PuzzleTalk | null,
+  puzzle: TaskTalk | null,
   ending: string,
 ): TemplateResult {
   const { viewModel, state } = props;

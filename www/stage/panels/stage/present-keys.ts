@@ -1,10 +1,11 @@
 // The keys that mean something else in *Present*. Besides Page Up and Page Down, clickers send F5, Shift F5, Escape, “.” and “b”.
 
-import { puzzleViews } from '../../../features/puzzles/view/load.ts';
 import { type Action, togglePresent } from '../../state/actions.ts';
 import type { NarrationView, StopRoute } from '../../state/narration.ts';
-import { hasDialog, type State, stagePanelOf, type Talk } from '../../state/state.ts';
+import { hasDialog } from '../../state/slots.ts';
+import { type State, stagePanelOf, type Talk } from '../../state/state.ts';
 import { backToPrepared, talkRoute } from '../../state/talk/route.ts';
+import { taskViews } from '../slots.ts';
 
 export const changeTalk = (changes: Partial<Talk>): Action => ({ type: 'talkChanged', changes });
 
@@ -16,8 +17,8 @@ export const NO_REQUEST = { hasFlow: null, analysis: 'auto', openLine: null } as
 
 export function clickerRoute(state: State, stops: StopRoute): StopRoute {
   const route = talkRoute(state, stops);
-  const puzzle = puzzleViews(state);
-  return puzzle ? { ...route, toStop: (by) => puzzle.pressInPuzzle(by, route.toStop(by), state) } : route;
+  const puzzle = taskViews(state);
+  return puzzle ? { ...route, toStop: (by) => puzzle.press(by, route.toStop(by), state) } : route;
 }
 
 /** `null` leaves the key its usual meaning. */

@@ -5,7 +5,6 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../../base/translations/t.ts';
 import { ON_STAGE } from '../../../diagrams/logs/stage-logs.ts';
 import type { Size } from '../../../diagrams/types.ts';
-import { puzzleViews } from '../../../features/puzzles/view/load.ts';
 import { withAside } from '../../../run/explain/caption.ts';
 import { isAbout } from '../../../run/explain/topics.ts';
 import type { Dispatch } from '../../state/actions.ts';
@@ -24,6 +23,7 @@ import type { PageProps } from '../card.ts';
 import { fillScreen } from '../full-screen.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
+import { taskViews } from '../slots.ts';
 import { footer } from './footer.ts';
 import { planGrid } from './grid.ts';
 import type { OpenPanel } from './panel.ts';
@@ -66,7 +66,7 @@ export function presentPage(
   const { page } = state;
   const stops = viewModel.narration?.route;
   const announced = stops ? announcedMoves(state, stops) : [];
-  const puzzle = puzzleViews(state)?.puzzleTalk(state) ?? null;
+  const puzzle = taskViews(state)?.talk(state) ?? null;
   const text = announced.length > 0 ? t('What will happen?') : puzzle?.sentence;
   const shown = text ? { ...props, viewModel: saying(text, viewModel) } : props;
   return stagePage(props, {
@@ -112,7 +112,7 @@ export function endingOfTalk(props: PageProps): string {
   if (ending === '') return '';
   if (backToPrepared(state)) return t('Next: back to the prepared moves.');
   if (toNextPart(state)) return t('Next: another ending.');
-  return puzzleViews(state)?.puzzleTalk(state)?.ending ?? ending;
+  return taskViews(state)?.talk(state)?.ending ?? ending;
 }
 
 function blankScreen({ state, dispatch }: PageProps): TemplateResult | typeof nothing {

@@ -1,16 +1,14 @@
 // The stage: one large cluster, one sentence, and a way forward. It tells the story of a run, one step at a time.
 
 import { t } from '../../../base/translations/t.ts';
-import { sharedAnswer } from '../../../features/share/answer-slot.ts';
 import { isQuestion } from '../../state/problems.ts';
-import { hasTask, hidesAnswers } from '../../state/state.ts';
+import { hasTask, hidesAnswers } from '../../state/slots.ts';
 import { openDrawer, openSingleView } from '../drawer/load.ts';
 import { GRID } from './grid-code.ts';
 import '../../style/bar-sheet.ts';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { hasSteps, isMoveByMove } from '../../../base/engine/scenario.ts';
 import type { Mark } from '../../../diagrams/spotlight.ts';
-import { panelSentence } from '../../../features/reads/shown-reads.ts';
 import { drawerOf, isPresenting, screenOf } from '../../scene/screen.ts';
 import type { Dispatch } from '../../state/actions.ts';
 import { hasGrid } from '../../state/flow.ts';
@@ -25,11 +23,11 @@ import { answerLink } from '../answer-link.ts';
 import type { PageProps } from '../card.ts';
 import { helpLink } from '../help-link.ts';
 import { recapButton } from '../notice.ts';
-import { PARTS } from '../on-demand.ts';
-import { drawChosen } from './chosen.ts';
+import { drawChosen, PARTS } from '../on-demand.ts';
+import { viewSlots } from '../slots.ts';
 import { footer, hasBottomBar, lessonsOffer, offersMoves } from './footer.ts';
 import type { GridPlan } from './grid-plan.ts';
-import { panelClaims, stagePanel, withReadMode } from './panel.ts';
+import { stagePanel } from './panel.ts';
 import { problemText, stagePage } from './parts.ts';
 import { stagePicture } from './picture.ts';
 import { PRESENT } from './present-code.ts';
@@ -56,12 +54,12 @@ export function stage(viewModel: ViewModel, state: State, dispatch: Dispatch): T
   const plan = grid?.planGrid(props) ?? null;
   const isBoard = plan?.arrangement === 'board';
   const hasRow = (bars === 'all' || playsAnswer(state)) && !isBoard;
-  const answer = sharedAnswer(props, plan?.isCompact ? plan.detail : null);
+  const answer = viewSlots.aboveStage?.(props, plan?.isCompact ? plan.detail : null);
   return stagePage(props, {
     look: isFull
       ? `story ${showsOnlyOpening(viewModel, state) ? 'opening' : ''} ${isBoard ? 'board' : ''} ${calmLook(props)}`
       : '',
-    bar: html`${hasRow ? bar(props) : nothing}${answer}${TASK_PAGE.value?.wayBack(props)}${isFull ? liveRegion(endingOf(props)) : nothing}`,
+    bar: html`${hasRow ? bar(props) : nothing}${answer}${viewSlots.task.value?.VIEWS.wayBack(props)}${isFull ? liveRegion(endingOf(props)) : nothing}`,
     grid: grid && plan && grid.gridAttributes(props, plan),
     first: html`${isBoard && bars === 'all' ? columnHead(props) : nothing}${hasBottomBar(state) ? controls : nothing}`,
     picture: openSingleView(props) ?? picture(props, said, plan),
@@ -79,7 +77,10 @@ function calmLook({ viewModel, state }: PageProps): string {
 
 function saidAt(props: PageProps): Sentence {
   const moment = withoutStepLines(props.viewModel);
-  return sentenceOf(moment, panelSentence(props.state) ?? withReadMode(chooseSentence(moment), props.state));
+  const ofTrials = viewSlots.trials?.sentence(props.state);
+  if (ofTrials) return sentenceOf(moment, ofTrials);
+  const said = chooseSentence(moment);
+  return sentenceOf(moment, viewSlots.trials?.reworded(said, props.state) ?? said);
 }
 
 function pictureAndSentence(props: PageProps): TemplateResult {
@@ -105,7 +106,7 @@ function picture(props: PageProps, said: Sentence, plan: GridPlan | null): Templ
   const isBusy = state.scene.selection !== null || state.site !== null;
   // The card of a message or entry points at what it explains.
   const told: Sentence = viewModel.inspection?.conclusion ?? said;
-  const claims = [...panelClaims(props), ...(told.claims ?? [])];
+  const claims = [...(viewSlots.trials?.claims(props) ?? []), ...(told.claims ?? [])];
   const lit = showing(panel || isBusy ? { ...told, claims, unnamed: [] } : told, viewModel);
   const { pictures } = state.scene;
   if (pictures && !panel) return drawChosen({ ...props, viewModel: lit }, pictures);

@@ -27,11 +27,11 @@ import {
 } from '../../../diagrams/trace-queries/step-arrows.ts';
 import { campaignsOf, messagesOfStop, refusesAppend } from '../../../diagrams/trace-queries/stop-messages.ts';
 import type { Ui } from '../../../diagrams/types.ts';
-import { changesIn } from '../../../features/figures/state/changes.ts';
 import { type Frame, ONE_BY_ONE } from '../../../generated/engine.ts';
 import { withAside } from '../../../run/explain/caption.ts';
 import type { NarrationStep } from '../../../run/explain/steps.ts';
 import { isAbout } from '../../../run/explain/topics.ts';
+import { changesIn } from '../../state/stops/changes.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import { stopSheet } from '../../style/sheets.ts';
 import styles from '../../style/stop.css?inline';

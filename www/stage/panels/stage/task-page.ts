@@ -11,8 +11,6 @@ import { eightColumns } from '../../../diagrams/logs/eight-columns.ts';
 import { minStageLogsHeight, ON_STAGE } from '../../../diagrams/logs/stage-logs.ts';
 import { classes } from '../../../diagrams/selectable.ts';
 import type { Size } from '../../../diagrams/types.ts';
-import { standingOn } from '../../../features/puzzles/view/stage.ts';
-import { type DrawSentence, stageTask } from '../../../features/puzzles/view/task.ts';
 import { isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { holdsStill, isStacked } from '../../state/page-shape.ts';
 import { hasCard, stagePanelOf } from '../../state/state.ts';
@@ -26,15 +24,14 @@ import { icons } from '../icons.ts';
 import { openCard, PARTS, withPart } from '../on-demand.ts';
 import { openSite } from '../open-site.ts';
 import { playback } from '../playback.ts';
+import type { DrawSentence } from '../slots.ts';
+import { taskViews } from '../slots.ts';
 import { plainTitleRow, runTitle } from '../title-row.ts';
-import { topicLink } from '../topic-link.ts';
 import { footer, stepButtons } from './footer.ts';
 import type { OpenPanel } from './panel.ts';
 import { stagePage } from './parts.ts';
 import { aroundCluster, logsArea, reduced, stageUi } from './picture.ts';
 import { endingOf, liveRegion } from './sentence.ts';
-
-export { wayBack } from '../../../features/puzzles/view/task.ts';
 
 taskPageSheet.replaceSync(styles);
 
@@ -54,11 +51,11 @@ export function taskPage(
   const { viewModel, state } = props;
   const isListOpen = isFlowOpen(viewModel, state);
   const hasDetail = hasCard(state) || stagePanelOf(state) !== null || state.site !== null;
-  const task = state.challengeCard?.(viewModel, sentence()) ?? stageTask(props, sentence);
+  const task = state.drawTask?.(viewModel, sentence()) ?? taskViews(state)?.card(props, sentence);
   // In a challenge time runs, and any command is allowed.
-  let controls = state.challengeCard ? footer(props) : nothing;
-  if (!state.challengeCard && isListOpen) controls = timeControls(props);
-  const openers = html`${puzzleTopic(props)}${listButton(props, isListOpen)}${drawerButton(props)}`;
+  let controls = state.drawTask ? footer(props) : nothing;
+  if (!state.drawTask && isListOpen) controls = timeControls(props);
+  const openers = html`${taskViews(state)?.links(props)}${listButton(props, isListOpen)}${drawerButton(props)}`;
   return stagePage(props, {
     look: classes('story task', isListOpen && 'with-list', hasDetail && 'with-detail'),
     bar: html`${plainTitleRow(props, runTitle(props), html`${PARTS.tools.request()?.rowTools(props, openers)}`)}${liveRegion(endingOf(props))}`,
@@ -66,12 +63,6 @@ export function taskPage(
     picture,
     drawer: openDrawer(props),
   });
-}
-
-/** A link to the topic of a built-in puzzle. */
-function puzzleTopic(props: PageProps): unknown {
-  const builtIn = props.state.puzzle && props.state.home !== '' ? standingOn(props)?.builtIn : undefined;
-  return builtIn ? topicLink(props.state, builtIn.topic, 'Topic') : nothing;
 }
 
 function listButton({ viewModel, state, dispatch }: PageProps, isOpen: boolean): unknown {

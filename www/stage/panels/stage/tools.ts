@@ -13,19 +13,13 @@ import { topicOf } from '../../../run/scenario/topics.ts';
 import { departureFromPaper } from '../../moves/paper.ts';
 import { RULE_OPTIONS, type RuleOption, rulesOf, withRule } from '../../moves/rule-sets.ts';
 import { canReplay, movesOf } from '../../moves/run-moves.ts';
-import { type Action, ASK_THE_LOGS, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
+import { type Action, SHOW_LESSONS, togglePresent } from '../../state/actions.ts';
 import { offersAnalysis, showsAnalysis } from '../../state/analysis.ts';
 import { hasRoomForFlow, isFlowOpen, offersFlow } from '../../state/flow.ts';
 import { fitsStartOver } from '../../state/page-shape.ts';
+import { hasTask, isSolving, slots } from '../../state/slots.ts';
 import { startOverHint } from '../../state/start-over.ts';
-import {
-  canChangeMembers,
-  canSwitch,
-  hasTask,
-  isSolving,
-  playsAnswer,
-  type State,
-} from '../../state/state.ts';
+import { canChangeMembers, canSwitch, playsAnswer, type State } from '../../state/state.ts';
 import type { ViewModel } from '../../state/view-model.ts';
 import type { PageProps } from '../card.ts';
 import { EDIT_RUN } from '../edit-run.ts';
@@ -85,7 +79,7 @@ function presentButton({ state, dispatch }: PageProps): TemplateResult {
 
 /** The row of a challenge has two more buttons, and so no room for the switch on a small page. */
 const hasSwitchInMenu = (state: State): boolean =>
-  state.challengeCard !== undefined && state.page.width < SIZE_IN_ROW_FROM;
+  state.drawTask !== undefined && state.page.width < SIZE_IN_ROW_FROM;
 
 function moveSwitch({ viewModel, state, dispatch }: PageProps): Content {
   if (!canSwitch(state, viewModel.scenario) || isSolving(state)) return nothing;
@@ -102,7 +96,7 @@ export const sizeOf = ({ frame }: ViewModel): number =>
 const sizeLabel = (size: number): string => t(size === 1 ? '# server' : '# servers', size);
 
 /** Another size starts a new cluster, in which the rule of a challenge would be on again. */
-const isSizeFixed = (state: State): boolean => isRunFixed(state) || state.challengeCard !== undefined;
+const isSizeFixed = (state: State): boolean => isRunFixed(state) || state.drawTask !== undefined;
 
 function sizeMenu(props: PageProps): Content {
   if (isSizeFixed(props.state)) return nothing;
@@ -214,7 +208,7 @@ function optionsMenu(props: PageProps, size: Content): TemplateResult {
     { type: 'editorRequested' },
     { detail: 'Open it in the editor, as steps' },
   );
-  const ask = item('ask', 'Ask the logs', ASK_THE_LOGS, {
+  const ask = item('ask', 'Ask the logs', slots.exits.askLogs, {
     key: 'Q',
     detail: 'Who can win, and what is safe?',
   });

@@ -1,12 +1,13 @@
 // Where the other variations leave the current one, and what the list of moves calls them.
 
 import { identityOf, isMoveByMove, scenarioShape } from '../../../base/engine/scenario.ts';
+import type { ListLabel } from '../../../base/translations/list-label.ts';
 import type { Phrase } from '../../../base/translations/phrase.ts';
 import type { ListedAlternative } from '../../../diagrams/moves/types.ts';
 import type { Scenario } from '../../../generated/engine.ts';
 import { verbatim } from '../../../run/explain/phrases.ts';
 import { rulesPhrase } from '../../moves/list/outcome-words.ts';
-import { type ListLabel, phrase } from '../../moves/list/phrases.ts';
+import { phrase } from '../../moves/list/phrases.ts';
 import { nameOfUnseenMove } from '../../moves/move-name.ts';
 import { rulesOf } from '../../moves/rule-sets.ts';
 import { movesOf } from '../../moves/run-moves.ts';

@@ -1,7 +1,7 @@
 // The effects of actions, with the real engine and with one that fails.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { READ_COMPARISON } from '../../../app/effects.ts';
+import { READ_COMPARISON } from '../../../features/reads/latency-runs.ts';
 import { scenarioText } from '../../../run/scenario/catalog.ts';
 import { variationsOf } from '../../../stage/state/history/history.ts';
 import { commandsOf, given, startEngine } from '../../engine.ts';
@@ -340,7 +340,7 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   dispatch({ type: 'presetChosen', name: 'four-ways-to-read' });
   dispatch({ type: 'scrubbed', atUs: 1_000_000 });
   await READ_COMPARISON.load();
-  effects.compareReads(session().text());
+  effects.latencies.follow(session().text());
   const done = { running: false, table: { ways: [{ stale: 82 }, {}, {}, {}, {}] } };
   await until(() => expect(state().reads).toMatchObject(done));
   const stale = state().reads.table?.ways[0]?.staleReads[4] ?? null;
@@ -358,5 +358,5 @@ test('choosing a read mode opens the same run with that mode at its first stale 
   dispatch({ type: 'undoRequested' });
   expect(state().preset).toBe('four-ways-to-read');
   expect(frame().atUs).toBe(1_000_000);
-  effects.compareReads(null);
+  effects.latencies.follow(null);
 });

@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { editScenario } from '../../../base/engine/engine.ts';
+import { ASK_THE_LOGS } from '../../../features/ask/state/state.ts';
 import { FIRST_PICTURE_US } from '../../../run/explain/opening.ts';
 import { readersStartUs } from '../../../run/scenario/readers-start.ts';
-import { ASK_THE_LOGS } from '../../../stage/state/actions.ts';
 import { loadPage } from '../../drawn-page.ts';
 import { ENGINE, given } from '../../engine.ts';
 import { picker } from '../../sample.ts';

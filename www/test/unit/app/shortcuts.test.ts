@@ -5,13 +5,13 @@ import { EditorView, keymap } from '@codemirror/view';
 import { expect, test } from 'vitest';
 import { belongsToFocus } from '../../../app/keys.ts';
 import { KEYS, shortcut } from '../../../app/shortcuts.ts';
+import type { AppAction, AppState } from '../../../app/state.ts';
+import { INITIAL_APP_STATE } from '../../../app/state.ts';
+import { redoKey } from '../../../app/text-editor/redo-key.ts';
 import { shortcutKey } from '../../../base/browser/shortcut-key.ts';
 import { fault } from '../../../run/scenario/commands.ts';
-import { redoKey } from '../../../stage/editor/redo-key.ts';
 import { SHORTCUTS } from '../../../stage/panels/help.ts';
 import { isPossible, mainActions, serverActions } from '../../../stage/panels/selection-actions.ts';
-import type { Action } from '../../../stage/state/actions.ts';
-import { INITIAL_STATE, type State } from '../../../stage/state/state.ts';
 import { linesOf, startEngine } from '../../engine.ts';
 import { aClient, aFrame, aServer } from '../../frames.ts';
 import { withScene } from '../../unrendered-page.ts';
@@ -30,21 +30,21 @@ test('the help lists every shortcut exactly once', () => {
 });
 
 test('Space plays, the arrow keys step, and ? opens the help', () => {
-  expect(shortcut(' ', INITIAL_STATE, idleFrame)).toEqual({ type: 'playToggled' });
-  expect(shortcut('ArrowRight', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedForward' });
-  expect(shortcut('ArrowLeft', INITIAL_STATE, idleFrame)).toEqual({ type: 'steppedBack' });
-  expect(shortcut('?', INITIAL_STATE, idleFrame)).toEqual({ type: 'overlayToggled', overlay: 'help' });
+  expect(shortcut(' ', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'playToggled' });
+  expect(shortcut('ArrowRight', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'steppedForward' });
+  expect(shortcut('ArrowLeft', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'steppedBack' });
+  expect(shortcut('?', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'overlayToggled', overlay: 'help' });
   expect(shortcut('y', { ...withScene({ view: 'logs' }), isEmbedded: true }, idleFrame)).toBeNull();
 });
 
 test('a digit selects the server with this number, if there is one', () => {
-  expect(shortcut('3', INITIAL_STATE, idleFrame)).toEqual({ type: 'serverSelected', id: 'S3' });
-  expect(shortcut('9', INITIAL_STATE, idleFrame)).toBeNull();
+  expect(shortcut('3', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'serverSelected', id: 'S3' });
+  expect(shortcut('9', INITIAL_APP_STATE, idleFrame)).toBeNull();
 });
 
 test('C crashes the selected server, or restarts it if it is down', () => {
-  expect(shortcut('c', INITIAL_STATE, idleFrame)).toEqual(mainActions(idleFrame).crash.does);
-  const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
+  expect(shortcut('c', INITIAL_APP_STATE, idleFrame)).toEqual(mainActions(idleFrame).crash.does);
+  const selected: AppState = withScene({ selection: { type: 'server', id: 'S2' } });
   expect(shortcut('c', selected, idleFrame)).toEqual({
     type: 'commandGiven',
     commands: [fault('crash', ['S2'])],
@@ -57,19 +57,19 @@ test('C crashes the selected server, or restarts it if it is down', () => {
 });
 
 test('I splits off the selected server, A writes, and R reads from the selected server', () => {
-  expect(shortcut('i', INITIAL_STATE, idleFrame)).toEqual(mainActions(idleFrame).split.does);
+  expect(shortcut('i', INITIAL_APP_STATE, idleFrame)).toEqual(mainActions(idleFrame).split.does);
   const frame = { ...idleFrame, clients: [aClient(1)] };
-  const selected: State = withScene({ selection: { type: 'server', id: 'S2' } });
+  const selected: AppState = withScene({ selection: { type: 'server', id: 'S2' } });
   const line = (key: string, state = selected) =>
-    linesOf((shortcut(key, state, frame) as Action & { type: 'commandGiven' }).commands);
+    linesOf((shortcut(key, state, frame) as AppAction & { type: 'commandGiven' }).commands);
   expect(line('i')).toBe('partition S1 S3 S4 S5 C1 | S2');
   expect(line('a')).toBe('C1 put x=1 via S2');
   expect(line('r')).toBe('C1 get x stale via S2');
-  expect(line('r', INITIAL_STATE)).toBe('C1 get x');
+  expect(line('r', INITIAL_APP_STATE)).toBe('C1 get x');
 });
 
 test('without a selection, the keys press the five controls of the stage', () => {
-  const onStage: State = withScene({ view: 'stage' });
+  const onStage: AppState = withScene({ view: 'stage' });
   const controls = Object.values(mainActions(idleFrame)).filter(isPossible);
   expect([...'acitm'].map((key) => shortcut(key, onStage, idleFrame))).toEqual(
     controls.map(({ does }) => does),
@@ -83,10 +83,10 @@ test('Escape closes the topmost part first', () => {
   expect(shortcut('Escape', { ...withScene({ overlay: 'help' }), partitionChoice: [] }, idleFrame)).toEqual({
     type: 'overlayClosed',
   });
-  expect(shortcut('Escape', { ...INITIAL_STATE, partitionChoice: [] }, idleFrame)).toEqual({
+  expect(shortcut('Escape', { ...INITIAL_APP_STATE, partitionChoice: [] }, idleFrame)).toEqual({
     type: 'partitionCancelled',
   });
-  expect(shortcut('Escape', INITIAL_STATE, idleFrame)).toEqual({ type: 'selectionCleared' });
+  expect(shortcut('Escape', INITIAL_APP_STATE, idleFrame)).toEqual({ type: 'selectionCleared' });
 });
 
 test('a focused control gets its keys first', () => {

@@ -3,6 +3,7 @@
 // All pictures agree on what a message is, and draw those that a step is about.
 
 import { beforeAll, describe, expect, test } from 'vitest';
+import { stepRows } from '../../../app/text-editor/step-rows.ts';
 import { finish } from '../../../base/engine/sliced.ts';
 import { TraceReader } from '../../../base/engine/trace-reader.ts';
 import { appearanceOf } from '../../../diagrams/appearance/build.ts';
@@ -11,7 +12,6 @@ import { styledWindow } from '../../../diagrams/space-time/styled.ts';
 import { TraceExcerpt } from '../../../diagrams/trace-queries/excerpt.ts';
 import { mermaid } from '../../../features/share/export/mermaid.ts';
 import { KINDS } from '../../../generated/engine.ts';
-import { stepRows } from '../../../stage/editor/step-rows.ts';
 import { ENGINE, startEngine } from '../../engine.ts';
 import { aUi } from '../../frames.ts';
 import { figure } from '../../painted-figure.ts';

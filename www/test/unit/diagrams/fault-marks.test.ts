@@ -52,7 +52,7 @@ test('the cross of a lost message stays upright on a diagonal arrow', () => {
 test('the case Clocks drift shows the slow clock of the leader that answers', async () => {
   const page = await drawnPage('#raft+1/0ms+timeout+S1/view=stage/at=100ms/panel=reads');
   page.dispatch({ type: 'readCaseChosen', name: 'Clocks drift' });
-  await vi.waitUntil(() => page.state().stagePanels.fiveReads?.readCase, { timeout: 60_000 });
+  await vi.waitUntil(() => page.state().fiveReads?.readCase, { timeout: 60_000 });
   await page.settle();
   expect(page.root.querySelector('.server[aria-label^="S1"] .detail')?.textContent).toMatch(/^clock −10/);
 });

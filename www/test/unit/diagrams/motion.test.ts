@@ -4,7 +4,7 @@
 
 import { render } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
-import { page } from '../../../app/page.ts';
+import { pageDrawer } from '../../../app/page.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { type DrawnPage, drawnPage, loadPage } from '../../drawn-page.ts';
 import { sample } from '../../sample.ts';
@@ -20,7 +20,14 @@ function play(app: DrawnPage, frames: number, frameUs: number): number {
   const [quick, full] = [new ViewModelBuilder(app.session()), new ViewModelBuilder(app.session())];
   const [screen, expected] = [document.createElement('div'), document.createElement('div')];
   const draw = (builder: ViewModelBuilder, root: HTMLElement) =>
-    render(page(builder.build(app.state(), null), app.state(), app.dispatch), root);
+    render(
+      pageDrawer()({
+        viewModel: builder.build(app.state(), null),
+        state: app.state(),
+        dispatch: app.dispatch,
+      }),
+      root,
+    );
   const markup = ({ innerHTML }: HTMLElement) => innerHTML.replace(/<!--.*?-->/g, '').split('<');
   let moved = 0;
   if (!app.scene().playing) app.dispatch({ type: 'playToggled' });

@@ -7,6 +7,7 @@ import { html, type TemplateResult } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
 import { pictureExample, TIMED_WRITE } from '../../../../scripts/site/picture-examples.mjs';
 import { checkGenerated } from '../../../../scripts/tasks/generated.mjs';
+import { INITIAL_APP_STATE, update } from '../../../app/state.ts';
 import { clusterDiagram } from '../../../diagrams/cluster/cluster.ts';
 import { logsDiagram } from '../../../diagrams/logs/logs.ts';
 import { PICTURE_NAMES, type PictureName } from '../../../diagrams/show.ts';
@@ -20,7 +21,6 @@ import { ReadModes } from '../../../pkg/raft_wasm.js';
 import { readFigureText, textFields } from '../../../stage/scene/figure-text.ts';
 import { readScene } from '../../../stage/scene/scene.ts';
 import { INITIAL_STATE } from '../../../stage/state/state.ts';
-import { update } from '../../../stage/state/update.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { ENGINE, startEngine } from '../../engine.ts';
 import { aUi } from '../../frames.ts';
@@ -79,7 +79,7 @@ function table(name: PictureName, text: string): string {
   session.seek(session.scenario().endUs);
   const modes = ReadModes.open(text);
   while (modes.runSome(1000)) {}
-  const state = update(INITIAL_STATE, { type: 'readsCompared', table: modes.table(), running: false });
+  const state = update(INITIAL_APP_STATE, { type: 'readsCompared', table: modes.table(), running: false });
   const viewModel = new ViewModelBuilder(session).build(state, null);
   const drawn = PICTURES[name].onStage({
     viewModel,

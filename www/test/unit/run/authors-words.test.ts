@@ -3,12 +3,12 @@
 // The author's words for operations, and the columns of logs that have long entries.
 
 import { beforeAll, expect, test } from 'vitest';
+import { completionsAt, helpAt } from '../../../app/text-editor/grammar.ts';
 import { editScenario, parseScenario } from '../../../base/engine/engine.ts';
 import { TraceReader } from '../../../base/engine/trace-reader.ts';
 import { TraceExcerpt } from '../../../diagrams/trace-queries/excerpt.ts';
 import { mermaid } from '../../../features/share/export/mermaid.ts';
 import { describeEvent } from '../../../run/explain/events.ts';
-import { completionsAt, helpAt } from '../../../stage/editor/grammar.ts';
 import { startEngine } from '../../engine.ts';
 import { figure } from '../../painted-figure.ts';
 import { narrationOf, told } from '../../stories.ts';

@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { offsetOf } from '../../../app/text-editor/position.ts';
 import { commandText, editScenario, parseCommands, parseScenario } from '../../../base/engine/engine.ts';
 import { fault, set } from '../../../run/scenario/commands.ts';
 import { entered } from '../../../run/scenario/entered.ts';
 import { COMMANDS, OPERATIONS } from '../../../run/scenario/language.ts';
-import { offsetOf } from '../../../stage/editor/position.ts';
 import { ENGINE, startEngine } from '../../engine.ts';
 
 startEngine();

@@ -3,8 +3,8 @@
 import { EditorState, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
-import { decorations, highlightedParts, setErrors } from '../../../stage/editor/decorations.ts';
-import { timeAt, timedCommands } from '../../../stage/editor/doc-outline.ts';
+import { decorations, highlightedParts, setErrors } from '../../../app/text-editor/decorations.ts';
+import { timeAt, timedCommands } from '../../../app/text-editor/doc-outline.ts';
 import { startEngine } from '../../engine.ts';
 
 startEngine();

@@ -2,12 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { INITIAL_APP_STATE, update } from '../../../app/state.ts';
 import { editScenario, parseScenario } from '../../../base/engine/engine.ts';
 import type { Settings } from '../../../base/engine/settings.ts';
 import { withSettings } from '../../../run/scenario/with-settings.ts';
 import { explain } from '../../../stage/controller/diagnosis-task.ts';
-import { INITIAL_STATE } from '../../../stage/state/state.ts';
-import { update } from '../../../stage/state/update.ts';
 import { startEngine } from '../../engine.ts';
 
 startEngine();
@@ -63,7 +62,7 @@ test('two-phase commit has no leader to explain', () => {
 });
 
 test('the page keeps the explanation with the moment that it is about', () => {
-  const asked = update(INITIAL_STATE, { type: 'runDiagnosed', revision: 7 });
+  const asked = update(INITIAL_APP_STATE, { type: 'runDiagnosed', revision: 7 });
   expect(asked.diagnosis).toEqual({ revision: 7, result: undefined });
   expect(update(asked, { type: 'runDiagnosed', revision: 7, result: null }).diagnosis?.result).toBeNull();
 });

@@ -2,9 +2,9 @@
 
 import { Text } from '@codemirror/state';
 import { beforeAll, expect, test } from 'vitest';
-import { highlightedParts } from '../../../stage/editor/decorations.ts';
-import { fieldErrorsIn } from '../../../stage/editor/field-errors.ts';
-import { fieldCompletions, fieldHelp } from '../../../stage/editor/field-lines.ts';
+import { highlightedParts } from '../../../app/text-editor/decorations.ts';
+import { fieldErrorsIn } from '../../../app/text-editor/field-errors.ts';
+import { fieldCompletions, fieldHelp } from '../../../app/text-editor/field-lines.ts';
 import { readFigureText } from '../../../stage/scene/figure-text.ts';
 import { startEngine } from '../../engine.ts';
 

@@ -1,11 +1,12 @@
 // The gallery's list and its search.
 
 import { expect, test } from 'vitest';
+import { find } from '../../../app/find.ts';
 import { KEYWORDS } from '../../../base/search/keywords.ts';
+import { lessons } from '../../../features/lessons/search-entries.ts';
 import { BROKEN_GROUPS, GROUPS } from '../../../run/scenario/catalog-descriptions.ts';
 import { FEATURED } from '../../../stage/panels/gallery/featured.ts';
-import { find } from '../../../stage/panels/gallery/find.ts';
-import { brokenRules, lessons, scenarios } from '../../../stage/panels/gallery/playground-entries.ts';
+import { brokenRules, scenarios } from '../../../stage/panels/gallery/search-entries.ts';
 import { QUERIES } from '../../queries.ts';
 
 const ENTRIES = [...lessons, ...scenarios, ...brokenRules];

@@ -2,12 +2,12 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { completionsAt, helpAt, nextWords } from '../../../app/text-editor/grammar.ts';
+import { withIds } from '../../../app/text-editor/step-words.ts';
 import { outlineOf, statementsOf } from '../../../base/engine/outline.ts';
 import * as engine from '../../../generated/language.ts';
 import { RULES } from '../../../generated/rules.ts';
 import { kindsOf } from '../../../run/scenario/vocabulary.ts';
-import { completionsAt, helpAt, nextWords } from '../../../stage/editor/grammar.ts';
-import { withIds } from '../../../stage/editor/step-words.ts';
 import { startEngine } from '../../engine.ts';
 
 startEngine();

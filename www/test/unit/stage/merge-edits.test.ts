@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { diffLines, mergeLines } from '../../../app/text-editor/diff.ts';
+import { mergeEdits } from '../../../app/text-editor/merge-edits.ts';
 import { statementsOf } from '../../../base/engine/outline.ts';
 import { formatScenario, initSync, Session } from '../../../pkg/raft_wasm.js';
-import { diffLines, mergeLines } from '../../../stage/editor/diff.ts';
-import { mergeEdits } from '../../../stage/editor/merge-edits.ts';
 import type { ScenarioText } from '../../../stage/state/scenario-text.ts';
 import { scenarioTexts } from '../../scenarios.ts';
 

@@ -2,6 +2,7 @@
 // The behaviour of the switch *Move by move*: forks, animation, undo, and the guard against timed commands.
 
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import type { AppAction } from '../../../app/state.ts';
 import { OPENING } from '../../../run/scenario/catalog.ts';
 import { SCENARIOS } from '../../../run/scenario/catalog-titles.ts';
 import { OWN_CASE_URL } from '../../../run/scenario/own-case-url.mjs';
@@ -11,7 +12,6 @@ import { MOVE_BY_MOVE } from '../../../stage/controller/move-guard.ts';
 import { nextMoves } from '../../../stage/moves/offers/stage-position.ts';
 import { movesOf } from '../../../stage/moves/run-moves.ts';
 import type { Move } from '../../../stage/moves/typed/kinds.ts';
-import type { Action } from '../../../stage/state/actions.ts';
 import { advance } from '../../../stage/state/pace.ts';
 import { canSwitch, moveNotesOf } from '../../../stage/state/state.ts';
 import { sharedTitle } from '../../../stage/state/your-run.ts';
@@ -24,15 +24,15 @@ import { usedPage } from '../../used-page.ts';
 beforeAll(() => Promise.all([loadPage(), MOVE_BY_MOVE.load()]));
 afterEach(() => vi.restoreAllMocks());
 
-const TOGGLE: Action = { type: 'moveByMoveToggled' };
-const UNDO: Action = { type: 'undoRequested' };
-const made = (...move: Move): Action => ({ type: 'movesMade', moves: [move] });
+const TOGGLE: AppAction = { type: 'moveByMoveToggled' };
+const UNDO: AppAction = { type: 'undoRequested' };
+const made = (...move: Move): AppAction => ({ type: 'movesMade', moves: [move] });
 
 /** The visitor's new cluster, which S3 leads, after these actions. */
-async function stage(...first: Action[]) {
+async function stage(...first: AppAction[]) {
   const page = await usedPage(`?scenario=${OPENING}&view=stage`);
   const { drawn } = page;
-  async function act(...actions: Action[]) {
+  async function act(...actions: AppAction[]) {
     for (const action of actions) drawn.dispatch(action);
     await drawn.settle();
   }
@@ -186,9 +186,9 @@ test('a click interrupts the animation, but a move in the past starts a variatio
 
 test('whatever releases the timers asks first, and one undo returns', async () => {
   const page = await stage(TOGGLE, made('crash', 'S1'), { type: 'stagePanelToggled', panel: 'reads' });
-  expect(page.state().stagePanels.fiveReads?.rows).toHaveLength(5);
+  expect(page.state().fiveReads?.rows).toHaveLength(5);
   const text = page.text();
-  const timed: Action[] = [
+  const timed: AppAction[] = [
     { type: 'readPlayed', way: 'stale' },
     { type: 'readsMadeToDiffer' },
     given('set heartbeat 20ms'),

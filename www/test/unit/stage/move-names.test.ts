@@ -1,6 +1,7 @@
 // A move has one name: on its button, in the list of moves, in *Undo* and in the title of a shared run.
 
 import { beforeAll, expect, test } from 'vitest';
+import { INITIAL_APP_STATE } from '../../../app/state.ts';
 import { parseCommands, parseScenario } from '../../../base/engine/engine.ts';
 import { NO_SCENARIO } from '../../../base/engine/scenario.ts';
 import type { Styled } from '../../../diagrams/appearance.ts';
@@ -8,6 +9,7 @@ import { titleText } from '../../../diagrams/moves/heading.ts';
 import type { Command, Frame } from '../../../generated/engine.ts';
 import { FAULTS } from '../../../generated/faults.ts';
 import { moveInWords } from '../../../run/conditions/move-words.ts';
+import { buttonLabel, VERBS } from '../../../run/explain/verbs.ts';
 import { FRESH_RUN } from '../../../run/scenario/fresh-run.ts';
 import { MoveList } from '../../../stage/moves/list/move-list.ts';
 import { nameOfMove, nameOfUnseenMove } from '../../../stage/moves/move-name.ts';
@@ -17,7 +19,6 @@ import { titleOfMoves } from '../../../stage/moves/run-title.ts';
 import { withTypedMoves } from '../../../stage/moves/typed/append.ts';
 import { movesFor } from '../../../stage/moves/typed/from-commands.ts';
 import { MOVES, type Move } from '../../../stage/moves/typed/kinds.ts';
-import { buttonLabel, VERBS } from '../../../stage/moves/verbs.ts';
 import { linkItems, messageItems } from '../../../stage/panels/network-actions.ts';
 import {
   clientItems,
@@ -28,7 +29,6 @@ import {
   operationItems,
   serverActions,
 } from '../../../stage/panels/selection-actions.ts';
-import { INITIAL_STATE } from '../../../stage/state/state.ts';
 import { stepWording } from '../../../stage/state/wording.ts';
 import { ENGINE, startEngine } from '../../engine.ts';
 import { readFlow } from '../../flow.ts';
@@ -161,7 +161,7 @@ const TYPED: readonly Move[] = [
 ].map((words) => words.split(' ') as unknown as Move);
 
 const FORKED = `${FRESH_RUN}@300ms move-by-move`;
-const buttonOf = (move: Move): string => stageWording(parseScenario(FORKED), INITIAL_STATE).move(move);
+const buttonOf = (move: Move): string => stageWording(parseScenario(FORKED), INITIAL_APP_STATE).move(move);
 
 test('move by move, each button has its move’s name', () => {
   expect(TYPED.map(([kind]) => kind).sort()).toEqual(Object.keys(MOVES).sort());

@@ -4,6 +4,7 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { REPLAYS } from '../../../app/effects.ts';
 import { shortcut } from '../../../app/shortcuts.ts';
+import type { AppAction } from '../../../app/state.ts';
 import { parseScenario } from '../../../base/engine/engine.ts';
 import { layoutOf } from '../../../diagrams/cluster/cluster.ts';
 import { effectOf } from '../../../diagrams/cluster/gesture-effects.ts';
@@ -28,7 +29,6 @@ import {
   operationItems,
   serverActions,
 } from '../../../stage/panels/selection-actions.ts';
-import type { Action } from '../../../stage/state/actions.ts';
 import { type EditedPage, editedRun, rolesHit } from '../../edited-run.ts';
 import { startEngine } from '../../engine.ts';
 import { aUi } from '../../frames.ts';
@@ -235,7 +235,7 @@ const INPUTS = {
   },
   key(page, pick) {
     page.dispatch(
-      pick<Action>([
+      pick<AppAction>([
         { type: 'selectionCleared' },
         { type: 'serverSelected', id: pick(page.frame().servers).id },
       ]),
@@ -243,7 +243,7 @@ const INPUTS = {
     // The other letters undo, open another screen, or are the switch.
     return shortcut(pick([...'acdhikmnprtuw.', 'End']), page.state(), page.frame());
   },
-} satisfies Record<string, (page: EditedPage, pick: Pick) => Action | null>;
+} satisfies Record<string, (page: EditedPage, pick: Pick) => AppAction | null>;
 
 const editWithFork = (page: EditedPage, pick: Pick): RunEdit =>
   pick<RunEdit>([
@@ -276,7 +276,7 @@ async function act(page: EditedPage, pick: Pick, isOn: boolean): Promise<boolean
     'key',
     ...(isOn ? (['bar', 'bar', 'bar', 'card', 'drag', 'key', 'edit', 'edit', 'edit'] as const) : []),
   ] as const);
-  if (what === 'switch') page.dispatch(shortcut('j', page.state(), page.frame()) as Action);
+  if (what === 'switch') page.dispatch(shortcut('j', page.state(), page.frame()) as AppAction);
   else if (what !== 'edit') page.dispatch(INPUTS[what](page, pick) ?? { type: 'paused' });
   else if (page.moves().length > 0) await page.edit(editWithFork(page, pick));
   await page.idle();

@@ -2,11 +2,11 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { shortcut } from '../../../app/shortcuts.ts';
+import type { AppAction } from '../../../app/state.ts';
 import type { Frame } from '../../../generated/engine.ts';
 import { FIRST_PICTURE_US } from '../../../run/explain/opening.ts';
 import { loadedText } from '../../../run/scenario/catalog.ts';
 import { actionOf, mainActions } from '../../../stage/panels/selection-actions.ts';
-import type { Action } from '../../../stage/state/actions.ts';
 import { startEngine } from '../../engine.ts';
 import { stage } from '../../stage.ts';
 import { unrenderedPage } from '../../unrendered-page.ts';
@@ -99,7 +99,7 @@ test('every command plays, unless the user has paused', () => {
   }
 });
 
-test.each<Action>([
+test.each<AppAction>([
   { type: 'serverSelected', id: 'S1' },
   { type: 'stagePanelToggled', panel: 'reads' },
   { type: 'overlayToggled', overlay: 'help' },
@@ -108,7 +108,7 @@ test.each<Action>([
   for (const wasPlaying of [true, false]) {
     dispatch(action);
     expect(scene().playing).toBe(false);
-    dispatch(shortcut('Escape', state(), frame()) as Action);
+    dispatch(shortcut('Escape', state(), frame()) as AppAction);
     expect(scene().playing).toBe(wasPlaying);
     dispatch({ type: 'playToggled' });
   }
@@ -117,7 +117,7 @@ test.each<Action>([
 test('Page Down and Page Up move through the steps', () => {
   const { dispatch, state, frame, view } = running(OPENING, FIRST_PICTURE_US);
   const press = (key: string) => {
-    dispatch(shortcut(key, state(), frame(), null, view().narration) as Action);
+    dispatch(shortcut(key, state(), frame(), null, view().narration) as AppAction);
     return view().narration?.at;
   };
   expect(['PageDown', 'PageDown', 'PageUp'].map(press)).toEqual([1, 2, 1]);

@@ -3,7 +3,7 @@
 // The scene in links: what they restore, and what a damaged one costs. walks.test.ts compares the pictures.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Store } from '../../../stage/controller/store.ts';
+import { AppStore } from '../../../app/store.ts';
 import { ALL_FIELDS } from '../../../stage/scene/scene.ts';
 import { drawnPage, loadPage } from '../../drawn-page.ts';
 import { ENGINE, given } from '../../engine.ts';
@@ -20,7 +20,7 @@ test('the names of the fields are unique, and fit a link', () => {
 });
 
 test('an action that is dispatched during another one waits for it', () => {
-  const store = new Store();
+  const store = new AppStore();
   const log: string[] = [];
   store.perform = ({ type }) => {
     if (type === 'playToggled') store.dispatch({ type: 'paused' });

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { render, type TemplateResult } from 'lit-html';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { AppAction } from '../../../app/state.ts';
 import { LOADERS } from '../../../features/figures/pictures/load.ts';
 import { LESSONS } from '../../../features/lessons/lesson.ts';
 import { isRewoundAfter, type QuestionOption } from '../../../features/lessons/question.ts';
@@ -21,7 +22,6 @@ import { scenarioText } from '../../../run/scenario/catalog.ts';
 import { choiceCommands, TIMEOUT_CHOICES } from '../../../run/scenario/timeout-choices.ts';
 import { actionOf, isPossible, mainActions } from '../../../stage/panels/selection-actions.ts';
 import { stage as stagePage } from '../../../stage/panels/stage/stage.ts';
-import type { Action } from '../../../stage/state/actions.ts';
 import { advance } from '../../../stage/state/pace.ts';
 import { sentenceOf } from '../../../stage/state/sentence.ts';
 import { type ViewModel, ViewModelBuilder } from '../../../stage/state/view-model.ts';
@@ -40,7 +40,7 @@ afterEach(() => new Promise((done) => setImmediate(done)));
 const OPENING = (await scenarioText('two-may-crash')) ?? '';
 const FIVE_SERVERS = (await scenarioText('five-servers')) ?? '';
 
-const resized = (page: [number, number], cluster: [number, number], logs: [number, number]): Action => {
+const resized = (page: [number, number], cluster: [number, number], logs: [number, number]): AppAction => {
   const size = ([width, height]: [number, number]) => ({ width, height });
   const layout = page[0] < 720 ? 'narrow' : 'wide';
   return { type: 'resized', layout, page: size(page), size: { cluster: size(cluster), logs: size(logs) } };
@@ -57,7 +57,7 @@ function drawn(template: TemplateResult): Element {
 }
 
 /** A stage that holds each step against its picture. */
-function checkedStage(text: string, atUs: number, size: Action, onStep = (_picture: Element) => {}) {
+function checkedStage(text: string, atUs: number, size: AppAction, onStep = (_picture: Element) => {}) {
   let checked = '';
   const page = stage(text, atUs, () => {
     const viewModel = withoutGlides(page.view());
@@ -384,7 +384,7 @@ function numbersNotShown(text: string, picture: Element): string[] {
 }
 
 const HALF = { width: 620, height: 440 };
-const LESSON_PAGE: Action = {
+const LESSON_PAGE: AppAction = {
   type: 'resized',
   layout: 'wide',
   page: { width: 1280, height: 668 },

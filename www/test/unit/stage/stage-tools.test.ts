@@ -137,7 +137,7 @@ const DURING_STALE_READ = '?scenario=leader-local-read&view=stage&at=1600ms&pane
 test('Compare reads names a new client only once it is in the picture', async () => {
   const page = await drawnPage(DURING_STALE_READ);
   const panelText = () => page.root.querySelector('.five-reads')?.textContent;
-  expect(page.state().stagePanels.fiveReads?.question.client).toBe('C3');
+  expect(page.state().fiveReads?.question.client).toBe('C3');
   expect(page.root.textContent).not.toContain('C3');
   expect(panelText()).toMatch(/A .*new client asks/);
   await page.click('ReadIndex');

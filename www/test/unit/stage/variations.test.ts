@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { REPLAYS } from '../../../app/effects.ts';
+import type { AppAction } from '../../../app/state.ts';
 import { FRESH_RUN } from '../../../run/scenario/fresh-run.ts';
 import { LinkMaker } from '../../../run/scenario/links.ts';
 import { OWN_CASE_URL } from '../../../run/scenario/own-case-url.mjs';
@@ -12,7 +13,6 @@ import { MOVE_BY_MOVE } from '../../../stage/controller/move-guard.ts';
 import { LONGEST_HISTORY } from '../../../stage/controller/stored-history.ts';
 import { numberAt } from '../../../stage/moves/moments.ts';
 import { urlOf } from '../../../stage/scene/url.ts';
-import type { Action } from '../../../stage/state/actions.ts';
 import { MOST_VARIATIONS, variationsOf } from '../../../stage/state/history/history.ts';
 import { moveNotesOf } from '../../../stage/state/state.ts';
 import { detourStart, preparedVariations } from '../../../stage/state/talk/prepared.ts';
@@ -148,7 +148,7 @@ describe('a variation', () => {
     expect(tab.history.present.others).toEqual([]);
 
     const reading = await HistoryTab.open(linkOf(PREPARED, '/at=500ms/panel=reads'));
-    await vi.waitUntil(() => reading.shown.state().stagePanels.fiveReads);
+    await vi.waitUntil(() => reading.shown.state().fiveReads);
     for (const way of ['lease', 'read-index'] as const) await reading.act({ type: 'readPlayed', way });
     expect([reading.history.present.others, reading.history.undo.length]).toEqual([[], 1]);
     // A visitor who goes on from the preview still has the prepared moves.
@@ -190,7 +190,7 @@ describe('a variation', () => {
     await tab.redo();
     expect(names()).toEqual(['mine', 'plan']);
 
-    const startOver: Action = { type: 'runEdited', edit: { type: 'startOver' } };
+    const startOver: AppAction = { type: 'runEdited', edit: { type: 'startOver' } };
     for (const action of [startOver, { type: 'presetChosen', name: 'leader-crash' } as const]) {
       await tab.act(action);
       await tab.act({ type: 'branchNamed', id: tab.history.present.current.id, name: 'new' });

@@ -5,15 +5,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAYOUTS } from '../../../app/page.ts';
+import { LATER_PARTS } from '../../../app/screen-code.ts';
+import type { AppState } from '../../../app/state.ts';
 import { initSync, Session } from '../../../pkg/raft_wasm.js';
-import { PARTS } from '../../../stage/panels/on-demand.ts';
 import { GRID } from '../../../stage/panels/stage/grid-code.ts';
-import type { State } from '../../../stage/state/state.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { withScene } from '../../unrendered-page.ts';
 
 initSync({ module: readFileSync('www/pkg/raft_wasm_bg.wasm') });
-await Promise.all([GRID, LAYOUTS.stage, ...Object.values(PARTS)].map((part) => part.load()));
+await Promise.all([GRID, LAYOUTS.stage, ...LATER_PARTS].map((part) => part.load()));
 
 const BUSY = `raft 1
 servers 9
@@ -34,7 +34,7 @@ test('a paused page draws messages once the size of the diagram is known', () =>
   const engine = Session.open(BUSY);
   const builder = new ViewModelBuilder(engine);
   const atUs = engine.playTo(700_000, 1e6);
-  const state: State = {
+  const state: AppState = {
     ...withScene({ atUs, window: { fromUs: 400_000, toUs: 800_000 } }),
     phase: 'ready',
     isEmbedded: true,

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import type { AppState } from '../../../app/state.ts';
+import { INITIAL_APP_STATE, update } from '../../../app/state.ts';
 import { TraceReader } from '../../../base/engine/trace-reader.ts';
 import { initSync, Session } from '../../../pkg/raft_wasm.js';
 import { highlightOf } from '../../../run/explain/violation-highlight.ts';
 import { type ShownViolation, violationAt } from '../../../run/explain/violations.ts';
 import { stepEvidence } from '../../../stage/state/evidence.ts';
-import { INITIAL_STATE, type State } from '../../../stage/state/state.ts';
-import { update } from '../../../stage/state/update.ts';
 import { ViewModelBuilder } from '../../../stage/state/view-model.ts';
 import { aFrame } from '../../frames.ts';
 
@@ -63,16 +63,16 @@ test('the highlight ends before the violation and when the reader dismisses it, 
   const session = open('broken/own-term-commit');
   session.playTo(1e7, 1e6, 0);
   const builder = new ViewModelBuilder(session);
-  const build = (state: State) => builder.build(state, null);
-  const { violation, ui } = build(INITIAL_STATE);
+  const build = (state: AppState) => builder.build(state, null);
+  const { violation, ui } = build(INITIAL_APP_STATE);
   expect(violation).toMatchObject({ names: ['Leader Completeness'], isSteppedThrough: false });
   expect([...ui.highlight.entries]).toEqual(['S5 2', 'S1 2']);
   expect(
-    build(update(INITIAL_STATE, { type: 'violationDismissed', seq: violation?.seq ?? 0 })).ui.highlight.names
-      .size,
+    build(update(INITIAL_APP_STATE, { type: 'violationDismissed', seq: violation?.seq ?? 0 })).ui.highlight
+      .names.size,
   ).toBe(0);
 
-  const looking = update(INITIAL_STATE, stepEvidence(violation as ShownViolation, 1));
+  const looking = update(INITIAL_APP_STATE, stepEvidence(violation as ShownViolation, 1));
   session.seek(session.events(violation?.events[0] as number, 1)[0]?.atUs as number);
   const moved = update(looking, { type: 'playheadMoved', atUs: 0, over: false });
   expect(build(moved).violation).toMatchObject({ seq: violation?.seq, at: 0, isSteppedThrough: true });

@@ -5,10 +5,11 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { openSession, parseScenario } from '../../../base/engine/engine.ts';
 import type { ServerFrame } from '../../../generated/engine.ts';
 import { RULES } from '../../../generated/rules.ts';
+import type { FoundRun } from '../../../generated/search.ts';
 import { headline } from '../../../run/explain/harm.ts';
 import { challengeCard, challengeOf, progressIn } from '../../../tools/break/challenge-card.ts';
 import { tellHarm, withRule } from '../../../tools/break/rescue.ts';
-import { beginSearch, type FoundRun, type SearchTask } from '../../../tools/break/search-task.ts';
+import { beginSearch, type SearchTask } from '../../../tools/break/search-task.ts';
 import {
   commandsOf,
   commandsUsed,

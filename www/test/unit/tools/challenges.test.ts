@@ -44,8 +44,7 @@ async function challengePage(rule: string): Promise<Page> {
   store.apply({
     type: 'hostChanged',
     host: {
-      challengeCard: (run, sentence) =>
-        drawChallenge(challenge, run, { hints, sentence, showHint, dispatch }),
+      drawTask: (run, sentence) => drawChallenge(challenge, run, { hints, sentence, showHint, dispatch }),
     },
   });
   await settle();

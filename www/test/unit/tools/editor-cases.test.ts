@@ -3,12 +3,12 @@
 // Texts with `case` lines in the editor.
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { completionsAt, helpAt } from '../../../app/text-editor/grammar.ts';
+import { lineBeforeStep, withSwitch } from '../../../app/text-editor/line-edits.ts';
 import { withCase } from '../../../base/engine/cases.ts';
 import { resolveSteps } from '../../../base/engine/engine.ts';
 import { finish } from '../../../base/engine/sliced.ts';
 import { WarningSearch } from '../../../pkg/raft_wasm.js';
-import { completionsAt, helpAt } from '../../../stage/editor/grammar.ts';
-import { lineBeforeStep, withSwitch } from '../../../stage/editor/line-edits.ts';
 import { withTryIfFailing } from '../../../tools/editor/failing-step.ts';
 import { publishedText } from '../../../tools/editor/publish.ts';
 import { errorsOf, readingOf } from '../../../tools/editor/reading.ts';

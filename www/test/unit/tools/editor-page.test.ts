@@ -3,15 +3,15 @@
 // The page *Editor* without its view: the results and moments of lines, and the lines that clicks write.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { openSession } from '../../../base/engine/engine.ts';
-import { finish } from '../../../base/engine/sliced.ts';
 import {
   lineBeforeCommand,
   lineBeforeStep,
   withSayReplaced,
   withServerCount,
   withSwitch,
-} from '../../../stage/editor/line-edits.ts';
+} from '../../../app/text-editor/line-edits.ts';
+import { openSession } from '../../../base/engine/engine.ts';
+import { finish } from '../../../base/engine/sliced.ts';
 import { EXAMPLES, exampleText } from '../../../tools/editor/examples.ts';
 import { type Reply, StepOffers } from '../../../tools/editor/prompts.ts';
 import { errorsOf, lineAtMoment, momentAfter, readingOf } from '../../../tools/editor/reading.ts';

@@ -1,9 +1,9 @@
 // The state of the page "Write Raft".
 
 import { describe, expect, test } from 'vitest';
+import type { Call, Course, StageReport, StepNote, WrongStep } from '../../../generated/own.ts';
 import { NO_HIGHLIGHT } from '../../../run/explain/violations.ts';
 import type { StoryboardPanel } from '../../../tools/storyboard/storyboard.ts';
-import type { Call, Course, StageReport, StepNote, WrongStep } from '../../../tools/write/exam.ts';
 import {
   isOutdated,
   openStage,

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { programOf } from '../../../base/engine/engine.ts';
+import type { Call } from '../../../generated/own.ts';
 import { marksOfCall, movedMarks } from '../../../tools/write/call-marks.ts';
-import type { Call } from '../../../tools/write/exam.ts';
 import { foldLabel, foldsOf } from '../../../tools/write/folds.ts';
 import { programWithout, withBuiltIn, withProgram } from '../../../tools/write/programs.ts';
 import { ownFields } from '../../../tools/write/selectors.ts';

@@ -5,12 +5,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { beforeAll, expect, test } from 'vitest';
+import type { StepRow } from '../../../app/text-editor/folded-rows.ts';
+import { FIRST_ROWS } from '../../../app/text-editor/row-list.ts';
+import { stepRows } from '../../../app/text-editor/step-rows.ts';
 import { openSession } from '../../../base/engine/engine.ts';
 import { finish } from '../../../base/engine/sliced.ts';
 import type { TraceEvent } from '../../../generated/engine.ts';
-import type { StepRow } from '../../../stage/editor/folded-rows.ts';
-import { FIRST_ROWS } from '../../../stage/editor/row-list.ts';
-import { stepRows } from '../../../stage/editor/step-rows.ts';
 import { editorCard } from '../../../tools/editor/card.ts';
 import { pictureNames, readingOf, spanOfLine } from '../../../tools/editor/reading.ts';
 import { offLine } from '../../../tools/editor/without-rule.ts';

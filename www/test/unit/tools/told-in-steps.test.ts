@@ -5,14 +5,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { Text } from '@codemirror/state';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { highlightedParts } from '../../../app/text-editor/decorations.ts';
+import { stepsByLine } from '../../../app/text-editor/step-results.ts';
 import { editScenario, parseScenario } from '../../../base/engine/engine.ts';
 import { outlineOf } from '../../../base/engine/outline.ts';
 import { serverNames } from '../../../base/engine/scenario.ts';
 import { withNames } from '../../../diagrams/appearance.ts';
 import { panelsOf } from '../../../features/figures/layout/panels.ts';
 import { resultSentence } from '../../../run/explain/steps/results.ts';
-import { highlightedParts } from '../../../stage/editor/decorations.ts';
-import { stepsByLine } from '../../../stage/editor/step-results.ts';
 import { advance } from '../../../stage/state/pace.ts';
 import { surveyRun } from '../../../stage/state/run-survey.ts';
 import { sentenceOf } from '../../../stage/state/sentence.ts';

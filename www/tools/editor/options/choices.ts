@@ -1,6 +1,7 @@
 // The rows of buttons with which an author chooses a figure's pictures, sentences and controls.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { withServerCount, withSwitch } from '../../../app/text-editor/line-edits.ts';
 import { parseScenario } from '../../../base/engine/engine.ts';
 import { settingValue } from '../../../base/engine/settings.ts';
 import type { Hideable } from '../../../diagrams/appearance.ts';
@@ -8,6 +9,7 @@ import {
   hasWindow,
   isClickable,
   isPictureName,
+  layersAfter,
   PICTURE_NAMES,
   type Picture,
   type PictureName,
@@ -17,11 +19,9 @@ import {
 import type { PictureButton } from '../../../features/figures/pictures/definition.ts';
 import { PICTURES } from '../../../features/figures/pictures/table.ts';
 import { isTimeless, statedPictures } from '../../../features/figures/state/outline.ts';
-import { layersAfter } from '../../../features/figures/state/painters.ts';
 import { toggle } from '../../../features/share/inputs.ts';
 import { THEMES } from '../../../features/share/run.ts';
 import { WAYS_TO_READ } from '../../../run/explain/ways-to-read.ts';
-import { withServerCount, withSwitch } from '../../../stage/editor/line-edits.ts';
 import { CASES, type FigureButton, FOLLOW } from '../../../stage/scene/figure-formats.ts';
 import { figureSceneOf } from '../../../stage/scene/figure-link.ts';
 import { type Scene, withDefaults } from '../../../stage/scene/scene.ts';

@@ -5,13 +5,13 @@ import { analysisDiagram, spokenLines } from '../../../../diagrams/analysis.ts';
 import { memo } from '../../../../diagrams/memo.ts';
 import styles from '../../../../diagrams/style/findings.css?inline';
 import type { AnalysisLine } from '../../../../run/explain/analysis/line.ts';
+import { fittedArea } from '../../../../stage/panels/stage/fitted-area.ts';
 import { FIELDS } from '../../../../stage/scene/fields.ts';
 import type { Scene } from '../../../../stage/scene/scene.ts';
 import { analysisAt, linesOf } from '../../../../stage/state/analysis-reader.ts';
 import { FieldError } from '../../state/field-error.ts';
 import { hasControls } from '../../state/outline.ts';
 import type { Painting, PaintRequest } from '../../state/painters.ts';
-import { fittedArea } from '../areas.ts';
 import { requireRaft } from '../checks.ts';
 import type { PictureDefinition } from '../definition.ts';
 

@@ -6,15 +6,15 @@ import type { SessionView } from '../../../../base/engine/engine.ts';
 import { type Sliced, seekInSlices } from '../../../../base/engine/sliced.ts';
 import { isChinese } from '../../../../base/translations/language.ts';
 import { t } from '../../../../base/translations/t.ts';
-import { type ComparedReads, compareDiagram } from '../../../../diagrams/compare.ts';
+import { fittedArea } from '../../../../stage/panels/stage/fitted-area.ts';
 import { FIELDS } from '../../../../stage/scene/fields.ts';
 import type { Scene } from '../../../../stage/scene/scene.ts';
 import styles from '../../../reads/compare.css?inline';
+import { type ComparedReads, compareDiagram } from '../../../reads/diagram.ts';
 import { askFiveWays } from '../../../reads/five-ways.ts';
 import { FieldError } from '../../state/field-error.ts';
 import { isTimeless } from '../../state/outline.ts';
 import type { Painting, PaintRequest } from '../../state/painters.ts';
-import { fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
 export default {

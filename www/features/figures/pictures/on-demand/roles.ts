@@ -12,8 +12,8 @@ import { roleChangesIn } from '../../../../diagrams/trace-queries/role-changes.t
 import type { Ui } from '../../../../diagrams/types.ts';
 import { type Frame, ONE_BY_ONE, type Scenario } from '../../../../generated/engine.ts';
 import { serverName } from '../../../../run/explain/format.ts';
+import { FINE_PRINT, fittedArea } from '../../../../stage/panels/stage/fitted-area.ts';
 import { hasInputs } from '../../state/outline.ts';
-import { FINE_PRINT, fittedArea } from '../areas.ts';
 import { needsRaftText, requireRaft, requireServers } from '../checks.ts';
 import type { PictureDefinition } from '../definition.ts';
 import { keptFor } from '../kept.ts';

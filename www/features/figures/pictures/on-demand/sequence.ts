@@ -1,32 +1,22 @@
 // The picture `sequence`: the messages of one operation, or of a range of time.
 
-import type { TemplateResult } from 'lit-html';
 import { clusterState } from '../../../../base/engine/cluster-state.ts';
 import type { SessionView } from '../../../../base/engine/engine.ts';
 import type { Sliced } from '../../../../base/engine/sliced.ts';
-import { t } from '../../../../base/translations/t.ts';
 import { isHidden } from '../../../../diagrams/appearance.ts';
 import { sequenceDiagram } from '../../../../diagrams/sequence/sequence.ts';
-import type { Sequence } from '../../../../diagrams/sequence/types.ts';
 import styles from '../../../../diagrams/style/sequence.css?inline';
-import {
-  type SequenceRequest,
-  sequenceInSlices,
-  sequenceOf,
-} from '../../../../diagrams/trace-queries/sequence/model.ts';
+import { type SequenceRequest, sequenceInSlices } from '../../../../diagrams/trace-queries/sequence/model.ts';
 import { sequencesOfStills } from '../../../../diagrams/trace-queries/sequence/stills.ts';
-import type { Ui } from '../../../../diagrams/types.ts';
-import type { Frame } from '../../../../generated/engine.ts';
 import { duration } from '../../../../run/explain/format.ts';
+import { followedSequence } from '../../../../stage/panels/stage/sequence-area.ts';
 import { FIELDS } from '../../../../stage/scene/fields.ts';
 import type { Scene } from '../../../../stage/scene/scene.ts';
-import type { ViewModel } from '../../../../stage/state/view-model.ts';
 import { FieldError } from '../../state/field-error.ts';
 import { isStoryboard, statedPictures } from '../../state/outline.ts';
 import type { Painting, PaintRequest } from '../../state/painters.ts';
-import { fittedArea } from '../areas.ts';
 import { requireRaft, requireServers } from '../checks.ts';
-import type { PictureDefinition, StageRequest } from '../definition.ts';
+import type { PictureDefinition } from '../definition.ts';
 
 export default {
   about: 'the messages of the clip, or of the operation that `follow` names',
@@ -84,50 +74,4 @@ function* paint(session: SessionView, scene: Scene, request: PaintRequest): Slic
     draw: (ui, width) =>
       sequenceDiagram(ofStills.get(ui.atUs) ?? sequence, ui, width, layers.includes('numbers')),
   };
-}
-
-export const sequenceArea = (sequence: Sequence, ui: Ui, isNumbered = false): TemplateResult =>
-  fittedArea(t('Messages'), ui, (width) => sequenceDiagram(sequence, ui, width, isNumbered));
-
-/** Without `follow`, these are the messages of the latest operation, or else of the whole run. */
-export function followedSequence(
-  viewModel: ViewModel,
-  follow: StageRequest['follow'],
-  layers: readonly string[] = [],
-): TemplateResult {
-  const subject = follow ?? latestOperation(viewModel.frame);
-  const sequence = viewModel.query((session) => cachedSequence(session, viewModel, subject, layers));
-  return sequenceArea(sequence, viewModel.ui, layers.includes('numbers'));
-}
-
-/** The run is simulated this far ahead, so that the diagram has its final size. It is more than the default client timeout. */
-const AHEAD_US = 3_000_000;
-const LOOK_AHEAD_MS = 100;
-
-const ofRuns = new WeakMap<SessionView, { key: string; untilUs: number; sequence: Sequence }>();
-
-function cachedSequence(
-  session: SessionView,
-  { frame, text }: ViewModel,
-  subject: StageRequest['follow'],
-  layers: readonly string[],
-): Sequence {
-  const key = JSON.stringify([subject, layers, frame.branch, text]);
-  const known = ofRuns.get(session);
-  if (known?.key === key && (known.sequence.isComplete || frame.atUs <= known.untilUs)) return known.sequence;
-  const untilUs = session.lookAhead(frame.atUs + AHEAD_US, LOOK_AHEAD_MS);
-  const chosen = { hasHeartbeats: layers.includes('heartbeats'), hasDisks: layers.includes('disks') };
-  const sequence = sequenceOf(
-    session,
-    subject && 'toUs' in subject
-      ? { follow: null, range: subject, ...chosen }
-      : { follow: subject, range: { fromUs: 0, toUs: untilUs }, ...chosen },
-  );
-  ofRuns.set(session, { key, untilUs, sequence });
-  return sequence;
-}
-
-function latestOperation({ clients }: Frame): SequenceRequest['follow'] {
-  const seqs = clients.flatMap(({ current, last }) => (current ?? last)?.seq ?? []);
-  return seqs.length > 0 ? { seq: Math.max(...seqs) } : null;
 }

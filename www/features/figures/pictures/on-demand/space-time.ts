@@ -16,10 +16,10 @@ import { isLeftOut } from '../../../../diagrams/trace-queries/choice.ts';
 import { messagesOfActions } from '../../../../diagrams/trace-queries/excerpt.ts';
 import { tracked } from '../../../../diagrams/trace-queries/latest.ts';
 import { lostWritesIn } from '../../../../diagrams/trace-queries/lost-writes.ts';
+import { filledArea } from '../../../../stage/panels/stage/fitted-area.ts';
 import type { Scene } from '../../../../stage/scene/scene.ts';
 import { hasPlayButton, NARROW, statedPictures } from '../../state/outline.ts';
 import { authorsRange, type Painting, type PaintRequest } from '../../state/painters.ts';
-import { filledArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
 export default {

@@ -28,6 +28,7 @@ import type { Scenario, TimedCommand, TimelineLanes } from '../../../../generate
 import { clientName, serverName } from '../../../../run/explain/format.ts';
 import { annotationsOf } from '../../../../run/scenario/annotations.ts';
 import { preparesWrite } from '../../../../run/scenario/direct-write.ts';
+import { FINE_PRINT, fittedArea } from '../../../../stage/panels/stage/fitted-area.ts';
 import { FIELDS } from '../../../../stage/scene/fields.ts';
 import type { Scene } from '../../../../stage/scene/scene.ts';
 import { FieldError } from '../../state/field-error.ts';
@@ -39,7 +40,6 @@ import {
   type PaintRequest,
   type SizedDrawing,
 } from '../../state/painters.ts';
-import { FINE_PRINT, fittedArea } from '../areas.ts';
 import type { PictureDefinition, StageRequest } from '../definition.ts';
 
 const LAYERS: Record<TimelineLayer, LayerDefinition> = {

@@ -10,6 +10,7 @@ import { logsInAddress } from '../../../../features/ask/logs/write.ts';
 import type { Answered, AskCommand } from '../../../../features/ask/state/asking.ts';
 import { splitAddress } from '../../../../features/ask/state/query.ts';
 import { sharedAddress } from '../../../../features/ask/state/start.ts';
+import { backToQuestion } from '../../../../features/ask/state/state.ts';
 import { tableOf } from '../../../../features/ask/state/table.ts';
 import { askWords } from '../../../../features/ask/state/words.ts';
 import type { ShareFormat } from '../../../../features/share/snippets.ts';
@@ -17,7 +18,6 @@ import { snippetText } from '../../../../features/share/snippets.ts';
 import { LinkMaker } from '../../../../run/scenario/links.ts';
 import { modeOf } from '../../../../stage/scene/scene.ts';
 import { urlOf } from '../../../../stage/scene/url.ts';
-import { backToQuestion } from '../../../../stage/state/actions.ts';
 import { ENGINE, given, startEngine } from '../../../engine.ts';
 import { unrenderedPage } from '../../../unrendered-page.ts';
 

@@ -2,6 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import type { AppState } from '../../../../app/state.ts';
+import { INITIAL_APP_STATE } from '../../../../app/state.ts';
 import type { Session } from '../../../../base/engine/engine.ts';
 import { Narrator } from '../../../../run/explain/steps.ts';
 import { loadedText, OPENING } from '../../../../run/scenario/catalog.ts';
@@ -12,7 +14,6 @@ import {
   rewindNarration,
 } from '../../../../stage/state/narration.ts';
 import { NarrationBuilder } from '../../../../stage/state/narration-builder.ts';
-import { INITIAL_STATE, type State } from '../../../../stage/state/state.ts';
 import { ENGINE, startEngine } from '../../../engine.ts';
 import { withScene } from '../../../unrendered-page.ts';
 
@@ -44,7 +45,7 @@ test('the opening has the same sentences and pace before the narrator has loaded
 test('Continue and Back visit every step of the first story in order', () => {
   const session = ENGINE.open(readFileSync('scenarios/first-value.raft', 'utf8'));
   const { steps } = fullView(session);
-  const state: State = { ...INITIAL_STATE, prefersStill: true };
+  const state: AppState = { ...INITIAL_APP_STATE, prefersStill: true };
   const goOn = () => continueNarration(withScene({ atUs: session.atUs() }, state), fullView(session));
   const goBack = () => rewindNarration(withScene({ atUs: session.atUs() }, state), fullView(session));
   for (const [i, step] of steps.entries()) {
@@ -67,7 +68,7 @@ test('Continue and Back visit every step of the first story in order', () => {
 test('Continue plays a paused run, and Back returns to the beginning of a step', () => {
   const session = ENGINE.open(readFileSync('scenarios/first-value.raft', 'utf8'));
   const story = fullView(session);
-  expect(continueNarration(INITIAL_STATE, story)).toEqual({ type: 'playToggled' });
+  expect(continueNarration(INITIAL_APP_STATE, story)).toEqual({ type: 'playToggled' });
   const [, step, next] = story.steps;
   if (!step || !next) return expect.fail('the story has too few steps');
   const atUs = step.atUs + (next.atUs - step.atUs) * 0.9;

@@ -14,8 +14,8 @@ import {
 } from '../../../../features/homework/links.ts';
 import { pastedPuzzle } from '../../../../features/homework/own-puzzle.ts';
 import { runOf, stageFragment } from '../../../../features/homework/puzzles.ts';
+import { HOMEWORK } from '../../../../features/homework/series.ts';
 import { answerAt, readHomework, UNANSWERED } from '../../../../features/homework/student/work.ts';
-import { HOMEWORK } from '../../../../features/puzzles/controller/controller.ts';
 import { loadPage } from '../../../drawn-page.ts';
 import { ENGINE } from '../../../engine.ts';
 import { FakeStorage } from '../../../fake-storage.ts';
@@ -242,9 +242,7 @@ test.each([
 });
 
 test('a puzzle waits until the code that saves its answer has loaded', async () => {
-  const load = vi
-    .spyOn(HOMEWORK as NonNullable<typeof HOMEWORK>, 'load')
-    .mockRejectedValueOnce(new TypeError());
+  const load = vi.spyOn(HOMEWORK.code, 'load').mockRejectedValueOnce(new TypeError());
   onTestFinished(() => load.mockRestore());
   const tab = await firstPuzzle();
   expect(tab.text('[role=alert]')).toContain('Are you offline?');

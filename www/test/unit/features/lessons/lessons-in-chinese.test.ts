@@ -2,9 +2,9 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { parseScenario } from '../../../../base/engine/engine.ts';
-import { PLACEHOLDERS } from '../../../../features/lessons/controller/commands.ts';
 import { fetchLesson } from '../../../../features/lessons/lesson.ts';
 import { LESSON_LINK } from '../../../../features/lessons/markup.ts';
+import { PLACEHOLDERS } from '../../../../run/conditions/placeholders.ts';
 import { LABELS } from '../../../../stage/state/chinese.ts';
 import { startEngine } from '../../../engine.ts';
 import { EVENING_LESSONS } from '../../../lessons.ts';

@@ -4,11 +4,11 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { fieldCompletions } from '../../../../app/text-editor/field-lines.ts';
 import { engine } from '../../../../base/engine/engine.ts';
 import { drawBlock } from '../../../../embed/ahead/block-picture.ts';
 import { firstPicture } from '../../../../embed/ahead/first-picture.ts';
 import { LinkMaker } from '../../../../run/scenario/links.ts';
-import { fieldCompletions } from '../../../../stage/editor/field-lines.ts';
 import { figureLinkOf } from '../../../../stage/scene/figure-link.ts';
 import { isFigure, withDefaults } from '../../../../stage/scene/scene.ts';
 import { joinUrl, urlOf } from '../../../../stage/scene/url.ts';

@@ -1,14 +1,14 @@
 // The panel Compare reads: its prepared cases, its answers in any state of the cluster, and the rows that the reader plays.
 
 import { beforeAll, expect, test, vi } from 'vitest';
+import type { AppAction } from '../../../../app/state.ts';
 import { askFiveWays } from '../../../../features/reads/five-ways.ts';
 import { shownRead } from '../../../../features/reads/sequences.ts';
+import type { FiveReads } from '../../../../features/reads/state.ts';
 import { answerText, isProven, verdictOf } from '../../../../run/explain/five-reads.ts';
 import { reasonText } from '../../../../run/explain/read-reasons.ts';
 import { WAYS } from '../../../../run/explain/ways-to-read.ts';
 import { READ_CASES } from '../../../../run/scenario/read-question.ts';
-import type { Action } from '../../../../stage/state/actions.ts';
-import type { FiveReads } from '../../../../stage/state/stage-panels.ts';
 import { ENGINE, startEngine } from '../../../engine.ts';
 import { scenarioTexts } from '../../../scenarios.ts';
 import { unrenderedPage } from '../../../unrendered-page.ts';
@@ -24,7 +24,7 @@ const SPLIT = `raft 1\nclients 2\n@100ms timeout S1\n@400ms C1 put x=1\n@600ms p
 const shown = ({ state }: Page, is: (reads: FiveReads) => boolean = () => true): Promise<FiveReads> =>
   vi.waitUntil(
     () => {
-      const reads = state().stagePanels.fiveReads;
+      const reads = state().fiveReads;
       return reads !== null && is(reads) && reads;
     },
     { timeout: 60_000, interval: 5 },
@@ -32,7 +32,7 @@ const shown = ({ state }: Page, is: (reads: FiveReads) => boolean = () => true):
 
 async function opened(text: string, atUs: number): Promise<Page> {
   const page = unrenderedPage();
-  const actions: Action[] = [
+  const actions: AppAction[] = [
     { type: 'viewChosen', view: 'stage' },
     { type: 'scenarioApplied', text },
     { type: 'scrubbed', atUs },

@@ -5,16 +5,15 @@
 import { readFileSync } from 'node:fs';
 import { render } from 'lit-html';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import type { AppAction, AppReport, AppState } from '../../../../app/state.ts';
+import { INITIAL_APP_STATE, update } from '../../../../app/state.ts';
 import { parseScenario } from '../../../../base/engine/engine.ts';
-import { readComparisonPicture } from '../../../../diagrams/read-latencies.ts';
 import { ReadComparison } from '../../../../features/reads/comparison.ts';
 import { reads } from '../../../../features/reads/latencies.ts';
+import { readComparisonPicture } from '../../../../features/reads/latency-diagram.ts';
 import type { ReadTable } from '../../../../generated/engine.ts';
 import { initSync, ReadModes } from '../../../../pkg/raft_wasm.js';
 import { hasReads } from '../../../../run/scenario/read-modes.ts';
-import type { Action, Report } from '../../../../stage/state/actions.ts';
-import { INITIAL_STATE, type State } from '../../../../stage/state/state.ts';
-import { update } from '../../../../stage/state/update.ts';
 import type { ViewModel } from '../../../../stage/state/view-model.ts';
 import { linesOf } from '../../../engine.ts';
 import { aClient, aFrame, aServer } from '../../../frames.ts';
@@ -123,8 +122,8 @@ test('reads are recognized in a scenario', () => {
 
 /** Renders the complete comparison for a scenario. Returns it with the actions that its controls dispatch. */
 function renderReads(text: string) {
-  const actions: (Action | Report)[] = [];
-  let state: State = INITIAL_STATE;
+  const actions: (AppAction | AppReport)[] = [];
+  let state: AppState = INITIAL_APP_STATE;
   const modes = ReadModes.open(text);
   while (modes.runSome(1000)) {}
   const container = document.createElement('div');
@@ -133,7 +132,7 @@ function renderReads(text: string) {
     frame: aFrame([aServer(1)], { clients: [aClient(1)] }),
     ui: {},
   } as ViewModel;
-  const send = (action: Action | Report) => {
+  const send = (action: AppAction | AppReport) => {
     actions.push(action);
     state = update(state, action);
     draw();

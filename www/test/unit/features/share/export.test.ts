@@ -5,6 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { render, type TemplateResult } from 'lit-html';
 import { beforeAll, describe, expect, test } from 'vitest';
+import type { AppState } from '../../../../app/state.ts';
+import { INITIAL_APP_STATE } from '../../../../app/state.ts';
 import {
   Animation,
   type AnimationScript,
@@ -19,7 +21,6 @@ import { exportFile } from '../../../../features/share/export/export.ts';
 import { MAX_MESSAGES } from '../../../../features/share/export/mermaid.ts';
 import { initSync, Session } from '../../../../pkg/raft_wasm.js';
 import type { Scene } from '../../../../stage/scene/scene.ts';
-import { INITIAL_STATE, type State } from '../../../../stage/state/state.ts';
 import { ViewModelBuilder } from '../../../../stage/state/view-model.ts';
 import { withScene } from '../../../unrendered-page.ts';
 
@@ -37,7 +38,7 @@ function played(text: string, us?: number): Session {
 }
 
 const scenario = (name: string) => readFileSync(`scenarios/${name}.raft`, 'utf8');
-const state = (session: Session, more: Partial<Scene> = {}): State => {
+const state = (session: Session, more: Partial<Scene> = {}): AppState => {
   const { endUs, atUs } = session.frame(1, 0);
   return withScene({ window: { fromUs: 0, toUs: endUs }, atUs, ...more });
 };
@@ -164,7 +165,7 @@ describe('an animated picture', () => {
     };
     const animation = new Animation(
       script,
-      new ViewModelBuilder(session).build(INITIAL_STATE, null).ui,
+      new ViewModelBuilder(session).build(INITIAL_APP_STATE, null).ui,
       new UnstyledRenderer() as never,
     );
     for (const us of sampleTimes(script)) {

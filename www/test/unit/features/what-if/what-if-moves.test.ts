@@ -9,7 +9,6 @@ import { allPainters } from '../../../../embed/headless/figure.ts';
 import { WORDING } from '../../../../features/figures/pictures/load.ts';
 import { fieldWarnings } from '../../../../features/figures/state/field-warnings.ts';
 import { planFigure } from '../../../../features/figures/state/plan.ts';
-import { saidStops } from '../../../../features/figures/state/stops.ts';
 import { readAttempts, readVariations, writeAttempts } from '../../../../features/what-if/attempts.ts';
 import {
   type CutStory,
@@ -28,6 +27,7 @@ import { MoveWording } from '../../../../stage/moves/offers/wording.ts';
 import { lineOf, type Move } from '../../../../stage/moves/typed/kinds.ts';
 import { figureSceneOf } from '../../../../stage/scene/figure-link.ts';
 import { INITIAL_SCENE, withDefaults } from '../../../../stage/scene/scene.ts';
+import { saidStops } from '../../../../stage/state/stops/of-steps.ts';
 import { startEngine } from '../../../engine.ts';
 import { inTurn, sample } from '../../../sample.ts';
 import { addedFaults } from '../../../truth/added-faults.ts';
