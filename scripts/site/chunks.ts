@@ -59,9 +59,9 @@ const FIRST_CLICK = [
   'stage/style/later-sheets.ts',
 ];
 const PANELS = [
-  'features/reads/controller.ts',
-  'stage/controller/timeouts.ts',
-  'features/reads/panel.ts',
+  'features/reads/reads-controller.ts',
+  'stage/controller/timeouts-controller.ts',
+  'features/reads/five-reads.ts',
   'stage/panels/stage/timeouts.ts',
   'stage/panels/drawer/drawer.ts',
 ];

@@ -7,6 +7,6 @@ import type { Series } from '../puzzles/series.ts';
 
 export const HOMEWORK: Series = {
   parameter: 'assignment',
-  code: new Lazy(() => import('./student/on-stage.ts')),
+  code: new Lazy(() => import('./student/keeper.ts')),
   button: () => html`<a class="button" href="?homework=new">${t('Set as homework')}</a>`,
 };

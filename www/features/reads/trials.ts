@@ -13,7 +13,7 @@ import { fiveReadsIn, panelSentence } from './shown-reads.ts';
 import type { ReadsAction, ReadsProps, StateWithReads } from './state.ts';
 
 export const LATENCIES = styled(() => import('./latencies.ts'));
-export const READS_PANEL = styled(() => import('./panel.ts'));
+export const READS_PANEL = styled(() => import('./five-reads.ts'));
 
 const drawLatencies = ({ viewModel, state, dispatch }: ReadsProps): TemplateResult =>
   withPart(LATENCIES, ({ reads }) => reads(viewModel, state, dispatch));

@@ -140,7 +140,7 @@ test('a link whose run differs today names the release that made it', async ({ p
 });
 
 test('the URL is updated after a panel’s code loads late', async ({ page }) => {
-  const release = await hold(page, /play-controller/);
+  const release = await hold(page, /timeouts-controller/);
   await page.goto('./#raft+1/0ms+timeout+S1/view=stage/at=100ms');
   await page.getByRole('button', { name: 'Timeouts', exact: true }).click();
   await page.waitForTimeout(1500); // longer than the pause between two updates of the URL

@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { chooseControls, expect, expectProblems, hold, open, freshTest as test } from './page.ts';
 
-const PARTS = ['groups', 'overlays', 'reads', 'lessons'];
+const PARTS = ['groups', 'overlays', 'latencies', 'lessons'];
 
 /** The names of the scripts that the page has requested so far, in order. */
 function requestedScripts(page: Page): string[] {
@@ -51,8 +51,8 @@ test.describe('on a first visit', () => {
       performance
         .getEntriesByType('resource')
         .map(({ name }) => name)
-        .filter((name) => /\/(timeouts|five-reads|play-controller)-[\w-]{8}\.js/.test(name));
-    await expect.poll(async () => (await page.evaluate(arrived)).length).toBeGreaterThanOrEqual(3);
+        .filter((name) => /\/(timeouts|five-reads|timeouts-controller|reads-controller)-[\w-]{8}\.js/.test(name));
+    await expect.poll(async () => (await page.evaluate(arrived)).length).toBeGreaterThanOrEqual(4);
     await page.evaluate(`Promise.all((${arrived})().map((name) => import(name))).then(() => {})`);
     expect(scripts).not.toContain('drawer');
     await context.setOffline(true);

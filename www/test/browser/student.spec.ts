@@ -48,7 +48,7 @@ freshTest(
     });
     await page.goto(ASSIGNMENT);
     await expect(page.getByLabel('Your name')).toBeVisible();
-    await page.route(/\/assets\/homework-\w+\.js/, (route) => route.abort());
+    await page.route(/\/assets\/keeper-\w+\.js/, (route) => route.abort());
     await follow(page, 'Start with the first one');
     await expect(page.getByRole('alert')).toContainText('Are you offline?');
     await button(page, 'Try again').click();

@@ -18,7 +18,7 @@ function selectorsOf(css: string): string[] {
 
 // Chromium pools what all :has() rules can affect. With one `*` in that pool, it restyles the whole subtree of every such element.
 test('no rule with :has() styles `*`, or a bare pseudo-class that implies it', () => {
-  const files = globSync('www/{base,diagrams,stage,features}/**/*.css');
+  const files = globSync('www/{base,diagrams,stage,features,app}/**/*.css');
   const selectors = files.flatMap((name) => selectorsOf(readFileSync(name, 'utf8')));
   expect(
     selectors.filter((selector) =>
