@@ -1,6 +1,6 @@
 // The texts with which something is shared: a link, a Markdown link, a code block, a live picture, an iframe or a tag.
 
-import { escapeHtml } from '../../run/scenario/escape-html.ts';
+import { escapeContent, escapeHtml } from '../../run/scenario/escape-html.ts';
 import { expectedScene } from '../../stage/scene/request.ts';
 import { type StatedScene, writeScene } from '../../stage/scene/scene.ts';
 import { isDefaultFigure } from '../../stage/scene/screen.ts';
@@ -156,8 +156,7 @@ const fallback = ({ title, alt, url }: Snippet, page: string): string =>
 const SPECIAL =
   /[{}*_`~[\\$]|:(?=[\w:])|\n(?=[ \t]*(?:\n|[->+=|]|#(?!\|)|\d+[.)]))|(?<=\n)[ \t]|[ \t](?=\n)/g;
 
-const escaped = (text: string): string =>
-  text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(SPECIAL, entity);
+const escaped = (text: string): string => escapeContent(text).replace(SPECIAL, entity);
 
 const quoted = (text: string): string => escapeHtml(text).replace(/[{}\n]/g, entity);
 
