@@ -21,7 +21,7 @@ import { changedText, type FigureDraft, isStill } from './options/draft.ts';
 import { figureFileStem, publishedText } from './publish.ts';
 import { Thumbnails } from './thumbnails.ts';
 
-const ZIP = new Lazy(() => import('client-zip'));
+const ZIP = new Lazy(() => import('./zip.ts'));
 
 const WIDTHS = [
   [390, 'Phone, 390 px'],
@@ -195,7 +195,7 @@ export class FigureSaver {
       const files = pictures.map(
         (png, i) => new File([png], `${stem}-${String(i + 1).padStart(digits, '0')}.png`),
       );
-      const zip = await (await ZIP.load()).downloadZip(files).blob();
+      const zip = await (await ZIP.load()).zipOf(files);
       request.signal.throwIfAborted();
       download(`${stem}.zip`, zip);
       return `Saved ${stem}.zip, ${kB(zip)}, with a PNG for each of the ${files.length} stops.`;
