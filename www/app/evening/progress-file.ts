@@ -39,8 +39,10 @@ const LARGEST_FILE = 2_000_000;
 export function progressFile(): string {
   const { completed, scores } = syncResults();
   const places = { lessonPlaces: lessonPlaces(), puzzlePlaces: puzzlePlaces() };
-  return JSON.stringify({ completed: completed.toSorted(), scores, ...puzzleMarks(), ...places }, sortKeys);
+  return sortedJson({ completed: completed.toSorted(), scores, ...puzzleMarks(), ...places });
 }
+
+const sortedJson = (value: unknown): string => JSON.stringify(value, sortKeys);
 
 function sortKeys(_: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
@@ -65,8 +67,12 @@ export async function mergeProgressFile(file: Blob): Promise<MergeOutcome> {
     puzzlePlaces: validPuzzlePlaces(given.puzzlePlaces),
   };
   // The readers of storage skip what is malformed. A file is refused instead, so that nobody takes a part for the whole.
-  for (const [name, value] of Object.entries(valid))
-    if (name in given && !isSame(given[name], value)) return 'damaged';
+  try {
+    for (const [name, value] of Object.entries(valid))
+      if (name in given && sortedJson(given[name]) !== sortedJson(value)) return 'damaged';
+  } catch {
+    return 'damaged'; // nested too deeply for the stack
+  }
 
   const before = RECORDS.map((record) => record.read());
   const failure =
@@ -86,14 +92,6 @@ function hasTooManyPuzzles(given: Readonly<Record<string, unknown>>): boolean {
     if (Object.keys({ ...stored, ...added }).length > MOST_RESULTS) return true;
   }
   return false;
-}
-
-/** Whether two values from JSON are equal, in any order of their keys. */
-function isSame(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const others = new Map(Object.entries(b));
-  const isAlike = Array.isArray(a) === Array.isArray(b) && Object.keys(a).length === others.size;
-  return isAlike && Object.entries(a).every(([key, value]) => isSame(value, others.get(key)));
 }
 
 /** Why the browser would not store more progress. The test writes as much as a chapter needs. */

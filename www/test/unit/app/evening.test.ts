@@ -128,6 +128,11 @@ describe('the file of progress', () => {
     expect({ ...localStorage }).toEqual(before);
   });
 
+  test('is damaged if it is nested too deeply to compare', async () => {
+    const nested = '['.repeat(500_000) + ']'.repeat(500_000);
+    expect(await merge(`{"completed":${nested},"scores":{}}`)).toBe('damaged');
+  });
+
   const puzzles = (count: number, value: unknown) =>
     Object.fromEntries(Array.from({ length: count }, (_, i) => [`puzzle-${i}`, value]));
 
