@@ -1,5 +1,6 @@
 // *It cannot be done*: the rules among which the reader chooses, and whether their choice is right.
 
+import chapters from 'virtual:topics/evening';
 import groups from 'virtual:topics/rules';
 import { parseScenario } from '../../base/engine/engine.ts';
 import { timedSettings } from '../../base/engine/scenario.ts';
@@ -58,8 +59,9 @@ const GENERAL: readonly Rule[] = [
   'truncate-on-conflict',
 ];
 
-/** *Raft in one evening* teaches this rule last, and none of its impossible puzzles needs it. */
-const TAUGHT_LAST: Rule = 'own-term-commit';
+/** The evening offers these only as the right answer, because most of its puzzles come before they are taught. */
+const rulesOfLastChapter = (): readonly string[] =>
+  groups.find(({ slug }) => slug === chapters.at(-1)?.slug)?.items ?? [];
 
 /** The choice follows from the allowed moves, so it looks the same whether or not the puzzle is impossible. */
 export function ruleChoices(
@@ -74,8 +76,9 @@ export function ruleChoices(
   const topical = TOPICS.flatMap(([kind, ...rules]) =>
     allowed.some((one) => one.kind === kind) ? rules : [],
   );
+  const untaught = isOnEvening ? rulesOfLastChapter() : [];
   const chosen = [...new Set([...topical, ...GENERAL])]
-    .filter((rule) => !off.includes(rule) && !(isOnEvening && rule === TAUGHT_LAST))
+    .filter((rule) => !off.includes(rule) && !untaught.includes(rule))
     .slice(0, CHOICES);
   if (impossible && !chosen.includes(impossible)) chosen.splice(-1, 1, impossible);
   return namedRules(chosen);
