@@ -89,16 +89,11 @@ impl Look {
         if figure.kind == Kind::Figure {
             look.view = look.view.or(Some(figure.view));
             look.at = self.at.or(figure.at_us.map(WorldTime));
-            look.theme = self.theme.or(Some(figure.theme));
+            look.theme = self.theme.or(figure.theme);
             look.figure.clip = self.figure.clip.or(figure.clip.map(Into::into));
             if figure.is_at_end {
                 look.at = look.at.or(Some(look.figure.clip.map_or(end, |(_, to)| to)));
             }
-        }
-        // On a site that declares no `color-scheme`, `both` follows the reader's system, even if the site is always light.
-        let has_theme = self.theme.is_some() || figure.line_and_value("theme").is_some();
-        if self.is_live && !has_theme {
-            look.theme = Some(Theme::Light);
         }
         look
     }
@@ -134,12 +129,11 @@ pub(crate) enum View {
     Stage,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, ValueEnum, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Theme {
     Light,
     Dark,
-    #[default]
     Both,
 }
 
@@ -226,7 +220,7 @@ pub(crate) fn draw(scenario: &Scenario, figure: &Figure, flags: &Look) -> Result
         "view": name(&view),
         "scene": scene,
         "chart": chart,
-        "theme": name(&look.theme.unwrap_or_default()),
+        "theme": look.theme.as_ref().map(name),
         "width": look.width,
         "height": look.height,
         "window": { "fromUs": window.0.0, "toUs": window.1.0 },

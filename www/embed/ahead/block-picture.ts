@@ -4,7 +4,7 @@ import { engine, parseScenario } from '../../base/engine/engine.ts';
 import { hasSteps } from '../../base/engine/scenario.ts';
 import { CaptionRenderer } from '../../features/figures/export/caption.ts';
 import { figurePicture } from '../../features/figures/export/figure.ts';
-import { livePictureSvg } from '../../features/figures/export/live-picture.ts';
+import { LIVE_PICTURE_THEME, livePictureSvg } from '../../features/figures/export/live-picture.ts';
 import { linkWithoutSolution } from '../../features/figures/export/unsolved-link.ts';
 import { panelsOf } from '../../features/figures/layout/panels.ts';
 import { storyAlt, UNTITLED } from '../../features/figures/layout/story-text.ts';
@@ -123,8 +123,7 @@ async function pictureOf(text: string, { width, theme, solutions }: BlockLook): 
 
 function svgOf(figure: OpenedFigure, width: number): SizedSvg {
   const { scene, moment, session } = figure;
-  // On a page that declares no `color-scheme`, an image with both themes follows the reader's system, even if the page is always light.
-  const theme = scene.theme === 'page' ? 'both' : (scene.theme ?? 'light');
+  const theme = scene.theme === 'page' ? 'both' : (scene.theme ?? LIVE_PICTURE_THEME);
   const renderer = new CaptionRenderer(theme, canvas, scene);
   const svg = livePictureSvg(renderer, figure, moment, width, session.scenario());
   return { svg, width, height: Math.round(Number(/ height="(.*?)"/.exec(svg)?.[1])) };

@@ -11,7 +11,7 @@ import { maxSpaceTimeHeight } from '../../diagrams/space-time/layout.ts';
 import { type Size, type Ui, UNTOUCHED } from '../../diagrams/types.ts';
 import { CaptionRenderer } from '../../features/figures/export/caption.ts';
 import { figureSvg } from '../../features/figures/export/figure.ts';
-import { livePictureSvg } from '../../features/figures/export/live-picture.ts';
+import { LIVE_PICTURE_THEME, livePictureSvg } from '../../features/figures/export/live-picture.ts';
 import { withTextOfRun } from '../../features/figures/export/published.ts';
 import { noticeHeight } from '../../features/figures/export/renderer.ts';
 import type { ExportedView, Theme } from '../../features/figures/export/request.ts';
@@ -38,7 +38,8 @@ interface Request {
   /** The fields of a figure, as text. */
   readonly scene?: Readonly<Record<string, string>>;
   readonly chart?: FinishedSweep | null;
-  readonly theme: Theme;
+  /** `null` if the author has chosen none. */
+  readonly theme: Theme | null;
   /** `null` for the usual size. */
   readonly width: number | null;
   readonly height: number | null;
@@ -64,7 +65,8 @@ export function draw(ask: Ask, json: string): string {
 }
 
 function pictureOf(ask: Ask, session: SessionView, request: Request): string {
-  const { view, theme, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
+  const { view, window, width, height, marksMoment, scene = {}, chart, isLive } = request;
+  const theme = request.theme ?? (isLive ? LIVE_PICTURE_THEME : 'both');
   const { stated } = readScene(new Map(Object.entries(scene)), session.scenario().names);
   const renderer = new CaptionRenderer(theme, new HeadlessCanvas(), stated);
   const frame = stateWithMessages(session);

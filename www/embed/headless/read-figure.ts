@@ -23,7 +23,7 @@ interface Figure {
   readonly errors: readonly FieldLineError[];
   readonly fields: readonly StatedField[];
   readonly view: string;
-  readonly theme: Theme;
+  readonly theme: Theme | null;
   readonly atUs: number | null;
   readonly isAtEnd: boolean;
   readonly clip: Ui['window'] | null;
@@ -86,7 +86,7 @@ function figureOf(text: string): Figure {
     errors: [...errors, ...otherModes(stated)],
     fields: stated,
     view: view && Object.hasOwn(EXPORTED_VIEWS, view) ? view : 'stage',
-    theme: theme === 'light' || theme === 'dark' ? theme : 'both',
+    theme: theme === 'page' ? 'both' : (theme ?? null),
     atUs: atUs === AT_END ? null : atUs,
     isAtEnd: atUs === AT_END,
     clip,

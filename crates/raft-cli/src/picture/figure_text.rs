@@ -33,7 +33,7 @@ pub(crate) struct Figure {
     errors: Vec<Problem>,
     fields: Vec<Field>,
     pub(super) view: View,
-    pub(super) theme: Theme,
+    pub(super) theme: Option<Theme>,
     pub(super) at_us: Option<u64>,
     /// Whether it says `at: end`.
     pub(super) is_at_end: bool,

@@ -9,6 +9,10 @@ import { hasStopButtons } from '../state/outline.ts';
 import { PLAIN_PAGE, pictureScale } from '../state/surroundings.ts';
 import { figurePicture, figureSvg, type PlannedFigure } from './figure.ts';
 import type { PictureRenderer } from './renderer.ts';
+import type { Theme } from './request.ts';
+
+/** The default. On a page that declares no `color-scheme`, `both` would follow the reader's system, even if the page is always light. */
+export const LIVE_PICTURE_THEME: Theme = 'light';
 
 /** An SVG document. `figure` may be planned as a still; the room is that of the controls which its author has chosen. */
 export function livePictureSvg(
