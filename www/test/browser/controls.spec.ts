@@ -4,10 +4,13 @@ import type { Page } from '@playwright/test';
 import {
   chooseControls,
   expect,
+  freshTest,
+  hold,
   leader,
   open,
   openEditor,
   playUntil,
+  rendered,
   runText,
   server,
   test,
@@ -237,6 +240,34 @@ test('More… finds a fault by the words that people use, and the keyboard gives
   await expect(server(page, /^S1, .*crashed/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(opener).toBeFocused();
+});
+
+freshTest.describe('an Enter in More… before its results have loaded', () => {
+  async function enterEarly(page: Page): Promise<() => void> {
+    const release = await hold(page, /\/assets\/more-\w+\.js$/);
+    await page.goto('./#raft+1/servers+5/@1ms+timeout+S1/view=stage/at=500ms');
+    await page.getByRole('button', { name: 'More…' }).press('Enter');
+    await expect(more(page).getByRole('searchbox')).toBeFocused();
+    await page.keyboard.type('kill the leader');
+    await page.keyboard.press('Enter');
+    await expect(more(page).getByRole('button', { name: 'Crash S1' })).toHaveCount(0);
+    return release;
+  }
+
+  freshTest('leads to the first result when they arrive', async ({ page }) => {
+    const release = await enterEarly(page);
+    release();
+    await expect(more(page).getByRole('button', { name: 'Crash S1' })).toBeFocused();
+  });
+
+  freshTest('leaves the focus in the field if the visitor has typed on', async ({ page }) => {
+    const release = await enterEarly(page);
+    await page.keyboard.type(' ');
+    release();
+    await expect(more(page).getByRole('button', { name: 'Crash S1' })).toBeVisible();
+    await rendered(page);
+    await expect(more(page).getByRole('searchbox')).toBeFocused();
+  });
 });
 
 test('the disk and the clock of a single server can be changed, captions added and members removed', async ({

@@ -2,7 +2,6 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { belongsToInputMethod } from '../../../base/browser/input-method.ts';
 import { isMoveByMove } from '../../../base/engine/scenario.ts';
 import { t, translatable } from '../../../base/translations/t.ts';
 import { GROUPS, type Group } from '../../../run/scenario/control-groups.ts';
@@ -94,20 +93,17 @@ function timerRemark(commands: Entered, { viewModel }: PageProps): Content {
     : html` <span class="needs">${t('Needs running timers.')}</span>`;
 }
 
-/** Enter does not act at once, because the first result may be a fault that the visitor did not mean. */
-export function toFirstControl(event: KeyboardEvent): void {
-  if ((event.key !== 'Enter' && event.key !== 'ArrowDown') || belongsToInputMethod(event)) return;
-  event.preventDefault();
+export function focusFirstControl(searchField: Element): void {
   focusSoon(
-    event,
+    searchField,
     '.found:first-child :is(.told, .composed) :is(button, input, select):enabled',
     '.more-body :enabled',
   );
 }
 
 /** Focuses the first of these that the panel has after its next rendering. */
-function focusSoon({ currentTarget }: Event, ...selectors: string[]): void {
-  const panel = (currentTarget as Element).closest('.more-panel');
+function focusSoon(control: EventTarget | null, ...selectors: string[]): void {
+  const panel = (control as Element).closest('.more-panel');
   requestAnimationFrame(() =>
     selectors
       .map((selector) => panel?.querySelector<HTMLElement>(selector))
@@ -124,7 +120,7 @@ function groupList(panel: ControlsProps): TemplateResult {
   const row = (group: Group) => {
     const open = (event: Event) => {
       panel.dispatch({ type: 'groupChosen', group });
-      focusSoon(event, '.more-back');
+      focusSoon(event.currentTarget, '.more-back');
     };
     const contents = warned.includes(group)
       ? html`<span class="needs">${t('The settings have a warning')}</span>`
@@ -138,7 +134,7 @@ function groupList(panel: ControlsProps): TemplateResult {
 function backButton(from: Group | null, { dispatch }: ControlsProps): TemplateResult {
   const back = (event: Event) => {
     dispatch({ type: 'groupChosen', group: null });
-    focusSoon(event, `[data-group=${from}]`, '[data-group]');
+    focusSoon(event.currentTarget, `[data-group=${from}]`, '[data-group]');
   };
   return html`<button type="button" class="more-back" @click=${back}>${BACK}${t('All groups')}</button>`;
 }
