@@ -28,7 +28,7 @@ test('the drawer opens below the stage, steps by event, and closes @main', async
   await expect(drawer.getByRole('group', { name: 'Space-time diagram' })).toBeInViewport({ ratio: 0.99 });
   await openDrawer(page, 'Events');
   await button(page, 'Next event').click();
-  expect(await timeMs(page)).toBeGreaterThan(1110);
+  await expect.poll(() => timeMs(page)).toBeGreaterThan(1110); // the code of this button may still be loading
   await button(page, 'Close the drawer').click();
   await expect(drawer).toHaveCount(0);
   await expect(page.locator('.opens-drawer')).toBeFocused();
