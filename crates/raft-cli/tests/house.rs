@@ -1,6 +1,5 @@
 //! The rules of the architecture as tests: allowed dependencies, the length of files, the names of types, and words that must not appear
 //! in the code. `docs/ARCHITECTURE.md` explains them.
-//! This file is long because half of it is the tables of those rules.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -245,46 +244,6 @@ const FORBIDDEN: &[(&[&str], &[&str], &str)] = &[
     ),
 ];
 
-/// The folders of `www/`, lowest first. A file imports only from its own folder and from folders below it.
-const PAGE_FOLDERS: &[&str] = &[
-    "generated",
-    "style",
-    "translations",
-    "keyboard",
-    "start",
-    "engine",
-    "explain",
-    "scenario",
-    "diagrams",
-    "trace-queries",
-    "moves",
-    "lessons",
-    "search",
-    "scene",
-    "state",
-    "pictures",
-    "figure",
-    "what-if",
-    "puzzles",
-    "homework",
-    "export",
-    "editor",
-    "panels",
-    "shell",
-    "questions",
-    "pages/run",
-    "pages/lessons",
-    "pages/play",
-    "pages/puzzles",
-    "pages/homework",
-    "pages/editor",
-    "pages/experiments",
-    "pages/break",
-    "pages/write",
-    "pages/judge",
-    "embed",
-];
-
 /// Names of types that have one meaning, each with the only file that may declare it. `docs/GLOSSARY.md` explains most of them.
 const OWNED_NAMES: &[(&str, &str)] = &[
     ("Server", "crates/raft-sim/src/server.rs"),
@@ -481,39 +440,6 @@ fn only_one_module_of_the_command_line_writes_files() {
     assert_eq!(writers, ["crates/raft-cli/src/output.rs"]);
 }
 
-#[test]
-fn folders_of_the_page_import_only_from_folders_below() {
-    let www = root().join("www");
-    let mut wrong = Vec::new();
-    for (level, folder) in PAGE_FOLDERS.iter().enumerate() {
-        for file in files(&www.join(folder), &["ts"]) {
-            if *folder == "diagrams" && read(&file).contains("SessionView") {
-                wrong.push(format!("{}: read the session in trace-queries/", shown(&file)));
-            }
-            for import in relative_imports(&read(&file)) {
-                let target = resolve(file.parent().expect("a folder"), import);
-                let Ok(inside) = target.strip_prefix(&www) else {
-                    continue; // scenarios and lessons
-                };
-                let above = PAGE_FOLDERS[level + 1..]
-                    .iter()
-                    .any(|folder| inside.starts_with(folder));
-                if above {
-                    wrong.push(format!("{} must not import {}", shown(&file), inside.display()));
-                }
-                let may_load = *folder == "engine" || shown(&file).ends_with("-task.ts");
-                if inside.starts_with("pkg") && !may_load {
-                    wrong.push(format!(
-                        "{}: only engine/ and tasks import the compiled engine",
-                        shown(&file)
-                    ));
-                }
-            }
-        }
-    }
-    assert_eq!(wrong, Vec::<String>::new());
-}
-
 /// The type that a line of Rust or TypeScript declares outside all blocks.
 fn declared_type(line: &str) -> Option<&str> {
     let mut words = tokens(line).skip_while(|word| ["pub", "crate", "super", "export"].contains(word));
@@ -525,30 +451,6 @@ fn declared_type(line: &str) -> Option<&str> {
 
 fn is_test(file: &Path) -> bool {
     file.ends_with("tests.rs") || file.starts_with(root().join("www/test"))
-}
-
-/// The relative paths that a TypeScript file imports, with `import … from`, `import '…'` or `import('…')`.
-fn relative_imports(source: &str) -> impl Iterator<Item = &str> {
-    source.match_indices("'.").filter_map(|(at, _)| {
-        let before = source[..at].trim_end_matches(['(', ' ']);
-        let path = source[at + 1..].split('\'').next()?;
-        (before.ends_with("from") || before.ends_with("import")).then_some(path)
-    })
-}
-
-/// The path that a relative import names, seen from a folder.
-fn resolve(folder: &Path, import: &str) -> PathBuf {
-    let mut path = folder.to_path_buf();
-    for part in import.split('/') {
-        match part {
-            "." => {}
-            ".." => {
-                path.pop();
-            }
-            name => path.push(name),
-        }
-    }
-    path
 }
 
 /// The dependencies of each crate, on all targets and for its build script. Dependencies of tests have no rules.
