@@ -56,33 +56,28 @@ function garbled(scenario: Scenario, nonsense: string): Scenario {
 const canvas = new HeadlessCanvas();
 
 async function storyboard(text: string, nonsense?: string) {
-  const session = (await engine()).open(text);
+  using session = (await engine()).open(text);
   const prototype = Object.getPrototypeOf(session);
   const { scenario } = prototype;
-  const spy = vi.spyOn(prototype, 'scenario').mockImplementation(function (this: unknown) {
+  using _spy = vi.spyOn(prototype, 'scenario').mockImplementation(function (this: unknown) {
     return nonsense ? garbled(scenario.call(this), nonsense) : scenario.call(this);
   });
-  try {
-    const { show, hide, names, cases, stops } = Object.fromEntries(textFields(text));
-    const fields = JSON.parse(JSON.stringify({ show, hide, names, cases, stops, storyboard: '' }));
-    const { plan } = plannedFigure(session, fields, allPainters(null));
-    const { panels } = panelsOf(plan, await momentOf(text, {}));
-    const grid = finish(bestGrid(plan, panels, 550, 1));
-    const stills = panels.map((panel) => ({
-      stop: [panel.caseIndex, panel.frame.atUs],
-      colours: panel.caption?.colours.map(({ colour }) => colour),
-      hasHeartbeats: panel.ui.spotlight?.hasHeartbeats,
-      pictures: picturesOf(panel, grid, plan.room).map(({ svg }) =>
-        new PictureRenderer('light', canvas).picture(svg, { title: '', description: '' }),
-      ),
-    }));
-    const look = { stills, stops: plan.stops.map(({ atUs }) => atUs), hidden: plan.appearance.hidden };
-    plan.free();
-    return { look, captions: panels.map(({ caption }) => caption?.text).join() };
-  } finally {
-    spy.mockRestore();
-    session.free();
-  }
+  const { show, hide, names, cases, stops } = Object.fromEntries(textFields(text));
+  const fields = JSON.parse(JSON.stringify({ show, hide, names, cases, stops, storyboard: '' }));
+  const { plan } = plannedFigure(session, fields, allPainters(null));
+  const { panels } = panelsOf(plan, await momentOf(text, {}));
+  const grid = finish(bestGrid(plan, panels, 550, 1));
+  const stills = panels.map((panel) => ({
+    stop: [panel.caseIndex, panel.frame.atUs],
+    colours: panel.caption?.colours.map(({ colour }) => colour),
+    hasHeartbeats: panel.ui.spotlight?.hasHeartbeats,
+    pictures: picturesOf(panel, grid, plan.room).map(({ svg }) =>
+      new PictureRenderer('light', canvas).picture(svg, { title: '', description: '' }),
+    ),
+  }));
+  const look = { stills, stops: plan.stops.map(({ atUs }) => atUs), hidden: plan.appearance.hidden };
+  plan.free();
+  return { look, captions: panels.map(({ caption }) => caption?.text).join() };
 }
 
 test.each(sample(STORIES, 40))('$slug looks the same with nonsense for its results', async ({ story }) => {

@@ -18,24 +18,20 @@ const MISSED = 'servers A B C\nleader C\nput x=1 to B\ncrash C';
 
 /** `part` is how much of the run has played. */
 function drawn(text: string, fields: Record<string, string>, { width = 680, part = 1, isStill = true } = {}) {
-  const session = openSession(text);
-  try {
-    session.seek(Math.round(part * session.scenario().endUs));
-    const figure = plannedFigure(session, { figure: '', narration: 'none', ...fields }, allPainters(null));
-    const moment = toldMoment(session, figure.scene, aUi(width, 400, { atUs: session.atUs() }));
-    const renderer = new CaptionRenderer('light', new HeadlessCanvas(), figure.scene);
-    const svg = figureSvg(renderer, figure, moment, width, isStill ? undefined : 0);
-    return {
-      words: svg
-        .replace(/<(desc|title|style).*?<\/\1>|<[^>]*>/gs, '')
-        .replace(/\s+/g, ' ')
-        .trim(),
-      height: / height="(.*?)"/.exec(svg)?.[1],
-      lines: linesOf(session.analysis(), figure.plan),
-    };
-  } finally {
-    session.free();
-  }
+  using session = openSession(text);
+  session.seek(Math.round(part * session.scenario().endUs));
+  const figure = plannedFigure(session, { figure: '', narration: 'none', ...fields }, allPainters(null));
+  const moment = toldMoment(session, figure.scene, aUi(width, 400, { atUs: session.atUs() }));
+  const renderer = new CaptionRenderer('light', new HeadlessCanvas(), figure.scene);
+  const svg = figureSvg(renderer, figure, moment, width, isStill ? undefined : 0);
+  return {
+    words: svg
+      .replace(/<(desc|title|style).*?<\/\1>|<[^>]*>/gs, '')
+      .replace(/\s+/g, ' ')
+      .trim(),
+    height: / height="(.*?)"/.exec(svg)?.[1],
+    lines: linesOf(session.analysis(), figure.plan),
+  };
 }
 
 test.each([{}, { story: '' }, { storyboard: '' }, { story: '', controls: 'steps' }])(

@@ -12,12 +12,8 @@ const story = (steps: string, header = 'servers 3'): string =>
   `raft 1;#| story: true;${header};leader S1;start;say "Start";${steps};say`.replaceAll(';', '\n');
 
 function lineOf(id: string, text: string): string | undefined {
-  const session = openSession(text);
-  try {
-    return briefLinesAt(session, { atUs: session.scenario().endUs }).find((line) => line.id === id)?.text;
-  } finally {
-    session.free();
-  }
+  using session = openSession(text);
+  return briefLinesAt(session, { atUs: session.scenario().endUs }).find((line) => line.id === id)?.text;
 }
 
 test.each([

@@ -66,13 +66,9 @@ const sentBy = ({ session, scene, text }: DrawnPage): Sent => ({
 });
 
 function logsAt(text: string, atUs: number): string[] {
-  const session = openSession(text);
-  try {
-    session.seek(atUs);
-    return logsOf(session);
-  } finally {
-    session.free();
-  }
+  using session = openSession(text);
+  session.seek(atUs);
+  return logsOf(session);
 }
 
 function logsInPanel(story: string, panel: number): string[] {
