@@ -2,6 +2,7 @@
 
 use crate::analysis::Analysis;
 use crate::session::{EntryInspection, MessageInspection, TriedRead};
+use crate::step_wording::ClauseKind;
 use crate::view::facts::{CommitReason, EntryCopies, ServerRole, Uncommitted};
 use crate::view::frame::{
     BranchComparison, Frame, Lanes, LinkFrame, ParseErrorFrame, TimelineLanes, ViolationContext,
@@ -19,7 +20,7 @@ use ts_rs::TypeVisitor;
 /// `Phrase` has a serialiser of its own, so its type cannot be derived.
 const PHRASE: &str = "
 /** A text that is shown as it is, a label with a value for each `#`, or a typed value. */
-export type Phrase = string | readonly [label: string, values: readonly Phrase[]] | PhraseValue;
+export type Phrase = string | readonly [label: string, values: readonly Phrase[], kind?: ClauseKind] | PhraseValue;
 
 /** See `Referent` in the engine. The words of a server or client are its id. */
 export type PhraseValue = Readonly<
@@ -59,6 +60,7 @@ fn the_committed_types_are_up_to_date() {
     // The generator does not find these types, because only overrides name them.
     types.visit::<Entry>();
     types.visit::<TimedCommand>();
+    types.visit::<ClauseKind>();
     let imports = "\nimport type { FaultName } from './faults.ts';\nimport type { SettingValues } from './settings.ts';\n";
     let constant = format!(
         "{imports}\n/** The servers of larger clusters are not shown one by one, but those of the same state together. */\nexport const ONE_BY_ONE = {ONE_BY_ONE};\n"

@@ -3,7 +3,7 @@
 use super::accounts::{causes, clauses};
 use super::changes::{change, named};
 use super::harm::{harm, property};
-use super::phrase::{Phrase, Referent, say};
+use super::phrase::{ClauseKind, Phrase, Referent, say};
 use super::phrases::{
     Audience, agreeing, all_planned, any_of, content_or_index, entries, entries_at, entry_name, handled,
     list, manner, number, operation_name, reads, rounded, shortened, taken, wins,
@@ -28,14 +28,17 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             ids,
             "# refuses to vote until it times out too (its own requests are lost)",
             "# refuse to vote until they time out too (their own requests are lost)",
-        ),
+        )
+        .of_kind(ClauseKind::HearsLeader),
         Aside::LostAttempt {
             candidate,
             term,
             reasons,
         } => {
             let attempt = match term {
-                Some(term) => say!("#’s attempt in term # fails", *candidate, *term),
+                Some(term) => {
+                    say!("#’s attempt in term # fails", *candidate, *term).of_kind(ClauseKind::SplitVote)
+                }
                 None => say!("# gets too few pre-votes at first", *candidate),
             };
             match causes(reasons) {
@@ -50,19 +53,25 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         Aside::Withdraws(ids, role, because) => withdraws(ids, *role, *because),
         Aside::Wins(victory) => manner(wins(victory), victory),
         Aside::WinsAfterSilence(id, term) => {
-            say!("# hears no heartbeats, times out and wins term #", *id, *term).about(Referent::Heartbeats)
+            say!("# hears no heartbeats, times out and wins term #", *id, *term)
+                .of_kind(ClauseKind::Win)
+                .about(Referent::Heartbeats)
         }
-        Aside::DeposeEachOther(one, other) => say!("at first, # and # depose each other", *one, *other),
+        Aside::DeposeEachOther(one, other) => {
+            say!("at first, # and # depose each other", *one, *other).of_kind(ClauseKind::StepDown)
+        }
         Aside::LeadBriefly(ids) => agreeing(
             ids,
             "# wins first, but steps down again",
             "# win first, but step down again",
-        ),
+        )
+        .of_kind(ClauseKind::StepDown),
         Aside::ElectionsFail(id, term) => say!(
             "# times out, and elections continue up to term # without a winner",
             *id,
             *term
-        ),
+        )
+        .of_kind(ClauseKind::SplitVote),
         Aside::CampaignsInVain(ids, term) => {
             let label = number(
                 ids,
@@ -72,14 +81,19 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             say!(label, list(ids), *term)
         }
         Aside::SlowVotes(ids) => say!("syncing a vote on # can outlast the election timeout", list(ids)),
-        Aside::Deposed(id, term) => say!("# learns of term # and steps down", *id, *term),
+        Aside::Deposed(id, term) => {
+            say!("# learns of term # and steps down", *id, *term).of_kind(ClauseKind::StepDown)
+        }
         Aside::LosesQuorum(id) => say!(
             "# steps down, because no majority has answered it (CheckQuorum)",
             *id
-        ),
+        )
+        .of_kind(ClauseKind::StepDown),
         Aside::Retires(id) => say!("# steps down, because it is no longer a voter", *id),
         Aside::StillLeads(id, term) => say!("# still acts as the leader of term #", *id, *term),
-        Aside::AbortsTransfer(from, to) => say!("# gives up the transfer to #", *from, *to),
+        Aside::AbortsTransfer(from, to) => {
+            say!("# gives up the transfer to #", *from, *to).of_kind(ClauseKind::Transfer)
+        }
         Aside::ReachesNobody(id) => say!("# reaches no follower", *id),
         Aside::SendsNothing(leader, id) => say!(
             "# sends nothing to #, because an earlier message is still unanswered",
@@ -179,14 +193,14 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
                 "# installs a snapshot through entry #",
                 "# install a snapshot through entry #",
             );
-            say!(label, list(ids), *through)
+            say!(label, list(ids), *through).of_kind(ClauseKind::Snapshot)
         }
         Aside::Replaced(ids, range) => {
             let label = match range.first == range.last {
                 true => "the old # is replaced on #",
                 false => "the old # are replaced on #",
             };
-            say!(label, entries(range), list(ids))
+            say!(label, entries(range), list(ids)).of_kind(ClauseKind::Overwritten)
         }
         Aside::Committed {
             entries: range,
@@ -198,10 +212,11 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
                 (false, false) => "# are committed",
                 (false, true) => "# are committed too",
             };
-            match range.first == range.last {
-                true => say!(label, entry_name(range)),
-                false => say!(label, entries(range)),
-            }
+            let name = match range.first == range.last {
+                true => entry_name(range),
+                false => entries(range),
+            };
+            say!(label, name).of_kind(ClauseKind::Commit)
         }
         Aside::Answered {
             client,
@@ -222,20 +237,23 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
                         *is_stale,
                     ),
                 },
-                Outcome::Ok { .. } => say!("# succeeds", name),
-                Outcome::Failed => say!("# fails", name),
-                Outcome::Unknown => say!("# ends with an unknown outcome", name),
+                Outcome::Ok { .. } => say!("# succeeds", name).of_kind(ClauseKind::Commit),
+                Outcome::Failed => say!("# fails", name).of_kind(ClauseKind::Overwritten),
+                Outcome::Unknown => {
+                    say!("# ends with an unknown outcome", name).of_kind(ClauseKind::LostForward)
+                }
             };
             match sent_earlier {
                 Some(sender) => say!("#’s answer reaches #: #", *sender, *client, ending),
                 None => ending,
             }
         }
-        Aside::SucceedsEarly(client) => say!("#’s write succeeds", *client),
-        Aside::GivesUp(client) => say!("# gives up", *client),
-        Aside::Unanswered(client) => say!("# has no answer yet", *client),
+        Aside::SucceedsEarly(client) => say!("#’s write succeeds", *client).of_kind(ClauseKind::Commit),
+        Aside::GivesUp(client) => say!("# gives up", *client).of_kind(ClauseKind::GivesUp),
+        Aside::Unanswered(client) => say!("# has no answer yet", *client).of_kind(ClauseKind::Unanswered),
         Aside::StillOpen(client, operation) => {
             say!("# still has no answer", request(*client, operation, audience))
+                .of_kind(ClauseKind::Unanswered)
         }
         Aside::Write(client, operation, standing) => waited::write(*client, operation, standing),
         Aside::MembershipChange(voters, standing) => waited::membership_change(voters, standing),
@@ -243,7 +261,8 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             "# can commit # only together with a new entry of its own term",
             *leader,
             named(range)
-        ),
+        )
+        .of_kind(ClauseKind::OpenEntry),
         Aside::CouldHaveWon(ids) => say!("# could also have won", any_of(ids)),
         Aside::OtherFate(ids, entry, fate) => waited::other_fate(ids, entry, *fate),
         Aside::TooFarBehind(ids) => agreeing(
@@ -251,16 +270,19 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
             "# could not win, because its log was behind",
             "# could not win, because their logs were behind",
         )
+        .of_kind(ClauseKind::LogBehind)
         .about(Referent::Log),
         Aside::EndlessRetries => say!("the step does not wait for further retries of the clients"),
         Aside::TakesEffectOnce => {
             say!("the log has this write more than once, but it takes effect only once")
+                .of_kind(ClauseKind::Commit)
         }
         Aside::Overtaken(client, operation) => say!(
             "# has no effect, because a later request from # was committed first",
             request(*client, operation, audience),
             *client
-        ),
+        )
+        .of_kind(ClauseKind::Commit),
         Aside::DiskFull(id) => say!("# stops, because its disk is full", *id),
         Aside::LosesCopy(ids, entry, others) => {
             let loses = say!(
@@ -279,6 +301,7 @@ pub(super) fn aside(aside: &Aside, audience: Audience) -> Vec<Phrase> {
         }
         Aside::WriteLost(client, operation) => {
             say!("#’s write # is lost", *client, operation_name(operation, true))
+                .of_kind(ClauseKind::LostForward)
         }
         Aside::ServedBy(id, client) => say!("# is the leader that serves #", *id, *client),
         Aside::Violates {

@@ -3,7 +3,7 @@
 use super::accounts::paragraph;
 use super::actions::{action, without_leader};
 use super::harm::property_name;
-use super::phrase::{Phrase, Referent, ToPhrase, say};
+use super::phrase::{ClauseKind, Phrase, Referent, ToPhrase, say};
 use super::phrases::{content_or_index, counted, entries_at, joined, list, reads, series};
 use super::summary::{Summary, Telling};
 use raft_core::{NodeId, Role};
@@ -123,12 +123,18 @@ fn headline_of_writes(writes: &[PlayedStep<'_>]) -> Option<Phrase> {
     for write in writes.iter().rev() {
         names.push(content_or_index(&plain_write(*write)?.1));
     }
-    let label = match spread.is_committed {
-        true => "the writes # are on # of # # and are committed",
-        false => "the writes # are on # of # #, too few to commit them",
+    let (label, kind) = match spread.is_committed {
+        true => (
+            "the writes # are on # of # # and are committed",
+            ClauseKind::Commit,
+        ),
+        false => (
+            "the writes # are on # of # #, too few to commit them",
+            ClauseKind::OpenEntry,
+        ),
     };
     let among = counted(spread.voters, counts_all);
-    Some(say!(label, joined(names), spread.copies, spread.voters, among))
+    Some(say!(label, joined(names), spread.copies, spread.voters, among).of_kind(kind))
 }
 
 /// What a caption says, in the order of events, about a step or about writes that have ended alike, which so many others follow.
@@ -205,10 +211,10 @@ fn found(actual: &Actual) -> Option<Phrase> {
         Actual::Leader(None) => say!("there is no leader"),
         Actual::Client(id, ref ending) => match ending {
             None => say!("# has sent no request", id),
-            Some(Ending::Ok) => say!("#’s write succeeds", id),
+            Some(Ending::Ok) => say!("#’s write succeeds", id).of_kind(ClauseKind::Commit),
             Some(Ending::Failed) => say!("#’s request fails", id),
             Some(Ending::Unknown) => say!("#’s request has an unknown outcome", id),
-            Some(Ending::Open) => say!("# has no answer yet", id),
+            Some(Ending::Open) => say!("# has no answer yet", id).of_kind(ClauseKind::Unanswered),
             Some(Ending::Read(value)) => reads(&id, None, Some(value), false),
             Some(Ending::ReadNothing) => reads(&id, None, None, false),
         },
@@ -232,12 +238,16 @@ fn found(actual: &Actual) -> Option<Phrase> {
 fn of_server(id: NodeId, fact: &Fact) -> Option<Phrase> {
     Some(match fact {
         Fact::Role(Role::Follower) => say!("# is a follower", id),
-        Fact::Role(Role::PreCandidate) => say!("# asks for pre-votes", id),
+        Fact::Role(Role::PreCandidate) => say!("# asks for pre-votes", id).of_kind(ClauseKind::Timeout),
         Fact::Role(Role::Candidate) => say!("# is a candidate", id),
         Fact::Role(Role::Leader) => say!("# acts as the leader", id),
         Fact::Term(term) => say!("# is in term #", id, *term),
-        Fact::VotedFor(Some(other)) if *other == id => say!("# has voted for itself", id),
-        Fact::VotedFor(Some(other)) => say!("# has voted for #", id, *other),
+        Fact::VotedFor(Some(other)) if *other == id => {
+            say!("# has voted for itself", id).of_kind(ClauseKind::AlreadyVoted)
+        }
+        Fact::VotedFor(Some(other)) => {
+            say!("# has voted for #", id, *other).of_kind(ClauseKind::AlreadyVoted)
+        }
         Fact::VotedFor(None) => say!("# has not voted in its term", id),
         Fact::Log(terms) if terms.is_empty() => say!("#’s log is empty", id),
         Fact::Log(terms) if terms.len() > MAX_TERMS => say!("# has a different log", id),

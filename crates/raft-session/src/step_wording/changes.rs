@@ -1,6 +1,6 @@
 //! How servers differ after a step.
 
-use super::phrase::{Phrase, ToPhrase, say};
+use super::phrase::{ClauseKind, Phrase, ToPhrase, say};
 use super::phrases::{agreeing, entries, entry_content, list, number, referent_of};
 use super::reasons::members;
 use raft_core::{NodeId, Role};
@@ -16,13 +16,16 @@ pub(super) fn change(ids: &[NodeId], change: &ServerChange) -> Vec<Phrase> {
         ServerChange::Restarts => plain("# restarts", "# restart"),
         ServerChange::Becomes(role, term) => match role {
             Role::Follower => plain("# becomes a follower", "# become followers"),
-            Role::PreCandidate => plain("# asks for pre-votes", "# ask for pre-votes"),
+            Role::PreCandidate => {
+                plain("# asks for pre-votes", "# ask for pre-votes").of_kind(ClauseKind::Timeout)
+            }
             Role::Candidate => with(
                 "# starts an election in term #",
                 "# start elections in term #",
                 term,
-            ),
-            Role::Leader => with("# wins term #", "# win term #", term),
+            )
+            .of_kind(ClauseKind::Timeout),
+            Role::Leader => with("# wins term #", "# win term #", term).of_kind(ClauseKind::Win),
         },
         ServerChange::TermRises(term) => with("# moves to term #", "# move to term #", term),
         ServerChange::TermFalls(term) => with("# falls back to term #", "# fall back to term #", term),
@@ -31,7 +34,8 @@ pub(super) fn change(ids: &[NodeId], change: &ServerChange) -> Vec<Phrase> {
             "# discards its conflicting #",
             "# discard their conflicting #",
             &entries(range),
-        ),
+        )
+        .of_kind(ClauseKind::Overwritten),
         ServerChange::LosesUnsynced(range) => with(
             "# loses #, which it had not synced",
             "# lose #, which they had not synced",

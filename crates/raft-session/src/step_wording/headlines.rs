@@ -2,7 +2,7 @@
 
 use super::commands::carried_out;
 use super::objections::objection;
-use super::phrase::{Phrase, Referent, say};
+use super::phrase::{ClauseKind, Phrase, Referent, say};
 use super::phrases::{
     Audience, absent, agreeing, all_planned, counted, entry_name, handled, list, manner, messages,
     operation_name, planned, reads, share, taken, votes, which, wins,
@@ -39,11 +39,16 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
                 *from,
                 victory.server,
                 victory.term
-            ),
+            )
+            .of_kind(ClauseKind::Win),
             victory,
         ),
-        Headline::BeginsHandover(from, to) => say!("# begins to hand over to #", *from, *to),
-        Headline::TransferFails(to) => say!("The transfer to # does not finish", *to),
+        Headline::BeginsHandover(from, to) => {
+            say!("# begins to hand over to #", *from, *to).of_kind(ClauseKind::Transfer)
+        }
+        Headline::TransferFails(to) => {
+            say!("The transfer to # does not finish", *to).of_kind(ClauseKind::Transfer)
+        }
         Headline::Entry {
             spread,
             payload,
@@ -66,6 +71,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
                 ),
                 (Audience::Reader, true) => {
                     say!("# is on # of # # and is committed", name, copies, voters, among)
+                        .of_kind(ClauseKind::Commit)
                 }
                 (Audience::Reader, false) if obstacle.is_none() && 2 * copies <= voters => say!(
                     "# is on # of # #, too few to commit it",
@@ -73,19 +79,21 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
                     copies,
                     voters,
                     among
-                ),
+                )
+                .of_kind(ClauseKind::OpenEntry),
                 (Audience::Reader, false) => say!(
                     "# is on # of # # but is not committed",
                     name,
                     copies,
                     voters,
                     among
-                ),
+                )
+                .of_kind(ClauseKind::OpenEntry),
             };
             why("#, because #", clause, obstacle.as_ref())
         }
         Headline::OnlyHeartbeats(id) => say!("# sends heartbeats", *id).about(Referent::Heartbeats),
-        Headline::NoLongerLeads(id) => say!("# is no longer the leader", *id),
+        Headline::NoLongerLeads(id) => say!("# is no longer the leader", *id).of_kind(ClauseKind::StepDown),
         Headline::MembersUnchanged => say!("The members do not change"),
         Headline::Unfinished => say!("This does not finish"),
         Headline::Reads {
@@ -107,10 +115,12 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
                 _ => clause,
             }
         }
-        Headline::Succeeds(client) => say!("#’s write succeeds", *client),
-        Headline::Unanswered(client, obstacle) => {
-            why("#: #", say!("# has no answer yet", *client), obstacle.as_ref())
-        }
+        Headline::Succeeds(client) => say!("#’s write succeeds", *client).of_kind(ClauseKind::Commit),
+        Headline::Unanswered(client, obstacle) => why(
+            "#: #",
+            say!("# has no answer yet", *client).of_kind(ClauseKind::Unanswered),
+            obstacle.as_ref(),
+        ),
         Headline::NotServed(id, _, Obstacle::HandingOver) => {
             say!("# refuses, because it is handing over", *id)
         }
@@ -119,7 +129,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
             say!("# does not serve #", *id, *client),
             Some(obstacle),
         ),
-        Headline::GivesUp(client) => say!("# gives up", *client),
+        Headline::GivesUp(client) => say!("# gives up", *client).of_kind(ClauseKind::GivesUp),
         Headline::OnItsWay(from, kind) => say!("#’s # is on its way", *from, *kind),
         Headline::EndsBefore(Until::Received) => {
             say!("The step ends before an entry has reached all who take part").about(Referent::Log)
@@ -147,7 +157,7 @@ pub(super) fn headline(headline: &Headline, audience: Audience) -> Phrase {
             messages(plan.kind),
             plan.from
         ),
-        Headline::IsRefused(id) => say!("# is refused", *id),
+        Headline::IsRefused(id) => say!("# is refused", *id).of_kind(ClauseKind::Refused),
         Headline::Votes(voter, candidate) => say!("# votes for #", *voter, *candidate),
         Headline::Ignores { server, is_stale } => match is_stale {
             true => say!(
@@ -190,7 +200,7 @@ fn why(label: &str, clause: Phrase, obstacle: Option<&Obstacle>) -> Phrase {
         Obstacle::NewMajority => say!("it needs a majority of the new voters"),
         Obstacle::Unsynced(ids) => agreeing(ids, "# has not synced it", "# have not synced it"),
         Obstacle::Unacknowledged(leader, ids) => say!("# has no acknowledgement from #", *leader, list(ids)),
-        Obstacle::SteppedDown(id) => say!("# has stepped down", *id),
+        Obstacle::SteppedDown(id) => say!("# has stepped down", *id).of_kind(ClauseKind::StepDown),
         Obstacle::KnowsNoLeader(Some(leader)) => say!("it has not yet heard from the leader, #", *leader),
         Obstacle::KnowsNoLeader(None) => say!("it knows no leader"),
         Obstacle::Absent(id, absence) => absent(&[*id], *absence),
@@ -198,13 +208,16 @@ fn why(label: &str, clause: Phrase, obstacle: Option<&Obstacle>) -> Phrase {
             "# is paused, and the request that # forwards is lost",
             *leader,
             *follower
-        ),
-        Obstacle::NothingCommitted(id) => {
-            say!("# has not committed an entry of its own term", *id).about(Referent::Log)
+        )
+        .of_kind(ClauseKind::LostForward),
+        Obstacle::NothingCommitted(id) => say!("# has not committed an entry of its own term", *id)
+            .of_kind(ClauseKind::WaitingRead)
+            .about(Referent::Log),
+        Obstacle::Unconfirmed(id) => {
+            say!("no majority confirms that # still leads", *id).of_kind(ClauseKind::WaitingRead)
         }
-        Obstacle::Unconfirmed(id) => say!("no majority confirms that # still leads", *id),
         Obstacle::NotLeader => say!("it is not the leader"),
-        Obstacle::NoLongerLeader => say!("it is no longer the leader"),
+        Obstacle::NoLongerLeader => say!("it is no longer the leader").of_kind(ClauseKind::StepDown),
         Obstacle::HandingOver => say!("it is handing over"),
     };
     say!(label, clause, cause)

@@ -25,6 +25,8 @@ pub use captions::caption;
 pub(crate) use captions::{contradiction, result_caption};
 pub(crate) use no_effect::why_ignored;
 pub(crate) use objections::{why_change_refused, why_lost, why_transfer_refused};
+#[cfg(test)]
+pub(crate) use phrase::ClauseKind;
 pub(crate) use phrase::Phrase;
 pub use phrases::Audience;
 pub(crate) use reasons::reason;

@@ -3,7 +3,8 @@
 use raft_core::{Index, NodeId, Term};
 use raft_scenario::Scenario;
 use raft_trace::{ClientId, Endpoint, Fingerprint, PacketKind};
-use serde::ser::{Serialize, SerializeStruct, Serializer};
+use serde::Serialize;
+use serde::ser::{SerializeSeq, SerializeStruct, Serializer};
 use std::fmt;
 
 /// A clause, or a part of one. `Display` gives the English, with S1, S2 and so on.
@@ -12,9 +13,45 @@ pub(crate) enum Phrase {
     /// Shown as it is: a number, or the author's own words.
     Text(String),
     /// English with a `#` for each value. It is a key of the field `labels`, so a reworded one needs an alias on the page.
-    Label(String, Vec<Phrase>),
+    Label(String, Vec<Phrase>, Option<ClauseKind>),
     /// Words, and what they stand for.
     Value(Referent, Box<Phrase>),
+}
+
+/// What a clause reports, if a rule of Raft can explain it. The page chooses the rule by this, so a label can be reworded.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) enum ClauseKind {
+    // Why a request is refused, by the names of `Refusal`.
+    #[serde(rename = "LogBehind")]
+    LogBehind,
+    #[serde(rename = "AlreadyVoted")]
+    AlreadyVoted,
+    #[serde(rename = "StaleTerm")]
+    StaleTerm,
+    #[serde(rename = "NoVote")]
+    NoVote,
+    #[serde(rename = "HearsLeader")]
+    HearsLeader,
+    /// A request for a vote, or to append entries, is refused.
+    Refused,
+    AppendRefused,
+    Timeout,
+    SplitVote,
+    Win,
+    Transfer,
+    StepDown,
+    Commit,
+    OpenEntry,
+    Overwritten,
+    Snapshot,
+    LostForward,
+    WaitingRead,
+    StaleRead,
+    /// A client still waits.
+    Unanswered,
+    GivesUp,
 }
 
 /// What the words of a value stand for.
@@ -47,7 +84,15 @@ pub(super) use say;
 impl Phrase {
     pub(super) fn new(label: &str, values: &[&dyn ToPhrase]) -> Phrase {
         let values = values.iter().map(|value| value.to_phrase());
-        Phrase::Label(label.into(), values.collect())
+        Phrase::Label(label.into(), values.collect(), None)
+    }
+
+    /// Marks a label. Call it before [`Phrase::about`], which wraps the label.
+    pub(super) fn of_kind(mut self, kind: ClauseKind) -> Phrase {
+        if let Phrase::Label(.., own) = &mut self {
+            *own = Some(kind);
+        }
+        self
     }
 
     pub(super) fn value(referent: Referent, words: &dyn fmt::Display) -> Phrase {
@@ -63,7 +108,7 @@ impl Phrase {
         let with = |part: u64| so_far.rotate_left(5).wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ part;
         match self {
             Phrase::Text(text) => with(Fingerprint::of_text(text).value()),
-            Phrase::Label(label, values) => values
+            Phrase::Label(label, values, _) => values
                 .iter()
                 .fold(with(Fingerprint::of_text(label).value()), |so_far, value| {
                     value.digest(so_far)
@@ -86,7 +131,7 @@ impl Phrase {
         };
         match (self, names) {
             (Phrase::Text(words), _) => push(text, words),
-            (Phrase::Label(label, values), _) => {
+            (Phrase::Label(label, values, _), _) => {
                 for (i, part) in label.split('#').enumerate() {
                     push(text, part);
                     if let Some(value) = values.get(i) {
@@ -122,7 +167,15 @@ impl Serialize for Phrase {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (referent, words) = match self {
             Phrase::Text(text) => return text.serialize(serializer),
-            Phrase::Label(label, values) => return (label, values).serialize(serializer),
+            Phrase::Label(label, values, kind) => {
+                let mut parts = serializer.serialize_seq(None)?;
+                parts.serialize_element(label)?;
+                parts.serialize_element(values)?;
+                if let Some(kind) = kind {
+                    parts.serialize_element(kind)?;
+                }
+                return parts.end();
+            }
             Phrase::Value(referent, words) => (*referent, &**words),
         };
         let kind = match referent {

@@ -1,6 +1,6 @@
 //! Parts that several sentences share.
 
-use super::phrase::{Phrase, Referent, ToPhrase, say};
+use super::phrase::{ClauseKind, Phrase, Referent, ToPhrase, say};
 use raft_core::{Duration, Index, NodeId, Payload};
 use raft_scenario::{Absence, EntryRange, MajorityCount, MessageContent, MessageSummary, Victory};
 use raft_trace::{
@@ -115,7 +115,7 @@ pub(super) fn share(count: &MajorityCount, among_new: Phrase) -> Phrase {
 
 /// `S1 wins term 2`
 pub(super) fn wins(victory: &Victory) -> Phrase {
-    say!("# wins term #", victory.server, victory.term)
+    say!("# wins term #", victory.server, victory.term).of_kind(ClauseKind::Win)
 }
 
 /// Adds how it was won: `… with the vote of S2, at its second attempt`.
@@ -128,13 +128,12 @@ pub(super) fn manner(wins: Phrase, Victory { voters, attempts, .. }: &Victory) -
             list(voters)
         ),
     };
-    let label = match attempts {
-        ..=1 => return wins,
-        2 => "#, at its second attempt",
-        3 => "#, at its third attempt",
-        _ => "#, at its fourth attempt",
-    };
-    say!(label, wins)
+    match attempts {
+        ..=1 => wins,
+        2 => say!("#, at its second attempt", wins).of_kind(ClauseKind::SplitVote),
+        3 => say!("#, at its third attempt", wins),
+        _ => say!("#, at its fourth attempt", wins),
+    }
 }
 
 /// `entry 2`, `entries 2 and 3`, `entries 2 to 5`
@@ -197,7 +196,7 @@ pub(super) fn reads(reader: &dyn ToPhrase, key: Option<&str>, value: Option<&str
         (None, None) => say!("# reads nothing", reader.to_phrase()),
     };
     match is_stale {
-        true => say!("#, which is stale", reads),
+        true => say!("#, which is stale", reads).of_kind(ClauseKind::StaleRead),
         false => reads,
     }
 }

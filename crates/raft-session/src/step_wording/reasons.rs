@@ -1,6 +1,6 @@
 //! The reasons for a headline, as readers get them.
 
-use super::phrase::{Phrase, Referent, say};
+use super::phrase::{ClauseKind, Phrase, Referent, say};
 use super::phrases::{absent, agreeing, all_planned, any_of, handled, list, number, rounded, share, votes};
 use raft_core::{Configuration, NodeId, Refusal};
 use raft_scenario::{Absence, Reason, VoterList};
@@ -8,26 +8,28 @@ use raft_scenario::{Absence, Reason, VoterList};
 #[expect(clippy::too_many_lines, reason = "one arm for each reason")]
 pub(crate) fn reason(reason: &Reason) -> Phrase {
     match reason {
-        Reason::LongerLog { servers, .. } => {
-            agreeing(servers, "# has a longer log", "# have longer logs").about(Referent::Log)
-        }
+        Reason::LongerLog { servers, .. } => agreeing(servers, "# has a longer log", "# have longer logs")
+            .of_kind(ClauseKind::LogBehind)
+            .about(Referent::Log),
         Reason::LaterLog { servers, .. } => agreeing(
             servers,
             "#’s log ends in a later term",
             "the logs of # end in a later term",
         )
+        .of_kind(ClauseKind::LogBehind)
         .about(Referent::Log),
         Reason::Refused(ids, because) => refusal(*because, ids),
         Reason::Absent(ids, Absence::Silent) => say!("no answer arrives from #", list(ids)),
         Reason::Absent(ids, absence) => absent(ids, *absence),
         Reason::AtMost(id, count) => say!("# can get at most #", *id, share(count, votes(count))),
-        Reason::SplitVote => say!("the vote is split"),
+        Reason::SplitVote => say!("the vote is split").of_kind(ClauseKind::SplitVote),
         Reason::StepsDownFirst(id) => say!("# steps down before it sends TimeoutNow", *id),
         Reason::NotCaughtUp(from, to) => say!(
             "# sends no TimeoutNow, because # has not acknowledged its whole log",
             *from,
             *to
         )
+        .of_kind(ClauseKind::Transfer)
         .about(Referent::Log),
         Reason::TimeoutNowLost(id) => say!("the TimeoutNow does not reach #", *id),
         Reason::TimeoutNowIgnored(id) => say!("# ignores the TimeoutNow", *id),
@@ -60,7 +62,9 @@ pub(crate) fn reason(reason: &Reason) -> Phrase {
         Reason::NextIndex(leader, follower, index) => {
             say!("#’s nextIndex for # is #", *leader, *follower, index.0)
         }
-        Reason::RepliesWithTerm(id, term) => say!("#’s reply carries its newer term #", *id, *term),
+        Reason::RepliesWithTerm(id, term) => {
+            say!("#’s reply carries its newer term #", *id, *term).of_kind(ClauseKind::StepDown)
+        }
         Reason::HeartbeatsPass => say!("heartbeats still arrive").about(Referent::Heartbeats),
         Reason::FeatureOff(setting) => say!("it has no effect, because the setting # is off", say!(setting)),
         Reason::Needs(1, 1, VoterList::Only) => say!("there is no other voter"),
@@ -163,22 +167,28 @@ fn refusal(because: Refusal, ids: &[NodeId]) -> Phrase {
     let who = list(ids);
     match because {
         Refusal::LogBehind { .. } => {
-            agreeing(ids, "# has a more up-to-date log", "# have more up-to-date logs").about(Referent::Log)
+            agreeing(ids, "# has a more up-to-date log", "# have more up-to-date logs")
+                .of_kind(ClauseKind::LogBehind)
+                .about(Referent::Log)
         }
         Refusal::StaleTerm { ours, .. } => say!(
             number(ids, "# is already in term #", "# are already in term #"),
             who,
             ours
-        ),
-        Refusal::AlreadyVoted { candidate } if ids == [candidate] => say!("# has voted for itself", who),
+        )
+        .of_kind(ClauseKind::StaleTerm),
+        Refusal::AlreadyVoted { candidate } if ids == [candidate] => {
+            say!("# has voted for itself", who).of_kind(ClauseKind::AlreadyVoted)
+        }
         Refusal::AlreadyVoted { candidate } => say!(
             number(ids, "# has voted for #", "# have voted for #"),
             who,
             candidate
-        ),
-        Refusal::NoVote => agreeing(ids, "# has no vote", "# have no vote"),
+        )
+        .of_kind(ClauseKind::AlreadyVoted),
+        Refusal::NoVote => agreeing(ids, "# has no vote", "# have no vote").of_kind(ClauseKind::NoVote),
         Refusal::HearsLeader { leader: Some(leader) } if ids == [leader] => {
-            say!("# still acts as the leader and refuses", who)
+            say!("# still acts as the leader and refuses", who).of_kind(ClauseKind::HearsLeader)
         }
         Refusal::HearsLeader { leader: Some(leader) } => say!(
             number(
@@ -188,17 +198,22 @@ fn refusal(because: Refusal, ids: &[NodeId]) -> Phrase {
             ),
             who,
             leader
-        ),
-        Refusal::HearsLeader { leader: None } => say!("# may have heard from a leader recently", who),
+        )
+        .of_kind(ClauseKind::HearsLeader),
+        Refusal::HearsLeader { leader: None } => {
+            say!("# may have heard from a leader recently", who).of_kind(ClauseKind::HearsLeader)
+        }
         Refusal::LogTooShort { prev_log_index, .. } => say!(
             number(ids, "# has no entry #", "# have no entry #"),
             who,
             prev_log_index
-        ),
+        )
+        .of_kind(ClauseKind::AppendRefused),
         Refusal::TermMismatch { prev_log_index, .. } => say!(
             number(ids, "# has a different entry #", "# have a different entry #"),
             who,
             prev_log_index
-        ),
+        )
+        .of_kind(ClauseKind::AppendRefused),
     }
 }

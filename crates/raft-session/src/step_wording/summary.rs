@@ -3,7 +3,7 @@
 use super::accounts::clauses;
 use super::asides;
 use super::harm::harm;
-use super::phrase::{Phrase, say};
+use super::phrase::{ClauseKind, Phrase, say};
 use super::phrases::{Audience, operation_name};
 use super::waited::overwritten;
 use raft_scenario::{
@@ -199,11 +199,10 @@ fn wordings(aside: &Aside, result: &StepResult, has_loss: bool, precedes: bool) 
         Aside::StillOpen(client, open)
             if has(&|other| matches!(other, Aside::Write(_, write, _) if write == open)) =>
         {
-            vec![vec![say!(
-                "# still has no answer for #",
-                *client,
-                operation_name(open, true)
-            )]]
+            vec![vec![
+                say!("# still has no answer for #", *client, operation_name(open, true))
+                    .of_kind(ClauseKind::Unanswered),
+            ]]
         }
         // The sentence about the answer names the client.
         Aside::Write(_, write, Standing::Overwritten(ids))
@@ -215,7 +214,7 @@ fn wordings(aside: &Aside, result: &StepResult, has_loss: bool, precedes: bool) 
         Aside::Retires(id)
             if has(&|other| matches!(other, Aside::TakesSnapshot(ids, true) if ids.contains(id))) =>
         {
-            vec![vec![say!("# steps down", *id)]]
+            vec![vec![say!("# steps down", *id).of_kind(ClauseKind::StepDown)]]
         }
         // Before the headline, these would seem to be its cause.
         Aside::LeaseRunsOut(_)

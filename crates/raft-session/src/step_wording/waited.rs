@@ -1,6 +1,6 @@
 //! How things stand after a `wait`.
 
-use super::phrase::{Phrase, Referent, say};
+use super::phrase::{ClauseKind, Phrase, Referent, say};
 use super::phrases::{agreeing, any_of, content_or_index, list, operation_name, rounded};
 use raft_core::{Duration, NodeId, Payload, Term};
 use raft_scenario::{Availability, EntryRange, Field, Standing, Value, WaitTime};
@@ -11,16 +11,16 @@ pub(super) fn verdict(
     leader: Option<(NodeId, Term)>,
     availability: Availability,
 ) -> Phrase {
-    let (time, leads) = match waited {
-        WaitTime::Whole(time) => (exact(time), "After #, # still leads term #"),
+    let time = match waited {
+        WaitTime::Whole(time) => exact(time),
         // The timeline rounds milliseconds down.
-        WaitTime::UntilLeader(time) => (
-            rounded(Duration::millis(time.0 / 1_000)),
-            "After #, # leads term #",
-        ),
+        WaitTime::UntilLeader(time) => rounded(Duration::millis(time.0 / 1_000)),
     };
     let who = match leader {
-        Some((id, term)) => say!(leads, time, id, term),
+        Some((id, term)) if matches!(waited, WaitTime::Whole(_)) => {
+            say!("After #, # still leads term #", time, id, term)
+        }
+        Some((id, term)) => say!("After #, # leads term #", time, id, term).of_kind(ClauseKind::Win),
         None => say!("After #, there is no leader yet", time),
     };
     match availability {
@@ -65,7 +65,7 @@ pub(super) fn membership_change(voters: &[NodeId], standing: &Standing) -> Phras
     match standing {
         Standing::Committed => say!(
             "#: #",
-            say!("the membership change completes"),
+            say!("the membership change completes").of_kind(ClauseKind::Commit),
             agreeing(voters, "the only voter is #", "the voters are #")
         ),
         Standing::Superseded | Standing::Overwritten(_) | Standing::Discarded | Standing::MissingOn(_) => {
@@ -90,23 +90,24 @@ pub(super) fn other_fate(rivals: &[NodeId], entry: &EntryRange, fate: Fate) -> P
 }
 
 pub(super) fn overwritten(name: &Phrase, ids: &[NodeId]) -> Phrase {
-    say!("the new leader overwrites # on #", *name, list(ids))
+    say!("the new leader overwrites # on #", *name, list(ids)).of_kind(ClauseKind::Overwritten)
 }
 
 fn how_it_stands(name: &Phrase, standing: &Standing) -> Phrase {
     match standing {
-        Standing::Committed => say!("# is committed", *name),
-        Standing::Survives => say!("# survives", *name),
+        Standing::Committed => say!("# is committed", *name).of_kind(ClauseKind::Commit),
+        Standing::Survives => say!("# survives", *name).of_kind(ClauseKind::Commit),
         Standing::Replaces(old, ids) => say!(
             "# survives, and replaces # on #",
             *name,
             content_or_index(old),
             list(ids)
-        ),
-        Standing::Pending => say!("# is not committed", *name),
+        )
+        .of_kind(ClauseKind::Overwritten),
+        Standing::Pending => say!("# is not committed", *name).of_kind(ClauseKind::OpenEntry),
         Standing::MissingOn(leader) => say!("# is not in #’s log", *name, *leader),
-        Standing::Superseded => say!("# can no longer be committed", *name),
+        Standing::Superseded => say!("# can no longer be committed", *name).of_kind(ClauseKind::OpenEntry),
         Standing::Overwritten(ids) => overwritten(name, ids),
-        Standing::Discarded => say!("# is discarded", *name),
+        Standing::Discarded => say!("# is discarded", *name).of_kind(ClauseKind::Overwritten),
     }
 }

@@ -32,14 +32,6 @@ export interface RulePointer {
 /** How far back a sentence can be about a stale read. */
 const RECENT_US = 2_000_000;
 
-/** The labels of the narrator that tell an election without a winner. */
-const FAILED_ELECTIONS: readonly unknown[] = [
-  'nobody has won term #, so # become candidates together',
-  'nobody has won term #, so # starts an election in term #',
-  '# got too few votes in time, so it tries again in term #',
-  'one election after another fails',
-];
-
 /** What a sentence that is shown at `atUs` can be about, the most important first. */
 export function* pointersOf(run: RuleEvidence, said: ToldSentence, atUs: number): Generator<RulePointer> {
   const { kind, seq, claims = [] } = said;
@@ -69,7 +61,7 @@ function* ofNarrated(
   const { event, atUs, seq, cause } = traceEvent;
   const { kind, claims = [], actors = [], asideActors = [] } = said;
   const [headline] = said.phrases?.clauses ?? [];
-  if (Array.isArray(headline) && FAILED_ELECTIONS.includes(headline[0])) yield { about: 'split-vote', atUs };
+  if (Array.isArray(headline) && headline[2] === 'split-vote') yield { about: 'split-vote', atUs };
   if (kind === 'stalemate') return;
   if (kind === 'lost') {
     yield* ofDefeat(run, traceEvent);

@@ -24,6 +24,10 @@ const MOST_FAILURES = 2;
 
 const TOO_SHORT = phraseOf('the timeout is shorter than the heartbeat');
 
+/** Marks a clause that tells an election without a winner, so that its rule can be found. */
+const splitVote = (clause: Phrase): Phrase =>
+  typeof clause === 'string' || 'type' in clause ? clause : [clause[0], clause[1], 'split-vote'];
+
 /** The term of the last election, and what came of it. */
 interface Election {
   readonly term: number;
@@ -208,9 +212,7 @@ export class Elections {
       narration.isRestless =
         (isRepeated || (narration.script.isOpen && narration.hadLeader)) && timing?.doLeadersLast === false;
       if (narration.isRestless) this.#election = null; // the narration no longer follows who wins
-      const clause = phraseOf(
-        narration.isRestless ? 'there is no stable leader' : 'one election after another fails',
-      );
+      const clause = narration.isRestless ? phraseOf('there is no stable leader') : splitVote(phraseOf('one election after another fails'));
       if (narration.isRestless || this.#failures === MOST_FAILURES)
         narration.tell(traceEvent, 'stalemate', [], () =>
           narrated(clause, whyDeposed ?? timing?.cause ?? null),
@@ -225,18 +227,18 @@ export class Elections {
       const [who, now] = [namesOf(names), termOf(term)];
       if (names.length > 1 && failed !== null)
         return narrated(
-          phraseOf('nobody has won term #, so # become candidates together', termOf(failed), who),
+          splitVote(phraseOf('nobody has won term #, so # become candidates together', termOf(failed), who)),
         );
       if (names.length > 1)
         return narrated(phraseOf('# become candidates at the same time', who), isTooShort ? TOO_SHORT : null);
       if (wasUndecided)
         return sentence(
           names,
-          phraseOf('# got too few votes in time, so it tries again in term #', who, now),
+          splitVote(phraseOf('# got too few votes in time, so it tries again in term #', who, now)),
         );
       if (isOpen && isNext)
         return narrated(
-          phraseOf('nobody has won term #, so # starts an election in term #', termOf(term - 1), who, now),
+          splitVote(phraseOf('nobody has won term #, so # starts an election in term #', termOf(term - 1), who, now)),
         );
       if (isOpen && term === last.term)
         return sentence(names, phraseOf('# is a candidate in term # too', who, now));

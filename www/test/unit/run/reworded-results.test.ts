@@ -32,11 +32,12 @@ function garbled(scenario: Scenario, nonsense: string): Scenario {
   function garble(phrase: Phrase): Phrase {
     if (typeof phrase === 'string') return phrase;
     if ('type' in phrase) return { ...phrase, words: garble(phrase.words) } as Phrase;
-    const [label, values] = phrase;
+    const [label, values, ...kind] = phrase;
     // Different labels stay different.
     return [
       `${nonsense} ${Buffer.from(label).toString('hex')}${' #'.repeat(values.length)}`,
       values.map(garble),
+      ...kind,
     ];
   }
   const copy = structuredClone(scenario);
