@@ -32,9 +32,9 @@ const manifest = (folder) => ['--manifest-path', `${folder}/Cargo.toml`];
 /** @type {(folder: string) => Promise<Count>} */
 const format = (folder) => cargo(['fmt', '--all', ...manifest(folder), '--check']);
 
-/** @type {(folder: string) => Promise<Count>} */
-const lints = (folder) =>
-  cargo(['clippy', ...manifest(folder), '--workspace', '--all-targets', '--locked', '--', '-D', 'warnings']);
+/** @type {(folder: string, choice: string) => Promise<Count>} */
+const lints = (folder, choice) =>
+  cargo(['clippy', ...manifest(folder), choice, '--all-targets', '--locked', '--', '-D', 'warnings']);
 
 /** @type {(folder: string) => Promise<Count>} */
 const licences = (folder) => ifInstalled('cargo-deny', [...manifest(folder), '--locked', ...DENY]);
@@ -56,8 +56,8 @@ const CHECKS = {
  * @type {Record<string, () => Promise<Count>>}
  */
 const COMPILING_CHECKS = {
-  'Rust lints': () => lints('.'),
-  'Rust lints of xtask': () => lints('xtask'),
+  'Rust lints': () => lints('.', '--workspace'),
+  'Rust lints of xtask': () => lints('xtask', '--all-features'),
   'Rust documentation': () => cargo(['doc', '--no-deps', '--locked'], { RUSTDOCFLAGS: '-D warnings' }),
 };
 

@@ -19,7 +19,7 @@ export const ENGINE = 'raft-wasm';
 const MODULES = [ENGINE, 'raft-worker-wasm', 'raft-import-wasm', 'raft-outlook-wasm'];
 
 /** The engine optimises these crates for size alone. The other modules do not, because that would slow their experiments and searches. */
-const SMALL_CRATES = ['raft-session', 'raft-outlook', 'raft-program', 'two-phase'].map(
+const SMALL_CRATES = ['raft-session', 'raft-outlook', 'raft-program'].map(
   (name) => `--config=profile.page.package.${name}.opt-level='z'`,
 );
 
@@ -57,7 +57,7 @@ export async function buildModules({ profile }, names = MODULES) {
 export async function compressEngine() {
   const engine = 'www/pkg/raft_wasm_bg.wasm';
   await buildStep('modules', 'www/pkg/.stamp-compressed', digest([engine, 'xtask']), () =>
-    xtask('compress', engine, `${engine}.bin`),
+    xtask('compress', engine, `${engine}.bin`, ['--features', 'compress']),
   );
 }
 
@@ -79,7 +79,8 @@ function xtaskOptions() {
 }
 
 /**
- * Compiles `xtask` at the same time, because the crates of the engine wait for each other and leave a core idle.
+ * Compiles `xtask` at the same time, because the last crates of the engine wait for each other and leave a core idle.
+ * A lower priority moves most of its work into that time.
  *
  * @type {(profile: string, names: string[]) => Promise<void>}
  */
@@ -99,14 +100,14 @@ async function compile(profile, names) {
   const others = names.filter((name) => !small.includes(name));
   const compiled = await allSettled([
     build(small, ...SMALL_CRATES).then((isBuilt) => isBuilt && build(others)),
-    stage('Compiling xtask', () => run('cargo', ['build', ...xtaskOptions()])),
+    stage('Compiling xtask', () => run('nice', ['-n', '5', 'cargo', 'build', ...xtaskOptions()])),
   ]);
   if (compiled.includes(false)) throw new Stop('The Rust code could not be compiled: see above.');
 }
 
-/** @type {(task: string, module: string, output: string) => Promise<void>} */
-async function xtask(task, module, output) {
-  const command = ['run', ...xtaskOptions(), '--', task, module, output];
+/** @type {(task: string, module: string, output: string, options?: string[]) => Promise<void>} */
+async function xtask(task, module, output, options = []) {
+  const command = ['run', ...xtaskOptions(), ...options, '--', task, module, output];
   if (!(await stage(`xtask ${task} ${basename(module)}`, () => run('cargo', command)))) {
     throw new Stop(`${output} could not be written: see above.`);
   }

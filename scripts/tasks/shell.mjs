@@ -31,6 +31,7 @@ export const heldLocks = new AsyncLocalStorage();
  * @type {(program: string, args: string[]) => number[]}
  */
 function inheritedLocks(program, args) {
+  if (program === 'nice') return inheritedLocks(args[2], args.slice(3)); // after `-n INCREMENT`
   if (basename(program) === 'cargo' && args[0] !== 'run') return [];
   return Object.values(heldLocks.getStore() ?? {});
 }

@@ -2,9 +2,11 @@
 //!
 //! * `xtask bindings MODULE.wasm FOLDER` writes the JavaScript bindings of a compiled module.
 //! * `xtask sorted-bindings MODULE.wasm FOLDER` does the same, and sorts the functions and their locals so that the module compresses better.
-//! * `xtask compress MODULE.wasm FILE.xz` compresses a module for the download.
+//! * `xtask compress MODULE.wasm FILE.xz` compresses a module for the download. It needs the feature `compress`.
 //! * `xtask meter MODULE.wasm FILE.wasm` writes a module that its host can stop.
 
+#[cfg(feature = "compress")]
+mod compress;
 mod locals;
 mod meter;
 mod sort;
@@ -12,10 +14,8 @@ mod sort;
 use std::env::args;
 use std::error::Error;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 
-use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -23,7 +23,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         [task, module, folder] if task == "bindings" => bindings(module, folder),
         [task, module, folder] if task == "sorted-bindings" => sorted_bindings(module, folder),
         [task, module, file] if task == "meter" => meter::meter(module, file),
-        [task, module, file] if task == "compress" => compress(module, file),
+        #[cfg(feature = "compress")]
+        [task, module, file] if task == "compress" => compress::compress(module, file),
         _ => Err(
             "usage: xtask [sorted-]bindings MODULE.wasm FOLDER, or xtask meter|compress MODULE.wasm FILE"
                 .into(),
@@ -44,18 +45,6 @@ fn bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
         .remove_producers_section(true)
         .generate(folder)?;
     Ok(())
-}
-
-fn compress(module: &str, file: &str) -> Result<(), Box<dyn Error>> {
-    let mut options = XzOptions::with_preset(9);
-    options.check_type = CheckType::Crc32;
-    // The browser allocates the dictionary, so it is hardly larger than the engine.
-    options.lzma_options.dict_size = 2 << 20;
-    // Instructions have no alignment, and depend much on the byte before them.
-    (options.lzma_options.pb, options.lzma_options.lc) = (0, 4);
-    let mut writer = XzWriter::new(Vec::new(), options)?;
-    writer.write_all(&fs::read(module)?)?;
-    Ok(fs::write(file, writer.finish()?)?)
 }
 
 fn sorted_bindings(module: &str, folder: &str) -> Result<(), Box<dyn Error>> {
