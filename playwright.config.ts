@@ -10,14 +10,16 @@ const executablePath = await findBrowser();
 
 export default defineConfig({
   projects: [
-    // `npm test`: each main way through the product once.
+    // `npm test`: each main way through the page once. Only the engine, the page, Learn and some answers are built.
     { name: 'main', testDir: 'www/test/browser', grep: /@main/ },
+    // The main ways that need the rest of the draft, or `raft`.
+    { name: 'long', testDir: 'www/test/browser', grep: /@long/ },
     // The others. A sweep repeats the main ones, and adds those with @slow, which repeat what a quicker test checks.
     {
       name: 'tests',
       testDir: 'www/test/browser',
       testIgnore: 'draft.spec.ts',
-      ...(!process.env.SWEEP && { grepInvert: /@slow|@main/ }),
+      ...(!process.env.SWEEP && { grepInvert: /@slow|@main|@long/ }),
     },
     // The website as it is published.
     { name: 'website', testDir: 'www/test/website' },

@@ -22,13 +22,13 @@ jobs:
           ALL_TOOLS: 1
   macos:
     runs-on: macos-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare
         with:
           rust: stable
-      - run: npm test
+      - run: npm test && npm run test:slow -- long
   action:
     runs-on: ubuntu-24.04
     timeout-minutes: 20

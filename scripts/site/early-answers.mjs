@@ -10,6 +10,17 @@ import { loadDrawer, writeAnswer, writeAnswerStyles, writeQuestions } from './qu
 import { writeSearchScript } from './search-index.mjs';
 
 /**
+ * Writes the script and the style sheet that the answers and *Learn* share with the front page.
+ *
+ * @param {string} folder
+ */
+export async function writeSharedFiles(folder) {
+  await writeSearchScript(folder);
+  mkdirSync(`${folder}/start`, { recursive: true });
+  writeFileSync(`${folder}/start/start.css`, siteStyles());
+}
+
+/**
  * Returns a function that finds the folder with the file at a URL's path. The folder is not the website's own, because the style sheet
  * here has only the classes of the answers drawn so far, and must not replace the complete one.
  *
@@ -20,9 +31,7 @@ export async function earlyAnswers(site) {
   const folder = mkdtempSync(`${site}/.early-`);
   const drawer = await loadDrawer();
   await writeQuestions(folder, drawer, { only: [] });
-  await writeSearchScript(folder);
-  mkdirSync(`${folder}/start`);
-  writeFileSync(`${folder}/start/start.css`, siteStyles());
+  await writeSharedFiles(folder);
 
   const answers = readAnswers();
   const links = linksOfAnswers(answers, drawer.RULES, null);

@@ -1,5 +1,5 @@
 // @ts-check
-// The fields that `raft` prints with `--json`. reference.test.mjs compares them with real output, and writes docs/reference/json.md.
+// The fields that `raft` prints with `--json`. reference.long.test.mjs compares them with real output, and writes docs/reference/json.md.
 
 /**
  * @typedef {object} JsonOutput

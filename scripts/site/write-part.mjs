@@ -11,6 +11,11 @@ try {
     const { loadDrawer, writeQuestions } = await import('./question-pages.mjs');
     const only = answers.length > 0 ? answers : undefined;
     await writeQuestions(folder, await loadDrawer(), { only, hasPreviews: folder === PUBLISHED.folder });
+    if (only) {
+      // `npm test` opens a sample of the answers without the front page and the manual.
+      const { writeSharedFiles } = await import('./early-answers.mjs');
+      await writeSharedFiles(folder);
+    }
   } else if (part === 'site') {
     const { writeSite } = await import('./site.mjs');
     await writeSite(folder);

@@ -7,7 +7,7 @@ import { buildStep, digest, isBuiltFrom } from './if-changed.mjs';
 import { copyLateModules } from './late-modules.mjs';
 import { sharingOutput } from './lock.mjs';
 import { requireUnix } from './machine.mjs';
-import { buildModules, buildQuickjs, compressEngine, RUST } from './modules.mjs';
+import { buildModules, buildQuickjs, compressEngine, ENGINE, RUST } from './modules.mjs';
 import { installPackages, installPagePackages } from './packages.mjs';
 import { allSettled, npmBin, root, run, Stop, say } from './shell.mjs';
 import { stage } from './stages.mjs';
@@ -47,6 +47,17 @@ export async function buildAll(build, answers) {
   await buildSite(build);
   await buildQuestions(build, answers);
   await buildServiceWorker(build);
+}
+
+/**
+ * Builds the parts of the draft that need no module but the engine: the page, *Learn* and the answers.
+ *
+ * @param {string[]} answers the only ones to draw
+ */
+export async function buildWithEngineOnly(answers) {
+  await allSettled([installPackages(), buildModules(DRAFT, [ENGINE])]);
+  await buildPage(DRAFT);
+  await buildQuestions(DRAFT, answers);
 }
 
 /**

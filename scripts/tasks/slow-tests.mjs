@@ -8,13 +8,15 @@ import { honest, inWords, one, printTotal, sum } from './counts.mjs';
 import { sameAsNative } from './determinism.mjs';
 import { fuzzFor } from './fuzz.mjs';
 import { installGenerators } from './generators.mjs';
-import { LONG_RUST_TESTS, LONG_UNIT_TESTS } from './long-tests.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled, run, Stop, say, secondsSince } from './shell.mjs';
 import {
   chromiumTests,
   compileRustTests,
+  ENGINE_CRATES,
   firefoxTests,
+  LONG,
+  OTHER_CRATES,
   QUICKLY,
   rustTests,
   unitTests,
@@ -101,19 +103,18 @@ function failure(error) {
   return [one(false)];
 }
 
-/** What `npm test` skips, and a picture of each built-in scenario. */
+/** The tests that are marked as long, and those of the crates that `npm test` does not compile. */
 async function longTests() {
   await allSettled([buildAll(DRAFT, SAMPLE_ANSWERS), compileRustTests()]);
-  return allSettled([
-    rustTests(['--', ...LONG_RUST_TESTS]),
-    unitTests([...LONG_UNIT_TESTS, 'built-in-pictures'], { EACH_SCENARIO: '1' }),
-  ]);
+  const inRust = async () => [await rustTests([...ENGINE_CRATES, '--', LONG.rust]), await rustTests(OTHER_CRATES)];
+  const ofThePage = async () => [await unitTests([LONG.unit]), await chromiumTests('long', { SITE: DRAFT.folder })];
+  return (await allSettled([inRust(), ofThePage()])).flat();
 }
 
-/** The published build has its licence notices, and its engine agrees with the native one on more scenarios than `npm test` tries. */
+/** The published build has its licence notices, and its engine agrees with the native one. */
 async function builds() {
   await allSettled([compileRustTests(), buildAll(PUBLISHED)]);
-  return allSettled([unitTests(['test/notices.test'], { SITE: PUBLISHED.folder }), sameAsNative(60)]);
+  return allSettled([unitTests(['test/notices.long'], { SITE: PUBLISHED.folder }), sameAsNative(60)]);
 }
 
 /**

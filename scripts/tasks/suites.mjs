@@ -20,10 +20,24 @@ export const QUICKLY = {
   RUSTC_WRAPPER: process.env.RUSTC_WRAPPER ?? resolve('scripts/tasks/compile-quickly.sh'),
 };
 
-/** Compiles what a plain `cargo test` runs. That includes `raft`, which other tests start. */
-export async function compileRustTests() {
+/** What the name of a long test contains: the module of a Rust test, and the suffix of a file of unit tests. */
+export const LONG = { rust: '::long::', unit: '.long.test.' };
+
+/** The crates of the engine. raft-program is not among them, because its tests need QuickJS. */
+const ENGINE = ['raft-playground-core', 'two-phase', 'raft-trace', 'raft-scenario', 'raft-outlook', 'raft-sim', 'raft-session'];
+
+/** Cargo's options for the crates that `npm test` tests, and for all others. */
+export const ENGINE_CRATES = ENGINE.flatMap((name) => ['--package', name]);
+export const OTHER_CRATES = ['--workspace', ...ENGINE.flatMap((name) => ['--exclude', name])];
+
+/**
+ * Compiles the tests of these crates. The default is the whole workspace, with `raft`, which other tests start.
+ *
+ * @param {string[]} crates
+ */
+export async function compileRustTests(crates = []) {
   say('Compiling the Rust tests');
-  const compile = () => run('cargo', [...CARGO_TEST, '--no-run'], QUICKLY);
+  const compile = () => run('cargo', [...CARGO_TEST, ...crates, '--no-run'], QUICKLY);
   if (!(await locked('debug-tests', () => stage('Compiling the Rust tests', compile)))) {
     throw new Stop('The Rust code could not be compiled: see above.');
   }
@@ -101,7 +115,7 @@ export async function unitTests(args = [], env = {}) {
 /**
  * The tests of a project in playwright.config.ts.
  *
- * @param {'main' | 'tests' | 'website' | 'generators'} project
+ * @param {'main' | 'long' | 'tests' | 'website' | 'generators'} project
  * @param {Environment} env
  * @returns {Promise<Count>}
  */

@@ -1,4 +1,4 @@
-// The form of the answers. crates/raft-session/tests/answers.rs plays their stories, and site.test.mjs follows their links.
+// The form of the answers. crates/raft-session/tests/answers.rs plays their stories, and site.long.test.mjs follows their links.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

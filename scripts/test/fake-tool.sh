@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for npm, Vite and Rust in side-by-side.test.mjs. It is copied under each of their names.
+# Stands in for npm, Vite and Rust in side-by-side.long.test.mjs. It is copied under each of their names.
 set -e
 
 # Logs a step. The step lasts as long as the file `hold-STEP` exists.

@@ -1,4 +1,4 @@
-// How the website's search reads and ranks a query. site.test.mjs searches the built website.
+// How the website's search reads and ranks a query. site.long.test.mjs searches the built website.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

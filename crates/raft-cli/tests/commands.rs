@@ -552,7 +552,7 @@ fn histories_finds_no_disagreement() {
     assert!(text.ends_with("  0 disagreements\n"), "{text}");
 }
 
-/// The page can save the same two files. `www/test/unit/features/share/export.test.ts` compares its output with the same expected files.
+/// The page can save the same two files. `www/test/unit/features/share/export.long.test.ts` compares its output with the same expected files.
 #[test]
 fn run_writes_the_same_files_as_the_page() {
     let exports = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/test/exports/run");

@@ -61,6 +61,9 @@ fn verdicts(position: &ModelCluster, scenario: &Scenario) -> Vec<(u8, EntryFate)
     found
 }
 
+mod long {
+    use super::*;
+
 #[test]
 fn each_verdict_agrees_with_all_continuations() {
     let (longest, terms) = if option_env!("SWEEP").is_some() {
@@ -111,4 +114,5 @@ fn each_verdict_agrees_with_all_continuations() {
     ] {
         assert!(counts.contains_key(case), "{case}");
     }
+}
 }

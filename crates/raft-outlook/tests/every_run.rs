@@ -105,6 +105,27 @@ fn compare_all_fates(servers: usize, bounds: Bounds, more_terms: u8, most: usize
 }
 
 #[test]
+#[ignore = "takes minutes"]
+fn origins_are_those_of_larger_models() {
+    for (servers, terms, entries) in [(2, 6, 3), (3, 4, 4), (3, 6, 3), (4, 5, 3), (5, 4, 3)] {
+        let (sets, arising) = compare_origins(servers, terms, entries);
+        println!("{servers} servers, {terms} terms, {entries} entries: {arising} of {sets} sets can arise");
+    }
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn fates_are_those_of_larger_models() {
+    for (servers, more_terms, most) in [(3, 3, usize::MAX), (4, 3, 200), (5, 2, 300)] {
+        let entries = compare_all_fates(servers, Bounds { terms: 4, entries: 3 }, more_terms, most);
+        println!("{servers} servers, {more_terms} more terms: {entries} entries");
+    }
+}
+
+mod long {
+    use super::*;
+
+#[test]
 fn logs_can_arise_exactly_if_a_run_of_the_model_reaches_them() {
     for (servers, terms, entries) in [(1, 3, 3), (2, 4, 2), (3, 4, 2), (4, 3, 2)] {
         let (sets, arising) = compare_origins(servers, terms, entries);
@@ -123,21 +144,4 @@ fn winners_and_fates_are_those_of_the_model() {
 fn the_model_agrees_where_one_election_is_not_enough() {
     compare_fates(&[0x1144, 0x22, 0x133, 0, 0x114], 4, 2);
 }
-
-#[test]
-#[ignore = "takes minutes"]
-fn origins_are_those_of_larger_models() {
-    for (servers, terms, entries) in [(2, 6, 3), (3, 4, 4), (3, 6, 3), (4, 5, 3), (5, 4, 3)] {
-        let (sets, arising) = compare_origins(servers, terms, entries);
-        println!("{servers} servers, {terms} terms, {entries} entries: {arising} of {sets} sets can arise");
-    }
-}
-
-#[test]
-#[ignore = "takes minutes"]
-fn fates_are_those_of_larger_models() {
-    for (servers, more_terms, most) in [(3, 3, usize::MAX), (4, 3, 200), (5, 2, 300)] {
-        let entries = compare_all_fates(servers, Bounds { terms: 4, entries: 3 }, more_terms, most);
-        println!("{servers} servers, {more_terms} more terms: {entries} entries");
-    }
 }

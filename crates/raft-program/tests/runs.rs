@@ -1,4 +1,4 @@
-//! A program gives the same run natively and in browsers: `www/test/unit/tools/own-programs.test.ts` compares with the same file.
+//! A program gives the same run natively and in browsers: `www/test/unit/tools/own-programs.long.test.ts` compares with the same file.
 
 use raft_core::{Durable, Input, NodeId, Role, Timer};
 use raft_program::js::{engine, watched_engine};

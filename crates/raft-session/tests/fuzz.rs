@@ -7,19 +7,6 @@ use std::fs;
 use std::path::Path;
 
 #[test]
-fn every_text_is_a_scenario_or_is_refused() {
-    for (name, text) in texts(&[
-        "fuzz/seeds/parse",
-        "examples/steps",
-        "scenarios",
-        "scenarios/broken",
-        "scenarios/experiments",
-    ]) {
-        check(&name, || properties::parse(&text));
-    }
-}
-
-#[test]
 fn every_link_is_a_scenario_or_is_refused() {
     for (name, text) in texts(&["fuzz/seeds/link", "fuzz/seeds/parse"]) {
         check(&name, || properties::link(&text));
@@ -54,4 +41,21 @@ fn texts(folders: &[&str]) -> Vec<(String, String)> {
     }
     assert!(!texts.is_empty());
     texts
+}
+
+mod long {
+    use super::*;
+
+#[test]
+fn every_text_is_a_scenario_or_is_refused() {
+    for (name, text) in texts(&[
+        "fuzz/seeds/parse",
+        "examples/steps",
+        "scenarios",
+        "scenarios/broken",
+        "scenarios/experiments",
+    ]) {
+        check(&name, || properties::parse(&text));
+    }
+}
 }

@@ -85,23 +85,6 @@ fn scenario(seed: u64) -> Scenario {
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-#[test]
-fn the_state_from_the_trace_equals_the_simulations_own_state() {
-    for seed in 0..30 {
-        let mut world = World::new(&scenario(seed));
-        let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
-        while world.step(&mut trace) {
-            trace.iter().for_each(|event| fold.apply(event));
-            assert!(
-                fold == world.view(),
-                "seed {seed}, at {:?}, after {trace:#?}",
-                world.now()
-            );
-            trace.clear();
-        }
-    }
-}
-
 /// What happened in the runs.
 #[derive(Default)]
 struct Tally {
@@ -124,6 +107,26 @@ impl Tally {
                 ..
             } => self.blocked += 1,
             _ => {}
+        }
+    }
+}
+
+mod long {
+    use super::*;
+
+#[test]
+fn the_state_from_the_trace_equals_the_simulations_own_state() {
+    for seed in 0..30 {
+        let mut world = World::new(&scenario(seed));
+        let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
+        while world.step(&mut trace) {
+            trace.iter().for_each(|event| fold.apply(event));
+            assert!(
+                fold == world.view(),
+                "seed {seed}, at {:?}, after {trace:#?}",
+                world.now()
+            );
+            trace.clear();
         }
     }
 }
@@ -176,4 +179,5 @@ fn all_servers_decide_alike_and_no_server_waits_after_the_faults() {
         done > 25 * least && failed > 5 * least && unknown > least && blocked > least,
         "{done} {failed} {unknown} {blocked}"
     );
+}
 }

@@ -13,7 +13,7 @@ export interface BuiltInPuzzle {
   readonly topic: Topic;
   /** The slug of the answer that explains it. */
   readonly answer: string;
-  /** The fewest moves, as proved by `www/test/unit/features/puzzles/puzzle-search.test.ts`. `null` if the search cannot go that far. */
+  /** The fewest moves, as proved by `www/test/unit/features/puzzles/puzzle-search.long.test.ts`. `null` if the search cannot go that far. */
   readonly par: number | null;
   /** The same puzzle without the rule that makes it impossible. Twins are not in `PUZZLE_GROUPS`. */
   readonly twin: string | null;

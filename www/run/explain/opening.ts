@@ -1,5 +1,5 @@
 // The scripted narration of the opening. Like those in written-stories.ts, it brings in one thing at a time. The times are those of
-// the scenario's events: shown.test.ts checks the claims in every frame.
+// the scenario's events: shown.long.test.ts checks the claims in every frame.
 
 import { narrated } from './caption.ts';
 import { type Claim, hasRole, mentions, type Statement, type Thing } from './claims.ts';

@@ -1,5 +1,5 @@
 // Decides how long a render of the playing stage stays valid if no event happens. Until then only its moving parts change
-// (diagrams/motion.ts). Whatever else depends on the time must be listed here; motion.test.ts compares the result with a full render.
+// (diagrams/motion.ts). Whatever else depends on the time must be listed here; motion.long.test.ts compares the result with a full render.
 
 import { settingValue } from '../../base/engine/settings.ts';
 import { hasWindow, type Picture } from '../../diagrams/show.ts';

@@ -20,7 +20,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const sentence = (page: Page) => page.locator('.ask-text');
 const cell = (page: Page, name: string) => page.getByRole('gridcell', { name });
 
-test('on a phone, pasted logs have their answers after three clicks, and an answer plays @main', async ({
+test('on a phone, pasted logs have their answers after three clicks, and an answer plays @long', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

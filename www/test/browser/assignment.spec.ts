@@ -1,4 +1,4 @@
-// Homework from the lecturer to the students and back. www/test/unit/features/homework/homework.test.ts has the formats and the marking.
+// Homework from the lecturer to the students and back. www/test/unit/features/homework/homework.long.test.ts has the formats and the marking.
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';

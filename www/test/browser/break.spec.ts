@@ -2,7 +2,7 @@
 
 import { accessibilityProblems, expect, freshTest, goToPage, test } from './page.ts';
 
-test('a reader switches a rule off, sees the disaster and plays it @main', async ({ page }) => {
+test('a reader switches a rule off, sees the disaster and plays it @long', async ({ page }) => {
   await page.goto('./?break');
   const rule = page.getByRole('switch', { name: /^One vote per term/ });
   await expect(rule).toBeChecked();

@@ -47,7 +47,7 @@ const navigate = (page: Page, content: string) =>
     main.innerHTML = html;
   }, content);
 
-test('code blocks become figures, also after navigation, and the engine waits for the first @main', async ({
+test('code blocks become figures, also after navigation, and the engine waits for the first @long', async ({
   page,
 }) => {
   const requests: string[] = [];

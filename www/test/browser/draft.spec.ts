@@ -6,7 +6,7 @@ import { lateModules } from '../../../scripts/tasks/late-modules.mjs';
 import { serve } from '../../../scripts/tasks/server.mjs';
 import { expect, freshTest, goToPage } from './page.ts';
 
-freshTest('a part that is not built yet says so, and begins by itself @main', async ({ page, context }) => {
+freshTest('a part that is not built yet says so, and begins by itself @long', async ({ page, context }) => {
   let finish = () => {};
   const building = new Promise<void>((resolve) => {
     finish = resolve;

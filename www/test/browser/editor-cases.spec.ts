@@ -43,7 +43,7 @@ async function stepThrough(page: Page): Promise<string[]> {
   return stops;
 }
 
-test('a click forks a story, and a post and a link show both cases @main', async ({ page, browser }) => {
+test('a click forks a story, and a post and a link show both cases @long', async ({ page, browser }) => {
   await openEditor(page);
   await write(page, SHARED + ENDING);
   await unfold(page, 'try elect C');

@@ -436,7 +436,7 @@ test('the editor, the embed and the file of an example show the same @slow', asy
   }
 });
 
-// As in walks.test.ts, but CodeMirror needs a browser.
+// As in walks.long.test.ts, but CodeMirror needs a browser.
 for (let seed = 0; seed < Number(process.env.SWEEP ?? 1); seed += 1)
   test(`after random clicks a reload shows the same, and undo leads back to the start: seed ${seed}`, async ({
     page,

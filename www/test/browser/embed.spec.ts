@@ -12,7 +12,7 @@ import { expect, freshTest, openShareOptions, scenarioTitle, test } from './page
 
 const embedded = (page: Page, id: string) => page.locator(`raft-playground#${id}`);
 
-test('five elements on a page of another origin share one script @main', async ({ page }) => {
+test('five elements on a page of another origin share one script @long', async ({ page }) => {
   const { blog, close } = await hosts();
   const requests: string[] = [];
   page.on('request', (request) => requests.push(new URL(request.url()).pathname));

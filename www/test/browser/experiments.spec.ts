@@ -30,7 +30,7 @@ async function openSmall(page: Page): Promise<void> {
 
 const contentOf = async (download: Download): Promise<string> => readFileSync(await download.path(), 'utf8');
 
-test('a reader chooses a question, changes one thing and opens the worst run @main', async ({ page }) => {
+test('a reader chooses a question, changes one thing and opens the worst run @long', async ({ page }) => {
   await page.goto('./?experiments');
   await expect(page.getByRole('heading', { level: 1 })).toContainText('?');
   await expect(page.getByRole('row').nth(1)).toContainText('ms');

@@ -1,4 +1,4 @@
-// Figures on another website, under a strict Content Security Policy. unit/figure.test.ts has what needs no browser.
+// Figures on another website, under a strict Content Security Policy. unit/figure.long.test.ts has what needs no browser.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

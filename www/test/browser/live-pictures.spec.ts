@@ -61,7 +61,7 @@ const addScript = (page: Page) =>
 const topsOf = (page: Page, selector: string) =>
   page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top + scrollY));
 
-freshTest('a figure replaces its picture at the same moment, and the text stays @main', async ({ page }) => {
+freshTest('a figure replaces its picture at the same moment, and the text stays @long', async ({ page }) => {
   const foreign: string[] = [];
   await page.route(`${HOME}**`, (route) => {
     foreign.push(route.request().url());

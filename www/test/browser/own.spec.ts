@@ -36,7 +36,7 @@ async function writeAfter(page: Page, text: string, written: string): Promise<vo
   await page.keyboard.insertText(written);
 }
 
-test('a reader elects a leader with the keyboard alone @main', async ({ page }) => {
+test('a reader elects a leader with the keyboard alone @long', async ({ page }) => {
   await page.goto('./?own');
   await expect(page.getByText('Elect a leader').first()).toBeVisible();
   await expect(code(page)).toBeFocused();

@@ -1,4 +1,4 @@
-// Puzzles on the stage. www/test/unit/features/puzzles/stage-puzzle.test.ts has the cases that need no browser.
+// Puzzles on the stage. www/test/unit/features/puzzles/stage-puzzle.long.test.ts has the cases that need no browser.
 
 import { readdirSync } from 'node:fs';
 import type { Page } from '@playwright/test';

@@ -137,7 +137,7 @@ test('a returning visitor gets the whole new release, also offline', async ({ pa
   expect(await releases(back)).toEqual([2]);
 });
 
-test('the first release works offline @main', async ({ page }) => {
+test('the first release works offline @long', async ({ page }) => {
   await visit(page);
   await reloadOffline(page);
   await openEditor(page);

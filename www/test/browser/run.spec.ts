@@ -28,7 +28,7 @@ const paste = (page: Page, text: string) =>
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }, text);
 
-test('a trace that is pasted on the playground leads to the bug, the right outcome and a scenario @main', async ({
+test('a trace that is pasted on the playground leads to the bug, the right outcome and a scenario @long', async ({
   page,
 }) => {
   await open(page);

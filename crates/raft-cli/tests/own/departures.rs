@@ -1,5 +1,5 @@
 //! Departures from Figure 2 that real Rafts have, and their harmful look-alikes. `departures.json` has the edits of `compact.js`, the stage that
-//! judges each, and what it must say. `www/test/unit/tools/own-programs.test.ts` gives the same programs to the page.
+//! judges each, and what it must say. `www/test/unit/tools/own-programs.long.test.ts` gives the same programs to the page.
 
 use super::referee::examined;
 use super::{raft, temporary, with};

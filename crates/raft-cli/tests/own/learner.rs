@@ -39,7 +39,7 @@ fn every_stage_says_in_plain_words_what_should_happen_and_what_did() {
     }
 }
 
-/// `www/test/unit/tools/own-programs.test.ts` compares the page with the same file.
+/// `www/test/unit/tools/own-programs.long.test.ts` compares the page with the same file.
 #[test]
 fn the_command_line_names_the_same_stage_sentence_and_run_as_the_page() {
     let file = temporary("old-votes.js");

@@ -92,6 +92,9 @@ fn restless(question: &LogsQuestion, dice: &mut Dice) -> Scenario {
     parsed(&format!("{text}@1s end"))
 }
 
+mod long {
+    use super::*;
+
 #[test]
 fn in_a_new_run_from_the_disks_every_leader_has_the_safe_entries_and_none_that_will_be_lost() {
     let mut leaders = 0;
@@ -128,4 +131,5 @@ fn in_a_new_run_from_the_disks_every_leader_has_the_safe_entries_and_none_that_w
         });
     }
     assert!(leaders > 1_000);
+}
 }

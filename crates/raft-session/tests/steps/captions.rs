@@ -107,6 +107,9 @@ fn the_timed_form_hides_a_false_caption_and_keeps_its_run() {
     assert_eq!(finished(&scenario).fingerprint(), fingerprint);
 }
 
+mod long {
+    use super::*;
+
 /// The oracle replays the timed form. The answers begin at different steps, so that each kind of step is left out somewhere.
 #[test]
 fn failed_expectations_agree_with_a_replay_when_an_answer_loses_a_step() {
@@ -137,4 +140,5 @@ fn failed_expectations_agree_with_a_replay_when_an_answer_loses_a_step() {
         }
     }
     assert!(failures > 30, "{failures}");
+}
 }

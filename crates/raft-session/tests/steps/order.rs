@@ -125,6 +125,9 @@ fn check(caption: &str, events: &[(usize, Description)]) -> Result<Vec<&'static 
     Ok(kinds)
 }
 
+mod long {
+    use super::*;
+
 #[test]
 fn a_caption_tells_events_in_the_order_of_the_trace() {
     let (mut kinds, mut pairs, mut wrong) = (BTreeSet::new(), 0, Vec::new());
@@ -177,4 +180,5 @@ fn a_caption_tells_events_in_the_order_of_the_trace() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     println!("{pairs} pairs of {kinds:?}");
     assert!(pairs > 200 && kinds.len() >= 10, "{pairs} pairs of {kinds:?}");
+}
 }

@@ -344,6 +344,9 @@ fn random_move(rng: &mut ScenarioRng, servers: u32) -> ToldStep {
         .remove(0)
 }
 
+mod long {
+    use super::*;
+
 #[test]
 fn the_verdict_of_a_wait_and_its_reasons_are_true() {
     let (mut counts, mut wrong) = (BTreeMap::new(), Vec::new());
@@ -382,4 +385,5 @@ fn the_verdict_of_a_wait_and_its_reasons_are_true() {
     {
         assert!(counts.contains_key(kind), "{kind} in {counts:?}");
     }
+}
 }

@@ -347,6 +347,9 @@ fn troubled(seed: u64) -> raft_scenario::Scenario {
     scenario
 }
 
+mod long {
+    use super::*;
+
 #[test]
 fn the_trace_is_complete_with_every_kind_of_fault() {
     let mut seen = [0; 6];
@@ -379,4 +382,5 @@ fn the_trace_is_complete_with_every_kind_of_fault() {
         }
     }
     assert!(seen.iter().all(|times| *times > 0), "{seen:?}");
+}
 }

@@ -193,23 +193,6 @@ fn at_most_a_hundred_plans_wait() {
 }
 
 #[test]
-fn held_messages_count_for_what_a_link_carries() {
-    let holds = "@20ms hold message S1->S2\n".repeat(100);
-    let more = "@2s hold message S1->S2\n".repeat(100);
-    let run = run(&format!(
-        "servers 3\nset heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
-    ));
-    let on_link = run.state.in_flight.iter().filter(|m| m.held.is_some());
-    assert_eq!(on_link.count(), 128);
-    let full = run
-        .voyages()
-        .iter()
-        .filter(|v| matches!(v.end, Some((_, Err(LostBecause::LinkFull)))))
-        .count();
-    assert!(full > 0);
-}
-
-#[test]
 fn plans_do_not_change_other_random_draws() {
     let story = "set loss 10%\nset duplicate 10%\n@10ms timeout S1\n@0ms load C1 put every 20ms\n@1s end";
     let plain = run(story);
@@ -273,4 +256,25 @@ fn all_messages_of_one_kind_are_dropped_and_the_others_arrive() {
     assert!(entries.len() > 1 && entries.iter().all(|end| *end == Err(LostBecause::Dropped)));
     assert!(heartbeats.len() > 1 && heartbeats.iter().all(Result::is_ok));
     assert_eq!((run.value(2, "x"), run.value(3, "x")), (None, Some("1")));
+}
+
+mod long {
+    use super::*;
+
+#[test]
+fn held_messages_count_for_what_a_link_carries() {
+    let holds = "@20ms hold message S1->S2\n".repeat(100);
+    let more = "@2s hold message S1->S2\n".repeat(100);
+    let run = run(&format!(
+        "servers 3\nset heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
+    ));
+    let on_link = run.state.in_flight.iter().filter(|m| m.held.is_some());
+    assert_eq!(on_link.count(), 128);
+    let full = run
+        .voyages()
+        .iter()
+        .filter(|v| matches!(v.end, Some((_, Err(LostBecause::LinkFull)))))
+        .count();
+    assert!(full > 0);
+}
 }

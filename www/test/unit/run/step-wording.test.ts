@@ -1,4 +1,4 @@
-// The exact words of steps in special cases. steps.test.ts checks that all steps are true.
+// The exact words of steps in special cases. steps.long.test.ts checks that all steps are true.
 
 import { beforeAll, expect, test } from 'vitest';
 import { startEngine } from '../../engine.ts';

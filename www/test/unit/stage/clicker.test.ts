@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-// A clicker on short runs: stops, variations and *Present*. present.test.ts has whole talks.
+// A clicker on short runs: stops, variations and *Present*. present.long.test.ts has whole talks.
 
 import { beforeAll, expect, test } from 'vitest';
 import { loadPage } from '../../drawn-page.ts';

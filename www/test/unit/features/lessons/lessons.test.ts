@@ -1,4 +1,4 @@
-// The format of lessons, their conditions, and how a lesson runs. lesson-tasks.test.ts plays every lesson to its end.
+// The format of lessons, their conditions, and how a lesson runs. lesson-tasks.long.test.ts plays every lesson to its end.
 
 import '../../../../diagrams/appearance/all-layers.ts';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// The built-in puzzles are complete, and their solutions work. `puzzle-search.test.ts` looks for other solutions.
+// The built-in puzzles are complete, and their solutions work. `puzzle-search.long.test.ts` looks for other solutions.
 
 import { readdirSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';

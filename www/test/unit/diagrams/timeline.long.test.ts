@@ -1,4 +1,4 @@
-// The picture `timeline` in a figure, drawn without a browser. scripts/test/timeline-oracle.test.mjs checks its data.
+// The picture `timeline` in a figure, drawn without a browser. scripts/test/timeline-oracle.long.test.mjs checks its data.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
@@ -31,7 +31,7 @@ async function figureOf(scenario: string, ...fields: string[]) {
     session.seek(atUs);
     const moment = new ViewModelBuilder(session).build({ ...INITIAL_STATE, scene: { ...scene, atUs } }, null);
     const { pictures: all, height } = drawFigure(plan, { ...moment, ui: { ...moment.ui, isStill } }, width);
-    const pictures = all.filter(({ name }) => name !== 'rules'); // disabled-rules.test.ts covers that line
+    const pictures = all.filter(({ name }) => name !== 'rules'); // disabled-rules.long.test.ts covers that line
     const markup = pictures.map(({ svg }) => markupOf(svg)).join('');
     const texts = Array.from(markup.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, one]) => one);
     return {

@@ -1,5 +1,5 @@
-// Draws the built-in scenarios and experiments with `raft picture`. `npm test` draws each kind of picture once.
-// With EACH_SCENARIO, each scenario is drawn once too, and with SWEEP each scenario in every way.
+// Draws the built-in scenarios and experiments with `raft picture`.
+// Each scenario and each kind of picture is drawn at least once, and with SWEEP each scenario in every way.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { PICTURES } from '../../www/features/figures/pictures/table.ts';
 import { cargoTarget } from '../tasks/cargo-target.mjs';
 
 const RAFT = cargoTarget('debug/raft');
-const { SWEEP, EACH_SCENARIO } = process.env;
+const { SWEEP } = process.env;
 
 const FILES = ['scenarios', 'lessons']
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
@@ -51,14 +51,13 @@ function cases() {
   const waysOf = (file) => WAYS.filter((way) => applies(way, file));
   if (SWEEP) return [...charts, ...FILES.flatMap((file) => waysOf(file).map((way) => [file, way]))];
   const inTurn = (all, n) => all[n % all.length];
-  if (EACH_SCENARIO) return [...charts, ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)])];
   const short = FILES.filter((file) => file.startsWith('scenarios/broken/'));
   const fileFor = (way, n) =>
     inTurn(
       short.filter((file) => applies(way, file)),
       4 * n,
     );
-  return [['scenarios/experiments/fsync.raft', '--chart'], ...WAYS.map((way, n) => [fileFor(way, n), way])];
+  return [...charts, ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)]), ...WAYS.map((way, n) => [fileFor(way, n), way])];
 }
 
 async function expectPicture(expect, text, way) {

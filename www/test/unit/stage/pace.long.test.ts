@@ -16,7 +16,7 @@ function seconds(pace: Pace, fromUs: number, toUs: number): number {
   }, 0);
 }
 
-// Moves have a pace of their own, which move-by-move.test.ts checks.
+// Moves have a pace of their own, which move-by-move.long.test.ts checks.
 const NARRATED = scenarioTexts().filter(({ text }) => !/^move-by-move$/m.test(text));
 
 describe.each(NARRATED)('$name', ({ text }) => {

@@ -68,7 +68,7 @@ function letTimeRun(page: LessonPage, step: number): void {
   if (page.progress().step === step) throw new Error(`step ${step + 1} never ends\n${stateOf(page)}`);
 }
 
-/** Each mark of the current step points at an entry. shown.test.ts looks for them in the picture. */
+/** Each mark of the current step points at an entry. shown.long.test.ts looks for them in the picture. */
 function expectMarksToPoint({ progress, frame }: LessonPage): void {
   const { lesson, step } = progress();
   for (const { mark, pictures, text } of lesson?.steps[step]?.screens ?? []) {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-// The scene in links: what they restore, and what a damaged one costs. walks.test.ts compares the pictures.
+// The scene in links: what they restore, and what a damaged one costs. walks.long.test.ts compares the pictures.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { AppStore } from '../../../app/store.ts';
