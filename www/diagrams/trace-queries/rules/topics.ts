@@ -68,7 +68,8 @@ export function topicsOf(clauses: readonly Phrase[]): RuleTopic[] {
     const entries = values.find((value) => 'first' in value);
     const client = values.find((value) => value.type === 'client')?.words as string | undefined;
     const write = values.find((value) => value.type === 'command')?.words as string | undefined;
-    for (const about of kind ? subjectsOfKind(kind) : []) topics.push({ about, servers, entries, client, write });
+    for (const about of kind ? subjectsOfKind(kind) : [])
+      topics.push({ about, servers, entries, client, write });
     topics.push(...topicsOf(parts));
   }
   return topics;

@@ -212,7 +212,9 @@ export class Elections {
       narration.isRestless =
         (isRepeated || (narration.script.isOpen && narration.hadLeader)) && timing?.doLeadersLast === false;
       if (narration.isRestless) this.#election = null; // the narration no longer follows who wins
-      const clause = narration.isRestless ? phraseOf('there is no stable leader') : splitVote(phraseOf('one election after another fails'));
+      const clause = narration.isRestless
+        ? phraseOf('there is no stable leader')
+        : splitVote(phraseOf('one election after another fails'));
       if (narration.isRestless || this.#failures === MOST_FAILURES)
         narration.tell(traceEvent, 'stalemate', [], () =>
           narrated(clause, whyDeposed ?? timing?.cause ?? null),
@@ -238,7 +240,9 @@ export class Elections {
         );
       if (isOpen && isNext)
         return narrated(
-          splitVote(phraseOf('nobody has won term #, so # starts an election in term #', termOf(term - 1), who, now)),
+          splitVote(
+            phraseOf('nobody has won term #, so # starts an election in term #', termOf(term - 1), who, now),
+          ),
         );
       if (isOpen && term === last.term)
         return sentence(names, phraseOf('# is a candidate in term # too', who, now));
