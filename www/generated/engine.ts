@@ -7,7 +7,7 @@ import type { SettingValues } from './settings.ts';
 export const ONE_BY_ONE = 9;
 
 /** A text that is shown as it is, a label with a value for each `#`, or a typed value. */
-export type Phrase = string | readonly [label: string, values: readonly Phrase[]] | PhraseValue;
+export type Phrase = string | readonly [label: string, values: readonly Phrase[], kind?: ClauseKind] | PhraseValue;
 
 /** See `Referent` in the engine. The words of a server or client are its id. */
 export type PhraseValue = Readonly<
@@ -165,6 +165,9 @@ export type ChangeRefusal = "notLeader" | "handingOver" | "changeUnderWay" | "no
 
 /** What a server checks. `theirs` is a value from the message, and `ours` is the receiver's value before the message. */
 export type CheckQuestion = { "type": "member" } | { "type": "noLeader", leader: string | null, heardUs: number | null, timeoutUs: number, timerLeftUs: number | null, } | { "type": "term", theirs: Term, ours: Term, adopts: boolean, } | { "type": "voteFree", term: Term, votedFor: string | null, } | { "type": "voter" } | { "type": "upToDate", theirTerm: Term, theirIndex: Index, ourTerm: Term, ourIndex: Index, } | { "type": "role", role: Role, needed: Role, } | { "type": "previousEntry", index: Index, theirs: Term, ours: Term | null, lastIndex: Index, } | { "type": "noConflict", first: Index, count: number, appended: number, removedFrom: Index | null, removed: number, } | { "type": "leaderCommit", leaderCommit: Index, lastNew: Index, before: Index, after: Index, } | { "type": "snapshotNeeded", index: Index, theirs: Term, ours: Term | null, commitIndex: Index, installs: boolean, } | { "type": "granted" } | { "type": "newVote" } | { "type": "votes", majorities: Array<Majority>, } | { "type": "progress", success: boolean, matchBefore: Index, matchAfter: Index, nextBefore: Index, nextAfter: Index, } | { "type": "leaderHas", index: Index, term: Term, } | { "type": "copies", index: Index, majorities: Array<Majority>, } | { "type": "ownTerm", index: Index, term: Term, currentTerm: Term, } | { "type": "laterEntry", index: Index | null, majorities: Array<Majority>, };
+
+/** What a clause reports, if a rule of Raft can explain it. The page chooses the rule by this, so a label can be reworded. */
+export type ClauseKind = "LogBehind" | "AlreadyVoted" | "StaleTerm" | "NoVote" | "HearsLeader" | "refused" | "append-refused" | "timeout" | "split-vote" | "win" | "transfer" | "step-down" | "commit" | "open-entry" | "overwritten" | "snapshot" | "lost-forward" | "waiting-read" | "stale-read" | "unanswered" | "gives-up";
 
 /** One client at one moment. */
 export type ClientFrame = {
