@@ -64,55 +64,55 @@ fn verdicts(position: &ModelCluster, scenario: &Scenario) -> Vec<(u8, EntryFate)
 mod long {
     use super::*;
 
-#[test]
-fn each_verdict_agrees_with_all_continuations() {
-    let (longest, terms) = if option_env!("SWEEP").is_some() {
-        (3, 3)
-    } else {
-        (2, 3)
-    };
-    let scenario = Scenario::parse("raft 1;servers 3").unwrap();
-    let mut kept = EndingSearch::new(true, longest + 1);
-    let mut lost = EndingSearch::new(false, longest + 1);
-    let mut counts: BTreeMap<String, u32> = BTreeMap::new();
-    let mut refuted = Vec::new();
-    let positions = positions(longest, terms);
-    for &position in &positions {
-        for (write, verdict) in verdicts(&position, &scenario) {
-            let truth = match (
-                kept.is_possible(position, write),
-                lost.is_possible(position, write),
-            ) {
-                (true, true) => Fate::CanBeLost,
-                (true, false) => Fate::Safe,
-                (false, true) => Fate::WillBeLost,
-                (false, false) => panic!("no server can win in {position:x?}"),
-            };
-            let blames_old_leader = verdict.reason == FateReason::OldLeader
-                && position[verdict.servers[0].0 as usize - 1].term < latest_term(&position);
-            if verdict.fate != Some(truth) && !blames_old_leader {
-                refuted.push(format!(
-                    "write {write} in {position:x?}: {verdict:?}, but {truth:?}"
-                ));
+    #[test]
+    fn each_verdict_agrees_with_all_continuations() {
+        let (longest, terms) = if option_env!("SWEEP").is_some() {
+            (3, 3)
+        } else {
+            (2, 3)
+        };
+        let scenario = Scenario::parse("raft 1;servers 3").unwrap();
+        let mut kept = EndingSearch::new(true, longest + 1);
+        let mut lost = EndingSearch::new(false, longest + 1);
+        let mut counts: BTreeMap<String, u32> = BTreeMap::new();
+        let mut refuted = Vec::new();
+        let positions = positions(longest, terms);
+        for &position in &positions {
+            for (write, verdict) in verdicts(&position, &scenario) {
+                let truth = match (
+                    kept.is_possible(position, write),
+                    lost.is_possible(position, write),
+                ) {
+                    (true, true) => Fate::CanBeLost,
+                    (true, false) => Fate::Safe,
+                    (false, true) => Fate::WillBeLost,
+                    (false, false) => panic!("no server can win in {position:x?}"),
+                };
+                let blames_old_leader = verdict.reason == FateReason::OldLeader
+                    && position[verdict.servers[0].0 as usize - 1].term < latest_term(&position);
+                if verdict.fate != Some(truth) && !blames_old_leader {
+                    refuted.push(format!(
+                        "write {write} in {position:x?}: {verdict:?}, but {truth:?}"
+                    ));
+                }
+                *counts
+                    .entry(format!("{:?}, {truth:?}", verdict.reason))
+                    .or_default() += 1;
             }
-            *counts
-                .entry(format!("{:?}, {truth:?}", verdict.reason))
-                .or_default() += 1;
+        }
+        println!("{} positions: {counts:#?}", positions.len());
+        assert!(
+            refuted.is_empty(),
+            "{} false verdicts, such as {}",
+            refuted.len(),
+            refuted[0]
+        );
+        for case in [
+            "PartialReplication, CanBeLost",
+            "Overtaken, WillBeLost",
+            "OldLeader, CanBeLost",
+        ] {
+            assert!(counts.contains_key(case), "{case}");
         }
     }
-    println!("{} positions: {counts:#?}", positions.len());
-    assert!(
-        refuted.is_empty(),
-        "{} false verdicts, such as {}",
-        refuted.len(),
-        refuted[0]
-    );
-    for case in [
-        "PartialReplication, CanBeLost",
-        "Overtaken, WillBeLost",
-        "OldLeader, CanBeLost",
-    ] {
-        assert!(counts.contains_key(case), "{case}");
-    }
-}
 }

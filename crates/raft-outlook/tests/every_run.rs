@@ -125,23 +125,23 @@ fn fates_are_those_of_larger_models() {
 mod long {
     use super::*;
 
-#[test]
-fn logs_can_arise_exactly_if_a_run_of_the_model_reaches_them() {
-    for (servers, terms, entries) in [(1, 3, 3), (2, 4, 2), (3, 4, 2), (4, 3, 2)] {
-        let (sets, arising) = compare_origins(servers, terms, entries);
-        assert!(arising > 0 && (servers == 1 || arising < sets));
+    #[test]
+    fn logs_can_arise_exactly_if_a_run_of_the_model_reaches_them() {
+        for (servers, terms, entries) in [(1, 3, 3), (2, 4, 2), (3, 4, 2), (4, 3, 2)] {
+            let (sets, arising) = compare_origins(servers, terms, entries);
+            assert!(arising > 0 && (servers == 1 || arising < sets));
+        }
     }
-}
 
-#[test]
-fn winners_and_fates_are_those_of_the_model() {
-    for (servers, most) in [(1, 20), (2, 20), (3, 30), (4, 5)] {
-        assert!(compare_all_fates(servers, Bounds { terms: 3, entries: 3 }, 3, most) > 10);
+    #[test]
+    fn winners_and_fates_are_those_of_the_model() {
+        for (servers, most) in [(1, 20), (2, 20), (3, 30), (4, 5)] {
+            assert!(compare_all_fates(servers, Bounds { terms: 3, entries: 3 }, 3, most) > 10);
+        }
     }
-}
 
-#[test]
-fn the_model_agrees_where_one_election_is_not_enough() {
-    compare_fates(&[0x1144, 0x22, 0x133, 0, 0x114], 4, 2);
-}
+    #[test]
+    fn the_model_agrees_where_one_election_is_not_enough() {
+        compare_fates(&[0x1144, 0x22, 0x133, 0, 0x114], 4, 2);
+    }
 }

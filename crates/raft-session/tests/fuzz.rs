@@ -46,16 +46,16 @@ fn texts(folders: &[&str]) -> Vec<(String, String)> {
 mod long {
     use super::*;
 
-#[test]
-fn every_text_is_a_scenario_or_is_refused() {
-    for (name, text) in texts(&[
-        "fuzz/seeds/parse",
-        "examples/steps",
-        "scenarios",
-        "scenarios/broken",
-        "scenarios/experiments",
-    ]) {
-        check(&name, || properties::parse(&text));
+    #[test]
+    fn every_text_is_a_scenario_or_is_refused() {
+        for (name, text) in texts(&[
+            "fuzz/seeds/parse",
+            "examples/steps",
+            "scenarios",
+            "scenarios/broken",
+            "scenarios/experiments",
+        ]) {
+            check(&name, || properties::parse(&text));
+        }
     }
-}
 }

@@ -263,40 +263,40 @@ fn explains(question: &Q, refusal: Refusal) -> bool {
 mod long {
     use super::*;
 
-#[test]
-fn the_checks_agree_with_random_runs() {
-    // With seed 26, both rules about up-to-date logs are off at once.
-    for seed in if IS_SWEEP { 0..30 } else { 24..30 } {
-        let rule = |n: u64| Rule::ALL[(seed * 7 + n) as usize % Rule::ALL.len()];
-        let mut scenario = random_scenario_without(seed, (seed % 3 == 1).then(|| rule(0)));
-        if seed % 3 == 2 {
-            for n in 0..60 {
-                for (ms, is_on) in [(n * 30, false), (n * 30 + 500, true)] {
-                    let command = Command::Set(Setting::Rule(rule(n), is_on));
-                    Timed::new(WorldTime(ms * 1_000), command).add_to(&mut scenario.script);
+    #[test]
+    fn the_checks_agree_with_random_runs() {
+        // With seed 26, both rules about up-to-date logs are off at once.
+        for seed in if IS_SWEEP { 0..30 } else { 24..30 } {
+            let rule = |n: u64| Rule::ALL[(seed * 7 + n) as usize % Rule::ALL.len()];
+            let mut scenario = random_scenario_without(seed, (seed % 3 == 1).then(|| rule(0)));
+            if seed % 3 == 2 {
+                for n in 0..60 {
+                    for (ms, is_on) in [(n * 30, false), (n * 30 + 500, true)] {
+                        let command = Command::Set(Setting::Rule(rule(n), is_on));
+                        Timed::new(WorldTime(ms * 1_000), command).add_to(&mut scenario.script);
+                    }
                 }
             }
+            println!("seed {seed}");
+            assert!(!compare(scenario).is_empty());
         }
-        println!("seed {seed}");
-        assert!(!compare(scenario).is_empty());
     }
-}
 
-#[test]
-fn the_checks_agree_with_the_counterexample_of_each_rule() {
-    let mut kinds = BTreeSet::new();
-    for rule in Rule::ALL {
-        let path = format!(
-            "{}/../../scenarios/broken/{}.raft",
-            env!("CARGO_MANIFEST_DIR"),
-            rule.name()
-        );
-        let mut scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
-        println!("{rule:?}");
-        kinds.extend(compare(scenario.clone()));
-        scenario.settings.push(Setting::Rule(*rule, true));
-        kinds.extend(compare(scenario));
+    #[test]
+    fn the_checks_agree_with_the_counterexample_of_each_rule() {
+        let mut kinds = BTreeSet::new();
+        for rule in Rule::ALL {
+            let path = format!(
+                "{}/../../scenarios/broken/{}.raft",
+                env!("CARGO_MANIFEST_DIR"),
+                rule.name()
+            );
+            let mut scenario = Scenario::parse(&std::fs::read_to_string(path).unwrap()).unwrap();
+            println!("{rule:?}");
+            kinds.extend(compare(scenario.clone()));
+            scenario.settings.push(Setting::Rule(*rule, true));
+            kinds.extend(compare(scenario));
+        }
+        assert_eq!(kinds.len(), 18, "all questions but `leaderHas`: {kinds:?}");
     }
-    assert_eq!(kinds.len(), 18, "all questions but `leaderHas`: {kinds:?}");
-}
 }

@@ -504,42 +504,43 @@ fn the_context_of_a_second_vote_has_the_first_one() {
 mod long {
     use super::*;
 
-#[test]
-fn a_seek_in_a_long_run_starts_from_any_checkpoint() {
-    let text = "raft 1\nservers 5\nclients 3\nseed 3\n@1ms load C1 put every 5ms\n@1ms load C2 put every 7ms";
-    let mut session = run_to(text, ms(60_000));
-    assert!(session.trace().len() > 50_000, "several checkpoints");
-    for at in times(6, ms(60_000)) {
-        session.seek(at);
-        assert_eq!(seen(&session), seen(&run_to(text, at)), "at {at:?}");
+    #[test]
+    fn a_seek_in_a_long_run_starts_from_any_checkpoint() {
+        let text =
+            "raft 1\nservers 5\nclients 3\nseed 3\n@1ms load C1 put every 5ms\n@1ms load C2 put every 7ms";
+        let mut session = run_to(text, ms(60_000));
+        assert!(session.trace().len() > 50_000, "several checkpoints");
+        for at in times(6, ms(60_000)) {
+            session.seek(at);
+            assert_eq!(seen(&session), seen(&run_to(text, at)), "at {at:?}");
+        }
+        session.seek(ms(20_000));
+        session.command("crash S5").expect("a command");
+        session.play_to(ms(50_000));
+        let text = session.scenario().to_string();
+        for at in times(6, ms(50_000)) {
+            session.seek(at);
+            assert_eq!(
+                seen(&session),
+                seen(&run_to(&text, at)),
+                "on the branch at {at:?}"
+            );
+        }
     }
-    session.seek(ms(20_000));
-    session.command("crash S5").expect("a command");
-    session.play_to(ms(50_000));
-    let text = session.scenario().to_string();
-    for at in times(6, ms(50_000)) {
-        session.seek(at);
-        assert_eq!(
-            seen(&session),
-            seen(&run_to(&text, at)),
-            "on the branch at {at:?}"
-        );
-    }
-}
 
-#[test]
-fn a_branch_with_too_many_events_stops_with_a_sentence() {
-    let storm =
-        "raft 1\nservers 9\nclients 9\nset latency 1us\nset heartbeat 1ms\n@1ms load C1 put every 1ms";
-    let mut session = run_to(storm, ms(3_600_000));
-    assert!(session.at() < ms(3_600_000));
-    let sentence = session.limit().expect("a limit");
-    assert_eq!(frame(&session).limit.as_deref(), Some(&*sentence));
-    assert!(!session.step_forward());
-    assert_eq!(session.command("crash S1"), Err(CommandError::Refused(sentence)));
-    session.seek(ms(1_000));
-    session.command("crash S1").expect("a command in the past");
-    assert_eq!(session.limit(), None);
-    assert!(session.step_forward());
-}
+    #[test]
+    fn a_branch_with_too_many_events_stops_with_a_sentence() {
+        let storm =
+            "raft 1\nservers 9\nclients 9\nset latency 1us\nset heartbeat 1ms\n@1ms load C1 put every 1ms";
+        let mut session = run_to(storm, ms(3_600_000));
+        assert!(session.at() < ms(3_600_000));
+        let sentence = session.limit().expect("a limit");
+        assert_eq!(frame(&session).limit.as_deref(), Some(&*sentence));
+        assert!(!session.step_forward());
+        assert_eq!(session.command("crash S1"), Err(CommandError::Refused(sentence)));
+        session.seek(ms(1_000));
+        session.command("crash S1").expect("a command in the past");
+        assert_eq!(session.limit(), None);
+        assert!(session.step_forward());
+    }
 }

@@ -114,70 +114,70 @@ impl Tally {
 mod long {
     use super::*;
 
-#[test]
-fn the_state_from_the_trace_equals_the_simulations_own_state() {
-    for seed in 0..30 {
-        let mut world = World::new(&scenario(seed));
-        let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
-        while world.step(&mut trace) {
-            trace.iter().for_each(|event| fold.apply(event));
-            assert!(
-                fold == world.view(),
-                "seed {seed}, at {:?}, after {trace:#?}",
-                world.now()
-            );
-            trace.clear();
+    #[test]
+    fn the_state_from_the_trace_equals_the_simulations_own_state() {
+        for seed in 0..30 {
+            let mut world = World::new(&scenario(seed));
+            let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
+            while world.step(&mut trace) {
+                trace.iter().for_each(|event| fold.apply(event));
+                assert!(
+                    fold == world.view(),
+                    "seed {seed}, at {:?}, after {trace:#?}",
+                    world.now()
+                );
+                trace.clear();
+            }
         }
     }
-}
 
-#[test]
-fn all_servers_decide_alike_and_no_server_waits_after_the_faults() {
-    let (seeds, least) = if option_env!("SWEEP").is_some() {
-        (2_000, 2_000)
-    } else {
-        (200, 150)
-    };
-    let mut tally = Tally::default();
-    for seed in 0..seeds {
-        let (mut world, mut monitor) = (World::new(&scenario(seed)), Monitor::default());
-        let mut recorder = Vec::new();
-        let mut last = ClusterState::default();
-        while world.step(&mut recorder) {
-            for event in recorder.drain(..) {
-                monitor.observe(&event);
-                tally.count(&event);
+    #[test]
+    fn all_servers_decide_alike_and_no_server_waits_after_the_faults() {
+        let (seeds, least) = if option_env!("SWEEP").is_some() {
+            (2_000, 2_000)
+        } else {
+            (200, 150)
+        };
+        let mut tally = Tally::default();
+        for seed in 0..seeds {
+            let (mut world, mut monitor) = (World::new(&scenario(seed)), Monitor::default());
+            let mut recorder = Vec::new();
+            let mut last = ClusterState::default();
+            while world.step(&mut recorder) {
+                for event in recorder.drain(..) {
+                    monitor.observe(&event);
+                    tally.count(&event);
+                }
+                if world.next_at().is_some() {
+                    continue;
+                }
+                last = world.view();
             }
-            if world.next_at().is_some() {
-                continue;
+            assert_eq!(monitor.violations(), [], "seed {seed}");
+            for server in &last.servers {
+                assert!(server.up, "seed {seed}");
+                let state = server.two_phase.as_deref();
+                let idle = |s: &TwoPhaseState| s.prepared.is_empty() && s.ballots.is_empty();
+                assert!(state.is_some_and(idle), "seed {seed}: {} {state:?}", server.id);
+                let store = |s: &raft_trace::ServerState| -> Vec<(String, String)> {
+                    s.machine
+                        .iter()
+                        .map(|(key, value)| (key.into(), value.into()))
+                        .collect()
+                };
+                assert_eq!(store(server), store(&last.servers[0]), "seed {seed}");
             }
-            last = world.view();
         }
-        assert_eq!(monitor.violations(), [], "seed {seed}");
-        for server in &last.servers {
-            assert!(server.up, "seed {seed}");
-            let state = server.two_phase.as_deref();
-            let idle = |s: &TwoPhaseState| s.prepared.is_empty() && s.ballots.is_empty();
-            assert!(state.is_some_and(idle), "seed {seed}: {} {state:?}", server.id);
-            let store = |s: &raft_trace::ServerState| -> Vec<(String, String)> {
-                s.machine
-                    .iter()
-                    .map(|(key, value)| (key.into(), value.into()))
-                    .collect()
-            };
-            assert_eq!(store(server), store(&last.servers[0]), "seed {seed}");
-        }
+        let Tally {
+            done,
+            failed,
+            unknown,
+            blocked,
+        } = tally;
+        // Every outcome must be frequent. Otherwise the runs would show little.
+        assert!(
+            done > 25 * least && failed > 5 * least && unknown > least && blocked > least,
+            "{done} {failed} {unknown} {blocked}"
+        );
     }
-    let Tally {
-        done,
-        failed,
-        unknown,
-        blocked,
-    } = tally;
-    // Every outcome must be frequent. Otherwise the runs would show little.
-    assert!(
-        done > 25 * least && failed > 5 * least && unknown > least && blocked > least,
-        "{done} {failed} {unknown} {blocked}"
-    );
-}
 }

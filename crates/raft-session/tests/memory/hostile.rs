@@ -201,34 +201,34 @@ fn the_parser_refuses_extreme_values_with_a_sentence() {
 mod long {
     use super::*;
 
-#[test]
-fn a_session_of_an_extreme_scenario_stays_within_its_limits() {
-    for (name, text) in scenarios() {
-        let before = in_use();
-        take_peak();
-        let mut session = Session::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let mut most = 0;
-        loop {
-            let events = session.trace().len();
-            let more = session.play_some(LAST, 100);
-            most = most.max(session.trace().len() - events);
-            if !more || events >= EVENTS {
-                break;
+    #[test]
+    fn a_session_of_an_extreme_scenario_stays_within_its_limits() {
+        for (name, text) in scenarios() {
+            let before = in_use();
+            take_peak();
+            let mut session = Session::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+            let mut most = 0;
+            loop {
+                let events = session.trace().len();
+                let more = session.play_some(LAST, 100);
+                most = most.max(session.trace().len() - events);
+                if !more || events >= EVENTS {
+                    break;
+                }
             }
+            let events = session.trace().len();
+            assert!(
+                events >= EVENTS || session.limit().is_some() || session.at() == LAST,
+                "{name}: {events} events"
+            );
+            // The page draws after at most 200 moments.
+            assert!(most <= 100_000, "{name}: {most} events in a slice");
+            session.seek(WorldTime(session.known_until().0 / 2));
+            session.command("heal").expect("a command");
+            session.command("C1 put x=1").expect("a command");
+            let peak = take_peak() - before;
+            println!("{name}: {events} events, {most} in a slice, {peak} bytes at most");
+            assert!(peak <= BYTES, "{name}: {peak} bytes");
         }
-        let events = session.trace().len();
-        assert!(
-            events >= EVENTS || session.limit().is_some() || session.at() == LAST,
-            "{name}: {events} events"
-        );
-        // The page draws after at most 200 moments.
-        assert!(most <= 100_000, "{name}: {most} events in a slice");
-        session.seek(WorldTime(session.known_until().0 / 2));
-        session.command("heal").expect("a command");
-        session.command("C1 put x=1").expect("a command");
-        let peak = take_peak() - before;
-        println!("{name}: {events} events, {most} in a slice, {peak} bytes at most");
-        assert!(peak <= BYTES, "{name}: {peak} bytes");
     }
-}
 }

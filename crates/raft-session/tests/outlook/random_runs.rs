@@ -95,41 +95,41 @@ fn restless(question: &LogsQuestion, dice: &mut Dice) -> Scenario {
 mod long {
     use super::*;
 
-#[test]
-fn in_a_new_run_from_the_disks_every_leader_has_the_safe_entries_and_none_that_will_be_lost() {
-    let mut leaders = 0;
-    for seed in seeds(4) {
-        let dice = &mut Dice(seed);
-        at_moments(&with_fixed_members(seed), |moment| {
-            let question = moment.disk_logs(None).question;
-            let fates = question.outlook().fates;
-            let mut run = Run::new(&restless(&question, dice));
-            for at in (0..1_000).step_by(4) {
-                run.until(WorldTime(at * 1_000));
-                for leader in run
-                    .state()
-                    .servers
-                    .iter()
-                    .filter(|server| server.role == Role::Leader)
-                {
-                    let has = |index, term: Term| leader.log.term_at(Index(index)) == Some(term);
-                    let entries = question
-                        .logs
+    #[test]
+    fn in_a_new_run_from_the_disks_every_leader_has_the_safe_entries_and_none_that_will_be_lost() {
+        let mut leaders = 0;
+        for seed in seeds(4) {
+            let dice = &mut Dice(seed);
+            at_moments(&with_fixed_members(seed), |moment| {
+                let question = moment.disk_logs(None).question;
+                let fates = question.outlook().fates;
+                let mut run = Run::new(&restless(&question, dice));
+                for at in (0..1_000).step_by(4) {
+                    run.until(WorldTime(at * 1_000));
+                    for leader in run
+                        .state()
+                        .servers
                         .iter()
-                        .zip(&fates)
-                        .flat_map(|(log, fates)| (1..).zip(log).zip(fates));
-                    for ((index, term), fate) in entries.filter(|(_, fate)| **fate != Fate::CanBeLost) {
-                        assert_eq!(
-                            has(index, *term),
-                            *fate == Fate::Safe,
-                            "seed {seed}: {question:?}"
-                        );
+                        .filter(|server| server.role == Role::Leader)
+                    {
+                        let has = |index, term: Term| leader.log.term_at(Index(index)) == Some(term);
+                        let entries = question
+                            .logs
+                            .iter()
+                            .zip(&fates)
+                            .flat_map(|(log, fates)| (1..).zip(log).zip(fates));
+                        for ((index, term), fate) in entries.filter(|(_, fate)| **fate != Fate::CanBeLost) {
+                            assert_eq!(
+                                has(index, *term),
+                                *fate == Fate::Safe,
+                                "seed {seed}: {question:?}"
+                            );
+                        }
+                        leaders += 1;
                     }
-                    leaders += 1;
                 }
-            }
-        });
+            });
+        }
+        assert!(leaders > 1_000);
     }
-    assert!(leaders > 1_000);
-}
 }

@@ -110,35 +110,35 @@ fn the_timed_form_hides_a_false_caption_and_keeps_its_run() {
 mod long {
     use super::*;
 
-/// The oracle replays the timed form. The answers begin at different steps, so that each kind of step is left out somewhere.
-#[test]
-fn failed_expectations_agree_with_a_replay_when_an_answer_loses_a_step() {
-    let mut failures = 0;
-    for (number, (slug, text)) in crate::answers::stories().into_iter().enumerate() {
-        for seed in super::seeds(1) {
-            for mut case in Scenario::parse(&text)
-                .unwrap()
-                .each_case()
-                .filter(|case| !case.steps.is_empty())
-            {
-                case.steps.remove((number + seed as usize) % case.steps.len());
-                raft_session::resolve_steps(&mut case);
-                let steps = case
-                    .steps
-                    .iter()
-                    .filter(|step| matches!(step.action, StepAction::Expect(_)));
-                for (step, replayed) in steps.zip(check_expectations(&case)) {
-                    assert_eq!(
-                        step.actual().is_none(),
-                        replayed.holds,
-                        "{slug}: {}",
-                        replayed.sentence
-                    );
-                    failures += usize::from(!replayed.holds);
+    /// The oracle replays the timed form. The answers begin at different steps, so that each kind of step is left out somewhere.
+    #[test]
+    fn failed_expectations_agree_with_a_replay_when_an_answer_loses_a_step() {
+        let mut failures = 0;
+        for (number, (slug, text)) in crate::answers::stories().into_iter().enumerate() {
+            for seed in super::seeds(1) {
+                for mut case in Scenario::parse(&text)
+                    .unwrap()
+                    .each_case()
+                    .filter(|case| !case.steps.is_empty())
+                {
+                    case.steps.remove((number + seed as usize) % case.steps.len());
+                    raft_session::resolve_steps(&mut case);
+                    let steps = case
+                        .steps
+                        .iter()
+                        .filter(|step| matches!(step.action, StepAction::Expect(_)));
+                    for (step, replayed) in steps.zip(check_expectations(&case)) {
+                        assert_eq!(
+                            step.actual().is_none(),
+                            replayed.holds,
+                            "{slug}: {}",
+                            replayed.sentence
+                        );
+                        failures += usize::from(!replayed.holds);
+                    }
                 }
             }
         }
+        assert!(failures > 30, "{failures}");
     }
-    assert!(failures > 30, "{failures}");
-}
 }

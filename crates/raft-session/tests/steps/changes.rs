@@ -520,9 +520,9 @@ fn entries_that_a_disk_brings_back_are_not_told_as_received() {
 mod long {
     use super::*;
 
-#[test]
-fn no_change_is_left_untold_in_thousands_of_texts() {
-    // The extra seeds have rare cases, such as two leaders of one term, or servers that commit different entries.
-    check_texts(seeds(2_000).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
-}
+    #[test]
+    fn no_change_is_left_untold_in_thousands_of_texts() {
+        // The extra seeds have rare cases, such as two leaders of one term, or servers that commit different entries.
+        check_texts(seeds(2_000).chain([9639, 11269, 18905, 19769, 25741, 30493, 34639]));
+    }
 }

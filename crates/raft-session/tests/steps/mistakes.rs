@@ -115,10 +115,10 @@ fn a_single_server_can_have_a_name_that_is_no_number() {
 mod long {
     use super::*;
 
-#[test]
-fn no_answer_switches_a_rule_in_vain() {
-    let mut stories = crate::answers::stories();
-    stories.retain(|_, text| !idle(text).is_empty() || !Outline::of(text).warnings.is_empty());
-    assert_eq!(Vec::from_iter(stories.keys()), [""; 0]);
-}
+    #[test]
+    fn no_answer_switches_a_rule_in_vain() {
+        let mut stories = crate::answers::stories();
+        stories.retain(|_, text| !idle(text).is_empty() || !Outline::of(text).warnings.is_empty());
+        assert_eq!(Vec::from_iter(stories.keys()), [""; 0]);
+    }
 }

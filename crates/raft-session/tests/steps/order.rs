@@ -128,57 +128,57 @@ fn check(caption: &str, events: &[(usize, Description)]) -> Result<Vec<&'static 
 mod long {
     use super::*;
 
-#[test]
-fn a_caption_tells_events_in_the_order_of_the_trace() {
-    let (mut kinds, mut pairs, mut wrong) = (BTreeSet::new(), 0, Vec::new());
-    // The extra seeds have rare failures: a deposed leader's transfer, an unfinished `retire`, and a missed `until`.
-    for seed in seeds(100).chain([540, 825, 1216]) {
-        let text = random_text(
-            seed,
-            &format!("{TIMING};{FEATURES}"),
-            &format!("{PLAIN};{OTHERS};{EVENTFUL}"),
-        );
-        let told = resolved(&text.replace(',', "; try").replace("; try", "; say; try"));
-        let (mut run, mut oracle) = (
-            Run::new(&Scenario {
-                steps: Vec::new(),
-                ..told.clone()
-            }),
-            Oracle::default(),
-        );
-        let mut events = Vec::new();
-        for (position, step) in told.steps.iter().enumerate() {
-            let Some(result) = &step.result else { break };
-            if step.action == StepAction::SayResult {
-                match check(
-                    &step_wording::caption(&told, position),
-                    &std::mem::take(&mut events),
-                ) {
-                    Ok(found) if found.len() > 1 => {
-                        pairs += found.len() - 1;
-                        kinds.extend(found);
+    #[test]
+    fn a_caption_tells_events_in_the_order_of_the_trace() {
+        let (mut kinds, mut pairs, mut wrong) = (BTreeSet::new(), 0, Vec::new());
+        // The extra seeds have rare failures: a deposed leader's transfer, an unfinished `retire`, and a missed `until`.
+        for seed in seeds(100).chain([540, 825, 1216]) {
+            let text = random_text(
+                seed,
+                &format!("{TIMING};{FEATURES}"),
+                &format!("{PLAIN};{OTHERS};{EVENTFUL}"),
+            );
+            let told = resolved(&text.replace(',', "; try").replace("; try", "; say; try"));
+            let (mut run, mut oracle) = (
+                Run::new(&Scenario {
+                    steps: Vec::new(),
+                    ..told.clone()
+                }),
+                Oracle::default(),
+            );
+            let mut events = Vec::new();
+            for (position, step) in told.steps.iter().enumerate() {
+                let Some(result) = &step.result else { break };
+                if step.action == StepAction::SayResult {
+                    match check(
+                        &step_wording::caption(&told, position),
+                        &std::mem::take(&mut events),
+                    ) {
+                        Ok(found) if found.len() > 1 => {
+                            pairs += found.len() - 1;
+                            kinds.extend(found);
+                        }
+                        Ok(_) => {}
+                        Err(why) => wrong.push(format!("seed {seed}, {}: {why}", told.steps[position - 1])),
                     }
-                    Ok(_) => {}
-                    Err(why) => wrong.push(format!("seed {seed}, {}: {why}", told.steps[position - 1])),
                 }
-            }
-            // What a server does in one reaction has no order.
-            while run.world().next_at().is_some_and(|next| next <= result.to) {
-                run.step();
-                let moment = events.len();
-                for event in run.moment() {
-                    events.extend(
-                        oracle
-                            .describe(&event.event)
-                            .into_iter()
-                            .map(|words| (moment, words)),
-                    );
+                // What a server does in one reaction has no order.
+                while run.world().next_at().is_some_and(|next| next <= result.to) {
+                    run.step();
+                    let moment = events.len();
+                    for event in run.moment() {
+                        events.extend(
+                            oracle
+                                .describe(&event.event)
+                                .into_iter()
+                                .map(|words| (moment, words)),
+                        );
+                    }
                 }
             }
         }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        println!("{pairs} pairs of {kinds:?}");
+        assert!(pairs > 200 && kinds.len() >= 10, "{pairs} pairs of {kinds:?}");
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    println!("{pairs} pairs of {kinds:?}");
-    assert!(pairs > 200 && kinds.len() >= 10, "{pairs} pairs of {kinds:?}");
-}
 }

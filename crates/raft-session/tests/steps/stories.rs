@@ -91,40 +91,40 @@ fn figure_8_breaks_safety_without_its_rule() {
 mod long {
     use super::*;
 
-#[test]
-fn figure_8_ends_with_the_same_entries_under_other_conditions() {
-    let mut headers = texts("scenarios/systems");
-    for n in 1..=100 {
-        headers.push(format!("seed {n}"));
-        headers.push(format!("set latency {n}ms"));
-        headers.push(format!("seed {n}; set latency 1ms..100ms"));
-    }
-    for disks in [
-        "fsync 50ms",
-        "fsync 1s",
-        "write 300ms",
-        "fsync C 2s",
-        "fsync 1ms..500ms",
-        "fsync 200ms; set storage blocking",
-    ] {
-        headers.push(format!("set {disks}"));
-    }
-    let endings: [(&str, [&[u64]; 5]); 2] = [
-        (OVERWRITTEN, [&[1, 2, 4], &[1, 3], &[1, 3], &[1, 3], &[1, 3]]),
-        (COMMITTED, [&[1, 2, 4], &[1, 2, 4], &[1, 2, 4], &[1], &[1, 3]]),
-    ];
-    for header in &headers {
-        for (story, logs) in endings {
-            let scenario = resolved(&format!("{header}\n{story}"));
-            assert_eq!(scenario.stopping_step(), None, "{header}");
-            let run = finished(&scenario);
-            assert_eq!(
-                run.state().servers.iter().map(terms).collect::<Vec<_>>(),
-                logs,
-                "{header}"
-            );
-            assert_eq!(run.violations(), [], "{header}");
+    #[test]
+    fn figure_8_ends_with_the_same_entries_under_other_conditions() {
+        let mut headers = texts("scenarios/systems");
+        for n in 1..=100 {
+            headers.push(format!("seed {n}"));
+            headers.push(format!("set latency {n}ms"));
+            headers.push(format!("seed {n}; set latency 1ms..100ms"));
+        }
+        for disks in [
+            "fsync 50ms",
+            "fsync 1s",
+            "write 300ms",
+            "fsync C 2s",
+            "fsync 1ms..500ms",
+            "fsync 200ms; set storage blocking",
+        ] {
+            headers.push(format!("set {disks}"));
+        }
+        let endings: [(&str, [&[u64]; 5]); 2] = [
+            (OVERWRITTEN, [&[1, 2, 4], &[1, 3], &[1, 3], &[1, 3], &[1, 3]]),
+            (COMMITTED, [&[1, 2, 4], &[1, 2, 4], &[1, 2, 4], &[1], &[1, 3]]),
+        ];
+        for header in &headers {
+            for (story, logs) in endings {
+                let scenario = resolved(&format!("{header}\n{story}"));
+                assert_eq!(scenario.stopping_step(), None, "{header}");
+                let run = finished(&scenario);
+                assert_eq!(
+                    run.state().servers.iter().map(terms).collect::<Vec<_>>(),
+                    logs,
+                    "{header}"
+                );
+                assert_eq!(run.violations(), [], "{header}");
+            }
         }
     }
-}
 }

@@ -347,43 +347,43 @@ fn random_move(rng: &mut ScenarioRng, servers: u32) -> ToldStep {
 mod long {
     use super::*;
 
-#[test]
-fn the_verdict_of_a_wait_and_its_reasons_are_true() {
-    let (mut counts, mut wrong) = (BTreeMap::new(), Vec::new());
-    let mut rng = ScenarioRng::for_search(0, 1);
-    for (slug, text) in stories() {
-        for (number, case) in Scenario::parse(&text).unwrap().each_case().enumerate() {
-            let mut player = StepPlayer::new(&case);
-            for (place, step) in case.steps.iter().enumerate() {
-                player.play(step);
-                let servers = player.topology().ids().count() as u32;
-                if !matches!(step.action.command(), Some(Command::Say(..))) || servers < 2 {
-                    continue;
-                }
-                for _ in seeds(1) {
-                    let (mut before, step) = (player.clone(), random_move(&mut rng, servers));
-                    before.play(&step);
-                    let mut after = before.clone();
-                    let timeout = after.run().world().settings().election_timeouts().max;
-                    let result = after.play(&ToldStep::of(StepAction::Wait(Duration(5 * timeout.0))));
-                    let words = said(&result, Audience::Reader, &case);
+    #[test]
+    fn the_verdict_of_a_wait_and_its_reasons_are_true() {
+        let (mut counts, mut wrong) = (BTreeMap::new(), Vec::new());
+        let mut rng = ScenarioRng::for_search(0, 1);
+        for (slug, text) in stories() {
+            for (number, case) in Scenario::parse(&text).unwrap().each_case().enumerate() {
+                let mut player = StepPlayer::new(&case);
+                for (place, step) in case.steps.iter().enumerate() {
+                    player.play(step);
+                    let servers = player.topology().ids().count() as u32;
+                    if !matches!(step.action.command(), Some(Command::Say(..))) || servers < 2 {
+                        continue;
+                    }
+                    for _ in seeds(1) {
+                        let (mut before, step) = (player.clone(), random_move(&mut rng, servers));
+                        before.play(&step);
+                        let mut after = before.clone();
+                        let timeout = after.run().world().settings().election_timeouts().max;
+                        let result = after.play(&ToldStep::of(StepAction::Wait(Duration(5 * timeout.0))));
+                        let words = said(&result, Audience::Reader, &case);
 
-                    for claim in false_claims(&before, &after, &result, &mut counts) {
-                        wrong.push(format!(
-                            "{slug}, case {number}, step {place}, {step}: {claim} in: {words}"
-                        ));
+                        for claim in false_claims(&before, &after, &result, &mut counts) {
+                            wrong.push(format!(
+                                "{slug}, case {number}, step {place}, {step}: {claim} in: {words}"
+                            ));
+                        }
                     }
                 }
             }
         }
-    }
-    println!("{counts:?}");
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    for kind in
+        println!("{counts:?}");
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        for kind in
         "UntilLeader Commits NoLeaderYet LeadersChange Stuck Write AwaitsOwnTerm CouldHaveWon OtherFate TooFarBehind CampaignsInVain"
             .split(' ')
     {
         assert!(counts.contains_key(kind), "{kind} in {counts:?}");
     }
-}
+    }
 }

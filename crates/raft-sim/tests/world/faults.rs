@@ -350,37 +350,37 @@ fn troubled(seed: u64) -> raft_scenario::Scenario {
 mod long {
     use super::*;
 
-#[test]
-fn the_trace_is_complete_with_every_kind_of_fault() {
-    let mut seen = [0; 6];
-    for seed in 0..30 {
-        let scenario = troubled(seed);
-        let mut world = World::new(&scenario);
-        let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
-        while world.step(&mut trace) {
-            trace.iter().for_each(|event| fold.apply(event));
-            assert!(
-                fold == world.view(),
-                "seed {seed}, at {:?}, after {trace:#?}",
-                world.now()
-            );
-            for event in trace.drain(..) {
-                let kind = match event.event {
-                    Event::SyncClaimed { .. } => 0,
-                    Event::DiskFull { .. } => 1,
-                    Event::Paused { .. } => 2,
-                    Event::TimerMoved { .. } => 3,
-                    Event::DiskStalled { .. } => 4,
-                    Event::Returned {
-                        outcome: Outcome::Ok { .. },
-                        ..
-                    } => 5,
-                    _ => continue,
-                };
-                seen[kind] += 1;
+    #[test]
+    fn the_trace_is_complete_with_every_kind_of_fault() {
+        let mut seen = [0; 6];
+        for seed in 0..30 {
+            let scenario = troubled(seed);
+            let mut world = World::new(&scenario);
+            let (mut trace, mut fold) = (Vec::new(), ClusterState::default());
+            while world.step(&mut trace) {
+                trace.iter().for_each(|event| fold.apply(event));
+                assert!(
+                    fold == world.view(),
+                    "seed {seed}, at {:?}, after {trace:#?}",
+                    world.now()
+                );
+                for event in trace.drain(..) {
+                    let kind = match event.event {
+                        Event::SyncClaimed { .. } => 0,
+                        Event::DiskFull { .. } => 1,
+                        Event::Paused { .. } => 2,
+                        Event::TimerMoved { .. } => 3,
+                        Event::DiskStalled { .. } => 4,
+                        Event::Returned {
+                            outcome: Outcome::Ok { .. },
+                            ..
+                        } => 5,
+                        _ => continue,
+                    };
+                    seen[kind] += 1;
+                }
             }
         }
+        assert!(seen.iter().all(|times| *times > 0), "{seen:?}");
     }
-    assert!(seen.iter().all(|times| *times > 0), "{seen:?}");
-}
 }

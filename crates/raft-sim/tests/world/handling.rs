@@ -261,20 +261,20 @@ fn all_messages_of_one_kind_are_dropped_and_the_others_arrive() {
 mod long {
     use super::*;
 
-#[test]
-fn held_messages_count_for_what_a_link_carries() {
-    let holds = "@20ms hold message S1->S2\n".repeat(100);
-    let more = "@2s hold message S1->S2\n".repeat(100);
-    let run = run(&format!(
-        "servers 3\nset heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
-    ));
-    let on_link = run.state.in_flight.iter().filter(|m| m.held.is_some());
-    assert_eq!(on_link.count(), 128);
-    let full = run
-        .voyages()
-        .iter()
-        .filter(|v| matches!(v.end, Some((_, Err(LostBecause::LinkFull)))))
-        .count();
-    assert!(full > 0);
-}
+    #[test]
+    fn held_messages_count_for_what_a_link_carries() {
+        let holds = "@20ms hold message S1->S2\n".repeat(100);
+        let more = "@2s hold message S1->S2\n".repeat(100);
+        let run = run(&format!(
+            "servers 3\nset heartbeat 1ms\n{holds}@10ms timeout S1\n{more}@4s end"
+        ));
+        let on_link = run.state.in_flight.iter().filter(|m| m.held.is_some());
+        assert_eq!(on_link.count(), 128);
+        let full = run
+            .voyages()
+            .iter()
+            .filter(|v| matches!(v.end, Some((_, Err(LostBecause::LinkFull)))))
+            .count();
+        assert!(full > 0);
+    }
 }
