@@ -1,4 +1,4 @@
-// Goals are judged rightly, and the moves that an author allows are offered. `puzzle-oracle.test.ts` tries random goals and moves.
+// Goals are judged rightly, and the moves that an author allows are offered. `puzzle-oracle.long.test.ts` tries random goals and moves.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { plainText, rendered } from '../../../../base/translations/phrase.ts';
