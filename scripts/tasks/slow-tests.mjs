@@ -106,8 +106,14 @@ function failure(error) {
 /** The tests that are marked as long, and those of the crates that `npm test` does not compile. */
 async function longTests() {
   await allSettled([buildAll(DRAFT, SAMPLE_ANSWERS), compileRustTests()]);
-  const inRust = async () => [await rustTests([...ENGINE_CRATES, '--', LONG.rust]), await rustTests(OTHER_CRATES)];
-  const ofThePage = async () => [await unitTests([LONG.unit]), await chromiumTests('long', { SITE: DRAFT.folder })];
+  const inRust = async () => [
+    await rustTests([...ENGINE_CRATES, '--', LONG.rust]),
+    await rustTests(OTHER_CRATES),
+  ];
+  const ofThePage = async () => [
+    await unitTests([LONG.unit]),
+    await chromiumTests('long', { SITE: DRAFT.folder }),
+  ];
   return (await allSettled([inRust(), ofThePage()])).flat();
 }
 

@@ -24,7 +24,15 @@ export const QUICKLY = {
 export const LONG = { rust: '::long::', unit: '.long.test.' };
 
 /** The crates of the engine. raft-program is not among them, because its tests need QuickJS. */
-const ENGINE = ['raft-playground-core', 'two-phase', 'raft-trace', 'raft-scenario', 'raft-outlook', 'raft-sim', 'raft-session'];
+const ENGINE = [
+  'raft-playground-core',
+  'two-phase',
+  'raft-trace',
+  'raft-scenario',
+  'raft-outlook',
+  'raft-sim',
+  'raft-session',
+];
 
 /** Cargo's options for the crates that `npm test` tests, and for all others. raft-wasm's manifest says why both have it. */
 export const ENGINE_CRATES = [...ENGINE, 'raft-wasm'].flatMap((name) => ['--package', name]);

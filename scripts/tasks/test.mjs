@@ -9,7 +9,15 @@ import { printTotal } from './counts.mjs';
 import { installPackages } from './packages.mjs';
 import { requireRust } from './rust.mjs';
 import { allSettled } from './shell.mjs';
-import { chromiumTests, compileRustTests, ENGINE_CRATES, LONG, rustTests, unitTests, withoutStd } from './suites.mjs';
+import {
+  chromiumTests,
+  compileRustTests,
+  ENGINE_CRATES,
+  LONG,
+  rustTests,
+  unitTests,
+  withoutStd,
+} from './suites.mjs';
 
 /** Drawing all answers, topics and puzzles would take too long. These have different pictures. */
 export const SAMPLE_ANSWERS = [
@@ -36,5 +44,8 @@ async function testsOfRust() {
 
 async function testsOfThePage() {
   await allSettled([installPackages().then(requireBrowser), buildWithEngineOnly(SAMPLE_ANSWERS)]);
-  return [await unitTests(['--exclude', `**/*${LONG.unit}*`]), await chromiumTests('main', { SITE: DRAFT.folder })];
+  return [
+    await unitTests(['--exclude', `**/*${LONG.unit}*`]),
+    await chromiumTests('main', { SITE: DRAFT.folder }),
+  ];
 }

@@ -57,7 +57,11 @@ function cases() {
       short.filter((file) => applies(way, file)),
       4 * n,
     );
-  return [...charts, ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)]), ...WAYS.map((way, n) => [fileFor(way, n), way])];
+  return [
+    ...charts,
+    ...FILES.map((file, n) => [file, inTurn(waysOf(file), n)]),
+    ...WAYS.map((way, n) => [fileFor(way, n), way]),
+  ];
 }
 
 async function expectPicture(expect, text, way) {
